@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
+include(cmake/compiler.cmake)
 project(touchline VERSION 0.2.0 LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -18,6 +19,7 @@ if(TOUCHLINE_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
+include(precompiled)       # touchline_precompiled(): headers of other libraries
 include(touchline_room)    # touchline_room(): one library per room
 include(touchline_tests)   # touchline_test(), touchline_tests(): its tests
 include(dependencies)

@@ -1,11 +1,10 @@
 # What every room has in common: warnings, sanitizers, ccache.
 
-# Paths in objects are relative to the project's root, so that clones on a machine share ccache's results. A precompiled header
-# is another one in each folder, and so is what uses it.
+# ccache goes by the compiler's list of headers, so that a source it does not know costs no run of the preprocessor. Results
+# belong to a build folder's path, as precompiled headers do.
 find_program(TOUCHLINE_CCACHE ccache)
 if(TOUCHLINE_CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
-    CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${TOUCHLINE_CCACHE})
   # Precompiled headers that ccache can look into.
   if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
@@ -36,7 +35,11 @@ add_compile_options(-ffp-contract=off)
 
 add_library(touchline_warnings INTERFACE)
 target_compile_options(touchline_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion
-  -Wnon-virtual-dtor -Wold-style-cast -Woverloaded-virtual -Wimplicit-fallthrough $<$<CXX_COMPILER_ID:GNU>:-Werror>)
+  -Wnon-virtual-dtor -Wold-style-cast -Woverloaded-virtual -Wimplicit-fallthrough)
+# Warnings stop the compiler that the tests are run with. Another one's must not keep anybody from building.
+if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
+  target_compile_options(touchline_warnings INTERFACE -Werror)
+endif()
 
 # touchline_protos(NAME FOLDER PROTO...): the static library touchline_NAME of protoc's classes for files of FOLDER. A file is
 # compiled again when it or one that it imports has changed, so that a change costs what depends on it.
@@ -69,49 +72,21 @@ function(touchline_protos name folder)
   endif()
 endfunction()
 
-# Headers of other libraries that are compiled once, in three sets: GCC instantiates the templates of a set anew for each source,
-# which takes seconds for the largest. None of Touchline's own: whoever changes one would compile everything again.
-set(touchline_standard_headers
-  <tl/expected.hpp> <algorithm> <array> <chrono> <cmath> <functional> <map> <memory> <optional> <set> <span>
-  <sstream> <string> <unordered_map> <vector>)
-set(touchline_protobuf_headers
-  <google/protobuf/descriptor.pb.h> <google/protobuf/extension_set.h> <google/protobuf/generated_message_reflection.h>
-  <google/protobuf/map_field_inl.h> <google/protobuf/message.h> <google/protobuf/repeated_field.h>
-  ${touchline_standard_headers})
-set(touchline_actor_headers
-  <caf/actor_system.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp> <nlohmann/json.hpp> <filesystem>
-  ${touchline_protobuf_headers})
-
-# GCC 12 warns about strings of its own library once their headers are precompiled, because it forgets that they are system
-# headers.
-set(touchline_precompiled_warnings -Wno-array-bounds -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow
-  -Wno-stringop-overread)
-
-# touchline_precompiled(TARGET SET): the target takes the headers of a set, standard, protobuf or actor, as they were compiled once.
-function(touchline_precompiled target set)
-  set(headers touchline_${set}_headers)
-  if(NOT TARGET ${headers})
-    add_library(${headers} OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
-    target_link_libraries(${headers} PRIVATE touchline_warnings CAF::core protobuf::libprotobuf nlohmann_json::nlohmann_json
-      tl::expected)
-    target_precompile_headers(${headers} PRIVATE ${${headers}})
-  endif()
-  target_precompile_headers(${target} REUSE_FROM ${headers})
-  target_compile_options(${target} PRIVATE ${touchline_precompiled_warnings})
-endfunction()
-
-# touchline_room(NAME [ACTORS] SOURCES ... [ALONE ...] LINKS ...): the static library touchline_NAME of the folder NAME.
-# Headers are included by their path from the project's root: "league/table.hpp". With ACTORS it takes the large headers of
-# actors precompiled, and sources are compiled some at a time, which halves the compiler's time. Sources whose names of their own
-# are those of others too stand under ALONE, and are compiled alone.
+# touchline_room(NAME [HEADERS SET] [BATCH N] SOURCES ... [ALONE ...] LINKS ...): the static library touchline_NAME of the folder
+# NAME. Headers are included by their path from the project's root: "league/table.hpp". SET is one of cmake/precompiled.cmake.
+# N sources are compiled as one, 12 unless it is said, because most of a source's time goes to headers and templates that its
+# neighbours need too. Under ALONE stand sources whose private names are those of others, and those that change with the catalogue.
 function(touchline_room name)
-  cmake_parse_arguments(room "ACTORS" "" "SOURCES;ALONE;LINKS" ${ARGN})
+  cmake_parse_arguments(room "" "HEADERS;BATCH" "SOURCES;ALONE;LINKS" ${ARGN})
   add_library(touchline_${name} STATIC ${room_SOURCES} ${room_ALONE})
   target_include_directories(touchline_${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(touchline_${name} PUBLIC ${room_LINKS} PRIVATE touchline_warnings)
-  if(room_ACTORS)
-    touchline_precompiled(touchline_${name} actor)
-    set_target_properties(touchline_${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 6)
-    set_source_files_properties(${room_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  if(room_HEADERS)
+    touchline_precompiled(touchline_${name} ${room_HEADERS})
   endif()
+  if(NOT room_BATCH)
+    set(room_BATCH 12)
+  endif()
+  set_target_properties(touchline_${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${room_BATCH})
+  set_source_files_properties(${room_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()

@@ -2,9 +2,7 @@
 
 # touchline_only_tests(TARGET): sources of tests. What is tested is optimized, they are not: they compile in half the time.
 function(touchline_only_tests target)
-  if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT TOUCHLINE_FUZZ)
-    target_compile_options(${target} PRIVATE -O0)
-  endif()
+  touchline_precompiled(${target} test)
 endfunction()
 
 # touchline_program_of_tests(NAME SOURCES ... LINKS ...): a Boost.Test executable.
@@ -21,13 +19,6 @@ function(touchline_program_of_tests name)
   target_compile_definitions(${name} PRIVATE
     TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" TOUCHLINE_BINARY_DIR="${CMAKE_BINARY_DIR}" BOOST_TEST_DYN_LINK=)
   touchline_only_tests(${name})
-  # Tests of actors and of processes include the same large headers; the rooms below them do without.
-  set(below ${test_LINKS})
-  list(FILTER below INCLUDE REGEX "^touchline_(league|messages|storage|consensus)$")
-  if(test_LINKS AND NOT below)
-    target_precompile_headers(${name} REUSE_FROM touchline_test_headers)
-    target_compile_options(${name} PRIVATE ${touchline_precompiled_warnings})
-  endif()
   target_link_libraries(${name} PRIVATE ${test_LINKS} touchline_warnings Boost::unit_test_framework)
 endfunction()
 
@@ -50,12 +41,12 @@ function(touchline_test_properties name timeout labels)
 endfunction()
 
 # touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [NEEDS target...] [LABELS ...] [TIMEOUT SECONDS]):
-# one executable of many tests. Each of TESTS is a source NAME.cpp, a CTest test and a target of the name PREFIX + NAME. Four of
+# one executable of many tests. Each of TESTS is a source NAME.cpp, a CTest test and a target of the name PREFIX + NAME. Six of
 # them are compiled at a time, because most of a test's time goes to the headers that all of them include. What the program needs
 # when it runs stands under NEEDS.
 function(touchline_tests program)
   cmake_parse_arguments(test "" "TIMEOUT;PREFIX" "TESTS;SOURCES;LINKS;LABELS;NEEDS" ${ARGN})
-  set(at_a_time 4)
+  set(at_a_time 6)
   list(LENGTH test_TESTS count)
   set(first 0)
   set(joined)
@@ -72,7 +63,7 @@ function(touchline_tests program)
   endwhile()
   touchline_program_of_tests(${program} SOURCES ${joined} ${test_SOURCES} LINKS ${test_LINKS})
   # A fixture in an anonymous namespace looks to GCC as if it came from a header.
-  target_compile_options(${program} PRIVATE -Wno-subobject-linkage)
+  target_compile_options(${program} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   if(test_NEEDS)
     add_dependencies(${program} ${test_NEEDS})
   endif()

@@ -69,6 +69,5 @@ set(league_sources
   timetable/wish_reader.cpp
   timetable/wish_rules.cpp)
 
-touchline_room(league SOURCES ${league_sources} LINKS tl::expected nlohmann_json::nlohmann_json pugixml::pugixml
+touchline_room(league HEADERS standard SOURCES ${league_sources} LINKS tl::expected nlohmann_json::nlohmann_json pugixml::pugixml
   PkgConfig::icu PkgConfig::libzip ${TOUCHLINE_CSV_LIBRARY})
-touchline_precompiled(touchline_league standard)

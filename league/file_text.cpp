@@ -21,10 +21,6 @@ std::size_t code_points(std::string_view text) noexcept {
     std::count_if(text.begin(), text.end(), [](char c) { return !is_continuation(c); }));
 }
 
-bool is_digit(char c) noexcept {
-  return c >= '0' && c <= '9';
-}
-
 // C0 and C1 controls, and the characters of U+2000 to U+206F and U+FEFF that print nothing or turn
 // the direction of writing, so that a name cannot disguise itself or the line that it is printed
 // in.
@@ -75,7 +71,7 @@ std::string_view trimmed(std::string_view text) noexcept {
   return text;
 }
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   std::string quote = "'";
   std::size_t points = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {

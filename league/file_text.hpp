@@ -14,7 +14,7 @@ namespace touchline::league {
 std::optional<std::string> problem_of_name(std::string_view name);
 
 /// A text as a sentence quotes it: in single quotes, shortened, without control characters.
-std::string quoted(std::string_view text);
+std::string in_quotes(std::string_view text);
 
 /// The first whole number in a text, such as 7 in "Matchday 7".
 std::optional<int> number_in(std::string_view text) noexcept;
@@ -24,5 +24,10 @@ std::string_view trimmed(std::string_view text) noexcept;
 
 /// The number that a text is, digits only.
 std::optional<int> whole_number(std::string_view text) noexcept;
+
+/// Of ASCII, whatever the locale.
+constexpr bool is_digit(char c) noexcept {
+  return c >= '0' && c <= '9';
+}
 
 } // namespace touchline::league

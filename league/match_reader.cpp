@@ -110,10 +110,10 @@ std::string match_reader::read_label(const located_json& object, std::string_vie
     return std::to_string(value->number);
   if (value->type != kind::text) {
     fail(import_code::wrong_type, *value,
-         quoted(name) + " is " + std::string{value->type_name()} + "; it must be a text");
+         in_quotes(name) + " is " + std::string{value->type_name()} + "; it must be a text");
     return {};
   }
-  return name_words(value->text).empty() ? std::string{} : checked_name(*value, quoted(name));
+  return name_words(value->text).empty() ? std::string{} : checked_name(*value, in_quotes(name));
 }
 
 std::string match_reader::checked_name(const located_json& value, std::string_view what) {
@@ -132,17 +132,17 @@ std::string match_reader::checked_name(const located_json& value, std::string_vi
 std::string match_reader::read_team(const located_json& match, std::string_view name) {
   const auto* value = match.find(name);
   if (is_absent(value)) {
-    fail(import_code::missing_field, match, "lacks " + quoted(name) + ", the name of a team");
+    fail(import_code::missing_field, match, "lacks " + in_quotes(name) + ", the name of a team");
     return {};
   }
   if (value->type != kind::object)
-    return checked_name(*value, quoted(name));
+    return checked_name(*value, in_quotes(name));
   const auto* inner = value->find("name");
   if (is_absent(inner)) {
-    fail(import_code::missing_field, *value, quoted(name) + " lacks 'name', the name of a team");
+    fail(import_code::missing_field, *value, in_quotes(name) + " lacks 'name', the name of a team");
     return {};
   }
-  return checked_name(*inner, "'name' of " + quoted(name));
+  return checked_name(*inner, "'name' of " + in_quotes(name));
 }
 
 calendar_date match_reader::read_date(const located_json& match) {
@@ -157,7 +157,7 @@ calendar_date match_reader::read_date(const located_json& match) {
       date = day->certain();
   if (!date) {
     const auto said
-      = value->type == kind::text ? quoted(value->text) : std::string{value->type_name()};
+      = value->type == kind::text ? in_quotes(value->text) : std::string{value->type_name()};
     fail(value->type == kind::text ? import_code::bad_date : import_code::wrong_type, *value,
          "'date' is " + said + ", which is no day; a date is written YYYY-MM-DD");
     return {};
@@ -181,7 +181,7 @@ std::string match_reader::read_time(const located_json& match) {
     time.insert(time.begin(), '0');
   if (!time.empty() && !is_time(time))
     fail(import_code::bad_date, *value,
-         "'time' is " + quoted(text) + ", which is no time of day; a time is written HH:MM");
+         "'time' is " + in_quotes(text) + ", which is no time of day; a time is written HH:MM");
   return time;
 }
 
@@ -243,7 +243,7 @@ std::optional<score> match_reader::read_pair(const located_json& pair, std::stri
                                              int most) {
   if (pair.type != kind::array) {
     fail(import_code::wrong_type, pair,
-         quoted(name) + " is " + std::string{pair.type_name()}
+         in_quotes(name) + " is " + std::string{pair.type_name()}
            + "; goals are written as an array of two, [2, 1]");
     return std::nullopt;
   }
@@ -253,7 +253,7 @@ std::optional<score> match_reader::read_pair(const located_json& pair, std::stri
     return std::nullopt;
   if (pair.items.size() != 2) {
     fail(import_code::bad_score, pair,
-         quoted(name) + " has " + std::to_string(pair.items.size())
+         in_quotes(name) + " has " + std::to_string(pair.items.size())
            + " numbers; goals are written as an array of two, [2, 1]");
     return std::nullopt;
   }
@@ -273,7 +273,7 @@ std::optional<score> match_reader::read_split_pair(const located_json& match,
     return std::nullopt;
   if (is_absent(home) || is_absent(away)) {
     fail(import_code::missing_field, match,
-         "has only one of " + quoted(home_name) + " and " + quoted(away_name)
+         "has only one of " + in_quotes(home_name) + " and " + in_quotes(away_name)
            + "; a score needs both");
     return std::nullopt;
   }
@@ -289,7 +289,7 @@ int match_reader::read_goals_of_score(const located_json& value, std::string_vie
   if (value.type != kind::whole) {
     const auto is_number = value.type == kind::real;
     fail(is_number ? import_code::bad_score : import_code::wrong_type, value,
-         quoted(name) + " holds "
+         in_quotes(name) + " holds "
            + (is_number ? "a number that is not whole or not believable"
                         : std::string{value.type_name()})
            + "; goals are " + range(most));
@@ -297,7 +297,7 @@ int match_reader::read_goals_of_score(const located_json& value, std::string_vie
   }
   if (value.number < 0 || value.number > most) {
     fail(import_code::bad_score, value,
-         quoted(name) + " holds " + std::to_string(value.number) + " goals; goals are "
+         in_quotes(name) + " holds " + std::to_string(value.number) + " goals; goals are "
            + range(most));
     return 0;
   }
@@ -311,13 +311,13 @@ std::vector<goal> match_reader::read_scorers(const located_json& match, std::str
     return goals;
   if (value->type != kind::array) {
     fail(import_code::wrong_type, *value,
-         quoted(name) + " is " + std::string{value->type_name()}
+         in_quotes(name) + " is " + std::string{value->type_name()}
            + "; it must be an array of scorers");
     return goals;
   }
   if (value->items.size() > max_scorers) {
     fail(import_code::too_many, *value,
-         quoted(name) + " lists " + std::to_string(value->items.size())
+         in_quotes(name) + " lists " + std::to_string(value->items.size())
            + " goals; a team scores at most " + std::to_string(max_goals));
     return goals;
   }
@@ -362,7 +362,8 @@ void match_reader::read_minute(const located_json& value, goal& into) {
               : std::nullopt;
   if (!played || !added || *played < 1 || *played > last_minute || *added > longest_stoppage) {
     fail(import_code::bad_goal, *minute,
-         "a scorer's 'minute' is " + quoted(text) + "; a minute is 1 to 120, with stoppage 90+3");
+         "a scorer's 'minute' is " + in_quotes(text)
+           + "; a minute is 1 to 120, with stoppage 90+3");
     return;
   }
   into.minute = played;

@@ -153,7 +153,7 @@ private:
     if (name == into.name)
       return;
     into.aliases.push_back(name);
-    note(quoted(name) + " is read as another spelling of " + quoted(into.name) + ".");
+    note(in_quotes(name) + " is read as another spelling of " + in_quotes(into.name) + ".");
   }
 
   void tell_similar_names() {
@@ -162,7 +162,7 @@ private:
       for (std::size_t b = 0; b < a; ++b)
         if (!hosted_.contains({a, b}) && !hosted_.contains({b, a})
             && may_be_misspelt(teams[a].name, teams[b].name))
-          note(quoted(teams[b].name) + " and " + quoted(teams[a].name)
+          note(in_quotes(teams[b].name) + " and " + in_quotes(teams[a].name)
                + " are read as two clubs; if they are one, spell them alike.");
   }
 
@@ -198,7 +198,7 @@ private:
       if (match.awarded_level())
         note("Match " + std::to_string(match.number)
              + " was awarded with a level score; it counts as won by "
-             + quoted(season_.teams[match.away].name)
+             + in_quotes(season_.teams[match.away].name)
              + ", the visitors, because the hosts answer for their ground.");
     // A replay takes the place of the match that it replaces; the file's order comes back here.
     std::sort(season_.matches.begin(), season_.matches.end(),
@@ -247,8 +247,8 @@ private:
   void take(season_match& first, named_match& again, bool takes_second) {
     const auto dropped = takes_second ? first.number : again.match.number;
     const auto kept = takes_second ? again.match.number : first.number;
-    note("Match " + std::to_string(dropped) + ", " + quoted(again.home) + " against "
-         + quoted(again.away) + ", has no score that counts and is left out for match "
+    note("Match " + std::to_string(dropped) + ", " + in_quotes(again.home) + " against "
+         + in_quotes(again.away) + ", has no score that counts and is left out for match "
          + std::to_string(kept) + ", the same fixture.");
     if (takes_second)
       first = std::move(again.match);
@@ -264,8 +264,8 @@ private:
       return true;
     }
     if (first.counts() && first.full_time == second.full_time && first.date != second.date) {
-      note("Match " + std::to_string(second.number) + ", " + quoted(again.home) + " against "
-           + quoted(again.away) + ", is match " + std::to_string(first.number)
+      note("Match " + std::to_string(second.number) + ", " + in_quotes(again.home) + " against "
+           + in_quotes(again.away) + ", is match " + std::to_string(first.number)
            + " with the same score on another day; it counts once.");
       first = std::move(second);
       return true;
@@ -276,7 +276,7 @@ private:
       return false;
     leave_out(
       import_code::duplicate_fixture,
-      quoted(again.home) + " against " + quoted(again.away) + " is match "
+      in_quotes(again.home) + " against " + in_quotes(again.away) + " is match "
         + std::to_string(first.number)
         + " already; the league stage has each fixture once, or again only after it was not "
           "played",
@@ -337,7 +337,7 @@ private:
         = struck[team] >= fewest_cancelled && struck[team] == all_struck && !waits(team);
       if (has_begun && (whole_season || rest_of_it)) {
         season_.expelled.push_back(static_cast<team_index>(team));
-        note(quoted(season_.teams[team].name)
+        note(in_quotes(season_.teams[team].name)
              + " is read as expelled: its fixtures were cancelled, no others were.");
       }
     }
@@ -499,7 +499,8 @@ private:
       return true;
     });
     for (const auto& [name, list] : places)
-      source_.notes.push_back(quoted(name) + " is no team, so there is no match in " + list + '.');
+      source_.notes.push_back(in_quotes(name) + " is no team, so there is no match in " + list
+                              + '.');
   }
 
   void leave_out_lone_teams() {
@@ -507,7 +508,7 @@ private:
       if (name_words(match.home) != name_words(match.away))
         return false;
       const auto what
-        = quoted(match.home) + " plays against itself; a match has two different teams";
+        = in_quotes(match.home) + " plays against itself; a match has two different teams";
       source_.left_out.push_back({import_code::team_against_itself,
                                   file_.base + ", " + match.place + ": " + what + ".",
                                   match.match.number, 0, match.place, what});

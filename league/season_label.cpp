@@ -4,6 +4,8 @@
 #include <array>
 #include <charconv>
 
+#include "league/file_text.hpp"
+
 namespace touchline::league {
 
 namespace {
@@ -11,10 +13,6 @@ namespace {
 constexpr int first_year = 1850;
 constexpr int last_year = 2200;
 constexpr std::size_t longest_base = 100;
-
-bool is_digit(char c) noexcept {
-  return c >= '0' && c <= '9';
-}
 
 bool is_letter(char c) noexcept {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');

@@ -5,6 +5,7 @@ touchline_protos(catalogue messages catalogue catalogue_options errors record ${
 
 add_executable(message_headers_generator message_headers_generator.cpp)
 target_link_libraries(message_headers_generator PRIVATE touchline_catalogue touchline_warnings)
+touchline_precompiled(message_headers_generator protobuf)
 
 set(generated ${CMAKE_BINARY_DIR}/generated)
 list(TRANSFORM subjects REPLACE "(.+)" "${generated}/messages/\\1.hpp" OUTPUT_VARIABLE headers)
@@ -15,13 +16,11 @@ add_custom_command(
   COMMENT "The catalogue's messages, with their numbers and CAF type ids" VERBATIM)
 add_custom_target(message_headers DEPENDS ${headers} ${generated}/messages/catalogue_types.hpp)
 
-touchline_room(messages
+touchline_room(messages HEADERS protobuf
   SOURCES
     account_name.cpp
     address_pattern.cpp
-    catalogue.cpp
     catalogue_document.cpp
-    codec.cpp
     disclosure.cpp
     error.cpp
     first_release.cpp
@@ -32,6 +31,8 @@ touchline_room(messages
     redact.cpp
     text.cpp
     trace_context.cpp
+  ALONE
+    catalogue.cpp
+    codec.cpp
   LINKS touchline_catalogue CAF::core PkgConfig::xxhash)
 add_dependencies(touchline_messages message_headers)
-touchline_precompiled(touchline_messages protobuf)

@@ -20,7 +20,7 @@ using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
-bool contains(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key) {
+bool is_among(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key) {
   return std::ranges::find(keys, key) != keys.end();
 }
 
@@ -82,7 +82,7 @@ private:
         continue;
       is_named = true;
       if (is_own_pyramid_
-          && contains(std::string_view{name} == "sponsor" ? who_.sponsors() : who_.teams(), key))
+          && is_among(std::string_view{name} == "sponsor" ? who_.sponsors() : who_.teams(), key))
         return true;
     }
     return is_named ? std::optional{false} : std::nullopt;
@@ -183,7 +183,7 @@ bool conceal(const Grant& who, std::string_view pyramid, const Disclosure& shown
              const std::string& team) {
   if (sees_all(who, pyramid))
     return false;
-  auto is_own = pyramid_of_account(who.account()) == pyramid && contains(who.teams(), team);
+  auto is_own = pyramid_of_account(who.account()) == pyramid && is_among(who.teams(), team);
   return view{who, pyramid, shown}.conceal(message, is_own);
 }
 

@@ -61,9 +61,9 @@ bool is_own_goal(const Message& message) {
 }
 
 /// One look at a message for one account.
-class view {
+class people_view {
 public:
-  view(const Grant& who, std::string_view pyramid, const PeopleRules& rules)
+  people_view(const Grant& who, std::string_view pyramid, const PeopleRules& rules)
     : who_{who},
       is_own_pyramid_{pyramid_of_account(who.account()) == pyramid},
       rules_{rules} {
@@ -250,7 +250,7 @@ bool conceal_people(const Grant& who, std::string_view pyramid, const PeopleRule
                     Message& message, const std::string& team) {
   if (sees_all(who, pyramid))
     return false;
-  const view look{who, pyramid, rules};
+  const people_view look{who, pyramid, rules};
   return !look.hides_nobody() && look.conceal(message, team);
 }
 

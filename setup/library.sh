@@ -38,7 +38,7 @@ library_arguments() {
 # library_prefix NAME COMPILER INGREDIENT...: sets `prefix`; ends the script with its name if nothing has to be built.
 library_prefix() {
   local name=$1 compiler hash
-  compiler=$("$2" -dumpfullversion 2>/dev/null) || compiler=none
+  compiler=$("$2" -dumpfullversion -dumpversion 2>/dev/null) || compiler=none
   compiler+=" $(uname -m)"
   hash=$(printf '%s\n' "$checksum" "$compiler" "${@:3}" | sha256sum | cut -c1-10)
   label=$name-$version${sanitize:+-$sanitize}

@@ -1,6 +1,6 @@
 # The storage room: LMDB, streams, snapshots, one group-committing writer. It knows opaque bytes only.
 # lmdb.h stays inside the lmdb_*.cpp files.
-touchline_room(storage
+touchline_room(storage HEADERS standard BATCH 16
   SOURCES
     batch_sequence.cpp
     content_sums.cpp
@@ -12,13 +12,13 @@ touchline_room(storage
     lmdb_store.cpp
     memory_store.cpp
     ordered_operations.cpp
-    ordered_store.cpp
-    overlaid_store.cpp
     page_check.cpp
     page_format.cpp
     reader_table.cpp
     redo_journal.cpp
-    write_batch.cpp
     writer.cpp
+  ALONE
+    ordered_store.cpp
+    overlaid_store.cpp
+    write_batch.cpp
   LINKS PkgConfig::lmdb PkgConfig::xxhash tl::expected Threads::Threads)
-touchline_precompiled(touchline_storage standard)

@@ -1,12 +1,4 @@
 # One folder per room, one executable per concept.
-add_library(touchline_test_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
-target_compile_definitions(touchline_test_headers PRIVATE
-  TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" TOUCHLINE_BINARY_DIR="${CMAKE_BINARY_DIR}" BOOST_TEST_DYN_LINK=)
-target_link_libraries(touchline_test_headers PRIVATE touchline_actors touchline_warnings Boost::unit_test_framework)
-touchline_only_tests(touchline_test_headers)
-target_precompile_headers(touchline_test_headers PRIVATE
-  <boost/test/unit_test.hpp> <caf/actor_system_config.hpp> ${touchline_actor_headers})
-
 add_subdirectory(league)
 add_subdirectory(messages)
 add_subdirectory(storage)

@@ -107,7 +107,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultSettle& mes
   refused.set_league(message.league());
   refused.set_season(message.season());
   refused.set_number(message.number());
-  refused.set_code(made.error().code);
+  refused.set_code(static_cast<uint32_t>(made.error().code));
   refused.set_text(made.error().text);
   return decision<event>{}.send(std::move(refused));
 }

@@ -117,13 +117,6 @@ list_changes compare(const state& now, const google::protobuf::RepeatedPtrField<
   return result;
 }
 
-Changes changes_of(int count, std::string text) {
-  Changes result;
-  result.set_changed(static_cast<uint32_t>(count));
-  result.set_text(std::move(text));
-  return result;
-}
-
 /// What a list calls otherwise than the season; it is no list's to say.
 std::string kept_names(const state& now, const FixtureListGenerate& message) {
   constexpr size_t most = 3;
@@ -143,7 +136,7 @@ std::string kept_names(const state& now, const FixtureListGenerate& message) {
          + "; season.update renames the league, team.update a team.";
 }
 
-Changes changes_of(const list_changes& x, const std::string& names) {
+Changes answer_of(const list_changes& x, const std::string& names) {
   std::string text;
   if (x.moved > 0)
     text = matches_text(x.moved, "was moved", "were moved") + (x.added > 0 ? ", " : ".");
@@ -281,7 +274,7 @@ decided<event> update_list(const state& now, const FixtureListGenerate& asked,
       || now.fixtures_size() + changes.added > max_fixtures)
     return refuse(INVALID_ARGUMENT, "A season has at most " + std::to_string(league::max_teams)
                                       + " teams and " + std::to_string(max_fixtures) + " matches.");
-  result.answer_with(changes_of(changes, kept_names(now, message)));
+  result.answer_with(answer_of(changes, kept_names(now, message)));
   if (now.rules().deciders_size() != message.rules().deciders_size()) {
     event fact;
     *fact.mutable_ruled() = now.rules();

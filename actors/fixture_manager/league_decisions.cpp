@@ -43,13 +43,6 @@ tl::expected<std::string, refusal> name_of_team(const state& now, const std::str
   return now.teams(*index).name();
 }
 
-Changes changes_of(size_t count, std::string text) {
-  Changes result;
-  result.set_changed(static_cast<uint32_t>(count));
-  result.set_text(std::move(text));
-  return result;
-}
-
 event ruled(SeasonRules rules) {
   event fact;
   *fact.mutable_ruled() = std::move(rules);
@@ -148,7 +141,7 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
       *changed.add_fixtures()
         = stand ? awarded_against(x, message.team(), reason) : voided(x, reason);
   }
-  auto left = static_cast<size_t>(changed.fixtures_size());
+  auto left = changed.fixtures_size();
   auto awarded = stand ? changed : event::Changed{};
   auto text = *name + " has left the season. Results that "
               + (stand ? "stand: " : "do not count any more: ") + std::to_string(played)
@@ -195,7 +188,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
   for (auto& x : now.fixtures())
     if (is_open(x))
       *changed.add_fixtures() = voided(x, reason_of_ending(rules));
-  auto left = static_cast<size_t>(changed.fixtures_size());
+  auto left = changed.fixtures_size();
   decision<event> result;
   result.record(ruled(std::move(rules)));
   change_fixtures(now, std::move(changed), result);

@@ -15,7 +15,7 @@ namespace touchline::actors {
 
 namespace {
 
-using tiers = google::protobuf::RepeatedPtrField<PyramidTier>;
+using planned_tiers = google::protobuf::RepeatedPtrField<PyramidTier>;
 using std::chrono::year_month_day;
 
 /// A year without a 29 February, whose successor has none either.
@@ -36,7 +36,7 @@ std::optional<season_days> days_in(const PyramidCreate& plan, std::chrono::year 
   return start && end ? std::optional{season_days{*start, *end}} : std::nullopt;
 }
 
-uint32_t most_qualifiers(const tiers& all) {
+uint32_t most_qualifiers(const planned_tiers& all) {
   auto most = std::ranges::max_element(all, {}, &PyramidTier::play_offs);
   return most == all.end() ? 0 : most->play_offs();
 }

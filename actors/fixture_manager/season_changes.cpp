@@ -32,13 +32,6 @@ std::optional<refusal> check_season(const state& now, const Message& message) {
   return std::nullopt;
 }
 
-Changes changes_of(int count, std::string text) {
-  Changes result;
-  result.set_changed(static_cast<uint32_t>(count));
-  result.set_text(std::move(text));
-  return result;
-}
-
 // -- rules ----------------------------------------------------------------------------------------
 
 /// What no message of a league's secretary changes: decisions, and what the pyramid says.

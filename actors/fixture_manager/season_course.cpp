@@ -541,4 +541,11 @@ void apply_fact(state& now, const event& fact) {
   }
 }
 
+Changes changes_of(int count, std::string text) {
+  Changes result;
+  result.set_changed(static_cast<uint32_t>(count));
+  result.set_text(std::move(text));
+  return result;
+}
+
 } // namespace touchline::actors

@@ -127,4 +127,7 @@ decided<FixtureManagerEvent> update_list(const FixtureManagerState& now,
                                          const FixtureListGenerate& message,
                                          const google::protobuf::RepeatedPtrField<Fixture>& list);
 
+/// The answer to a decision: how many things it changed, and a sentence.
+Changes changes_of(int count, std::string text);
+
 } // namespace touchline::actors

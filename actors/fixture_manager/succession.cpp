@@ -287,7 +287,7 @@ SeasonFollowed answer_to(const SeasonFollow& message) {
 
 decided<event> answer_refusal(const SeasonFollow& message, const refusal& why) {
   auto reply = answer_to(message);
-  reply.set_code(why.code);
+  reply.set_code(static_cast<uint32_t>(why.code));
   reply.set_text(why.text);
   return decision<event>{}.send(std::move(reply));
 }

@@ -583,14 +583,14 @@ decided<event> identity::decide(const state& now, const AccountSetMail& message,
   if (auto wrong = message.has_mail() ? set_mail(rights, message.mail()) : std::nullopt)
     return refuse(INVALID_ARGUMENT, *wrong);
   std::set<int> without{rights.without_mail().begin(), rights.without_mail().end()};
-  for (auto kind : message.off())
-    if (MailKind_IsValid(kind) && kind != MAIL_KIND_UNSPECIFIED)
-      without.insert(kind);
-  for (auto kind : message.on())
-    without.erase(kind);
+  for (auto mail_kind : message.off())
+    if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED)
+      without.insert(mail_kind);
+  for (auto mail_kind : message.on())
+    without.erase(mail_kind);
   rights.clear_without_mail();
-  for (auto kind : without)
-    rights.add_without_mail(static_cast<MailKind>(kind));
+  for (auto mail_kind : without)
+    rights.add_without_mail(static_cast<MailKind>(mail_kind));
   return record_and_show(now, message.account(), changed(std::move(rights)));
 }
 

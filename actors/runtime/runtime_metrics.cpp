@@ -13,10 +13,10 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
     refused(handled.size()),
     duration_of_(handled.size()) {
   auto& registry = system.metrics();
-  auto counter = [&registry](const char* name, const char* help) {
+  auto counter = [&registry](std::string_view name, std::string_view help) {
     return registry.counter_singleton("touchline", name, help, "1", true);
   };
-  auto gauge = [&registry](const char* name, const char* help) {
+  auto gauge = [&registry](std::string_view name, std::string_view help) {
     return registry.gauge_singleton("touchline", name, help);
   };
   auto* handled_family = registry.counter_family("touchline", "messages-handled", {"message"},

@@ -44,7 +44,7 @@ SquadChanged answer_to(const Message& message) {
 template <class Message>
 decision<event> answer_no(const Message& message, const refusal& why) {
   auto result = answer_to(message);
-  result.set_code(why.code);
+  result.set_code(static_cast<uint32_t>(why.code));
   result.set_text(why.text);
   return std::move(decision<event>{}.send(std::move(result)));
 }

@@ -33,7 +33,7 @@ decision<event> refuse_step(const TeamDetails& details, const Message& message, 
                             const refusal& why) {
   auto no = confirmation(details, message, step);
   no.set_team(message.team());
-  no.set_code(why.code);
+  no.set_code(static_cast<uint32_t>(why.code));
   no.set_text(why.text);
   return std::move(decision<event>{}.send(std::move(no)));
 }

@@ -22,7 +22,7 @@ namespace {
 constexpr auto patience = std::chrono::seconds{60};
 
 /// A put is given up after so long and tried through the next member.
-constexpr auto put_patience = std::chrono::milliseconds{20};
+[[maybe_unused]] constexpr auto put_patience = std::chrono::milliseconds{20};
 
 /// The gaps of our cluster when the node that leads the partition of one league after another gets
 /// a signal, and is there again before the next.

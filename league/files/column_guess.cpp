@@ -64,7 +64,7 @@ std::string names_of(const table_row& headings, const std::vector<std::size_t>& 
     out += out.empty() ? "column " : " and column ";
     out += std::to_string(place + 1);
     if (!headings.at(place).empty())
-      out += " (" + quoted(headings.at(place)) + ')';
+      out += " (" + in_quotes(headings.at(place)) + ')';
   }
   return out;
 }

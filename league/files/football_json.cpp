@@ -140,8 +140,8 @@ private:
     match.awarded_to = state->awarded;
     if (match.full_time && is_provisional(*state, *match.full_time)) {
       match.full_time.reset();
-      source_.notes.push_back("The goals of " + into.place + " are no result: it is " + quoted(text)
-                              + '.');
+      source_.notes.push_back("The goals of " + into.place + " are no result: it is "
+                              + in_quotes(text) + '.');
     }
   }
 

@@ -1,5 +1,6 @@
 #include "league/files/football_txt.hpp"
 
+#include "league/file_text.hpp"
 #include "league/files/written_score.hpp"
 #include "league/season_label.hpp"
 #include "league/team_names.hpp"
@@ -14,10 +15,6 @@
 namespace touchline::league {
 
 namespace {
-
-bool is_digit(char c) noexcept {
-  return c >= '0' && c <= '9';
-}
 
 std::string_view take_line(std::string_view& text) {
   const auto line = text.substr(0, text.find('\n'));
@@ -141,7 +138,7 @@ private:
   void read_line(std::string_view line) {
     if (std::ranges::any_of(line,
                             [](unsigned char c) { return c < ' ' && c != '\r' && c != '\f'; }))
-      return leave_out(import_code::bad_name, quoted(line) + " has control characters");
+      return leave_out(import_code::bad_name, in_quotes(line) + " has control characters");
     if (line.empty() || line.front() == '(')
       return;
     if (line.front() == '=')
@@ -276,14 +273,14 @@ private:
     const auto has_teams = take_teams(line, read);
     if (const auto word = broken_score(line, has_teams ? "-:\u2013" : "-\u2013");
         !word.empty() && !match.full_time && (has_teams || !is_round_name(line))) {
-      leave_out(import_code::bad_score, quoted(word) + " is no score; write it as 2-1");
+      leave_out(import_code::bad_score, in_quotes(word) + " is no score; write it as 2-1");
       return true;
     }
     if (!has_teams)
       return false;
     for (const auto& name : {read.home, read.away})
       if (const auto problem = problem_of_name(name)) {
-        leave_out(import_code::bad_name, quoted(name) + " " + *problem);
+        leave_out(import_code::bad_name, in_quotes(name) + " " + *problem);
         return true;
       }
     match.date = date_;

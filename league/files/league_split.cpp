@@ -32,7 +32,7 @@ struct phase {
   }
 };
 
-constexpr auto second = [](const auto& x) { return x.second; };
+constexpr auto by_second = [](const auto& x) { return x.second; };
 
 part_numbers numbered(const phase& first, const std::vector<phase>& parts) {
   part_numbers out;
@@ -51,7 +51,7 @@ part_numbers by_meetings(std::span<const staged_match> matches) {
     all.add(x);
   if (!all.is_round_robin())
     return {};
-  const auto least = std::ranges::min_element(all.met, {}, second)->second;
+  const auto least = std::ranges::min_element(all.met, {}, by_second)->second;
   phase first;
   std::vector<staged_match> later;
   std::map<std::size_t, std::set<std::size_t>> part_of;
@@ -91,7 +91,7 @@ part_numbers by_stages(std::span<const staged_match> matches) {
     return {};
   const auto& first = stages.front();
   // A round that has a name of its own may be what the first phase lacks.
-  const auto least = std::ranges::min_element(first.met, {}, second)->second;
+  const auto least = std::ranges::min_element(first.met, {}, by_second)->second;
   if (first.places.size() - least * first.met.size() >= first.teams() / 2)
     return {};
   auto idle = first.points;
@@ -106,7 +106,7 @@ part_numbers by_stages(std::span<const staged_match> matches) {
     return numbered(first, parts);
   constexpr std::size_t smallest = 4;
   std::erase_if(parts, [](const phase& x) { return x.teams() < smallest || !x.is_round_robin(); });
-  const auto leader = std::ranges::max_element(first.points, {}, second)->first;
+  const auto leader = std::ranges::max_element(first.points, {}, by_second)->first;
   if (std::ranges::none_of(parts, [leader](auto& x) { return x.points.contains(leader); }))
     return {};
   return numbered(first, parts);

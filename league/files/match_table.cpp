@@ -91,7 +91,7 @@ private:
     std::string list;
     for (std::size_t i = 0; i < std::min(widest->cells.size(), most); ++i)
       if (!widest->at(i).empty())
-        list += (list.empty() ? "" : ", ") + quoted(widest->at(i));
+        list += (list.empty() ? "" : ", ") + in_quotes(widest->at(i));
     return "; row " + std::to_string(widest->number) + " has " + list;
   }
 
@@ -100,12 +100,12 @@ private:
     for (const auto& [what, name] : choice_.columns) {
       const auto meant = column_called(what);
       if (!meant)
-        return "there is no column " + quoted(what) + " to say; there are " + list_of_columns();
+        return "there is no column " + in_quotes(what) + " to say; there are " + list_of_columns();
       const auto words = name_words(name);
       const auto is_called = [&](const std::string& cell) { return name_words(cell) == words; };
       const auto at = std::find_if(row.cells.begin(), row.cells.end(), is_called);
       if (at == row.cells.end())
-        return "no row of the file has the heading " + quoted(name);
+        return "no row of the file has the heading " + in_quotes(name);
       columns[*meant] = static_cast<std::size_t>(at - row.cells.begin());
     }
     return std::nullopt;
@@ -145,7 +145,7 @@ private:
       return std::nullopt;
     const auto text = cell(*in_doubt, column::date);
     const auto day = read_written_day(text, first_year_);
-    return "in row " + std::to_string(in_doubt->number) + ", " + quoted(text) + " can be "
+    return "in row " + std::to_string(in_doubt->number) + ", " + in_quotes(text) + " can be "
            + day->day_first->to_string() + " or " + day->month_first->to_string()
            + ", and no other row tells; say whether the day or the month stands first";
   }
@@ -189,7 +189,7 @@ private:
 
   std::string heading(column what) const {
     const auto at = columns_.find(what);
-    return at == columns_.end() ? std::string{} : quoted(headings_.at(at->second));
+    return at == columns_.end() ? std::string{} : in_quotes(headings_.at(at->second));
   }
 
   // A row with one text alone names a round, a day or nothing that matters.
@@ -231,7 +231,7 @@ private:
     const auto text = cell(row, column::pairing);
     if (!text.empty() && !columns_.contains(column::home))
       leave_out(row, import_code::bad_name,
-                heading(column::pairing) + " is " + quoted(text)
+                heading(column::pairing) + " is " + in_quotes(text)
                   + ", which is not two teams; write them as Ash v Bay");
     else if (has_score(row) && read_written_day(cell(row, column::date), first_year_))
       leave_out(row, import_code::missing_field, "it has a score but no teams");
@@ -269,7 +269,7 @@ private:
       }
       if (std::count(name.begin(), name.end(), '"') % 2 != 0) {
         leave_out(row, import_code::bad_name,
-                  heading(what) + " is " + quoted(name) + ", with a quote that nothing closes");
+                  heading(what) + " is " + in_quotes(name) + ", with a quote that nothing closes");
         return false;
       }
       *field = name;
@@ -296,7 +296,7 @@ private:
       const auto date = day ? day->in(order_) : std::nullopt;
       if (!date && !read_state_phrase(text) && !is_unsettled(text)) {
         leave_out(row, import_code::bad_date,
-                  heading(column::date) + " is " + quoted(text)
+                  heading(column::date) + " is " + in_quotes(text)
                     + ", which is no day; write it as 2026-09-05");
         return false;
       }
@@ -311,7 +311,7 @@ private:
     const auto read = read_written_time(time);
     if (!read) {
       leave_out(row, import_code::bad_date,
-                heading(column::time) + " is " + quoted(time)
+                heading(column::time) + " is " + in_quotes(time)
                   + ", which is no time of day; write it as 15:00");
       return false;
     }
@@ -333,7 +333,7 @@ private:
       const auto state = read_written_score(text);
       if (!state || state->full_time) {
         leave_out(row, import_code::bad_score,
-                  heading(what) + " is " + quoted(text) + "; goals are a whole number from 0 to "
+                  heading(what) + " is " + in_quotes(text) + "; goals are a whole number from 0 to "
                     + std::to_string(max_goals) + ", or nothing in both columns");
         return false;
       }
@@ -370,7 +370,7 @@ private:
       if (!read) {
         const auto is_day = read_written_day(text, 2000).has_value();
         leave_out(row, import_code::bad_score,
-                  heading(column::score) + " is " + quoted(text)
+                  heading(column::score) + " is " + in_quotes(text)
                     + (is_day ? ", of which a spreadsheet has made a day; write it as text, 2:1"
                               : ", which is no score; write it as 2-1"));
         return false;

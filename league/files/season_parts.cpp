@@ -440,7 +440,7 @@ private:
     std::string names;
     std::size_t count = 0;
     for (const auto& part : parts_) {
-      names += (names.empty() ? "" : ", ") + quoted(part.label);
+      names += (names.empty() ? "" : ", ") + in_quotes(part.label);
       count += part.matches.size();
       found_.play_offs.insert(found_.play_offs.end(), part.matches.begin(), part.matches.end());
     }

@@ -121,8 +121,8 @@ private:
         return x.key == said->second || x.name == said->second || has(x.aliases, said->second);
       });
       if (known == league_.end())
-        found_.questions.push_back("The league has no team " + quoted(said->second) + ", which "
-                                   + quoted(teams_[i].name) + " shall be.");
+        found_.questions.push_back("The league has no team " + in_quotes(said->second) + ", which "
+                                   + in_quotes(teams_[i].name) + " shall be.");
       else
         take(i, static_cast<std::size_t>(known - league_.begin()));
     }
@@ -157,9 +157,9 @@ private:
       std::string similar;
       for (std::size_t known = 0; known < league_.size(); ++known)
         if (!is_taken_[known] && resembles(teams_[i], league_[known]))
-          similar += (similar.empty() ? "" : " or ") + quoted(league_[known].name);
+          similar += (similar.empty() ? "" : " or ") + in_quotes(league_[known].name);
       if (!similar.empty())
-        found_.questions.push_back("Is " + quoted(teams_[i].name) + " the team " + similar
+        found_.questions.push_back("Is " + in_quotes(teams_[i].name) + " the team " + similar
                                    + " of the league, or a new one?");
     }
   }

@@ -20,10 +20,6 @@ constexpr int first_known_year = 1850;
 constexpr int last_known_year = 2200;
 constexpr int minutes_of_day = 24 * 60;
 
-bool is_digit(char c) noexcept {
-  return c >= '0' && c <= '9';
-}
-
 std::optional<calendar_date> day_of(int year, int month, int day) noexcept {
   using namespace std::chrono;
   const year_month_day date{std::chrono::year{year},
@@ -74,20 +70,20 @@ int month_of_word(std::string_view word) {
 
 // -- the parts of a text --------------------------------------------------------------------------
 
-struct part {
+struct date_part {
   int number = 0;
   std::size_t digits = 0; // none in a word
   std::string word;       // lower case, without accents
   char after = '\0';      // what follows it
 };
 
-std::vector<part> parts_of(std::string_view text) {
+std::vector<date_part> parts_of(std::string_view text) {
   const auto kind_of = [](char c) {
     return is_digit(c)                                                           ? 1
            : std::string_view{" ./-,_'()\n\t"}.find(c) == std::string_view::npos ? 2
                                                                                  : 0;
   };
-  std::vector<part> parts;
+  std::vector<date_part> parts;
   for (std::size_t i = 0; i < text.size();) {
     const auto kind = kind_of(text[i]);
     const auto begin = i;
@@ -96,7 +92,7 @@ std::vector<part> parts_of(std::string_view text) {
     if (kind == 0)
       continue;
     const auto piece = text.substr(begin, i - begin);
-    part found;
+    date_part found;
     found.after = i < text.size() ? text[i] : '\0';
     if (kind == 2) {
       const auto words = name_words(piece);
@@ -110,7 +106,7 @@ std::vector<part> parts_of(std::string_view text) {
   return parts;
 }
 
-int full_year(const part& year) {
+int full_year(const date_part& year) {
   constexpr int century_turn = 70;
   return year.digits > 2 ? year.number : year.number + (year.number < century_turn ? 2000 : 1900);
 }
@@ -127,7 +123,7 @@ written_day certain_day(std::optional<calendar_date> day) {
   return out;
 }
 
-std::optional<written_day> day_with_month_name(const std::vector<part>& numbers, int month,
+std::optional<written_day> day_with_month_name(const std::vector<date_part>& numbers, int month,
                                                int first_year) {
   if (numbers.size() == 1 && first_year > 0) {
     auto out = certain_day(day_of(year_in_season(first_year, month), month, numbers[0].number));
@@ -141,7 +137,7 @@ std::optional<written_day> day_with_month_name(const std::vector<part>& numbers,
     day_of(full_year(numbers[year_first ? 0 : 1]), month, numbers[year_first ? 1 : 0].number));
 }
 
-std::optional<written_day> day_of_numbers(const std::vector<part>& numbers, int first_year) {
+std::optional<written_day> day_of_numbers(const std::vector<date_part>& numbers, int first_year) {
   if (numbers.size() == 1 && numbers[0].digits == 8)
     return certain_day(
       day_of(numbers[0].number / 10'000, numbers[0].number / 100 % 100, numbers[0].number % 100));
@@ -316,8 +312,8 @@ calendar_date day_of_serial(int days) {
           static_cast<int>(static_cast<unsigned>(date.day()))};
 }
 
-written_time time_of_part(double part) {
-  const auto minutes = static_cast<int>(std::lround(part * minutes_of_day)) % minutes_of_day;
+written_time time_of_part(double date_part) {
+  const auto minutes = static_cast<int>(std::lround(date_part * minutes_of_day)) % minutes_of_day;
   return {minutes / 60, minutes % 60, std::nullopt};
 }
 
@@ -337,7 +333,7 @@ std::optional<written_day> read_written_day(std::string_view text, int first_yea
   auto parts = parts_of(text.substr(0, time ? time->begin : text.size()));
   if (time)
     std::ranges::move(parts_of(text.substr(time->end)), std::back_inserter(parts));
-  std::vector<part> numbers;
+  std::vector<date_part> numbers;
   int month = 0;
   auto is_numeric = false;
   for (std::size_t i = 0; i < parts.size(); ++i) {
@@ -365,8 +361,9 @@ std::optional<written_time> read_written_time(std::string_view text) {
   text = trimmed(text);
   // "0.30" is half past midnight, "0.625" and "0.75" are parts of a day.
   const auto is_clock = text.size() == 4 && text[2] < '6';
-  if (const auto part = plain_number(text); part && *part > 0 && *part < 1 && !is_clock)
-    return time_of_part(*part);
+  if (const auto date_part = plain_number(text);
+      date_part && *date_part > 0 && *date_part < 1 && !is_clock)
+    return time_of_part(*date_part);
   if (auto found = time_at(text, 0, ":.hH")) {
     take_rest(text, *found);
     return is_time(found->time) ? std::optional{found->time} : std::nullopt;

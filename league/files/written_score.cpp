@@ -1,5 +1,6 @@
 #include "league/files/written_score.hpp"
 
+#include "league/file_text.hpp"
 #include "league/match_reader.hpp"
 #include "league/team_names.hpp"
 
@@ -104,10 +105,6 @@ bool is_among(std::string_view list, std::string_view text) {
   for (const auto& word : name_words(text))
     joined += word;
   return list.find(joined + ' ') != std::string_view::npos;
-}
-
-bool is_digit(char c) noexcept {
-  return c >= '0' && c <= '9';
 }
 
 // Two numbers with a sign between them, and the word that follows.

@@ -14,20 +14,19 @@ log_rate::log_rate(double logarithm) noexcept
   // nop
 }
 
-goal_draws::goal_draws(double low_score_correction) {
+goal_draws::goal_draws(double correction) {
   constexpr auto per_unit = static_cast<double>(log_rate::levels_per_unit);
-  assert(low_score_correction <= 0 && low_score_correction * league::max_goal_rate > -1);
+  assert(correction <= 0 && correction * league::max_goal_rate > -1);
   lowest_
     = static_cast<std::int32_t>(std::ceil(league::logarithm(league::min_goal_rate) * per_unit));
   const auto highest
     = static_cast<std::int32_t>(std::floor(league::logarithm(league::max_goal_rate) * per_unit));
   // A level stands for the rates up to the next one, and is their middle.
   for (auto level = lowest_; level < highest; ++level)
-    levels_.push_back(
-      level_for(league::exponential((level + 0.5) / per_unit), low_score_correction));
+    levels_.push_back(level_for(league::exponential((level + 0.5) / per_unit), correction));
 }
 
-goal_draws::rate_level goal_draws::level_for(double rate, double low_score_correction) {
+goal_draws::rate_level goal_draws::level_for(double rate, double correction) {
   constexpr auto size = league::max_drawn_goals + 1;
   constexpr auto column_height = std::int64_t{1} << height_bits;
   constexpr auto whole = column_height * size;
@@ -48,7 +47,7 @@ goal_draws::rate_level goal_draws::level_for(double rate, double low_score_corre
   *std::max_element(weights.begin(), weights.end()) += rest;
 
   rate_level made;
-  made.corrected = static_cast<std::uint32_t>(std::lround(-low_score_correction * rate * 0x1.0p16));
+  made.corrected = static_cast<std::uint32_t>(std::lround(-correction * rate * 0x1.0p16));
   // The columns are as many as the numbers of goals and are filled one after the other: the poorest
   // number gets its column's rest from the richest.
   std::array<bool, size> is_done{};

@@ -17,7 +17,7 @@ namespace touchline::timetable {
 namespace {
 
 /// What a file may hold wrong, thrown to `read_robinx`, which turns it into its error.
-struct refusal {
+struct bad_instance {
   std::string reason;
 };
 
@@ -25,7 +25,7 @@ std::uint32_t number_in(std::string_view text, const std::string& where) {
   std::uint32_t value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error != std::errc{} || end != text.data() + text.size())
-    throw refusal{where + " is \"" + std::string{text} + "\" and should be a whole number"};
+    throw bad_instance{where + " is \"" + std::string{text} + "\" and should be a whole number"};
   return value;
 }
 
@@ -46,7 +46,8 @@ public:
   robinx_instance read(const pugi::xml_document& document) {
     const auto root = document.child("Instance");
     if (!root)
-      throw refusal{"the file has no element Instance: it is no instance of the RobinX format"};
+      throw bad_instance{
+        "the file has no element Instance: it is no instance of the RobinX format"};
     found_.name = root.child("MetaData").child("InstanceName").text().as_string();
     read_resources(root.child("Resources"));
     read_format(root.child("Structure").child("Format"));
@@ -54,7 +55,7 @@ public:
       for (const auto one : group.children())
         read_constraint(one);
     if (found_.rules.rules.size() > most_rules)
-      throw refusal{"the file has more than " + std::to_string(most_rules) + " constraints"};
+      throw bad_instance{"the file has more than " + std::to_string(most_rules) + " constraints"};
     return std::move(found_);
   }
 
@@ -67,8 +68,8 @@ private:
     read_things(resources.child("Slots"), "slot", "slotGroup", most_slots, found_.slots,
                 slot_groups_);
     if (found_.teams.size() < 2)
-      throw refusal{"the file has " + std::to_string(found_.teams.size())
-                    + " teams and should have at least 2"};
+      throw bad_instance{"the file has " + std::to_string(found_.teams.size())
+                         + " teams and should have at least 2"};
   }
 
   static void read_things(const pugi::xml_node& list, const char* kind, const char* group_name,
@@ -77,9 +78,9 @@ private:
       const auto id
         = number_in(one.attribute("id").as_string(), std::string{"the id of a "} + kind);
       if (id != names.size())
-        throw refusal{std::string{"the ids of the "} + kind + "s are not 0, 1, 2 and so on"};
+        throw bad_instance{std::string{"the ids of the "} + kind + "s are not 0, 1, 2 and so on"};
       if (id >= most)
-        throw refusal{"the file has more than " + std::to_string(most) + " " + kind + "s"};
+        throw bad_instance{"the file has more than " + std::to_string(most) + " " + kind + "s"};
       names.emplace_back(one.attribute("name").as_string());
       auto named = std::string{one.attribute(group_name).as_string()};
       if (named.empty())
@@ -97,21 +98,21 @@ private:
     rules.meetings
       = number_in(format.child("numberRoundRobin").text().as_string("2"), "numberRoundRobin");
     if (rules.meetings < 1 || rules.meetings > most_meetings)
-      throw refusal{"numberRoundRobin is " + std::to_string(rules.meetings) + " and should be 1 to "
-                    + std::to_string(most_meetings)};
+      throw bad_instance{"numberRoundRobin is " + std::to_string(rules.meetings)
+                         + " and should be 1 to " + std::to_string(most_meetings)};
     const auto circle = rules.teams % 2 == 0 ? rules.teams - 1 : rules.teams;
     if (rules.slots < circle * rules.meetings)
-      throw refusal{std::to_string(rules.teams) + " teams that meet "
-                    + std::to_string(rules.meetings) + " times need "
-                    + std::to_string(circle * rules.meetings) + " slots, and the file has "
-                    + std::to_string(rules.slots)};
+      throw bad_instance{std::to_string(rules.teams) + " teams that meet "
+                         + std::to_string(rules.meetings) + " times need "
+                         + std::to_string(circle * rules.meetings) + " slots, and the file has "
+                         + std::to_string(rules.slots)};
     rules.halves = std::string_view{format.child("gameMode").text().as_string()} == "P";
     if (rules.halves && (rules.meetings != 2 || rules.has_rests()))
-      throw refusal{"gameMode P is supported for two meetings in as few slots as possible"};
+      throw bad_instance{"gameMode P is supported for two meetings in as few slots as possible"};
   }
 
-  static refusal unknown_member(const std::string& where, const std::string& id,
-                                const std::string& why) {
+  static bad_instance unknown_member(const std::string& where, const std::string& id,
+                                     const std::string& why) {
     return {where + " has " + id + why};
   }
 
@@ -141,7 +142,7 @@ private:
     auto found
       = members(one, "teams" + suffix, "teamGroups" + suffix, team_groups_, found_.teams.size());
     if (found.empty())
-      throw refusal{std::string{one.name()} + " names no teams" + suffix};
+      throw bad_instance{std::string{one.name()} + " names no teams" + suffix};
     return found;
   }
 
@@ -157,8 +158,8 @@ private:
       return venue::away;
     if (text == "HA")
       return venue::either;
-    throw refusal{std::string{attribute} + " of " + one.name() + " is \"" + std::string{text}
-                  + "\" and should be H, A or HA"};
+    throw bad_instance{std::string{attribute} + " of " + one.name() + " is \"" + std::string{text}
+                       + "\" and should be H, A or HA"};
   }
 
   static std::uint32_t value(const pugi::xml_node& one, const char* attribute,
@@ -174,8 +175,8 @@ private:
     made.hard = std::string_view{one.attribute("type").as_string("HARD")} == "HARD";
     made.weight = value(one, "penalty", 1);
     if (made.weight > most_weight)
-      throw refusal{"the penalty of " + std::string{kind} + " is more than "
-                    + std::to_string(most_weight)};
+      throw bad_instance{"the penalty of " + std::string{kind} + " is more than "
+                         + std::to_string(most_weight)};
     made.slots = slots(one);
     made.least = value(one, "min", 0);
     made.most = value(one, "max", unlimited);
@@ -212,8 +213,9 @@ private:
       made.kind = rule_kind::apart;
       made.teams = teams(one, "");
     } else {
-      throw refusal{"the constraint " + std::string{kind}
-                    + " is not supported; known are CA1, CA2, CA3, CA4, GA1, BR1, BR2, FA2, SE1"};
+      throw bad_instance{
+        "the constraint " + std::string{kind}
+        + " is not supported; known are CA1, CA2, CA3, CA4, GA1, BR1, BR2, FA2, SE1"};
     }
     add(one, std::move(made));
   }
@@ -243,11 +245,12 @@ private:
     for (const auto& meeting : parts_of(one.attribute("meetings").as_string(), ';')) {
       const auto both = parts_of(meeting, ',');
       if (both.size() != 2)
-        throw refusal{"meetings of GA1 has \"" + meeting + "\" and should have pairs such as 0,5"};
+        throw bad_instance{"meetings of GA1 has \"" + meeting
+                           + "\" and should have pairs such as 0,5"};
       const auto home = number_in(both[0], "meetings of GA1");
       const auto away = number_in(both[1], "meetings of GA1");
       if (home >= found_.teams.size() || away >= found_.teams.size() || home == away)
-        throw refusal{"meetings of GA1 has \"" + meeting + "\", which are no two teams"};
+        throw bad_instance{"meetings of GA1 has \"" + meeting + "\", which are no two teams"};
       add_once(found, {static_cast<team_number>(home), static_cast<team_number>(away)});
     }
     return found;
@@ -297,7 +300,7 @@ tl::expected<robinx_instance, std::string> read_robinx(std::string_view text) {
   }
   try {
     return instance_reader{}.read(document);
-  } catch (const refusal& refused) {
+  } catch (const bad_instance& refused) {
     return tl::unexpected{refused.reason};
   }
 }

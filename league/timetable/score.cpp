@@ -15,7 +15,7 @@ amount excess(amount count, amount least, amount most) {
   return std::max<amount>(0, count - most) + std::max<amount>(0, least - count);
 }
 
-bool contains(const std::vector<team_number>& teams, team_number team) {
+bool is_among(const std::vector<team_number>& teams, team_number team) {
   return std::find(teams.begin(), teams.end(), team) != teams.end();
 }
 
@@ -84,7 +84,7 @@ private:
       const auto home = match.home == team;
       if ((one.where == venue::home && !home) || (one.where == venue::away && home))
         continue;
-      if (!one.opponents.empty() && !contains(one.opponents, home ? match.away : match.home))
+      if (!one.opponents.empty() && !is_among(one.opponents, home ? match.away : match.home))
         continue;
       if (!in_slots || slots_[match.slot])
         counted.push_back(match);

@@ -4,7 +4,7 @@
 touchline_protos(node_protos nodes/cluster cluster replica store_query)
 target_link_libraries(touchline_node_protos PUBLIC touchline_catalogue)
 
-touchline_room(cluster ACTORS
+touchline_room(cluster HEADERS actor
   SOURCES
     client_actor.cpp
     cluster_map.cpp

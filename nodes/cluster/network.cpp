@@ -77,7 +77,7 @@ namespace touchline::nodes {
 
 namespace {
 
-struct certificate_files {
+struct tls_files {
   std::string ca;
   std::string certificate;
   std::string key;
@@ -116,7 +116,7 @@ size_t nodes_beside(const configuration& config, uint32_t id) {
 /// that it reads before it has loaded what uses them.
 class network_config : public caf::actor_system_config {
 public:
-  network_config(const configuration& config, const certificate_files& files,
+  network_config(const configuration& config, const tls_files& files,
                  cluster::tls_failures failures, size_t processes) {
     load<caf::io::middleman>();
     load<caf::openssl::manager>();
@@ -143,7 +143,7 @@ std::unique_ptr<caf::actor_system_config> make_caf_config(const configuration& c
     add(out->content["caf"].as_dictionary(), config.caf);
     return out;
   }
-  certificate_files files;
+  tls_files files;
   if (const auto& tls = config.cluster->tls)
     files = {tls->ca, tls->certificate_of(id), tls->key_of(id)};
   return std::make_unique<network_config>(config, files, cluster::tls_failures::logged,
@@ -155,7 +155,7 @@ std::unique_ptr<caf::actor_system_config> make_client_caf_config(const configura
                                                                  const std::string& certificate,
                                                                  const std::string& key) {
   // Such a program has sentences for its user, and no log.
-  return std::make_unique<network_config>(config, certificate_files{ca, certificate, key},
+  return std::make_unique<network_config>(config, tls_files{ca, certificate, key},
                                           cluster::tls_failures::kept, 1);
 }
 

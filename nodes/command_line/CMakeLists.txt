@@ -1,5 +1,5 @@
 # nodes/command_line/: the program: its options, and one file for each family of commands.
-touchline_room(command_line ACTORS
+touchline_room(command_line HEADERS cold
   SOURCES
     account_command_line.cpp
     account_commands.cpp
@@ -25,7 +25,6 @@ touchline_room(command_line ACTORS
     shell_command_line.cpp
     simulation_command.cpp
     terminal_page.cpp
-  ALONE
     backup_commands.cpp
     fixtures_command.cpp
     forecast_command.cpp

@@ -18,7 +18,7 @@ namespace touchline::nodes {
 
 namespace {
 
-int print(const std::string& text) {
+int print_forecast(const std::string& text) {
   std::cout << text << std::flush;
   return std::cout ? 0 : fail("Standard output cannot be written.");
 }
@@ -121,8 +121,8 @@ int print_outlook(const outlook_request& request, const arguments& args) {
   if (!found)
     return fail(found.error());
   const forecast_heading about{season, material->by.outcome, request.options};
-  return print(request.each_match ? format_matches(about, *found, options->format)
-                                  : format_forecast(about, *found, options->format));
+  return print_forecast(request.each_match ? format_matches(about, *found, options->format)
+                                           : format_forecast(about, *found, options->format));
 }
 
 std::shared_ptr<outlook_request> add_outlook(CLI::App& command, arguments& args) {
@@ -181,7 +181,7 @@ int evaluate_files(const std::vector<std::string>& files, const arguments& args)
                 "played.");
   for (auto& note : found.notes)
     std::cerr << note << '\n';
-  return print(args.format == "json" ? evaluation_json(found) : evaluation_text(found));
+  return print_forecast(args.format == "json" ? evaluation_json(found) : evaluation_text(found));
 }
 
 void add_evaluate(CLI::App& forecast, arguments& args, chosen_command& chosen) {

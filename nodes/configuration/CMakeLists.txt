@@ -1,5 +1,5 @@
 # nodes/configuration/: what a file or an option can set.
-touchline_room(configuration ACTORS
+touchline_room(configuration HEADERS cold
   SOURCES
     cluster_configuration.cpp
     configuration.cpp

@@ -6,6 +6,9 @@
 #include <cstdio>
 
 // It checks its own layout with types defined inside of sizeof, which C++ does not allow.
+#ifdef __clang__
+#pragma clang diagnostic ignored "-Wkeyword-macro"
+#endif
 #define static_assert(...) // NOLINT
 extern "C" {
 #include <raft.h>

@@ -20,6 +20,7 @@ list(TRANSFORM protos PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE proto_files
 set(field_texts ${CMAKE_CURRENT_BINARY_DIR}/written_texts.cpp)
 add_executable(field_texts_generator field_texts_generator.cpp)
 target_link_libraries(field_texts_generator PRIVATE protobuf::libprotobuf touchline_warnings)
+touchline_precompiled(field_texts_generator protobuf)
 add_custom_command(
   OUTPUT ${field_texts}
   COMMAND protobuf::protoc -I${PROJECT_SOURCE_DIR} --include_imports --include_source_info
@@ -29,7 +30,7 @@ add_custom_command(
   DEPENDS field_texts_generator ${proto_files}
   COMMENT "The catalogue's fields in words" VERBATIM)
 
-touchline_room(front ACTORS
+touchline_room(front HEADERS actor
   SOURCES
     account_list.cpp
     answer_schemas.cpp
@@ -65,9 +66,6 @@ touchline_room(front ACTORS
     shown_leagues.cpp
     worker.cpp
     written_records.cpp
-    ${field_texts}
-    ${page_content}
-  ALONE
     cluster_resource.cpp
     credentials.cpp
     event_request.cpp
@@ -75,13 +73,16 @@ touchline_room(front ACTORS
     fixture_draft.cpp
     forecast_resource.cpp
     front_service.cpp
-    http_reading.cpp
-    http_server.cpp
     mail_links.cpp
-    message_body.cpp
     minutes_resource.cpp
     operation_response.cpp
     reading_links.cpp
     season_history.cpp
     season_import.cpp
+  ALONE
+    http_reading.cpp
+    http_server.cpp
+    message_body.cpp
+    ${field_texts}
+    ${page_content}
   LINKS touchline_mail)

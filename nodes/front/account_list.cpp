@@ -28,7 +28,7 @@ struct page_request {
   std::size_t limit = max_listed_accounts;
 };
 
-tl::unexpected<problem> wrong(ErrorCode code, std::string detail, std::string field = {}) {
+tl::unexpected<problem> wrong_listing(ErrorCode code, std::string detail, std::string field = {}) {
   problem out;
   out.code = code;
   out.detail = std::move(detail);
@@ -39,29 +39,29 @@ tl::unexpected<problem> wrong(ErrorCode code, std::string detail, std::string fi
 tl::expected<page_request, problem> read_request(const http_request& request) {
   auto parameters = query_parameters(request.query);
   if (!parameters)
-    return wrong(INVALID_ARGUMENT, "The query of the URL cannot be decoded.");
+    return wrong_listing(INVALID_ARGUMENT, "The query of the URL cannot be decoded.");
   page_request out;
   for (auto& [name, value] : *parameters) {
     if (name == "pyramid") {
       if (auto why = check_key("The pyramid", value))
-        return wrong(INVALID_ARGUMENT, *why, name);
+        return wrong_listing(INVALID_ARGUMENT, *why, name);
       out.pyramid = value;
     } else if (name == "after") {
       if (auto why = check_account(value))
-        return wrong(INVALID_ARGUMENT, *why, name);
+        return wrong_listing(INVALID_ARGUMENT, *why, name);
       out.after = value;
     } else if (name == "limit") {
       const auto* end = value.data() + value.size();
       auto [stop, failed] = std::from_chars(value.data(), end, out.limit);
       if (failed != std::errc{} || stop != end || out.limit == 0 || out.limit > max_listed_accounts)
-        return wrong(INVALID_ARGUMENT,
-                     "The limit is a number from 1 to " + std::to_string(max_listed_accounts) + '.',
-                     name);
+        return wrong_listing(
+          INVALID_ARGUMENT,
+          "The limit is a number from 1 to " + std::to_string(max_listed_accounts) + '.', name);
     } else {
-      return wrong(INVALID_ARGUMENT,
-                   "There is no parameter " + excerpt(name)
-                     + " here; there are pyramid, after and limit.",
-                   excerpt(name));
+      return wrong_listing(INVALID_ARGUMENT,
+                           "There is no parameter " + excerpt(name)
+                             + " here; there are pyramid, after and limit.",
+                           excerpt(name));
     }
   }
   return out;
@@ -106,8 +106,9 @@ http_response list_accounts(const http_request& request, const Grant& holder,
     = holder.role() == TEAM_OWNER && asked->pyramid == pyramid_of_account(holder.account());
   if (!sees_all(holder, asked->pyramid) && !sees_own)
     return response_of(
-      wrong(FORBIDDEN, "The account " + excerpt(holder.account())
-                         + " may not list accounts; an administrator lists those of his pyramid.")
+      wrong_listing(FORBIDDEN,
+                    "The account " + excerpt(holder.account())
+                      + " may not list accounts; an administrator lists those of his pyramid.")
         .value());
   auto prefix = std::string{identity_prefix};
   if (!asked->pyramid.empty())
@@ -119,7 +120,8 @@ http_response list_accounts(const http_request& request, const Grant& holder,
     auto wanted = asked->limit - out["accounts"].size();
     auto addresses = store.addresses(prefix, after, wanted);
     if (!addresses)
-      return response_of(wrong(UNAVAILABLE, "The accounts cannot be read at the moment.").value());
+      return response_of(
+        wrong_listing(UNAVAILABLE, "The accounts cannot be read at the moment.").value());
     for (auto& details : details_of(*addresses, client)) {
       if (sees_own && !shares_team(details, holder))
         continue;
@@ -146,7 +148,7 @@ tl::expected<bool, problem> has_active_account(const storage::store& store,
   for (std::string after;;) {
     auto addresses = store.addresses(identity_prefix, after, max_listed_accounts);
     if (!addresses)
-      return wrong(UNAVAILABLE, "The accounts cannot be read at the moment.");
+      return wrong_listing(UNAVAILABLE, "The accounts cannot be read at the moment.");
     if (std::ranges::any_of(details_of(*addresses, client), &AccountDetails::active))
       return true;
     if (addresses->size() < max_listed_accounts)

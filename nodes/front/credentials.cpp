@@ -25,14 +25,6 @@ constexpr std::array password_fields{
   credential_field{"password", "string", true, "The present one"},
   credential_field{"new_password", "string", true, "The next one"}};
 
-problem wrong(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return out;
-}
-
 http_response done(const json& body) {
   http_response out;
   out.body = body.dump();

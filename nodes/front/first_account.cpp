@@ -27,14 +27,6 @@ constexpr std::array fields{
   credential_field{"name", "string", true, "What the holder is called"},
   credential_field{"password", "string", true, "The first one"}};
 
-problem wrong(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return out;
-}
-
 /// Of this league alone: one that is begun anew in the same place has another.
 std::string code_of(const nodes::league_access& league, const nodes::identity_key& key) {
   auto node = league.store().meta("node");

@@ -19,7 +19,7 @@ namespace {
 
 using nlohmann::json;
 
-tl::unexpected<problem> wrong(std::string detail, std::string field = {}) {
+tl::unexpected<problem> wrong_draft(std::string detail, std::string field = {}) {
   problem out;
   out.detail = std::move(detail);
   out.field = std::move(field);
@@ -53,8 +53,9 @@ json unmet_json(const nodes::drafted_list& made) {
 tl::expected<draft_request, problem> read_draft_request(const http_request& request) {
   auto body = json::parse(request.body, nullptr, false);
   if (!body.is_object())
-    return wrong("Wishes are posted as JSON: {\"wishes\": \"twelve clubs, Saturdays at three, from "
-                 "5 September\"}.");
+    return wrong_draft(
+      "Wishes are posted as JSON: {\"wishes\": \"twelve clubs, Saturdays at three, from "
+      "5 September\"}.");
   draft_request out;
   for (auto& [name, value] : body.items()) {
     if (name == "wishes" && value.is_string())
@@ -68,13 +69,14 @@ tl::expected<draft_request, problem> read_draft_request(const http_request& requ
              && value <= max_draft_seconds)
       out.seconds = value.get<uint64_t>();
     else
-      return wrong("A draft is made of \"wishes\", a text, and if wanted \"teams\", a list of "
-                   "names, \"seed\", a whole number, and \"seconds\", 1 to "
-                     + std::to_string(max_draft_seconds) + '.',
-                   name);
+      return wrong_draft(
+        "A draft is made of \"wishes\", a text, and if wanted \"teams\", a list of "
+        "names, \"seed\", a whole number, and \"seconds\", 1 to "
+          + std::to_string(max_draft_seconds) + '.',
+        name);
   }
   if (out.wishes.empty())
-    return wrong("There are no wishes.", "wishes");
+    return wrong_draft("There are no wishes.", "wishes");
   return out;
 }
 
@@ -98,7 +100,7 @@ http_response run_draft(nodes::league_access& league, const std::string& key,
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
   auto made = nodes::draft_list(asked.wishes, std::move(about), today, how);
   if (!made)
-    return response_of(wrong(made.error(), "wishes").value());
+    return response_of(wrong_draft(made.error(), "wishes").value());
   http_response out;
   out.body = json{{"list", nodes::to_json(made->list)},
                   {"playable", timetable::is_playable(made->wishes, made->draft)},

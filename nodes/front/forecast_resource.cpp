@@ -18,10 +18,10 @@ namespace touchline::front {
 
 namespace {
 
+using nlohmann::ordered_json;
 using nodes::forecast_material;
-using json = nlohmann::ordered_json;
 
-problem wrong(std::string detail, std::string field) {
+problem wrong_parameter(std::string detail, std::string field) {
   problem out;
   out.detail = std::move(detail);
   out.field = std::move(field);
@@ -77,13 +77,13 @@ tl::expected<outlook_query, problem> read_query(const http_request& request,
   constexpr int usual_days = 7;
   auto parameters = query_parameters(request.query);
   if (!parameters)
-    return tl::unexpected{wrong("The query of the URL cannot be decoded.", {})};
+    return tl::unexpected{wrong_parameter("The query of the URL cannot be decoded.", {})};
   outlook_query out{{from.seasons, from.season, from.by, from.play_offs, {}, {}, {}, usual_days},
                     {}};
   out.question.options.runs = max_forecast_runs;
   for (auto& [name, value] : *parameters) {
     if (auto why = take(name, value, from, out.question))
-      return tl::unexpected{wrong(*why, name)};
+      return tl::unexpected{wrong_parameter(*why, name)};
     out.key.append(name).append("=").append(value).append("\n");
   }
   return out;
@@ -94,11 +94,11 @@ tl::expected<std::string, problem> forecast_text(const forecast_material& from,
                                                  const forecast::forecast_question& question) {
   auto found = forecast::forecast_season(question);
   if (!found)
-    return tl::unexpected{wrong(found.error(), "if")};
+    return tl::unexpected{wrong_parameter(found.error(), "if")};
   const nodes::forecast_heading about{from.seasons[from.season], from.by.outcome, question.options};
-  auto out = json::parse(format_forecast(about, *found, nodes::output_format::json));
+  auto out = ordered_json::parse(format_forecast(about, *found, nodes::output_format::json));
   out["upcoming"]
-    = json::parse(format_matches(about, *found, nodes::output_format::json))["upcoming"];
+    = ordered_json::parse(format_matches(about, *found, nodes::output_format::json))["upcoming"];
   return out.dump();
 }
 

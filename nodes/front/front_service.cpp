@@ -55,14 +55,6 @@ constexpr uint32_t letters_at_once = 5;
 /// Counts minutes where a rate limiter counts seconds.
 constexpr int64_t letter_slowness = 60;
 
-problem wrong(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return out;
-}
-
 http_response text(std::string body, const char* type) {
   http_response out;
   out.body = std::move(body);
@@ -891,9 +883,9 @@ std::map<std::string, std::string> front_service::grounds_of(const FixtureList& 
     TeamGet get;
     get.set_league(list.league());
     get.set_team(host);
-    client->post("ground/" + host, get, [&ground = ground](const answer& x) {
+    client->post("ground/" + host, get, [&stadium = ground](const answer& x) {
       if (TeamDetails details; x.ok() && details.ParseFromString(x.body))
-        ground = details.stadium();
+        stadium = details.stadium();
     });
   }
   client->finish();

@@ -18,14 +18,6 @@ namespace {
 
 using nlohmann::json;
 
-problem wrong(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return out;
-}
-
 template <class Number>
 bool read_number(const std::string& text, Number& out) {
   const auto* end = text.data() + text.size();

@@ -18,7 +18,7 @@ namespace {
 
 /// Bytes of a description, and matches or teams in it.
 constexpr size_t max_description_bytes = 300;
-constexpr size_t max_listed = 5;
+constexpr size_t max_in_preview = 5;
 
 constexpr const char* between = " \u00b7 ";
 constexpr const char* dash = "\u2013";
@@ -101,9 +101,9 @@ std::vector<const Fixture*> around_now(std::vector<const Fixture*> all) {
   auto open = std::ranges::find_if(all, [](const Fixture* x) { return !x->has_score(); });
   const auto played = static_cast<size_t>(open - all.begin());
   const auto coming = all.size() - played;
-  const auto before = std::min(played, max_listed - std::min(coming, max_listed / 2));
+  const auto before = std::min(played, max_in_preview - std::min(coming, max_in_preview / 2));
   all.erase(all.begin(), all.begin() + static_cast<ptrdiff_t>(played - before));
-  all.resize(std::min(all.size(), max_listed));
+  all.resize(std::min(all.size(), max_in_preview));
   return all;
 }
 
@@ -155,7 +155,7 @@ page_head head_of(const page_address&, const LeagueTable& table) {
   out.title = league_title(table.league(), table.league_name(), table.season());
   std::vector<std::string> places;
   for (auto& x : table.rows()) {
-    if (places.size() == max_listed)
+    if (places.size() == max_in_preview)
       break;
     places.push_back(std::to_string(x.position()) + ". " + x.name() + ' '
                      + std::to_string(x.points()));

@@ -55,4 +55,12 @@ problem problem_of(const refusal& why) {
   return out;
 }
 
+problem wrong(ErrorCode code, std::string detail, std::string field) {
+  problem out;
+  out.code = code;
+  out.detail = std::move(detail);
+  out.field = std::move(field);
+  return out;
+}
+
 } // namespace touchline::front

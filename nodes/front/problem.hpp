@@ -33,4 +33,7 @@ http_response response_of(const problem& what);
 /// The problem of a refusal from further inside.
 problem problem_of(const refusal& why);
 
+/// A problem that a front finds itself; `field` is the one of the request that causes it.
+problem wrong(ErrorCode code, std::string detail, std::string field = {});
+
 } // namespace touchline::front

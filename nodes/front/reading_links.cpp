@@ -151,8 +151,8 @@ http_response add_link(const http_request& request, const Grant& holder,
     return response_of(made.error());
   auto out = link_json(*made);
   out["key"] = link_key(key, holder.account(), made->account(), made->invitation());
-  constexpr unsigned created = 201;
-  return done_with(out, created);
+  constexpr unsigned created_status = 201;
+  return done_with(out, created_status);
 }
 
 http_response list_links(const http_request& request, const Grant& holder, actors::client& client) {

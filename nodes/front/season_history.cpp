@@ -25,14 +25,6 @@ namespace {
 using actors::fixture_manager;
 using nlohmann::json;
 
-problem wrong(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return out;
-}
-
 struct page_request {
   /// 0 for the newest.
   uint64_t before = 0;

@@ -19,7 +19,8 @@ using nlohmann::json;
 
 constexpr unsigned unsupported_media_type = 415;
 
-tl::unexpected<problem> wrong(std::string detail, std::string field = {}, unsigned status = 0) {
+tl::unexpected<problem> wrong_import(std::string detail, std::string field = {},
+                                     unsigned status = 0) {
   problem out;
   out.status = status;
   out.detail = std::move(detail);
@@ -37,15 +38,16 @@ tl::expected<std::pair<std::string, std::string>, problem> read_pair(const std::
                                                                      const std::string& text) {
   const auto equals = text.rfind('=');
   if (equals == 0 || equals == std::string::npos)
-    return wrong("The parameter " + name + " is two names with = between them, as in "
-                   + (name == "team" ? "team=Ash%20Town%3Dash" : "column=home%3DClub%20A") + '.',
-                 name);
+    return wrong_import("The parameter " + name + " is two names with = between them, as in "
+                          + (name == "team" ? "team=Ash%20Town%3Dash" : "column=home%3DClub%20A")
+                          + '.',
+                        name);
   return std::pair{text.substr(0, equals), text.substr(equals + 1)};
 }
 
 tl::expected<bool, problem> read_truth(const std::string& name, const std::string& text) {
   if (text != "true" && text != "false")
-    return wrong("The parameter " + name + " is true or false.", name);
+    return wrong_import("The parameter " + name + " is true or false.", name);
   return text == "true";
 }
 
@@ -70,13 +72,15 @@ tl::expected<void, problem> read_choice(const std::string& name, const std::stri
     }
   if (name == "dates") {
     if (value != "day" && value != "month")
-      return wrong("The parameter dates is day or month: what stands first in 05/09/2026.", name);
+      return wrong_import("The parameter dates is day or month: what stands first in 05/09/2026.",
+                          name);
     choice.reading.order
       = value == "day" ? league::day_order::day_first : league::day_order::month_first;
   }
   if (name == "meetings") {
     if (value.size() != 1 || value[0] < '1' || value[0] > '4')
-      return wrong("The parameter meetings is 1 to 4: how often every two teams meet.", name);
+      return wrong_import("The parameter meetings is 1 to 4: how often every two teams meet.",
+                          name);
     choice.reading.meetings = static_cast<size_t>(value[0] - '0');
   }
   if (name == "team" || name == "column") {
@@ -100,17 +104,17 @@ std::string list_of_parameters() {
 
 tl::expected<posted_file, problem> read_parameters(const http_request& request) {
   auto parameters = query_parameters(request.query);
-  constexpr unsigned bad_request = 400;
+  constexpr unsigned bad_request_status = 400;
   if (!parameters)
-    return wrong("The query of the URL cannot be decoded.", {}, bad_request);
+    return wrong_import("The query of the URL cannot be decoded.", {}, bad_request_status);
   posted_file out;
   for (auto& [name, value] : *parameters) {
     if (std::ranges::count(parameter_names, name) == 0)
-      return wrong("There is no parameter " + excerpt(name) + " here; there are "
-                     + list_of_parameters() + '.',
-                   excerpt(name));
+      return wrong_import("There is no parameter " + excerpt(name) + " here; there are "
+                            + list_of_parameters() + '.',
+                          excerpt(name));
     if (auto why = check_name("The parameter " + name, value))
-      return wrong(*why, name);
+      return wrong_import(*why, name);
     if (auto done = read_choice(name, value, out); !done)
       return tl::unexpected{done.error()};
   }
@@ -126,9 +130,10 @@ tl::expected<posted_file, problem> read_undo(const http_request& request, posted
   const auto& choice = asked.choice;
   if (!request.body.empty() || asked.is_preview || check_key("", choice.league)
       || check_key("", choice.season))
-    return wrong("An import is taken back without a file or a preview, by the keys of its season: "
-                 "?undo=newest&into=sunday.1&season=2026-27.",
-                 "undo");
+    return wrong_import(
+      "An import is taken back without a file or a preview, by the keys of its season: "
+      "?undo=newest&into=sunday.1&season=2026-27.",
+      "undo");
   asked.targets.push_back({choice.league, choice.season, {}});
   return asked;
 }
@@ -164,30 +169,31 @@ tl::expected<posted_file, problem> read_import(const http_request& request) {
   if (!file->undo.empty())
     return read_undo(request, std::move(*file));
   if (request.header("content-type").starts_with("multipart/"))
-    return wrong("The body is the file itself, not a form with a file in it.", "Content-Type",
-                 unsupported_media_type);
+    return wrong_import("The body is the file itself, not a form with a file in it.",
+                        "Content-Type", unsupported_media_type);
   if (file->name.empty() && file->choice.reading.name.empty()
       && request.header("content-type").starts_with("text/csv"))
-    return wrong("CSV does not say which season it is; say it, as in "
-                 "?name=English%20Premier%20League%202022/23.",
-                 "name");
+    return wrong_import("CSV does not say which season it is; say it, as in "
+                        "?name=English%20Premier%20League%202022/23.",
+                        "name");
   auto contents = league::read_seasons(
     request.body, file->name.empty() ? std::string{"The body"} : file->name, file->choice.reading);
   if (!contents) {
     const auto& why = contents.error();
-    return wrong(why.message,
-                 why.match > 0 ? "matches[" + std::to_string(why.match - 1) + ']' : std::string{});
+    return wrong_import(why.message, why.match > 0
+                                       ? "matches[" + std::to_string(why.match - 1) + ']'
+                                       : std::string{});
   }
   file->contents = std::move(*contents);
   file->choice.points = file->contents.points;
   for (auto& season : file->contents.seasons) {
     auto target = nodes::target_of(season, file->choice);
     if (!target)
-      return wrong(target.error());
+      return wrong_import(target.error());
     for (auto& why : {check_key("The league's key", target->league),
                       check_key("The season's key", target->season)})
       if (why)
-        return wrong(*why, "into");
+        return wrong_import(*why, "into");
     file->targets.push_back(std::move(*target));
   }
   return file;

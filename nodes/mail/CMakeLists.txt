@@ -1,10 +1,9 @@
 # nodes/mail/: letters to people, written and handed to a mail server.
-touchline_room(mail ACTORS
+touchline_room(mail HEADERS cold
   SOURCES
     header_text.cpp
     letter.cpp
     subscription_key.cpp
-  ALONE
     league_news.cpp
     letter_writer.cpp
     mail_role.cpp

@@ -1,5 +1,5 @@
 # nodes/records/: what is stored, read back: records, flows, states, and whether it all adds up.
-touchline_room(records ACTORS
+touchline_room(records HEADERS actor
   SOURCES
     audit.cpp
     flow_json.cpp
@@ -10,7 +10,6 @@ touchline_room(records ACTORS
     state_replay.cpp
     stored_flows.cpp
     stored_state.cpp
-  ALONE
     directory_copy.cpp
     kick_off.cpp
     known_seasons.cpp

@@ -16,7 +16,7 @@ namespace {
 using storage::result;
 using visitor = std::function<void(const std::string& address, const Record& record)>;
 
-constexpr size_t page = 1'000;
+constexpr size_t flows_per_page = 1'000;
 /// A dead letter may have a mebibyte.
 constexpr size_t letter_page = 64;
 
@@ -50,13 +50,13 @@ result<void> visit_stream(const storage::store& from, const std::string& address
 result<void> visit_all(const storage::store& from, const std::string& part, const visitor& visit) {
   std::string after;
   for (;;) {
-    auto addresses = from.addresses({}, after, page);
+    auto addresses = from.addresses({}, after, flows_per_page);
     if (!addresses)
       return tl::unexpected{addresses.error()};
     for (auto& address : *addresses)
       if (auto done = visit_stream(from, address, 1, part, visit); !done)
         return done;
-    if (addresses->size() < page)
+    if (addresses->size() < flows_per_page)
       return {};
     after = addresses->back();
   }
@@ -315,13 +315,13 @@ result<std::vector<open_step>> read_open_steps(const storage::store& from) {
   std::map<std::string, inbox_marks> known;
   std::string after;
   for (;;) {
-    auto marks = from.outbox(after, page);
+    auto marks = from.outbox(after, flows_per_page);
     if (!marks)
       return tl::unexpected{marks.error()};
     for (auto& mark : *marks)
       if (auto done = add_undelivered(from, mark, known, out); !done)
         return tl::unexpected{done.error()};
-    if (marks->size() < page)
+    if (marks->size() < flows_per_page)
       break;
     after = marks->back().address;
   }

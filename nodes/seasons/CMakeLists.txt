@@ -1,5 +1,5 @@
 # nodes/seasons/: plays seasons and pyramids, and shows their tables.
-touchline_room(seasons ACTORS
+touchline_room(seasons HEADERS cold
   SOURCES
     amount_text.cpp
     drawn_result.cpp
@@ -20,7 +20,6 @@ touchline_room(seasons ACTORS
     simulated_league.cpp
     table_format.cpp
     update_text.cpp
-  ALONE
     fixture_matching.cpp
     forecast_format.cpp
     forecast_material.cpp

@@ -6,8 +6,6 @@ namespace touchline::nodes {
 
 namespace {
 
-using nlohmann::json;
-
 constexpr size_t shown_lines = 10;
 
 std::string counted(size_t count, const char* one, const char* several) {
@@ -42,8 +40,8 @@ void add_list(std::string& out, const List& list, const std::string& title) {
     out += "  and " + std::to_string(list.size() - shown_lines) + " more\n";
 }
 
-json json_of(const std::vector<match_change>& list) {
-  auto out = json::array();
+nlohmann::json json_of(const std::vector<match_change>& list) {
+  auto out = nlohmann::json::array();
   for (auto& x : list)
     out.push_back(
       {{"number", x.number}, {"match", x.match}, {"before", x.before}, {"after", x.after}});
@@ -87,9 +85,9 @@ std::string undo_text(const update_report& x) {
   return out.empty() ? "There was nothing to take back.\n" : out;
 }
 
-json update_json(const season_update& update) {
+nlohmann::json update_json(const season_update& update) {
   const auto& x = update.report;
-  auto left_out = json::array();
+  auto left_out = nlohmann::json::array();
   for (auto& fault : x.left_out)
     left_out.push_back({{"place", fault.place}, {"reason", fault.reason}});
   return {{"league", update.league},

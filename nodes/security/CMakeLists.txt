@@ -1,5 +1,5 @@
 # nodes/security/: accounts, passwords, tokens, certificates.
-touchline_room(security ACTORS
+touchline_room(security HEADERS actor
   SOURCES
     account_roles.cpp
     authentication.cpp

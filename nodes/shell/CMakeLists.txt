@@ -1,5 +1,5 @@
 # nodes/shell/: the terminal program.
-touchline_room(shell ACTORS
+touchline_room(shell HEADERS cold
   SOURCES
     action_family.cpp
     actor_family.cpp

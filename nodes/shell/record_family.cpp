@@ -19,8 +19,8 @@ using nlohmann::json;
 using result = tl::expected<report, std::string>;
 
 /// Records and flows that a command shows when nothing else is said, and at most.
-constexpr uint64_t usual_rows = 100;
-constexpr uint64_t max_rows = 100'000;
+constexpr uint64_t usual_records = 100;
+constexpr uint64_t max_records = 100'000;
 
 // -- history --------------------------------------------------------------------------------------
 
@@ -124,7 +124,7 @@ result show_minutes(session& with, const invocation& how) {
   nodes::minute_filter wanted;
   wanted.match = static_cast<uint32_t>(how.number("--match", 0));
   wanted.team = how.value("--team");
-  wanted.limit = std::clamp<uint64_t>(how.number("--limit", usual_rows), 1, nodes::max_minutes);
+  wanted.limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, nodes::max_minutes);
   auto minutes
     = nodes::read_minutes(with.store(), "fixture-manager/" + league + '/' + *season, wanted);
   if (!minutes)
@@ -155,7 +155,7 @@ result show_history(session& with, const invocation& how) {
   if (*last == 0)
     return tl::unexpected{"There is no entity " + address + "; `actors " + address
                           + "*` lists those that are."};
-  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_rows), 1, max_rows);
+  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
   auto to = std::min(how.number("--to", *last), *last);
   // Without a beginning the newest records are shown.
   auto from = std::max<uint64_t>(how.number("--from", to >= limit ? to - limit + 1 : 1), 1);
@@ -229,7 +229,7 @@ result show_flows(session& with, const invocation& how) {
     return tl::unexpected{
       std::string{"A flow is completed, running or overdue, or it lost a step (lost)."}};
   auto counts = nodes::count_flows(*flows, now_ms);
-  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_rows), 1, max_rows);
+  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
   auto listed = nodes::choose_flows(*flows, state, limit, now_ms);
   report out{nodes::flows_json(counts, listed, now_ms), text_table{{{"State"},
                                                                     {"Began (UTC)", false, 12},
@@ -280,7 +280,7 @@ tl::expected<DeadLetter, std::string> find_letter(session& with, const std::stri
 
 result list_letters(session& with, const invocation& how) {
   constexpr size_t page = 64;
-  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_rows), 1, max_rows);
+  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
   report out{json::array(), text_table{{{"Id"},
                                         {"Message"},
                                         {"From", false, 10},

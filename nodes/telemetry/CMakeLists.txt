@@ -1,5 +1,5 @@
 # nodes/telemetry/: metrics, traces, and what the process itself costs.
-touchline_room(telemetry ACTORS
+touchline_room(telemetry HEADERS actor
   SOURCES
     otlp_json.cpp
     process_limits.cpp

@@ -7,12 +7,13 @@
 
 namespace touchline::nodes {
 
-void show_gauge(caf::actor_system& system, const char* name, const char* help, uint64_t value) {
+void show_gauge(caf::actor_system& system, std::string_view name, std::string_view help,
+                uint64_t value) {
   system.metrics().gauge_singleton("touchline", name, help)->value(static_cast<int64_t>(value));
 }
 
-void show_gauge(caf::actor_system& system, uint32_t partition, const char* name, const char* help,
-                uint64_t value) {
+void show_gauge(caf::actor_system& system, uint32_t partition, std::string_view name,
+                std::string_view help, uint64_t value) {
   system.metrics()
     .gauge_family("touchline", name, {"partition"}, help)
     ->get_or_add({{"partition", std::to_string(partition)}})
@@ -26,7 +27,8 @@ void show_trouble(caf::actor_system& system, std::string_view kind, int64_t coun
     ->value(count);
 }
 
-void show_total(caf::actor_system& system, const char* name, const char* help, uint64_t value) {
+void show_total(caf::actor_system& system, std::string_view name, std::string_view help,
+                uint64_t value) {
   auto* x = system.metrics().counter_singleton("touchline", name, help, "1", true);
   if (auto more = static_cast<int64_t>(value) - x->value(); more > 0)
     x->inc(more);

@@ -102,21 +102,21 @@ RC_BOOST_PROP(shares_add_up_to_the_amount_and_follow_the_position, ()) {
 RC_BOOST_PROP(what_sponsors_pay_is_what_teams_are_sent_and_only_once, ()) {
   const auto teams = *number(2, 9);
   const auto deals = *number(0, 5);
-  sponsors context;
+  sponsors manager;
   std::map<std::string, int64_t> expected;
   for (int i = 0; i < deals; ++i) {
     auto deal = any_deal(i, teams);
-    context.take(deal);
+    manager.take(deal);
     expected[deal.sponsor()] = owed(deal, teams);
   }
   std::map<std::string, int64_t> sent;
   for (auto times : {1, 2})
-    for (auto& message : context.take(final_table(teams)).messages) {
+    for (auto& message : manager.take(final_table(teams)).messages) {
       RC_ASSERT(times == 1);
       for (auto& item : static_cast<const SponsorPay&>(*message.body).items())
         sent[item.sponsor()] += item.amount().minor_units();
     }
-  for (auto& deal : context.now.deals()) {
+  for (auto& deal : manager.now.deals()) {
     const auto& details = deal.details();
     RC_ASSERT(details.paid_minor_units() == expected[details.sponsor()]);
     RC_ASSERT(sent[details.sponsor()] == expected[details.sponsor()]);

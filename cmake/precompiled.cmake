@@ -1,0 +1,54 @@
+# Headers of other libraries that are compiled once. None of Touchline's own: whoever changes one would compile everything again.
+#
+#   standard   the standard library and JSON
+#   protobuf   the standard library and Protobuf
+#   actor      all of these, CAF and the log
+#   cold       the same, for rooms that no command passes on its way to the disk: optimised for size, which compiles faster
+#   test       the same and Boost.Test, not optimised
+set(touchline_library_headers ${PROJECT_SOURCE_DIR}/cmake/precompiled_algorithm.hpp
+  <tl/expected.hpp> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
+  <functional> <iostream> <map> <memory> <mutex> <numeric> <optional> <set> <span> <sstream> <string> <thread> <unordered_map>
+  <variant> <vector>)
+set(touchline_standard_headers ${touchline_library_headers} ${PROJECT_SOURCE_DIR}/cmake/precompiled_json.hpp)
+set(touchline_protobuf_headers ${touchline_library_headers}
+  <caf/error.hpp> <caf/sec.hpp> <caf/type_id.hpp> <google/protobuf/descriptor.pb.h> <google/protobuf/extension_set.h>
+  <google/protobuf/generated_message_reflection.h> <google/protobuf/map_field_inl.h> <google/protobuf/message.h>
+  <google/protobuf/repeated_field.h>)
+set(touchline_actor_headers ${touchline_standard_headers} ${touchline_protobuf_headers}
+  <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp> <caf/send.hpp>
+  <spdlog/spdlog.h> <future>)
+set(touchline_cold_headers ${touchline_actor_headers})
+set(touchline_test_headers ${touchline_actor_headers} <boost/test/unit_test.hpp> <random> <regex>)
+
+set(touchline_cold_options $<$<CONFIG:Release>:-Os>)
+set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK=)
+
+# GCC 12 warns about strings of its own library once their headers are precompiled, because it forgets that they are system
+# headers.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  set(touchline_precompiled_warnings -Wno-array-bounds -Wno-maybe-uninitialized -Wno-restrict -Wno-stringop-overflow
+    -Wno-stringop-overread)
+endif()
+
+# touchline_precompiled(TARGET SET): the target takes the headers of a set, and is compiled as they were.
+function(touchline_precompiled target set)
+  set(headers touchline_${set}_headers)
+  if(NOT TARGET ${headers})
+    add_library(${headers} OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
+    target_link_libraries(${headers} PRIVATE touchline_warnings CAF::core protobuf::libprotobuf nlohmann_json::nlohmann_json
+      tl::expected)
+    if(<spdlog/spdlog.h> IN_LIST ${headers})
+      target_link_libraries(${headers} PRIVATE spdlog::spdlog)
+    endif()
+    target_compile_options(${headers} PRIVATE ${touchline_${set}_options})
+    target_precompile_headers(${headers} PRIVATE ${${headers}})
+  endif()
+  target_precompile_headers(${target} REUSE_FROM ${headers})
+  target_compile_options(${target} PRIVATE ${touchline_${set}_options} ${touchline_precompiled_warnings})
+  if(<spdlog/spdlog.h> IN_LIST ${headers})
+    target_link_libraries(${target} PRIVATE spdlog::spdlog)
+  endif()
+  if(<caf/error.hpp> IN_LIST ${headers})
+    target_link_libraries(${target} PRIVATE CAF::core protobuf::libprotobuf)
+  endif()
+endfunction()
