@@ -65,6 +65,7 @@ set(league_sources
   timetable/score.cpp
   timetable/season_calendar.cpp
   timetable/season_draft.cpp
+  timetable/shared_grounds.cpp
   timetable/spoken_dates.cpp
   timetable/wish_reader.cpp
   timetable/wish_rules.cpp)

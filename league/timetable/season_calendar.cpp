@@ -25,6 +25,10 @@ std::int64_t slot_of(calendar_day day) {
   return week * 2 + (since_friday - week * 7 >= 4 ? 1 : 0);
 }
 
+std::string how_often(std::uint32_t meetings) {
+  return meetings == 1 ? "once" : meetings == 2 ? "twice" : std::to_string(meetings) + " times";
+}
+
 class calendar_planner {
 public:
   explicit calendar_planner(const season_wishes& wishes) : wishes_{wishes} {}
@@ -162,7 +166,7 @@ private:
   std::string too_short(std::uint32_t rounds) const {
     const auto missing = rounds - open_slots();
     auto out = std::to_string(wishes_.teams.size()) + " teams that meet "
-               + std::to_string(wishes_.meetings) + " times play " + std::to_string(rounds)
+               + how_often(wishes_.meetings) + " play " + std::to_string(rounds)
                + " rounds, and from " + day_text(wishes_.first) + " to "
                + day_text(wishes_.last.value_or(wishes_.first + longest_season))
                + " there are only " + std::to_string(open_slots()) + " weekends to play on: "
@@ -173,7 +177,7 @@ private:
     if (wishes_.midweek.empty())
       out += ", allow midweek rounds (\"midweek: Wednesday 19:30\")";
     if (wishes_.meetings > 1)
-      out += ", or let teams meet " + std::to_string(wishes_.meetings - 1) + " times";
+      out += ", or let teams meet " + how_often(wishes_.meetings - 1);
     return out + ".";
   }
 

@@ -10,6 +10,7 @@
 #include "league/timetable/first_timetable.hpp"
 #include "league/timetable/score.hpp"
 #include "league/timetable/season_calendar.hpp"
+#include "league/timetable/shared_grounds.hpp"
 #include "league/timetable/wish_rules.hpp"
 
 namespace touchline::timetable {
@@ -183,9 +184,10 @@ private:
   std::uint64_t badness(pairing match, const playing_time& time) const {
     constexpr std::uint64_t impossible = 1'000'000;
     const auto* named = naming(match, time.day);
-    if (named != nullptr)
+    if (named != nullptr && named->kind != wish_kind::listed)
       return 0;
-    std::uint64_t sum = time.named_only ? impossible : 1;
+    // A listed match keeps its day, unless a wish has closed that since.
+    std::uint64_t sum = named != nullptr ? 0 : time.named_only ? impossible : 1;
     for (const auto& one : wishes_.wishes)
       if (keeps_off(one, match, time.day))
         sum += one.must ? impossible : std::uint64_t{10} * one.weight;
@@ -195,12 +197,16 @@ private:
   /// Gives each match of a slot its day: those with the fewest days first, as long as their grounds
   /// have room.
   void choose_days(std::size_t slot, const std::vector<pairing>& matches,
-                   std::map<std::pair<std::string, calendar_day>, std::uint32_t>& taken,
                    std::vector<drafted_match>& found) const {
     constexpr std::uint64_t full = 100'000'000;
     const auto& times = slots_[slot].times;
     auto order = matches;
-    const auto choices = [&](pairing match) {
+    // Kick-offs on each ground and day.
+    std::map<std::pair<const wish*, calendar_day>, std::vector<std::uint32_t>> taken;
+    const auto choices = [&](pairing match) -> std::ptrdiff_t {
+      if (std::ranges::any_of(times,
+                              [&](auto& time) { return naming(match, time.day) != nullptr; }))
+        return 0;
       return std::count_if(times.begin(), times.end(), [&](const playing_time& time) {
         return badness(match, time) < full / 100;
       });
@@ -210,26 +216,29 @@ private:
     for (const auto match : order) {
       const auto* ground = ground_of(match.home);
       const auto value = [&](const playing_time& time) {
-        const auto used = ground == nullptr ? taken.end() : taken.find({ground->ground, time.day});
-        return badness(match, time)
-               + (ground != nullptr && used != taken.end() && used->second >= ground->number ? full
-                                                                                             : 0);
+        const auto is_full
+          = ground != nullptr
+            && taken[{ground, time.day}].size() >= room_on(wishes_, *ground, time.day);
+        return badness(match, time) + (is_full ? full : 0);
       };
       const auto& best
         = *std::min_element(times.begin(), times.end(), [&](const auto& one, const auto& other) {
             return value(one) < value(other);
           });
       const auto* named = naming(match, best.day);
-      const auto kick_off = named != nullptr && named->kick_off ? *named->kick_off : best.kick_off;
-      if (ground != nullptr)
-        ++taken[{ground->ground, best.day}];
+      auto& others = taken[{ground, best.day}];
+      auto kick_off = best.kick_off;
+      if (named != nullptr && named->kick_off)
+        kick_off = *named->kick_off;
+      else if (ground != nullptr)
+        kick_off = free_kick_off(wishes_, *ground, best.day, kick_off, others);
+      others.push_back(kick_off);
       found.push_back({best.day, kick_off, 0, match.home, match.away,
                        ground == nullptr ? std::string{} : ground->ground});
     }
   }
 
   void write_matches(const placed_matches& placed, season_draft& made) {
-    std::map<std::pair<std::string, calendar_day>, std::uint32_t> taken;
     std::uint32_t round = 0;
     for (std::size_t slot = 0; slot < slots_.size(); ++slot) {
       std::vector<pairing> matches;
@@ -239,7 +248,7 @@ private:
       if (matches.empty())
         continue;
       std::vector<drafted_match> chosen;
-      choose_days(slot, matches, taken, chosen);
+      choose_days(slot, matches, chosen);
       ++round;
       std::sort(chosen.begin(), chosen.end(), [](const auto& one, const auto& other) {
         return std::pair{one.day, one.home} < std::pair{other.day, other.home};
@@ -264,6 +273,13 @@ private:
       for (const auto& match : one.matches)
         places.insert(place_of_.at({match.home, match.away, match.slot}));
     }
+    // Rules know weekends: a match that goes to another day of its own has moved all the same.
+    for (std::size_t number = 0; number < wishes_.wishes.size(); ++number)
+      if (const auto& one = wishes_.wishes[number];
+          one.kind == wish_kind::listed && std::ranges::none_of(made.matches, [&](auto& x) {
+            return pairing{x.home, x.away} == one.match && one.days.front().contains(x.day);
+          }))
+        by_wish.try_emplace(number);
     for (const auto& [wish, places] : by_wish)
       made.unmet.push_back({wish, {places.begin(), places.end()}, {}});
   }

@@ -1,3 +1,4 @@
+#include "league/timetable/shared_grounds.hpp"
 #include "league/timetable/wishes.hpp"
 
 #include <algorithm>
@@ -149,7 +150,7 @@ public:
     found_.teams = std::move(teams);
   }
 
-  season_wishes read(std::string_view text) {
+  season_wishes read(std::string_view text, const known_grounds& grounds) {
     if (text.size() > most_wish_bytes)
       throw refusal{"the wishes are longer than " + std::to_string(most_wish_bytes) + " bytes"};
     constexpr auto mark = "\xef\xbb\xbf"sv;
@@ -179,7 +180,10 @@ public:
     each(&wish_reader::read_season);
     // Other wishes name the grounds.
     each(&wish_reader::read_ground);
+    add_known_grounds(grounds, found_);
+    each(&wish_reader::check_ground);
     each(&wish_reader::read_wish);
+    close_full_grounds(found_);
     add_usual_wishes();
     return std::move(found_);
   }
@@ -416,6 +420,13 @@ private:
       add_ground(made_of(one, wish_kind::ground), one.value);
   }
 
+  void check_ground(const entry& one) {
+    for (const auto& x : found_.wishes)
+      if (x.kind == wish_kind::ground && x.line == one.line && x.teams.empty())
+        throw refusal{"no team is known to play at " + x.ground + "; name its teams, as in \""
+                      + x.ground + " = " + joined({found_.teams[0], found_.teams[1]}, 2) + "\""};
+  }
+
   void read_wish(const entry& one) {
     switch (one.meaning) {
       case key::closed:
@@ -529,26 +540,41 @@ private:
                   + found_.teams[0] + " - " + found_.teams[1] + " on 26 December\""};
   }
 
-  /// "Recreation Ground = Ashby Town, Barton Rovers (2 a day)".
+  /// "Recreation Ground = Ashby Town, Barton Rovers (2 a day)", or "Moor Lane (3 pitches)".
   void add_ground(wish made, std::string value) {
     made.number = 1;
     if (const auto open = value.rfind('('); open != std::string::npos && value.ends_with(')')) {
       made.number = number_within(
         plain(std::string_view{value}.substr(open + 1, value.size() - open - 2)), "(2 a day)");
+      made.has_pitches = plain(value.substr(open)).find("pitch") != std::string::npos;
       value = trimmed(std::string_view{value}.substr(0, open));
     }
     const auto equals = value.find('=');
-    if (equals == std::string::npos || made.number == 0)
+    if (equals == 0 || value.empty() || made.number == 0)
       throw refusal{"a ground has a name, its teams and how many matches it takes in a day, as in "
                     "\"Recreation Ground = Ashby Town, Barton Rovers (1 a day)\""};
     made.ground = trimmed(std::string_view{value}.substr(0, equals));
-    made.teams = some_teams(trimmed(std::string_view{value}.substr(equals + 1)));
-    for (const auto& other : found_.wishes)
-      for (const auto team : made.teams)
-        if (other.kind == wish_kind::ground
-            && std::find(other.teams.begin(), other.teams.end(), team) != other.teams.end())
-          throw refusal{found_.teams[team] + " has the ground " + other.ground + " already"};
-    add(std::move(made));
+    if (equals != std::string::npos)
+      made.teams = some_teams(trimmed(std::string_view{value}.substr(equals + 1)));
+    wish* same = nullptr;
+    for (auto& other : found_.wishes) {
+      const auto is_there
+        = [&](team_number team) { return std::ranges::count(other.teams, team) > 0; };
+      if (plain(other.ground) == plain(made.ground)) {
+        same = &other;
+        std::erase_if(made.teams, is_there);
+      } else if (const auto team = std::ranges::find_if(made.teams, is_there);
+                 team != made.teams.end()) {
+        throw refusal{found_.teams[*team] + " has the ground " + other.ground + " already"};
+      }
+    }
+    if (same == nullptr)
+      return add(std::move(made));
+    // A ground in two lines is one ground.
+    same->teams.insert(same->teams.end(), made.teams.begin(), made.teams.end());
+    same->number = std::max(same->number, made.number);
+    same->has_pitches = same->has_pitches || made.has_pitches;
+    same->text += "; " + made.text;
   }
 
   // -- what is there from the start ---------------------------------------------------------------
@@ -591,9 +617,10 @@ private:
 } // namespace
 
 tl::expected<season_wishes, std::string> read_wishes(std::string_view text, calendar_day today,
-                                                     std::vector<std::string> teams) {
+                                                     std::vector<std::string> teams,
+                                                     const known_grounds& grounds) {
   try {
-    return wish_reader{today, std::move(teams)}.read(text);
+    return wish_reader{today, std::move(teams)}.read(text, grounds);
   } catch (const refusal& refused) {
     return tl::unexpected{refused.reason};
   }

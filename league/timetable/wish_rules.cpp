@@ -4,6 +4,8 @@
 #include <numeric>
 #include <utility>
 
+#include "league/timetable/shared_grounds.hpp"
+
 namespace touchline::timetable {
 
 namespace {
@@ -205,18 +207,24 @@ private:
   /// A ground takes so many matches on each day. On a weekend with several days the matches that
   /// have only one of them are counted as well: that is enough for two days (Hall's theorem).
   void write_ground(const wish& one) {
-    if (one.teams.size() < 2)
+    if (one.teams.size() < 2 && one.bookings.empty())
       return;
     const auto matches = home_matches(one.teams);
     for (std::size_t slot = 0; slot < slots_.size(); ++slot) {
       const auto& times = slots_[slot].times;
-      limit(one, slot, matches, one.number * static_cast<std::uint32_t>(times.size()));
+      std::uint32_t room = 0;
+      for (const auto& time : times)
+        room += room_on(wishes_, one, time.day);
+      // A ground that others fill is closed by wishes of its own, which name them.
+      if (room == 0 && times.size() == 1)
+        continue;
+      limit(one, slot, matches, room);
       for (std::size_t only = 0; times.size() > 1 && only < times.size(); ++only) {
         std::vector<pairing> bound;
         for (const auto match : matches)
           if (days_left(match, slots_[slot]) == std::uint64_t{1} << only)
             bound.push_back(match);
-        limit(one, slot, bound, one.number);
+        limit(one, slot, bound, room_on(wishes_, one, times[only].day));
       }
     }
   }

@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -29,6 +30,24 @@ struct day_range {
 struct playing_day {
   std::chrono::weekday weekday;
   std::uint32_t kick_off = 0;
+};
+
+/// A match of another division on a ground.
+struct ground_booking {
+  std::string ground;
+  calendar_day day;
+  /// Minutes after midnight, when it is known.
+  std::optional<std::uint32_t> kick_off;
+  /// The name of the division, and the team that is at home.
+  std::string division;
+  std::string host;
+};
+
+/// What a league knows of its grounds before anybody wishes anything.
+struct known_grounds {
+  /// Where each team is at home, by its name.
+  std::map<std::string, std::string> of_team;
+  std::vector<ground_booking> bookings;
 };
 
 /// What a wish is about.
@@ -72,6 +91,10 @@ struct wish {
   std::vector<day_range> days;
   std::uint32_t number = 0;
   std::string ground;
+  /// Of a ground: its matches of a day begin together, each on a pitch of its own.
+  bool has_pitches = false;
+  /// Of a ground: what other divisions play there.
+  std::vector<ground_booking> bookings;
   /// Of a match, when it was given.
   std::optional<std::uint32_t> kick_off;
 };
@@ -101,6 +124,7 @@ inline constexpr std::size_t most_wish_lines = 8192;
 /// wishes that are there from the start, unless the text has others of their kind. The league has
 /// `teams` unless the text names others. Returns what is wrong as a sentence with its line.
 tl::expected<season_wishes, std::string> read_wishes(std::string_view text, calendar_day today,
-                                                     std::vector<std::string> teams = {});
+                                                     std::vector<std::string> teams = {},
+                                                     const known_grounds& grounds = {});
 
 } // namespace touchline::timetable

@@ -1,6 +1,7 @@
 #include "nodes/command_line/fixtures_command.hpp"
 
 #include "league/files/season_reader.hpp"
+#include "league/files/text_encoding.hpp"
 #include "league/timetable/annealing.hpp"
 #include "league/timetable/draft_text.hpp"
 #include "league/timetable/first_timetable.hpp"
@@ -9,6 +10,7 @@
 #include "league/timetable/season_draft.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/configuration/whole_file.hpp"
+#include "nodes/seasons/league_grounds.hpp"
 #include "nodes/seasons/wished_list.hpp"
 
 #include <chrono>
@@ -28,6 +30,7 @@ struct generation {
   std::string file;
   std::string output;
   std::string keep;
+  std::vector<std::string> beside;
   /// 0 for the usual time: 2 for wishes, 60 for an instance.
   uint64_t seconds = 0;
   uint64_t seed = 0;
@@ -144,26 +147,36 @@ int solve_instance(const generation& what, const std::string& text) {
                 found.value.hard == 0);
 }
 
-/// The list that is to be kept as far as it goes, as more wishes.
-tl::expected<std::string, std::string> read_kept(const generation& what) {
-  if (what.keep.empty())
-    return std::string{};
-  auto text = read_text(what.keep);
+tl::expected<league::season_file, std::string> read_list(const std::string& file) {
+  auto text = read_text(file);
   if (!text)
-    return text;
-  auto found = league::read_seasons(*text, what.keep, {});
+    return tl::unexpected{text.error()};
+  auto found = league::read_seasons(*text, file, {});
   if (!found)
     return tl::unexpected{found.error().message};
-  return '\n' + kept_lines(found->seasons.front());
+  return std::move(found->seasons.front());
 }
 
-int meet_wishes(const generation& what, const std::string& text) {
+int meet_wishes(const generation& what, std::string text) {
   constexpr uint64_t usual_seconds = 2;
-  auto kept = read_kept(what);
-  if (!kept)
-    return fail(kept.error());
+  if (!what.keep.empty()) {
+    auto kept = read_list(what.keep);
+    if (!kept)
+      return fail(kept.error());
+    text += '\n' + kept_lines(*kept);
+  }
+  timetable::known_grounds grounds;
+  for (auto& file : what.beside) {
+    auto other = read_list(file);
+    if (!other)
+      return fail(other.error());
+    const auto before = grounds.bookings.size();
+    add_bookings(*other, file, grounds);
+    if (grounds.bookings.size() == before)
+      return fail(file + " has no match with a day and a ground; give it a column \"ground\".");
+  }
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-  auto wishes = timetable::read_wishes(text + *kept, today);
+  auto wishes = timetable::read_wishes(text, today, {}, grounds);
   if (!wishes)
     return fail(what.file + ", " + wishes.error() + ".");
   auto output = open_output(what);
@@ -192,8 +205,13 @@ int generate(const generation& what) {
   auto text = read_text(what.file);
   if (!text)
     return fail(text.error());
-  return timetable::looks_like_robinx(*text) ? solve_instance(what, *text)
-                                             : meet_wishes(what, *text);
+  if (timetable::looks_like_robinx(*text))
+    return solve_instance(what, *text);
+  auto decoded = league::read_text(*text);
+  if (!decoded)
+    return fail(what.file + ' ' + decoded.error() + '.');
+  return timetable::looks_like_robinx(decoded->text) ? solve_instance(what, decoded->text)
+                                                     : meet_wishes(what, std::move(decoded->text));
 }
 
 } // namespace
@@ -212,6 +230,10 @@ void add_fixtures_command(CLI::App& app, chosen_command& chosen) {
   command->add_flag("--force", what->force, "Replace the file of --output if it is there");
   command->add_option("--keep", what->keep,
                       "A list (CSV or football.json) to change as little as possible");
+  command
+    ->add_option("--beside", what->beside,
+                 "The list of a division that shares grounds; may be repeated")
+    ->allow_extra_args(false);
   command->add_option("--seconds", what->seconds, "How long to search, about")
     ->check(CLI::Range(uint64_t{1}, longest));
   command->add_option("--seed", what->seed, "The same seed, the same list");

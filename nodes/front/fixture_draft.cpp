@@ -3,7 +3,7 @@
 #include "league/timetable/draft_text.hpp"
 #include "messages/values.hpp"
 #include "nodes/records/message_json.hpp"
-#include "nodes/seasons/season_client.hpp"
+#include "nodes/seasons/league_grounds.hpp"
 #include "nodes/seasons/wished_list.hpp"
 
 #include <algorithm>
@@ -85,20 +85,16 @@ http_response run_draft(nodes::league_access& league, const std::string& key,
   // Of this thread alone: whatever else the machine does comes first.
   constexpr int modest = 10;
   ::setpriority(PRIO_PROCESS, 0, modest);
-  nodes::season_client client{league};
-  FixtureListGet query;
-  query.set_league(key);
-  query.set_season(season);
-  nodes::wished_season about{key, season, asked.teams, {}};
-  if (auto known = client.read<FixtureList>(std::move(query)))
-    about.now = std::move(*known);
-  else if (known.error().code != NOT_FOUND)
-    return response_of(problem_of(known.error()));
+  auto about = nodes::read_wished_season(league, key, season);
+  if (!about)
+    return response_of(problem_of(about.error()));
+  if (!asked.teams.empty())
+    about->teams = asked.teams;
   timetable::draft_options how;
   how.seed = asked.seed;
   how.steps = asked.seconds * timetable::draft_steps_a_second;
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-  auto made = nodes::draft_list(asked.wishes, std::move(about), today, how);
+  auto made = nodes::draft_list(asked.wishes, *about, today, how);
   if (!made)
     return response_of(wrong_draft(made.error(), "wishes").value());
   http_response out;

@@ -24,6 +24,7 @@ touchline_room(seasons HEADERS cold
     forecast_format.cpp
     forecast_material.cpp
     import_rules.cpp
+    league_grounds.cpp
     league_material.cpp
     local_times.cpp
     rules_update.cpp

@@ -62,9 +62,20 @@ std::string kept_lines(const FixtureList& list, timetable::calendar_day today) {
   return out;
 }
 
+/// Where the list has a match of these teams, best of this day; empty for the ground of the hosts.
+std::string listed_ground(const std::optional<FixtureList>& list, const Fixture& match) {
+  const Fixture* found = nullptr;
+  if (list)
+    for (auto& x : list->fixtures())
+      if (x.home() == match.home() && x.away() == match.away()
+          && (!found || x.date() == match.date()))
+        found = &x;
+  return found ? found->ground() : std::string{};
+}
+
 FixtureListGenerate message_of(const drafted_list& made, const wished_season& about) {
   const auto& now = about.now;
-  std::map<std::string, std::string> keys;
+  const auto& keys = about.keys;
   FixtureListGenerate out;
   out.set_league(about.league);
   out.set_season(about.season);
@@ -75,8 +86,6 @@ FixtureListGenerate message_of(const drafted_list& made, const wished_season& ab
     // Decided since, by messages of their own.
     out.mutable_rules()->clear_adjustments();
     out.mutable_rules()->clear_withdrawn();
-    for (auto& x : now->teams())
-      keys[x.name()] = x.team();
   } else {
     out.mutable_rules()->set_meetings(made.wishes.meetings);
   }
@@ -94,7 +103,9 @@ FixtureListGenerate message_of(const drafted_list& made, const wished_season& ab
     fixture.set_time(timetable::time_text(x.kick_off));
     fixture.set_home(out.teams(x.home).team());
     fixture.set_away(out.teams(x.away).team());
-    fixture.set_ground(x.ground);
+    const auto own = about.grounds.of_team.find(made.wishes.teams[x.home]);
+    const auto is_own = own != about.grounds.of_team.end() && own->second == x.ground;
+    fixture.set_ground(is_own ? listed_ground(now, fixture) : x.ground);
   }
   return out;
 }
@@ -109,14 +120,13 @@ std::string kept_lines(const league::season_file& season) {
   return out;
 }
 
-tl::expected<drafted_list, std::string> draft_list(const std::string& text, wished_season about,
+tl::expected<drafted_list, std::string> draft_list(const std::string& text,
+                                                   const wished_season& about,
                                                    timetable::calendar_day today,
                                                    const timetable::draft_options& how) {
-  if (about.now && about.teams.empty())
-    for (auto& x : about.now->teams())
-      about.teams.push_back(x.name());
-  auto wishes = timetable::read_wishes(
-    about.now ? text + '\n' + kept_lines(*about.now, today) : text, today, about.teams);
+  auto wishes
+    = timetable::read_wishes(about.now ? text + '\n' + kept_lines(*about.now, today) : text, today,
+                             about.teams, about.grounds);
   if (!wishes)
     return tl::unexpected{"In the wishes, " + wishes.error() + '.'};
   auto draft = timetable::draft_season(*wishes, how);

@@ -9,6 +9,7 @@
 
 #include <tl/expected.hpp>
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -33,13 +34,17 @@ struct wished_season {
   std::string season;
   /// Names, unless the wishes have others.
   std::vector<std::string> teams;
+  /// Of the teams that the league has, by name.
+  std::map<std::string, std::string> keys;
   /// The list that there is. What was played stays, and so does the rest as far as it can.
   std::optional<FixtureList> now;
+  timetable::known_grounds grounds;
 };
 
 /// Makes a list for a season from a text of wishes. No match is put on a day before `today` when
 /// the season has begun. Errors are sentences.
-tl::expected<drafted_list, std::string> draft_list(const std::string& text, wished_season about,
+tl::expected<drafted_list, std::string> draft_list(const std::string& text,
+                                                   const wished_season& about,
                                                    timetable::calendar_day today,
                                                    const timetable::draft_options& how);
 

@@ -1,4 +1,5 @@
 // send, fixtures draft, season simulate, season replay.
+#include "league/files/text_encoding.hpp"
 #include "league/timetable/draft_text.hpp"
 #include "messages/catalogue.hpp"
 #include "messages/fixtures.hpp"
@@ -7,6 +8,7 @@
 #include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
+#include "nodes/seasons/league_grounds.hpp"
 #include "nodes/seasons/progress.hpp"
 #include "nodes/seasons/pyramid_player.hpp"
 #include "nodes/seasons/pyramid_report.hpp"
@@ -223,7 +225,13 @@ tl::expected<std::string, std::string> read_wishes_file(const std::string& file)
   text.resize(static_cast<size_t>(in.gcount()));
   if (text.empty())
     return tl::unexpected{"The file " + file + " is not there, or is empty."};
-  return text;
+  if (text.size() > timetable::most_wish_bytes)
+    return tl::unexpected{"The file " + file + " has more than "
+                          + std::to_string(timetable::most_wish_bytes) + " bytes."};
+  auto decoded = league::read_text(text);
+  if (!decoded)
+    return tl::unexpected{file + ' ' + decoded.error() + '.'};
+  return std::move(decoded->text);
 }
 
 /// The list becomes that of the season.
@@ -245,19 +253,16 @@ result draft_fixtures(session& with, const invocation& how) {
   auto text = read_wishes_file(how.argument(2));
   if (!text)
     return tl::unexpected{text.error()};
-  nodes::wished_season about{how.argument(0), how.argument(1), {}, {}};
-  FixtureListGet question;
-  question.set_league(about.league);
-  question.set_season(about.season);
-  if (auto known = with.read<FixtureList>(question))
-    about.now = std::move(*known);
+  auto about = nodes::read_wished_season(with.access(), how.argument(0), how.argument(1));
+  if (!about)
+    return tl::unexpected{with.explain(about.error())};
   timetable::draft_options search;
   search.seed = how.number("--seed", 0);
   search.steps = std::clamp<uint64_t>(how.number("--seconds", usual_seconds), 1, 3600)
                  * timetable::draft_steps_a_second;
   search.report = [&with](const timetable::search_progress&) { return !with.stopped(); };
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-  auto made = nodes::draft_list(*text, std::move(about), today, search);
+  auto made = nodes::draft_list(*text, *about, today, search);
   if (!made)
     return tl::unexpected{made.error()};
   report out{nodes::to_json(made->list)};

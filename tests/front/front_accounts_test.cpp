@@ -368,3 +368,29 @@ BOOST_AUTO_TEST_CASE(a_draft_records_nothing_and_the_history_says_who_decided) {
   BOOST_TEST(page["entries"].size() == 2u);
   BOOST_TEST(all.ask("en/boss", "GET", season + "/history?limit=x").status == 422);
 }
+
+BOOST_AUTO_TEST_CASE(no_stadium_has_two_matches_in_a_day_whatever_their_divisions) {
+  federation all;
+  const std::map<std::string, std::string> stadiums{
+    {"a1", "Moor Lane"}, {"b1", "The Rec"}, {"c1", "The Rec"},   {"d1", "Dock"},
+    {"e1", "Mill"},      {"f1", "Ford"},    {"a2", "Moor Lane"}, {"b2", "Hill"},
+    {"c2", "Weir"},      {"d2", "Dock"},    {"e2", "Hill"},      {"f2", "Quay"}};
+  for (auto& [team, stadium] : stadiums) {
+    const json body{{"team", team}, {"name", "Club " + team}, {"stadium", stadium}};
+    BOOST_TEST_REQUIRE(
+      all.ask("en/boss", "POST", "/v1/leagues/en." + team.substr(1) + "/teams", body.dump()).status
+      == 201);
+  }
+  std::set<std::pair<std::string, std::string>> taken;
+  for (const std::string league : {"en.1", "en.2"}) {
+    const auto path = "/v1/leagues/" + league + "/seasons/2026-27/fixtures";
+    const auto draft = all.ask("en/boss", "POST", path + "/draft",
+                               R"({"wishes": "from: 5 September 2026", "seconds": 1})");
+    BOOST_TEST_REQUIRE(draft.status == 200, draft.body);
+    const auto list = json::parse(draft.body)["list"];
+    for (auto& x : list["fixtures"])
+      taken.emplace(stadiums.at(x["home"]), x["date"]);
+    BOOST_TEST_REQUIRE(all.ask("en/boss", "POST", path, list.dump()).status == 202);
+  }
+  BOOST_TEST(taken.size() == 60u);
+}

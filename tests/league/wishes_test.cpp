@@ -191,11 +191,10 @@ BOOST_AUTO_TEST_CASE(a_season_that_is_too_short_says_what_would_have_to_give) {
   BOOST_REQUIRE(!draft);
   BOOST_TEST(
     draft.error()
-    == "12 teams that meet 2 times play 22 rounds, and from Sat 5 September 2026 to Sat 30 "
+    == "12 teams that meet twice play 22 rounds, and from Sat 5 September 2026 to Sat 30 "
        "January 2027 there are only 18 weekends to play on: 4 too few. Let the season begin "
        "earlier or end later, play on days of line 4 (winter break: 19 December to 9 "
-       "January), allow midweek rounds (\"midweek: Wednesday 19:30\"), or let teams meet 1 "
-       "times.");
+       "January), allow midweek rounds (\"midweek: Wednesday 19:30\"), or let teams meet once.");
 }
 
 BOOST_AUTO_TEST_CASE(wishes_that_contradict_each_other_are_named_and_no_others) {
@@ -261,3 +260,45 @@ BOOST_AUTO_TEST_CASE(cells_of_a_list_are_text_in_every_spreadsheet) {
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+
+BOOST_AUTO_TEST_CASE(matches_on_one_pitch_follow_one_another) {
+  const auto times_of = [](const std::string& more) {
+    const auto draft = draft_of(wishes_of("teams: A, B, C, D\nfrom: 5 September 2026\n" + more));
+    BOOST_TEST(draft.unmet.empty());
+    texts found{time_text(draft.matches[0].kick_off), time_text(draft.matches[1].kick_off)};
+    std::ranges::sort(found);
+    return found[0] + ' ' + found[1];
+  };
+  BOOST_TEST(times_of("ground: Rec = A, B, C, D (2 a day)") == "13:00 15:00");
+  BOOST_TEST(times_of("ground: Rec = A, B\nground: rec = B, C, D (2 a day)") == "13:00 15:00");
+  BOOST_TEST(times_of("ground: Rec = A, B, C, D (2 pitches)") == "15:00 15:00");
+  BOOST_TEST(times_of("days: Sunday 10:00, Sunday 11:15\nground: Rec = A, B, C, D (2 a day)")
+             == "10:00 11:15");
+  BOOST_TEST(error_of("teams: A, B\nfrom: 5 September\nground: Rec (2 a day)")
+             == "line 3: no team is known to play at Rec; name its teams, as in \"Rec = A, B\"");
+}
+
+BOOST_AUTO_TEST_CASE(a_ground_that_another_division_fills_is_named_in_the_contradiction) {
+  const known_grounds known{
+    {{"Ash", "Moor Lane"}},
+    {{"moor lane", calendar_day{2026y / 9 / 5}, {}, "Division One", "Yew"}}};
+  const auto wishes = read_wishes("from: 5 September 2026\nground: Moor Lane (1 a day)\n"
+                                  "at home: Ash on 5 September",
+                                  today, {"Ash", "Bay", "Cob", "Dun"}, known);
+  BOOST_TEST_REQUIRE(wishes.has_value());
+  const auto draft = draft_of(*wishes, 300'000);
+  BOOST_TEST_REQUIRE(draft.contradiction.size() == 2u);
+  BOOST_TEST(wishes->wishes[draft.contradiction[0]].line == 3u);
+  BOOST_TEST(
+    wishes->wishes[draft.contradiction[1]].text.starts_with("Division One plays at Moor Lane"));
+}
+
+BOOST_AUTO_TEST_CASE(a_listed_match_leaves_a_closed_saturday_for_the_sunday) {
+  const auto draft = draft_of(wishes_of("teams: Ash, Bay\nfrom: 5 September 2026\n"
+                                        "days: Saturday 15:00, Sunday 11:00\n"
+                                        "closed: Ash on 5 September\n"
+                                        "listed: Ash - Bay on 5 September 15:00\n"
+                                        "listed: Bay - Ash on 12 September 15:00"));
+  BOOST_TEST(date_text(draft.matches[0].day) == "2026-09-06");
+  BOOST_TEST(draft.unmet.size() == 1u);
+}
