@@ -43,6 +43,7 @@ add_library(touchline_contexts OBJECT
   fixture_manager/desk_news.cpp
   fixture_manager/fixture_changes.cpp
   fixture_manager/fixture_manager.cpp
+  fixture_manager/imported_rules.cpp
   fixture_manager/imports.cpp
   fixture_manager/league_decisions.cpp
   fixture_manager/play_offs.cpp

@@ -1,6 +1,8 @@
 // What the imports of a season changed, so that they can be taken back.
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/season_course.hpp"
+#include "actors/fixture_manager/season_end.hpp"
 #include "messages/text.hpp"
 
 #include <algorithm>
@@ -11,6 +13,42 @@ namespace {
 
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
+
+/// The matches that were called off or awarded when teams withdrew that `rules` have playing.
+event::Changed matches_of_returning_teams(const state& now, const SeasonRules& rules) {
+  const auto has_left = [](const SeasonRules& by, const Fixture& x) {
+    return std::ranges::any_of(
+      by.withdrawn(), [&x](auto& y) { return y.team() == x.home() || y.team() == x.away(); });
+  };
+  event::Changed result;
+  for (auto& x : now.fixtures()) {
+    if (x.state() == REMOVED || !has_left(now.rules(), x) || has_left(rules, x)
+        || x.reason().find(words_of_withdrawal) == std::string::npos)
+      continue;
+    auto& open = *result.add_fixtures() = x;
+    open.set_state(x.date().empty() ? POSTPONED : SCHEDULED);
+    open.clear_score();
+    open.clear_reason();
+    open.set_revision(x.revision() + 1);
+  }
+  return result;
+}
+
+decided<event> take_rules_back(const state& now, const SeasonImport& import,
+                               decision<event> result) {
+  const auto rules = without_import(now.rules(), import);
+  if (rules.SerializeAsString() == now.rules().SerializeAsString())
+    return result;
+  if (auto over = check_decidable(now))
+    return tl::unexpected{*over};
+  // Decisions remember the rules before them, and would bring the import's back.
+  for (int place = now.decisions_size() - 1; place >= 0; --place)
+    if (now.decisions(place).has_rules())
+      result.events.emplace_back().set_forgotten(static_cast<uint32_t>(place));
+  *result.events.emplace_back().mutable_ruled() = rules;
+  change_fixtures(now, matches_of_returning_teams(now, rules), result);
+  return go_on(now, std::move(result));
+}
 
 } // namespace
 
@@ -31,6 +69,15 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
       || std::ranges::any_of(message.said(), is_unknown, &Fixture::number)
       || std::ranges::any_of(message.added(), is_unknown))
     return refuse(INVALID_ARGUMENT, "The import names a match that the season does not have.");
+  if (message.has_rules_before()) {
+    // What is put back later has to be rules.
+    SeasonRules restored;
+    restored.set_rule_set(now.rules().rule_set());
+    restored.set_meetings(message.rules_before().meetings());
+    *restored.mutable_tie_breaks() = message.rules_before().tie_breaks();
+    if (auto wrong = check_format(restored, now.teams()))
+      return refuse(INVALID_ARGUMENT, *wrong);
+  }
   event fact;
   *fact.mutable_imported() = message;
   auto next = now;
@@ -38,7 +85,11 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
   decision<event> result;
   if (next.SerializeAsString() == now.SerializeAsString())
     return result;
-  return std::move(result.record(std::move(fact)));
+  result.record(std::move(fact));
+  const auto import = std::ranges::find(now.imports(), message.import(), &SeasonImport::import);
+  if (!message.undone() || import == now.imports().end())
+    return result;
+  return take_rules_back(now, *import, std::move(result));
 }
 
 decided<event> fixture_manager::decide(const state& now, const ImportList& message, const header&) {
@@ -49,6 +100,7 @@ decided<event> fixture_manager::decide(const state& now, const ImportList& messa
   reply.set_league(message.league());
   reply.set_season(message.season());
   reply.set_removals(now.removals());
+  reply.set_undone_imports(now.undone_imports());
   *reply.mutable_imports() = now.imports();
   *reply.mutable_fixtures() = now.fixtures();
   *reply.mutable_said() = now.said();

@@ -130,7 +130,8 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
   entry.set_date(message.date());
   entry.set_reason(message.reason());
   entry.set_results_stand(stand);
-  auto reason = *name + " withdrew" + (message.reason().empty() ? "" : ": " + message.reason());
+  auto reason
+    = *name + words_of_withdrawal + (message.reason().empty() ? "" : ": " + message.reason());
   event::Changed changed;
   size_t played = 0;
   for (auto& x : now.fixtures()) {

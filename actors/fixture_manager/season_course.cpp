@@ -1,6 +1,7 @@
 #include "actors/fixture_manager/season_course.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/text.hpp"
@@ -416,8 +417,10 @@ void apply_import(const ImportRecord& x, state& now) {
   auto& all = *now.mutable_imports();
   auto at = std::ranges::find(all, x.import(), &SeasonImport::import);
   if (x.undone()) {
-    if (at != all.end())
+    if (at != all.end()) {
       all.erase(at);
+      now.set_undone_imports(now.undone_imports() + 1);
+    }
   } else if (at == all.end()) {
     if (all.size() == max_imports)
       all.erase(all.begin());
@@ -426,6 +429,14 @@ void apply_import(const ImportRecord& x, state& now) {
   }
   if (!x.undone()) {
     at->set_file(x.file());
+    // An import that was interrupted keeps the rules that it began with. When a finished one goes
+    // on, what people decided in between is none of its doing.
+    if (x.has_rules_before() && (!at->has_rules_before() || at->has_rules_after())) {
+      *at->mutable_rules_before() = without_import(x.rules_before(), *at);
+      at->clear_rules_after();
+    }
+    if (x.finished() && !at->has_rules_after())
+      *at->mutable_rules_after() = now.rules();
     for (auto& fixture : x.before())
       if (std::ranges::count(at->before(), fixture.number(), &Fixture::number) == 0)
         *at->add_before() = fixture;
@@ -503,6 +514,9 @@ void apply_fact(state& now, const event& fact) {
       break;
     case event::kUndone:
       apply_undoing(static_cast<int>(fact.undone()), now);
+      break;
+    case event::kForgotten:
+      now.mutable_decisions()->DeleteSubrange(static_cast<int>(fact.forgotten()), 1);
       break;
     case event::kSucceeded:
       now.set_next_season(fact.succeeded());

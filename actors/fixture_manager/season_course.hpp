@@ -23,6 +23,8 @@ inline constexpr int max_kept_decisions = 16;
 inline constexpr int max_kept_requests = 128;
 /// Imports of a season that can be taken back.
 inline constexpr int max_imports = 8;
+/// In the reason of the matches that a withdrawal decides: by it they are found again.
+inline constexpr const char* words_of_withdrawal = " withdrew";
 
 /// A fixture as others see it: played or awarded when it has a score, without what is the season's
 /// own.

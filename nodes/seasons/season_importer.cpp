@@ -21,7 +21,7 @@ std::string digits_of(uint64_t number) {
 
 /// The id of an import: the same file says the same.
 std::string id_of(const league::season_file& file) {
-  std::string text = file.league + '|' + file.season;
+  std::string text = file.league + '|' + file.season + file.exported;
   for (auto& x : file.matches) {
     text += '|' + file.teams[x.home].name + '|' + file.teams[x.away].name + '|' + x.date.to_string()
             + '|' + x.time + '|' + std::to_string(static_cast<int>(x.status));
@@ -38,9 +38,11 @@ std::string scope_of(const std::string& season, const known_season& known) {
     return season + "/0";
   for (auto& x : known.imports->fixtures())
     changes += 1 + x.revision();
+  const auto undone = known.imports->undone_imports();
   const auto removals = known.imports->removals();
   return season + '/' + std::to_string(changes)
-         + (removals > 0 ? '/' + std::to_string(removals) : std::string{});
+         + (removals > 0 ? '/' + std::to_string(removals) : std::string{})
+         + (undone > 0 ? "/undone-" + std::to_string(undone) : std::string{});
 }
 
 /// What the league has refused did not happen to the match.
@@ -80,6 +82,12 @@ void add_report(const season_update& next, update_report& to) {
   for (auto& x : next.report.notes)
     if (std::ranges::count(to.notes, x) == 0)
       to.notes.push_back(x);
+}
+
+/// Whether there will be something to take back.
+bool changes_season(const season_update& plan) {
+  return !plan.record.before().empty() || !plan.record.added().empty() || !plan.rules.empty()
+         || !plan.adjustments.empty() || !plan.leaving.empty() || plan.end;
 }
 
 Aliases without_aliases(const Teams& teams) {
@@ -200,7 +208,10 @@ tl::expected<season_update, refusal> season_importer::preview(const league::seas
   if (!known)
     return tl::unexpected{known.error()};
   scope_ = scope_of(target->season, *known);
-  return plan_update(file, *target, *known, choice, id_of(file), file_name);
+  auto plan = plan_update(file, *target, *known, choice, id_of(file), file_name);
+  if (plan && known->list)
+    *plan->record.mutable_rules_before() = known->list->rules();
+  return plan;
 }
 
 tl::expected<season_update, refusal> season_importer::import(const league::season_file& file,
@@ -341,7 +352,7 @@ tl::expected<void, refusal> season_importer::open(const season_update& plan) {
     if (auto done = client_.finish(); !done)
       return done;
   }
-  if (!plan.record.before().empty() || !plan.record.added().empty()) {
+  if (changes_season(plan)) {
     auto record = plan.record;
     record.set_season(plan.season);
     remember(plan, std::move(record));
@@ -395,9 +406,13 @@ tl::expected<void, refusal> season_importer::send_matches(season_update& plan) {
     send_match(plan, *plan.end, "end of the season");
   auto done = client_.finish();
   display_.end();
-  if (!done || plan.said.said().empty())
+  if (!done || (plan.said.said().empty() && !changes_season(plan)))
     return done;
+  // The last result may divide the league, a moment after it is answered.
+  if (auto settled = client_.settle(); !settled)
+    return settled;
   auto said = plan.said;
+  said.set_finished(true);
   said.set_season(plan.season);
   remember(plan, std::move(said));
   return client_.finish();
@@ -418,7 +433,23 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
   if (at == all.end())
     return tl::unexpected{refusal{NOT_FOUND, "The season " + season + " of " + league
                                                + " has no import " + import + '.'}};
+  if (auto lost = check_undo(*known->imports, *at))
+    return tl::unexpected{*lost};
   scope_ = scope_of(season, *known);
+  if (at->has_rules_before() && at->rules_before().ending() == PLAYED_OUT
+      && at->rules_after().ending() != PLAYED_OUT && known->list->rules().ending() != PLAYED_OUT) {
+    SeasonReopen reopen;
+    reopen.set_league(league);
+    reopen.set_season(season);
+    client_.send(scope_, std::move(reopen));
+    if (auto done = client_.finish(); !done)
+      return tl::unexpected{done.error()};
+    auto reopened = read_known(league, season);
+    if (!reopened)
+      return tl::unexpected{reopened.error()};
+    if (reopened->imports)
+      *known->imports->mutable_fixtures() = reopened->imports->fixtures();
+  }
   season_update plan = plan_undo(*known->imports, *known->list, *at);
   plan.league = league;
   plan.season = season;

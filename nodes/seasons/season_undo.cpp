@@ -1,4 +1,5 @@
 // Takes an import back. Declared in season_update.hpp.
+#include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/season_rules.hpp"
 #include "nodes/seasons/import_rules.hpp"
 #include "nodes/seasons/season_update.hpp"
@@ -9,6 +10,22 @@
 namespace touchline::nodes {
 
 namespace {
+
+/// Whether a result is a person's: the files said another one, or none. An import that was
+/// interrupted has not told yet which results are its own.
+bool was_entered(const Imports& season, const SeasonImport& import, const Fixture& x) {
+  if (!x.has_score())
+    return false;
+  const auto said = std::ranges::find(season.said(), x.number(), &Fixture::number);
+  if (said != season.said().end() && said->has_score())
+    return said->score().SerializeAsString() != x.score().SerializeAsString();
+  const auto is_of_withdrawal
+    = x.score().award() != BY_GOALS
+      && std::ranges::any_of(import.rules_after().withdrawn(), [&x](auto& y) {
+           return y.team() == x.home() || y.team() == x.away();
+         });
+  return import.has_rules_after() && !is_of_withdrawal;
+}
 
 class undo_planner {
 public:
@@ -25,6 +42,10 @@ public:
     for (auto number : import_.added())
       remove(number);
     remove_teams(list);
+    if (const auto rules = actors::without_import(list.rules(), import_);
+        !out_.removal && rules.SerializeAsString() != list.rules().SerializeAsString())
+      out_.report.notes.emplace_back(
+        "Points, withdrawals and rules that came with this import go with it.");
     return std::move(out_);
   }
 
@@ -36,14 +57,6 @@ private:
   bool is_added(uint32_t number) const { return std::ranges::count(import_.added(), number) > 0; }
 
   static std::string name_of(const Fixture& x) { return x.home() + " – " + x.away(); }
-
-  /// Whether the result is another one than the files said last: somebody has decided it since.
-  bool was_decided(const Fixture& x) const {
-    auto said = std::ranges::find(season_.said(), x.number(), &Fixture::number);
-    if (said == season_.said().end() || !said->has_score() || !x.has_score())
-      return false;
-    return said->score().SerializeAsString() != x.score().SerializeAsString();
-  }
 
   /// Whether the import has put a match with the other hosts in the place of this one.
   bool was_exchanged(const Fixture& x) const {
@@ -66,7 +79,7 @@ private:
 
   void restore(const Fixture& before) {
     const auto& x = now(before.number());
-    if (was_decided(x)) {
+    if (was_entered(season_, import_, x)) {
       out_.report.kept.push_back({x.number(), name_of(x), actors::score_text(x.score()), ""});
       return;
     }
@@ -168,6 +181,16 @@ private:
 season_update plan_undo(const Imports& season, const FixtureList& list,
                         const SeasonImport& import) {
   return undo_planner{season, import}.plan(list);
+}
+
+std::optional<refusal> check_undo(const Imports& season, const SeasonImport& import) {
+  for (auto number : import.added())
+    if (const auto& x = season.fixtures(static_cast<int>(number) - 1);
+        was_entered(season, import, x))
+      return refusal{CONFLICT, x.home() + " against " + x.away()
+                                 + " came with this import, and its result was entered by hand; "
+                                   "take such results back first, or remove the season."};
+  return std::nullopt;
 }
 
 } // namespace touchline::nodes

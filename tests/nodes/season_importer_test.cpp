@@ -45,8 +45,12 @@ public:
     return std::move(*done);
   }
 
+  tl::expected<nodes::update_report, refusal> try_undo() {
+    return importer_().undo("park-league", "2026-27", "");
+  }
+
   nodes::update_report undo() {
-    auto done = importer_().undo("park-league", "2026-27", "");
+    auto done = try_undo();
     BOOST_TEST_REQUIRE(done.has_value(), (done ? "" : done.error().text));
     return std::move(*done);
   }
@@ -517,4 +521,77 @@ BOOST_AUTO_TEST_CASE(a_match_that_a_nearly_whole_list_lacks_is_named) {
                                     "2026-09-19,Cob,Ash,0-1,\n2026-09-26,Bay,Ash,1-1,\n"
                                     "2026-10-03,Cob,Bay,1-0,\n");
   BOOST_TEST(has_note(done, "Ash – Cob is missing"));
+}
+
+BOOST_AUTO_TEST_CASE(results_that_people_entered_do_not_go_with_an_import) {
+  importing_league league;
+  league.import(scores + "2026-09-05,Ash,Bay,,\n2026-10-05,Bay,Ash,,\n");
+  league.import(scores + "2026-09-06,Ash,Bay,,\n");
+  ResultCreate typed;
+  typed.set_number(1);
+  typed.mutable_score()->set_home(2);
+  typed.mutable_score()->set_away(0);
+  league.send("typed", typed);
+  BOOST_TEST(league.undo().kept.size() == 1u);
+  const auto first = league.try_undo();
+  BOOST_TEST_REQUIRE(!first.has_value());
+  BOOST_TEST(first.error().code == CONFLICT);
+  BOOST_TEST(league.table() == "Ash 3, Bay 0");
+}
+
+BOOST_AUTO_TEST_CASE(points_a_withdrawal_and_an_end_go_with_their_import_and_come_again) {
+  const auto file = before_split + "2026-10-03,Dun,Ash,,\n2026-10-03,Cob,Bay,,\n";
+  // Each step has one decision more; results of who withdraws stand in the third.
+  for (int step = 0; step < 4; ++step)
+    BOOST_TEST_CONTEXT(step) {
+      importing_league source;
+      source.import(file);
+      TableAdjust fine;
+      fine.set_team("ash");
+      fine.set_points(-4);
+      source.send("fine", fine);
+      TeamWithdraw leave;
+      leave.set_team("dun");
+      leave.set_results_stand(step == 2);
+      if (step > 0)
+        source.send("leave", leave);
+      SeasonClose close;
+      close.set_how(AS_IT_STANDS);
+      if (step == 3)
+        source.send("close", close);
+      const auto exported = front::fixtures_csv(source.fixtures(), false);
+
+      importing_league league;
+      league.import(file);
+      const auto before = front::fixtures_csv(league.fixtures(), false);
+      league.import(exported);
+      BOOST_TEST(league.undo().left_out.empty());
+      BOOST_TEST(front::fixtures_csv(league.fixtures(), false) == before);
+      league.import(exported);
+      BOOST_TEST(league.table() == source.table());
+      fine.set_team("bay");
+      league.send("own fine", fine);
+      league.undo();
+      BOOST_TEST(league.table() == "Ash 9, Cob 3, Bay 2, Dun 0");
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_split_goes_with_its_import_and_comes_again) {
+  for (const auto& first :
+       {before_split, scores + "2026-09-05,Ash,Bay,1-0,\n2026-09-05,Cob,Dun,1-0,\n"}) {
+    importing_league league;
+    league.import(first);
+    const auto before = league.matches() + league.table() + league.fixtures().rules().DebugString();
+    nodes::import_choice halved;
+    halved.points_halved = true;
+    league.import(with_split, halved);
+    const auto after = league.table();
+    BOOST_TEST(league.fixtures().rules().groups_size() == 2);
+    for (auto& x : league.undo().left_out)
+      BOOST_ERROR(x.message);
+    BOOST_TEST(league.matches() + league.table() + league.fixtures().rules().DebugString()
+               == before);
+    league.import(with_split, halved);
+    BOOST_TEST(league.table() == after);
+  }
 }
