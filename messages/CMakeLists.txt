@@ -20,6 +20,7 @@ touchline_room(messages HEADERS protobuf
   SOURCES
     account_name.cpp
     address_pattern.cpp
+    amount_text.cpp
     catalogue_document.cpp
     disclosure.cpp
     error.cpp

@@ -536,6 +536,22 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& me
   return decision<event>{}.record(std::move(fact));
 }
 
+decided<event> sponsor_manager::decide(const state& now, const SponsorRemove& message,
+                                       const header&) {
+  auto known = find_known(now, message);
+  if (!known)
+    return tl::unexpected{known.error()};
+  if (const auto& deal = (*known)->details();
+      deal.paid_seasons() > 0 || deal.paid_minor_units() != 0)
+    return refuse(
+      CONFLICT,
+      deal.name()
+        + " has paid for a season, and stays in the books; give the deal an end instead.");
+  event fact;
+  fact.set_removed(message.sponsor());
+  return decision<event>{}.record(std::move(fact));
+}
+
 decided<event> sponsor_manager::decide(const state& now, const SponsorPropose& message,
                                        const header&) {
   auto known = find_known(now, message);
@@ -664,6 +680,12 @@ void sponsor_manager::apply(state& now, const event& fact) {
     case event::kCreated:
       *now.add_deals() = fact.created();
       break;
+    case event::kRemoved: {
+      auto& all = *now.mutable_deals();
+      all.erase(
+        std::ranges::find(all, fact.removed(), [](auto& x) { return x.details().sponsor(); }));
+      break;
+    }
     case event::kUpdated: {
       auto& details = details_of(fact.updated().sponsor());
       auto payments = std::move(*details.mutable_payments());

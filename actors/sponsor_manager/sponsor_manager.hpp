@@ -40,8 +40,8 @@ struct sponsor_manager {
   using state = SponsorManagerState;
   using event = SponsorManagerEvent;
   using messages
-    = message_list<SponsorCreate, SponsorUpdate, SponsorPropose, SponsorAccept, SponsorDistribute,
-                   InfoSeasonCompleted, InfoSeasonChanged, SponsorList>;
+    = message_list<SponsorCreate, SponsorUpdate, SponsorRemove, SponsorPropose, SponsorAccept,
+                   SponsorDistribute, InfoSeasonCompleted, InfoSeasonChanged, SponsorList>;
 
   /// Adds a deal with a league or a team. Refuses bad names and amounts, bonuses whose positions
   /// overlap or are not 1 to 64, a start after the end, keys that are taken in the pyramid, and a
@@ -50,6 +50,9 @@ struct sponsor_manager {
 
   /// Changes a deal from the next distribution on: name, amount, bonuses, start and end.
   static decided<event> decide(const state&, const SponsorUpdate&, const header&);
+
+  /// Forgets a deal. Refuses one that has paid: the ledgers of teams name it.
+  static decided<event> decide(const state&, const SponsorRemove&, const header&);
 
   /// Keeps other terms with the deal, which runs on as it is; later ones take their place.
   static decided<event> decide(const state&, const SponsorPropose&, const header&);

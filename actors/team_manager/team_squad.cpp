@@ -4,6 +4,8 @@
 #include "messages/teams.hpp"
 #include "messages/values.hpp"
 
+#include <algorithm>
+
 namespace touchline::actors {
 
 namespace {
@@ -58,6 +60,16 @@ decision<event> answer_yes(const Message& message, int change, const Player& pla
   return std::move(yes.send(std::move(result)).record(std::move(fact)));
 }
 
+/// Whether the team let this player go, by key and name: he comes back as the same player.
+bool was_let_go(const TeamDetails& team, const Player& player) {
+  const auto& all = team.former_players();
+  const auto last = std::find_if(all.rbegin(), all.rend(), [&player](auto& x) {
+    return x.player().player() == player.player();
+  });
+  return last != all.rend() && last->transfer().empty() && last->player().name() == player.name()
+         && !has_player(team, player.player());
+}
+
 std::optional<refusal> check_new(const TeamState& now, const SquadAdd& message) {
   const auto& team = now.details();
   if (auto wrong = check_member(team, message.team()))
@@ -69,6 +81,8 @@ std::optional<refusal> check_new(const TeamState& now, const SquadAdd& message) 
   if (const auto* other = find_shirt(team, message.player().shirt_number()))
     return refusal{ALREADY_EXISTS, other->name() + " of " + team.name() + " wears number "
                                      + std::to_string(other->shirt_number()) + " already."};
+  if (was_let_go(team, message.player()))
+    return std::nullopt;
   if (auto wrong = check_given_key(now, message.player().player()))
     return refusal{ALREADY_EXISTS, *wrong};
   return std::nullopt;

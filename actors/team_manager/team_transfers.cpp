@@ -2,6 +2,7 @@
 #include "actors/team_manager/ledger.hpp"
 #include "actors/team_manager/squad.hpp"
 #include "actors/team_manager/team.hpp"
+#include "messages/amount_text.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 #include "messages/values.hpp"
@@ -69,11 +70,12 @@ std::optional<refusal> check_buyer(const TeamDetails& details, const TransferRes
                                + std::to_string(taken_places(details))
                                + " players, those included who are about to come."};
   const auto& fee = message.fee();
-  auto free = balance_of(details, fee.currency()) - held_of(details, fee.currency());
-  if (fee.minor_units() > 0 && fee.minor_units() > free)
-    return refusal{CONFLICT, details.name() + " has " + std::to_string(std::max<int64_t>(0, free))
-                               + " minor units of " + fee.currency() + " to spend, less than the "
-                               + std::to_string(fee.minor_units()) + " of the fee."};
+  auto free = fee;
+  free.set_minor_units(
+    std::max<int64_t>(0, balance_of(details, fee.currency()) - held_of(details, fee.currency())));
+  if (fee.minor_units() > free.minor_units())
+    return refusal{CONFLICT, details.name() + " has " + amount_text(free)
+                               + " to spend, less than the " + amount_text(fee) + " of the fee."};
   return std::nullopt;
 }
 

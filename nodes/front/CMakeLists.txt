@@ -79,6 +79,7 @@ touchline_room(front HEADERS actor
     reading_links.cpp
     season_history.cpp
     season_import.cpp
+    changes_resource.cpp
   ALONE
     http_reading.cpp
     http_server.cpp

@@ -181,19 +181,50 @@ json history_schema() {
   json fixture{{"$ref", "#/components/schemas/Fixture"}};
   auto change = object_of(
     {{"before", {{"anyOf", json::array({fixture, {{"type", "null"}}})}}}, {"after", fixture}});
-  auto entry = object_of({{"position", number("Of the record.")},
-                          {"at_ms", number("Milliseconds since 1970.")},
-                          {"account", text("Who decided; empty when nobody is known.")},
-                          {"from", text("The way that it came.")},
-                          {"message", text()},
-                          {"changed", number("Matches.")},
-                          {"fixtures", list_of(std::move(change))},
-                          {"adjustment", {{"$ref", "#/components/schemas/Adjustment"}}},
-                          {"withdrawal", {{"$ref", "#/components/schemas/Withdrawal"}}},
-                          {"ended", object_of({{"how", text()}, {"reason", text()}})}},
-                         {"adjustment", "withdrawal", "ended"});
+  auto entry = object_of(
+    {{"position", number("Of the record.")},
+     {"at_ms", number("Milliseconds since 1970.")},
+     {"account", text("Who decided; empty when nobody is known.")},
+     {"from", text("The way that it came.")},
+     {"message", text()},
+     {"changed", number("Matches.")},
+     {"fixtures", list_of(std::move(change))},
+     {"adjustment", {{"$ref", "#/components/schemas/Adjustment"}}},
+     {"withdrawal", {{"$ref", "#/components/schemas/Withdrawal"}}},
+     {"ended", object_of({{"how", text()}, {"reason", text()}})},
+     {"reason", text("Why rules were changed, or a decision was undone.")},
+     {"rules_changed", {{"type", "boolean"}, {"description", "The season has other rules."}}},
+     {"duplicate", text("Key of the team that was made one with another.")},
+     {"import",
+      object_of({{"id", text("Of the import.")},
+                 {"file", text("Its file's name.")},
+                 {"undone", {{"type", "boolean"}, {"description", "It was taken back."}}}})}},
+    {"adjustment", "withdrawal", "ended", "reason", "rules_changed", "duplicate", "import"});
   return object_of({{"entries", list_of(std::move(entry))},
                     {"next", or_null("integer", "The parameter `before` of the next page.")}});
+}
+
+json changes_schema() {
+  const auto flag = [](const char* words) {
+    return json{{"type", "boolean"}, {"description", words}};
+  };
+  auto change = object_of({{"id", text("Later changes have larger ones.")},
+                           {"at_ms", number("Milliseconds since 1970.")},
+                           {"account", text("Who changed it; empty when nobody is known.")},
+                           {"from", text("The way that it came.")},
+                           {"kind", text("club, rules, player, fine, transfer, sponsor, account, "
+                                         "invitation, site, hidden, desk or suspension.")},
+                           {"team", text("Key of the team that it is about, if any.")},
+                           {"key", text("Which one of its kind.")},
+                           {"before", or_null("object", "As it was; null before it was made.")},
+                           {"after", or_null("object", "As it became; null when it was removed.")},
+                           {"latest", flag("Nothing has happened to it since.")}});
+  auto changes = list_of(std::move(change));
+  changes["description"] = "The newest first.";
+  return object_of(
+    {{"changes", std::move(changes)},
+     {"next", or_null("string", "The parameter `before` of the next page.")},
+     {"complete", flag("False when there are more teams or accounts than are read.")}});
 }
 
 json positions_schema() {
@@ -470,6 +501,7 @@ json answer_schemas() {
        {{"open", flag()},
         {"mail", {{"type", "boolean"}, {"description", "true where the league sends mail."}}}},
        {"mail"})},
+    {"LeagueChanges", changes_schema()},
     {"History", history_schema()},
     {"Positions", positions_schema()},
     {"Forecast", forecast_schema()},

@@ -16,6 +16,7 @@
 #include "nodes/cluster/operator_questions.hpp"
 #include "nodes/cluster/program_view.hpp"
 #include "nodes/front/account_list.hpp"
+#include "nodes/front/changes_resource.hpp"
 #include "nodes/front/credentials.hpp"
 #include "nodes/front/entity_tag.hpp"
 #include "nodes/front/event_request.hpp"
@@ -358,6 +359,7 @@ std::vector<front_service::own_route> front_service::own_routes(bool has_mail) {
         &service::serve_positions),
     get("/v1/leagues/{league}/seasons/{season}/minutes", "minutes.get", &service::serve_minutes),
     get("/v1/leagues/{league}/seasons/{season}/history", "history.get", &service::serve_history),
+    get("/v1/leagues/{league}/seasons/{season}/changes", "changes.get", &service::serve_changes),
     get("/v1/leagues/{league}/seasons/{season}/table.csv", "table.csv", &service::serve_table_csv),
     get("/v1/leagues/{league}/seasons/{season}/fixtures.csv", "fixtures.csv",
         &service::serve_fixtures_csv),
@@ -765,6 +767,15 @@ void front_service::serve_history(const shared_exchange& x) {
       auto season = x->path.field("season");
       wait_for_records(league_, "fixture-manager/" + league + '/' + season);
       return season_history(x->request, *x->holder, league, season, league_.store());
+    });
+  });
+}
+
+void front_service::serve_changes(const shared_exchange& x) {
+  authorize(x, [this, x] {
+    run_on(*flow_reader_, x, [this, x] {
+      return list_changes(x->request, *x->holder, x->path.field("league"), x->path.field("season"),
+                          league_);
     });
   });
 }

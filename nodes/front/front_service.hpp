@@ -117,6 +117,7 @@ private:
   void serve_first_account(const shared_exchange& x);
   void serve_lost_password(const shared_exchange& x);
   void serve_mail_link(const shared_exchange& x);
+  void serve_changes(const shared_exchange& x);
   void serve_history(const shared_exchange& x);
   void serve_events(const shared_exchange& x);
   void open_stream(const shared_exchange& x);

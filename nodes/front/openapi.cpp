@@ -476,6 +476,12 @@ std::vector<own_operation> season_operations() {
             season,
             {"before", "query", "What the page before ended with: `next`", "integer"},
             {"limit", "query", "How many at most, 1 to 200", "integer"}}},
+          {"changes.get",
+           "/v1/leagues/{league}/seasons/{season}/changes",
+           "Who changed clubs, players, money, accounts and settings, the newest first",
+           "application/json",
+           "LeagueChanges",
+           {league, season, {"before", "query", "What the page before ended with: `next`"}}},
           {"fixturelist.draft",
            "/v1/leagues/{league}/seasons/{season}/fixtures/draft",
            "Make a fixture list from wishes, for the league to accept; nothing is recorded",
@@ -591,7 +597,8 @@ std::vector<own_operation> own_operations(bool has_mail) {
   for (auto& x : out)
     x.is_for_links
       = x.posted.empty() && x.is_guarded && x.path != std::string_view{"/v1/flows/{id}"}
-        && x.path != std::string_view{"/v1/accounts"} && x.id != std::string_view{"history.get"};
+        && x.path != std::string_view{"/v1/accounts"} && x.id != std::string_view{"history.get"}
+        && x.id != std::string_view{"changes.get"};
   std::ranges::move(link_operations(), std::back_inserter(out));
   std::ranges::move(cluster_operations(), std::back_inserter(out));
   if (has_mail)

@@ -61,6 +61,8 @@ struct entry {
   std::optional<Adjustment> adjustment;
   std::optional<Withdrawal> withdrawal;
   std::optional<SeasonRules> ended;
+  /// Fields that only some decisions have.
+  json more = json::object();
 };
 
 /// Follows a season from its first record.
@@ -128,8 +130,16 @@ private:
         out.fixtures.emplace_back(std::move(before[i]), std::move(*after));
     out.changed
       += fact.has_generated() ? static_cast<size_t>(now_.fixtures_size()) : numbers.size();
+    if (!fact.reason().empty())
+      out.more["reason"] = fact.reason();
+    if (fact.has_rules_replaced())
+      out.more["rules_changed"] = true;
+    if (const auto& x = fact.imported(); fact.has_imported())
+      out.more["import"] = {{"id", x.import()}, {"file", x.file()}, {"undone", x.undone()}};
     if (!fact.has_ruled())
       return;
+    if (now_.rules().mergers_size() > rules.mergers_size())
+      out.more["duplicate"] = now_.rules().mergers().rbegin()->duplicate();
     if (now_.rules().adjustments_size() > rules.adjustments_size())
       out.adjustment = *now_.rules().adjustments().rbegin();
     if (now_.rules().withdrawn_size() > rules.withdrawn_size())
@@ -167,6 +177,7 @@ json json_of(const entry& x) {
   for (auto& [before, after] : x.fixtures)
     out["fixtures"].push_back(
       {{"before", before ? fixture_of(*before) : json{}}, {"after", fixture_of(after)}});
+  out.update(x.more);
   if (x.adjustment)
     out["adjustment"] = json_of(*x.adjustment);
   if (x.withdrawal)

@@ -16,4 +16,6 @@ touchline_room(records HEADERS actor
     minute_book.cpp
     needed_fields.cpp
     reading_check.cpp
+  ALONE
+    league_changes.cpp
   LINKS touchline_configuration nlohmann_json::nlohmann_json date::date-tz)

@@ -1,7 +1,6 @@
 # nodes/seasons/: plays seasons and pyramids, and shows their tables.
 touchline_room(seasons HEADERS cold
   SOURCES
-    amount_text.cpp
     drawn_result.cpp
     outcome_check.cpp
     pace.cpp

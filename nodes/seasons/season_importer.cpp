@@ -209,8 +209,8 @@ tl::expected<season_update, refusal> season_importer::preview(const league::seas
     return tl::unexpected{known.error()};
   scope_ = scope_of(target->season, *known);
   auto plan = plan_update(file, *target, *known, choice, id_of(file), file_name);
-  if (plan && known->list)
-    *plan->record.mutable_rules_before() = known->list->rules();
+  if (known->list)
+    *plan.record.mutable_rules_before() = known->list->rules();
   return plan;
 }
 

@@ -1,11 +1,11 @@
 // leagues, table, fixtures, results, teams, team, squad, ledger: for people who run a league.
 #include "actors/season_rules.hpp"
+#include "messages/amount_text.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
 #include "messages/values.hpp"
 #include "nodes/records/message_json.hpp"
-#include "nodes/seasons/amount_text.hpp"
 #include "nodes/seasons/table_format.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
@@ -68,7 +68,7 @@ result show_team(session& with, const invocation& how) {
   auto played = std::ranges::count_if(team->fixtures(), &Fixture::has_score);
   std::string balances;
   for (auto& x : team->balances())
-    balances += (balances.empty() ? "" : ", ") + nodes::amount_text(x);
+    balances += (balances.empty() ? "" : ", ") + amount_text(x);
   report out{nodes::to_json(*team), text_table{{{"Field"}, {"Value", false, 10}}, {}}};
   out.table->rows = {{"team", team->team()},
                      {"name", team->name()},
@@ -113,11 +113,11 @@ result show_ledger(session& with, const invocation& how) {
   for (const auto* part : {"balances", "ledger", "totals"})
     out.data[part] = data.contains(part) ? data[part] : json::array();
   for (auto& x : team->ledger())
-    out.table->rows.push_back({x.kind(), nodes::amount_text(x.amount()), x.reference()});
+    out.table->rows.push_back({x.kind(), amount_text(x.amount()), x.reference()});
   for (auto& x : team->totals())
-    out.after += "All of kind " + x.kind() + ": " + nodes::amount_text(x.amount()) + '\n';
+    out.after += "All of kind " + x.kind() + ": " + amount_text(x.amount()) + '\n';
   for (auto& x : team->balances())
-    out.after += "Balance: " + nodes::amount_text(x) + '\n';
+    out.after += "Balance: " + amount_text(x) + '\n';
   return out;
 }
 

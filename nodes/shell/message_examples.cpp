@@ -93,6 +93,7 @@ std::string_view example_of(std::string_view message) {
     example{"sponsor.propose",
             "league=sunday sponsor=paper terms.amount_per_season='{\"minorUnits\":\"100000\","
             "\"currency\":\"GBP\"}'"},
+    example{"sponsor.remove", "league=sunday sponsor=paper"},
     example{"sponsor.update", "league=sunday sponsor=paper name=\"Paper & Pulp\""},
     example{"stats.get", "league=sunday season=2026-27"},
     example{"table.adjust", "league=sunday season=2026-27 team=ash points=-3 reason=accounts"},

@@ -76,6 +76,9 @@ std::vector<example> commands() {
          {"transfer.decline", "league: 'de.1' team: 'elm' proposal: 'every/transfer.propose/15'"},
          {"sponsor.create", "league: 'de.1' sponsor: 'paper' name: 'Paper' "
                             "amount_per_season { minor_units: 1003 currency: 'EUR' }"},
+         {"sponsor.create", "league: 'de.1' sponsor: 'ink' name: 'Ink' "
+                            "amount_per_season { minor_units: 5 currency: 'EUR' }"},
+         {"sponsor.remove", "league: 'de.1' sponsor: 'ink'"},
          {"sponsor.update", "league: 'de.1' sponsor: 'paper' name: 'Paper & Pulp'"},
          {"sponsor.propose", "league: 'de.1' sponsor: 'paper' "
                              "terms { amount_per_season { minor_units: 1003 currency: 'EUR' } }"},

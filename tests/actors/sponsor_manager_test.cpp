@@ -892,3 +892,23 @@ BOOST_AUTO_TEST_CASE(what_was_paid_for_a_season_that_is_removed_comes_back_and_i
                          "team-3: paper 100 GBP, wood 50 GBP"}),
              per_element());
 }
+
+BOOST_AUTO_TEST_CASE(a_sponsor_is_removed_until_it_has_paid) {
+  sponsors_context league;
+  league.take(sponsor_create("paper", 100));
+  league.take(sponsor_create("ink", 100));
+  SponsorRemove remove;
+  remove.set_league("en.1");
+  remove.set_sponsor("paper");
+  league.take(remove);
+  BOOST_TEST_REQUIRE(list_of(league).sponsors_size() == 1);
+  BOOST_TEST(league.refusal_of(remove).starts_with("not-found"));
+  SponsorDistribute over;
+  over.set_league("en.1");
+  over.set_season("2022-23");
+  over.add_teams("ash");
+  over.add_teams("elm");
+  league.take(over);
+  remove.set_sponsor("ink");
+  BOOST_TEST(league.refusal_of(remove).starts_with("conflict"));
+}

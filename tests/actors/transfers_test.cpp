@@ -150,7 +150,8 @@ BOOST_AUTO_TEST_CASE(a_buyer_without_the_money_refuses_and_nothing_has_changed) 
   *message.mutable_fee() = pounds(1'001);
   auto x = node.ask("t1", message);
   BOOST_TEST(x.code == CONFLICT);
-  BOOST_TEST(x.text.find("to spend, less than the 1001 of the fee") != std::string::npos, x.text);
+  BOOST_TEST(x.text.find("to spend, less than the 10.01 GBP of the fee") != std::string::npos,
+             x.text);
   node.settle();
   BOOST_TEST(squads_of(node) == before);
   BOOST_TEST(money_of(node) == "1000 | 1000");

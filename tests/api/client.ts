@@ -419,6 +419,18 @@ async function rethinkSeason(client: League) {
   );
   await done(client.DELETE(season, { params: next, body: { reason: 'the clubs want to wait' } }));
   const history = await done(client.GET(`${season}/history`, { params }));
+  await done(
+    client.POST('/v1/leagues/{league}/sponsors', {
+      params,
+      body: { sponsor: 'ink', name: 'Ink', amount_per_season: { minor_units: 5, currency: 'EUR' } }
+    })
+  );
+  await done(
+    client.DELETE('/v1/leagues/{league}/sponsors/{sponsor}', {
+      params: { path: { ...params.path, sponsor: 'ink' } }
+    })
+  );
+  await done(client.GET(`${season}/changes`, { params }));
   const minutes = await done(client.GET(`${season}/minutes`, { params }));
   return {
     answer: answer.state,

@@ -76,6 +76,7 @@ const rights = rowsOf(`
   season.update        pyramid  -        -         -        all
   site.get             all      all      all       all      all
   site.update          pyramid  -        -         -        all
+  sponsor.remove       pyramid  -        -         -        all
   sponsor.accept       pyramid  teams    -         -        all
   sponsor.create       pyramid  -        -         -        all
   sponsor.list         all      all      all       all      all
@@ -125,6 +126,7 @@ const ownRights = rowsOf(`
   flow.get             all      all      all       all      all
   forecast.get         all      all      all       all      all
   forecast.quality     all      all      all       all      all
+  changes.get          pyramid  -        -         -        all
   history.get          pyramid  -        -         -        all
   league.list          all      all      all       all      all
   link.create          league   league   league    league   league
@@ -368,6 +370,7 @@ async function send(operation, scope, token) {
     token: callers.find(x => x.account === scope.account)?.spare ?? '0'.repeat(32),
     shirt_number: operation.name === 'player.delete' ? 9 : 7,
     number: operation.name === 'fixture.remove' ? 12 : 1,
+    sponsor: operation.name === 'sponsor.remove' ? 'nothing' : scope.sponsor,
     request: 1,
     transfer: 'nothing',
     proposal: 'nothing',

@@ -394,3 +394,32 @@ BOOST_AUTO_TEST_CASE(no_stadium_has_two_matches_in_a_day_whatever_their_division
   }
   BOOST_TEST(taken.size() == 60u);
 }
+
+BOOST_AUTO_TEST_CASE(changes_say_who_made_them_and_come_in_pages) {
+  federation all;
+  all.make_alpha();
+  for (int i = 1; i <= 205; ++i) {
+    const json body{{"player", {{"wage_minor_units", i}}}};
+    BOOST_TEST_REQUIRE(
+      all.ask(i % 2 == 1 ? "en/anna" : "en/boss", "PATCH", teams + "/alpha/players/1", body.dump())
+        .status
+      == 200);
+  }
+  const std::string path = "/v1/leagues/en.1/seasons/2026-27/changes";
+  for (const auto* account : {"en/anna", "en/vera", "no/boss"})
+    BOOST_TEST(all.ask(account, "GET", path).status == 403);
+  const auto newest = json::parse(all.ask("en/boss", "GET", path).body);
+  BOOST_TEST_REQUIRE(newest["changes"].size() == 200u);
+  const auto& last = newest["changes"][0];
+  BOOST_TEST(last["account"] == "en/anna");
+  BOOST_TEST(last["before"]["wage_minor_units"] == "204");
+  BOOST_TEST(last["latest"] == true);
+  BOOST_TEST(newest["changes"][1]["latest"] == false);
+  const auto rest
+    = all.ask("en/boss", "GET", path + "?before=" + newest["next"].get<std::string>()).body;
+  const auto older = json::parse(rest);
+  BOOST_TEST(older["changes"][0]["after"]["wage_minor_units"] == "5");
+  BOOST_TEST(older["next"].is_null());
+  BOOST_TEST(has(rest, "en/vera"));
+  BOOST_TEST(!has(rest, "no/boss"));
+}

@@ -74,6 +74,7 @@ const std::vector<expected_row> table{
   {"transfer.accept", {league, about{"team"}, nobody, nobody}},
   {"transfer.decline", {league, about{"team"}, nobody, nobody}},
   {"sponsor.propose", {league, nobody, about{"sponsor"}, nobody}},
+  {"sponsor.remove", {league, nobody, nobody, nobody}},
   {"sponsor.accept", {league, about{"team"}, nobody, nobody}},
   {"info.teamrelegated", {}},
   {"team.promote", {}},

@@ -381,6 +381,99 @@ test('the history undoes an added match, a withdrawal and an early end', async (
   await checkPage(page, 'year-history-phone', { whole: true });
 });
 
+test('the history undoes what was done to players, transfers and money', async () => {
+  const { home, away } = drawn[0];
+  const [dora] = (await known('teams/' + home)).former_players;
+  await undo('let Dora go');
+  await known('teams/' + home, x => x.squad.some(y => y.player === dora.player.player));
+  await undo('Dora joined the squad');
+  await known('teams/' + home, x => x.squad.length === 1);
+  await undo(`Cleo went from ${nameOf(home)}`);
+  await known('teams/' + home, x => x.squad.some(y => y.name === 'Cleo' && !y.transfer));
+  await known('teams/' + away, x => x.squad.length === 1);
+  await undo('was fined');
+  await known('teams/' + home, x => x.balances.every(y => y.minor_units === '0'));
+  await undo('is suspended for 20 matches');
+  await known(season + 'desk', x => x.suspensions.length === 0);
+  await undo('The deal with Mill Garage');
+  await known('sponsors', x => x.sponsors[1].amount_per_season.minor_units === '80000');
+  await undo('Corner Bakery became a sponsor');
+  await known('sponsors', x => x.sponsors.length === 1);
+  await undo('Corner Bakery is no sponsor');
+  await known('sponsors', x => x.sponsors.filter(y => y.bonuses.length).length === 2);
+});
+
+test('the history undoes what programs and other people changed, settings too', async () => {
+  const team = 'teams/' + drawn[0].home;
+  const player = { name: 'Eve', position: 'GK', shirt_number: 30 };
+  const squad = x => x.squad.map(y => y.name + y.date_of_birth + y.transfer).sort();
+  const fine = { red_card_fine: { minor_units: 900, currency: 'EUR' } };
+  const cases = [
+    ['PATCH', team, { stadium: 'Dock' }, '→ Dock', team, x => x.stadium],
+    ['PATCH', team + '/players/1', { player: { name: 'Adda' } }, 'Ada → Adda', team, squad],
+    ['POST', team + '/transfers/in', { player }, 'Eve came to', team, squad],
+    ['POST', team + '/transfers/out', { shirt_number: 1 }, 'Ada left', team, squad],
+    ['PATCH', 'rules', { squad_max: 31 }, '→ 31', 'rules', x => [x.squad_max, x.windows]],
+    ['PATCH', 'site', { colour: '#112233' }, '→ #112233', 'site', x => x.colour],
+    ['POST', 'hidden-people', { name: 'Bea' }, 'Bea was taken off', 'hidden-people', x => x],
+    [
+      ...['PATCH', season + 'desk', { rules: fine }, '→ €9', season + 'desk'],
+      x => Number(x.rules.red_card_fine?.minor_units ?? 0)
+    ],
+    [
+      ...['PATCH', 'seasons/2024-25', { rules: { relegated: 2 }, reason: 'A slip' }, 'A slip'],
+      ...[season + 'fixtures', x => x.rules]
+    ]
+  ];
+  for (const [method, path, body, words, seenAt, seen] of cases) {
+    const was = JSON.stringify(seen(await known(seenAt)));
+    const reply = await fetch(new URL(path, cluster.base(1) + '/v1/leagues/valley/'), {
+      method,
+      headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
+      body: JSON.stringify(body)
+    });
+    assert.ok(reply.ok, await reply.text());
+    await known(seenAt, x => JSON.stringify(seen(x)) !== was);
+    await undo(words);
+    await known(seenAt, x => JSON.stringify(seen(x)) === was);
+  }
+});
+
+test('rights are changed and undone, and a lost password gets a new link', async () => {
+  const jan = fits =>
+    known('/v1/accounts?pyramid=valley', x => fits(x.accounts.find(y => y.name === 'Jan Esche')));
+  const row = page.locator('.account', { hasText: 'Jan Esche' });
+  await go('accounts');
+  await tap('Rights', row);
+  await save({ role: 'VIEWER' });
+  await jan(x => x.role === 'VIEWER');
+  await undo('The account of Jan Esche');
+  await jan(x => x.role === 'TEAM_OWNER' && x.teams[0] === drawn[0].away);
+  await go('accounts');
+  await tap('Password lost', row);
+  await row.locator('.invitation').waitFor();
+  await jan(x => !x.active);
+  await go('history');
+  await page.waitForSelector('text=Jan Esche got a new link');
+  await checkPage(page, 'year-changes-phone', { whole: true });
+});
+
+test('a file with unknown columns corrects a result, and is undone as a whole', async () => {
+  const x = drawn[3];
+  await go('office');
+  await drop('odd.csv', `Wann,Eins,Zwei,Wie\n2024-09-07,${nameOf(x.home)},${nameOf(x.away)},6-4`);
+  await fill({ home: 'Eins', away: 'Zwei', date: 'Wann', score: 'Wie' });
+  await checkPage(page, 'year-columns-phone');
+  await tap('Read it so');
+  await tap('Take the results of the file in their place');
+  await page.waitForSelector('.import-plan .corrected');
+  await insist('Take it over', '.import-plan a');
+  await match(x, y => y.score.home === 6);
+  await undo('odd.csv was taken over');
+  await tap('Undo the whole file');
+  await match(x, y => y.score.home === 4);
+});
+
 test('the next season has the rules, the length and the remaining clubs of the last', async () => {
   await go('team/ash/squad');
   await tap('Change the club');

@@ -217,7 +217,9 @@ function Squad({ where, team, stats }) {
   if (!team.squad.length)
     return div({}, tools, empty(words.noPlayers, words.noPlayersHelp));
   // Nobody is named whom the league hides.
-  const formerPlayers = team.former_players.filter(x => x.player?.name);
+  const formerPlayers = team.former_players.filter(
+    x => x.player?.name && !team.squad.some(y => y.player === x.player.player)
+  );
   const goals = new Map(
     (stats?.top_scorers ?? []).filter(x => x.team === team.team).map(x => [x.player, x.goals])
   );

@@ -16,151 +16,38 @@ import {
 import { read, refreshLeague } from '../data.js';
 import { empty, heading, instead } from '../pieces.js';
 import { leaguePath } from '../route.js';
-import { day, dayOfSeason, timeOfMinute } from '../words.js';
+import { day, timeOfMinute } from '../words.js';
 import { may } from './catalogue.js';
-import { aboutOf, expected, move, postpone, takeBack } from './matches.js';
+import { detailsOfChange, sentenceOfChange, wayBack } from './changes.js';
+import { isUndone, reasonOf, restores, sentenceOf, undoing } from './decisions.js';
+import { expected } from './matches.js';
 import { ask, drop, latest, refusal, send } from './outbox.js';
 import { texts } from './texts.js';
 import { today } from './weeks.js';
 
-const scoreOf = x =>
-  !x?.score
-    ? ''
-    : (x.score.award ?? 'BY_GOALS') === 'BY_GOALS'
-      ? `${x.score.home}–${x.score.away}`
-      : texts.match.awardedShort;
-
-const whenOf = x =>
-  [x.date ? dayOfSeason(x.date) : texts.history.noDate, x.time].filter(Boolean).join(' ');
-
-/** What a decision was, in a sentence. */
-function sentenceOf(entry, names) {
-  const name = team => names.get(team) ?? team;
-  if (texts.history.messages[entry.message]) return texts.history.messages[entry.message];
-  if (entry.adjustment)
-    return texts.history.adjusted(name(entry.adjustment.team), entry.adjustment.points);
-  if (entry.withdrawal) return texts.history.withdrew(name(entry.withdrawal.team));
-  if (entry.ended) return texts.history.ended(texts.choices[entry.ended.how] ?? entry.ended.how);
-  const [change] = entry.fixtures;
-  if (!change) return entry.changed ? texts.history.list(entry.changed) : texts.history.other;
-  const { before, after } = change;
-  const match = `${name(after.home)} – ${name(after.away)}`;
-  if (entry.changed > entry.fixtures.length || entry.fixtures.length > 1)
-    return texts.history.several(entry.changed);
-  if (!before) return texts.history.added(match, whenOf(after));
-  if (after.state === 'REMOVED') return texts.history.removed(match);
-  const [was, is] = [scoreOf(before), scoreOf(after)];
-  if (!was && is) return `${match} ${is}`;
-  if (was && is && was !== is) return texts.history.corrected(match, is, was);
-  if (was && !is) return texts.history.takenBack(match, was);
-  if (after.state === 'POSTPONED') return texts.history.postponed(match, whenOf(before));
-  if (after.state === 'ABANDONED' || after.state === 'VOID')
-    return `${match}: ${texts.match.states[after.state]}`;
-  if (whenOf(before) !== whenOf(after))
-    return texts.history.moved(match, whenOf(after), whenOf(before));
-  if (entry.message === 'result.correct') return texts.history.details(match, is);
-  return texts.history.changed(match);
-}
-
-const reasonOf = entry =>
-  entry.adjustment?.reason ??
-  entry.withdrawal?.reason ??
-  entry.ended?.reason ??
-  entry.fixtures[0]?.after.reason;
-
 /**
- * What makes a decision undone, while it is the last one about its match; null when it cannot be.
- * @param {any} now The match as it is.
- * @returns {import('./outbox.js').Command | null}
+ * @typedef {object} Line One thing that somebody did.
+ * @property {string | number} key
+ * @property {{at_ms: number, account: string, from: string}} entry
+ * @property {string} sentence
+ * @property {string} [details]
+ * @property {import('./outbox.js').Command | null} command What undoes it.
+ * @property {string} [warning] On the button, where it takes a second tap.
+ * @property {(command: any) => Promise<string | void>} undo Gives a sentence when nothing was sent.
  */
-function undoing(where, entry, now, names) {
-  const about = `${where.league}/${where.season}/entry/${entry.position}`;
-  const command = (method, path, body) => ({
-    method,
-    path: leaguePath(where) + path,
-    body,
-    about,
-    label: `${texts.history.undo}: ${sentenceOf(entry, names)}`
-  });
-  if (entry.withdrawal) return command('POST', 'undo', { team: entry.withdrawal.team });
-  if (entry.message === 'season.close') return command('DELETE', 'end', {});
-  if (texts.history.messages[entry.message]) return null;
-  if (entry.adjustment) {
-    const { team, points } = entry.adjustment;
-    const reason = texts.history.undone(entry.adjustment.reason);
-    return command('POST', 'adjustments', { team, points: -points, reason });
-  }
-  if (entry.fixtures.length !== 1 || entry.changed > 1 || !now) return null;
-  const { before, after } = entry.fixtures[0];
-  if (now.revision !== after.revision || after.state === 'REMOVED') return null;
-  if (!before) return command('DELETE', `fixtures/${after.number}`, {});
-  const hasSameResult =
-    before.state === after.state && JSON.stringify(before.score) === JSON.stringify(after.score);
-  // The history does not know the scorers of before.
-  if (hasSameResult && entry.message === 'result.correct') return null;
-  // Only the league can put an empty ground back.
-  const isElsewhere = before.ground !== after.ground || before.round !== after.round;
-  if (hasSameResult && (after.score || isElsewhere))
-    return command('POST', 'undo', { number: after.number });
-  if (before.score) {
-    const { score } = before;
-    return {
-      method: after.score ? 'PUT' : 'POST',
-      path: leaguePath(where) + 'results',
-      body: {
-        number: after.number,
-        score,
-        reason: before.reason,
-        ...(after.score ? { revision: after.revision } : {})
-      },
-      about: aboutOf(where, after),
-      label: `${names.get(after.home)} – ${names.get(after.away)}: ${scoreOf(before)}`,
-      shown: { score, state: before.state, reason: before.reason, revision: after.revision + 1 }
-    };
-  }
-  if (after.score || after.state === 'ABANDONED' || after.state === 'VOID')
-    return takeBack(where, now, names);
-  if (!before.date) return postpone(where, now, names, before.reason);
-  return move(where, now, names, { date: before.date, time: before.time, reason: before.reason });
-}
-
-/** Whether a decision was undone already, or a later one would be undone in its place. */
-function isUndone({ position, message, adjustment, withdrawal }, entries, rules) {
-  const since = entries.filter(x => x.position > position);
-  if (withdrawal)
-    return (
-      !rules?.withdrawn.some(x => x.team === withdrawal.team) ||
-      since.some(x => (x.withdrawal ?? x.adjustment)?.team === withdrawal.team)
-    );
-  if (message === 'season.close') return since.some(x => x.ended);
-  return (
-    Boolean(adjustment) &&
-    since.some(
-      x =>
-        x.adjustment?.team === adjustment.team &&
-        x.adjustment.points === -adjustment.points &&
-        x.adjustment.reason === texts.history.undone(adjustment.reason)
-    )
-  );
-}
-
-/**
- * Brings a result back with its scorers, while the league remembers that it was taken back. That
- * names no revision, so it is done now or not at all, and only to a match that is as it was left.
- */
-async function restores(where, entry) {
-  if (entry.message !== 'result.withdraw') return false;
-  const { number, revision } = entry.fixtures[0].after;
-  const now = await ask({ method: 'GET', path: leaguePath(where) + 'fixtures' });
-  if (now.body.fixtures?.find(x => x.number === number)?.revision !== revision) return false;
-  return (await ask({ method: 'POST', path: leaguePath(where) + 'undo', body: { number } })).ok;
-}
 
 class Entry extends Component {
-  render({ where, entry, names, match, isUndone }, { busy }) {
-    const command =
-      !isUndone && may('result.correct', where) ? undoing(where, entry, match, names) : null;
+  render({ entry, sentence, details, command, warning, undo }, { busy, isWarned, wrong }) {
     const no = command && refusal(command.about);
+    const onClick = async () => {
+      this.setState({ isWarned: Boolean(warning) });
+      if (warning && !isWarned) return;
+      if (no) drop(no);
+      this.setState({ busy: true });
+      this.setState({ wrong: await undo(command), busy: false, isWarned: false });
+      refreshLeague();
+    };
+    const who = entry.account || entry.from || texts.history.nobody;
     return li(
       { class: 'history-entry' },
       time(
@@ -169,14 +56,9 @@ class Entry extends Component {
       ),
       div(
         { class: 'grow' },
-        strong({}, sentenceOf(entry, names)),
-        p(
-          { class: 'quiet' },
-          [entry.account || entry.from || texts.history.nobody, reasonOf(entry)]
-            .filter(Boolean)
-            .join(' · ')
-        ),
-        no && p({ class: 'bad-words', role: 'alert' }, no.sentence)
+        strong({}, sentence),
+        p({ class: 'quiet' }, [who, details].filter(Boolean).join(' · ')),
+        (no || wrong) && p({ class: 'bad-words', role: 'alert' }, no?.sentence ?? wrong)
       ),
       command &&
         button(
@@ -185,18 +67,74 @@ class Entry extends Component {
             class: 'button small',
             // A second tap would give points back twice.
             disabled: busy || (!command.shown && Boolean(latest(command.about))),
-            onClick: async () => {
-              if (no) drop(no);
-              this.setState({ busy: true });
-              if (!(await restores(where, entry))) await send(command);
-              this.setState({ busy: false });
-              refreshLeague();
-            }
+            onClick
           },
-          texts.history.undo
+          isWarned ? warning : texts.history.undo
         )
     );
   }
+}
+
+/** The first pages of a list, each entry with the address of its page. */
+function readPages(path, field, pages) {
+  const all = [];
+  let next = null;
+  for (let page = 0; page < pages && (next || !page); ++page) {
+    const url = next ? `${path}?before=${encodeURIComponent(next)}` : path;
+    const { data } = read(url);
+    if (!data) break;
+    all.push(...data[field].map(x => ({ ...x, url })));
+    next = data.next;
+  }
+  return { all, knownFrom: next ? all[all.length - 1].at_ms : 0 };
+}
+
+/** @returns {Line[]} */
+function linesOfDecisions(where, entries, list, names) {
+  const matches = new Map((list?.fixtures ?? []).map(x => [x.number, expected(where, x)]));
+  // An import is recorded when it begins and when it ends.
+  const imports = entries.filter(x => x.import);
+  const twice = imports.filter(
+    (x, i) => JSON.stringify(x.import) === JSON.stringify(imports[i - 1]?.import)
+  );
+  return entries
+    .filter(x => !twice.includes(x))
+    .map(entry => ({
+      key: entry.position,
+      entry,
+      sentence: sentenceOf(entry, names),
+      details: reasonOf(entry),
+      command:
+        !isUndone(entry, entries, list?.rules) && may('result.correct', where)
+          ? undoing(where, entry, matches.get(entry.fixtures[0]?.after.number), names)
+          : null,
+      warning: entry.import && texts.history.undoFile,
+      async undo(command) {
+        if (!(await restores(where, entry))) await send(command);
+      }
+    }));
+}
+
+/** @returns {Line} */
+function lineOfChange(where, entry, names) {
+  const sentence = sentenceOfChange(entry, team => names.get(team) ?? team);
+  const back = wayBack(where, entry);
+  const label = `${texts.history.undo}: ${sentence}`;
+  return {
+    key: entry.id,
+    entry,
+    sentence,
+    details: detailsOfChange(entry),
+    command: back && { method: back[0], path: back[1], body: back[2], about: entry.id, label },
+    // These commands name no revision, so the league is asked first.
+    async undo(command) {
+      const now = await ask({ method: 'GET', path: entry.url });
+      if (!now.ok) return now.body.detail;
+      if (!now.body.changes.find(x => x.id === entry.id)?.latest) return texts.changes.meanwhile;
+      await send(command);
+      return '';
+    }
+  };
 }
 
 export class HistoryPage extends Component {
@@ -206,48 +144,40 @@ export class HistoryPage extends Component {
 }
 
 function History({ where, pages, more }) {
-  const source = read(leaguePath(where) + 'history');
-  const list = read(leaguePath(where) + 'fixtures').data;
-  const missing = instead(source, texts.history.theHistory, 8);
+  const path = leaguePath(where);
+  const list = read(path + 'fixtures').data;
+  const [ofSeason, ofLeague] = [read(path + 'history'), read(path + 'changes')];
+  const missing = instead(ofSeason.data ? ofLeague : ofSeason, texts.history.theHistory, 8);
   if (missing) return div({}, heading(texts.history.title), missing);
   const names = new Map((list?.teams ?? []).map(x => [x.team, x.name]));
-  const matches = new Map((list?.fixtures ?? []).map(x => [x.number, expected(where, x)]));
-  let { entries, next } = source.data;
-  for (let page = 1; page < pages && next; ++page) {
-    const older = read(`${leaguePath(where)}history?before=${next}`).data;
-    if (!older) break;
-    entries = [...entries, ...older.entries];
-    next = older.next;
-  }
-  if (!entries.length)
+  const decisions = readPages(path + 'history', 'entries', pages);
+  const changes = readPages(path + 'changes', 'changes', pages);
+  // Further back one of the two lists would have gaps.
+  const knownFrom = Math.max(decisions.knownFrom, changes.knownFrom);
+  const lines = [
+    ...linesOfDecisions(where, decisions.all, list, names),
+    ...changes.all.map(x => lineOfChange(where, x, names))
+  ]
+    .filter(x => x.entry.at_ms >= knownFrom)
+    .sort((x, y) => y.entry.at_ms - x.entry.at_ms);
+  if (!lines.length)
     return div({}, heading(texts.history.title), empty(texts.history.none, texts.history.noneYet));
   const days = new Map();
-  for (const x of entries) {
-    const on = today(new Date(x.at_ms));
+  for (const x of lines) {
+    const on = today(new Date(x.entry.at_ms));
     days.set(on, [...(days.get(on) ?? []), x]);
   }
   return div(
     { class: 'middle' },
     heading(texts.history.title, span({ class: 'quiet' }, texts.history.about)),
-    ...[...days].map(([on, list_]) =>
+    !ofLeague.data.complete && p({ class: 'quiet' }, texts.changes.incomplete),
+    ...[...days].map(([on, ofDay]) =>
       section(
         { class: 'card', key: on },
         h2({ class: 'day' }, day(on)),
-        ul(
-          { class: 'history' },
-          ...list_.map(x =>
-            el(Entry, {
-              key: x.position,
-              where,
-              entry: x,
-              names,
-              isUndone: isUndone(x, entries, list?.rules),
-              match: matches.get(x.fixtures[0]?.after.number)
-            })
-          )
-        )
+        ul({ class: 'history' }, ...ofDay.map(x => el(Entry, x)))
       )
     ),
-    next && button({ type: 'button', class: 'button', onClick: more }, texts.history.older)
+    knownFrom > 0 && button({ type: 'button', class: 'button', onClick: more }, texts.history.older)
   );
 }

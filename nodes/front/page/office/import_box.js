@@ -5,6 +5,7 @@ import {
   Component,
   details,
   div,
+  form,
   h2,
   h3,
   input,
@@ -60,7 +61,7 @@ const changes = plan =>
       )
     );
 
-// The league asks in sentences: these are the two that can be answered here.
+// The league asks in sentences: these are the ones that can be answered here.
 const asksForDates = sentence => sentence.includes('the day or the month stands first');
 
 /** The name in the file, and the clubs that it may be; none of another question. */
@@ -68,6 +69,10 @@ function namesIn(question) {
   const found = /^Is .(.+?). the team .(.+). of the league, or a new one/u.exec(question);
   return found ? [found[1], ...found[2].split(/["'] or ["']/u)] : [];
 }
+
+/** The headings of a file whose columns of the teams are not known. */
+const headingsIn = sentence =>
+  /how the file calls them; row \d+ has '(.+)'/u.exec(sentence)?.[1].split("', '") ?? [];
 
 const dragEvents = ['dragover', 'dragleave', 'drop'];
 
@@ -115,6 +120,13 @@ export class ImportBox extends Component {
     this.take(this.state.file, true);
   }
 
+  /** Whether the file is right where the league has another result. */
+  correct(corrections) {
+    this.setState({ corrections });
+    this.answers = this.answers.filter(([name]) => name !== 'corrections');
+    this.answer('corrections', String(corrections));
+  }
+
   question(sentence) {
     const [name, ...similar] = namesIn(sentence);
     if (!name) return p({ class: 'bad-words', key: sentence }, sentence);
@@ -133,6 +145,31 @@ export class ImportBox extends Component {
     );
   }
 
+  columns(headings) {
+    const onSubmit = event => {
+      event.preventDefault();
+      for (const [name, heading] of new FormData(event.currentTarget))
+        if (heading) this.answers.push(['column', `${name}=${heading}`]);
+      this.take(this.state.file, true);
+    };
+    return form(
+      { class: 'stack', onSubmit },
+      h3({ role: 'alert' }, texts.importing.whichColumn),
+      ...Object.entries(texts.importing.columns).map(([name, title]) =>
+        label(
+          { class: 'field', key: name },
+          span({}, title),
+          select(
+            { name, required: name === 'home' || name === 'away' },
+            option({ value: '' }, '–'),
+            ...headings.map((x, key) => option({ value: x, key }, x))
+          )
+        )
+      ),
+      button({ type: 'submit', class: 'button main' }, texts.importing.readAgain)
+    );
+  }
+
   async post(file, isPreview) {
     const { where } = this.props;
     const isJson = /\.json$/iu.test(file.name);
@@ -144,7 +181,6 @@ export class ImportBox extends Component {
     }
     for (const [name, value] of this.answers) query.append(name, value);
     if (isPreview) query.set('preview', 'true');
-    if (!isPreview && this.state.corrections) query.set('corrections', 'true');
     const reply = await fetch('/v1/imports?' + query, {
       method: 'POST',
       headers: { ...headers(), 'Content-Type': isJson ? 'application/json' : 'text/csv' },
@@ -186,13 +222,14 @@ export class ImportBox extends Component {
       !questions.length && !kinds.some(x => plan[x]?.length) && p({}, texts.importing.nothing),
       plan.preview
         ? [
-            plan.corrected?.length > 0 &&
+            (corrections || plan.kept?.length > 0) &&
               label(
                 { class: 'check', key: 'c' },
                 input({
                   type: 'checkbox',
                   checked: corrections,
-                  onChange: event => this.setState({ corrections: event.currentTarget.checked })
+                  disabled: busy,
+                  onChange: event => this.correct(event.currentTarget.checked)
                 }),
                 texts.importing.takeCorrections
               ),
@@ -239,7 +276,9 @@ export class ImportBox extends Component {
           }
         })
       ),
-      wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
+      headingsIn(wrong).length
+        ? this.columns(headingsIn(wrong))
+        : wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
       asksForDates(wrong) &&
         div(
           { class: 'task-choices' },

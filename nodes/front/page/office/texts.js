@@ -366,6 +366,16 @@ export const texts = {
       notes: count => many(count, 'note')
     },
     dates: { day: 'The day is first', month: 'The month is first' },
+    whichColumn: 'Which column has what?',
+    columns: {
+      home: 'Home team',
+      away: 'Away team',
+      date: 'Day',
+      score: 'Result',
+      home_goals: 'or: home goals',
+      away_goals: 'and away goals'
+    },
+    readAgain: 'Read it so',
     newClub: 'A new club',
     nothing: 'The league has all of it already.',
     takeCorrections: 'Take the results of the file in their place',
@@ -433,7 +443,52 @@ export const texts = {
     VIEWER: 'reads what the league shows, and referees the matches that it is asked for.'
   },
 
+  /** Beside the matches; by kind, and what happened to it. */
+  changes: {
+    club: { made: name => `${name} joined the league`, changed: name => `${name} was changed` },
+    rules: { changed: () => 'Squads, transfer windows or what is shown were changed' },
+    player: {
+      made: (name, club) => `${name} joined the squad of ${club}`,
+      changed: (name, club) => `${name} of ${club} was changed`,
+      removed: (name, club) => `${club} let ${name} go`
+    },
+    sponsor: {
+      made: name => `${name} became a sponsor`,
+      changed: name => `The deal with ${name} was changed`,
+      removed: name => `${name} is no sponsor any more`
+    },
+    account: {
+      made: name => `${name} got an account`,
+      changed: name => `The account of ${name} was changed`
+    },
+    invitation: { made: name => `${name} got a new link` },
+    site: { changed: () => 'The public pages were changed' },
+    hidden: {
+      made: name => `${name} was taken off the public pages`,
+      removed: name => `${name} is shown again`
+    },
+    desk: { changed: () => 'What clubs and referees do was changed' },
+    transfer: (name, from, to) =>
+      from && to
+        ? `${name} went from ${from} to ${to}`
+        : to
+          ? `${name} came to ${to}`
+          : `${name} left ${from}`,
+    suspension: (name, club, matches) =>
+      matches
+        ? `${name} of ${club} is suspended for ${many(matches, 'match', 'matches')}`
+        : `${name} of ${club} may play again`,
+    fined: (club, sum) => `${club} was fined ${sum}`,
+    refunded: (club, sum) => `${club} got a fine of ${sum} back`,
+    yes: 'yes',
+    no: 'no',
+    meanwhile: 'Somebody has changed this meanwhile; look at it again.',
+    incomplete: 'The league is so large that some clubs or accounts are missing here.'
+  },
   history: {
+    imported: file => `${file || 'A file'} was taken over`,
+    importUndone: 'A file was taken back',
+    undoFile: 'Undo the whole file',
     title: 'History',
     about: 'Who decided what, when and why',
     theHistory: 'the history',
@@ -467,7 +522,6 @@ export const texts = {
       'season.update': 'Name or rules of the league were changed',
       'season.next': 'The next season was made',
       'team.merge': 'Two clubs were made one',
-      'import.record': 'A file was taken over, or taken back',
       'fixture.request': 'A club asked for another day'
     },
     older: 'Older decisions'

@@ -5,9 +5,9 @@
 
 #include <string>
 
-namespace touchline::nodes {
+namespace touchline {
 
 /// "12.50 GBP" of 1250 minor units: every currency is shown with two decimals.
 std::string amount_text(const Money& x);
 
-} // namespace touchline::nodes
+} // namespace touchline

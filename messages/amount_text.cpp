@@ -1,8 +1,8 @@
-#include "nodes/seasons/amount_text.hpp"
+#include "messages/amount_text.hpp"
 
 #include <cstdint>
 
-namespace touchline::nodes {
+namespace touchline {
 
 std::string amount_text(const Money& x) {
   auto minor = x.minor_units();
@@ -12,4 +12,4 @@ std::string amount_text(const Money& x) {
          + (cents.size() < 2 ? "0" : "") + cents + ' ' + x.currency();
 }
 
-} // namespace touchline::nodes
+} // namespace touchline
