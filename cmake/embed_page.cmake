@@ -1,9 +1,9 @@
 # Makes one C++ source of the files of the front's page:
 #
-#   cmake -D FOLDER=nodes/front/page -D OUTPUT=page_content.cpp -D FILES="app.js;..." [-D GZIP=/usr/bin/gzip] -P embed_page.cmake
+#   cmake -D FOLDER=nodes/front/page -D OUTPUT=page_content.cpp -D FILES="app.js;..." [-D GZIP=...] [-D ESBUILD=...] -P embed_page.cmake
 #
 # FILES are relative to FOLDER. The same files give the same source. With GZIP each file is there compressed as well, unless that
-# saves nothing.
+# saves nothing. With ESBUILD the page loads packed files; its sources are there to be read.
 cmake_minimum_required(VERSION 3.25)
 
 # The bytes of a file as the elements of an array, in lines.
@@ -17,12 +17,22 @@ function(read_bytes file out_bytes out_size)
   set(${out_size} ${size} PARENT_SCOPE)
 endfunction()
 
+if(ESBUILD)
+  include(${CMAKE_CURRENT_LIST_DIR}/pack_page.cmake)
+  pack_page(${FOLDER} ${OUTPUT}.page)
+  file(GLOB packed_files RELATIVE ${OUTPUT}.page ${OUTPUT}.page/packed/*)
+  list(APPEND FILES ${packed_files})
+endif()
+
 set(arrays "")
 set(table "")
 set(number 0)
 list(SORT FILES)
 foreach(name IN LISTS FILES)
   set(file ${FOLDER}/${name})
+  if(ESBUILD AND name MATCHES "^packed/|\\.html$")
+    set(file ${OUTPUT}.page/${name})
+  endif()
   file(SHA256 ${file} hash)
   string(SUBSTRING ${hash} 0 16 etag)
   read_bytes(${file} bytes size)

@@ -1,16 +1,18 @@
 # nodes/front/: the league over HTTP. Boost.Beast, which takes long to compile, is known to http_reading and http_server alone.
 
-# The page is within the program. gzip belongs to every Debian system; without it the page is served as it is.
+# The page is within the program. Without gzip and esbuild it is served as it is.
 set(page_folder ${CMAKE_CURRENT_SOURCE_DIR}/page)
 file(GLOB_RECURSE page_files RELATIVE ${page_folder} CONFIGURE_DEPENDS ${page_folder}/*)
 list(TRANSFORM page_files PREPEND ${page_folder}/ OUTPUT_VARIABLE page_sources)
 find_program(TOUCHLINE_GZIP gzip)
+find_program(TOUCHLINE_ESBUILD esbuild)
 set(page_content ${CMAKE_CURRENT_BINARY_DIR}/page_content.cpp)
 add_custom_command(
   OUTPUT ${page_content}
   COMMAND ${CMAKE_COMMAND} -D FOLDER=${page_folder} -D OUTPUT=${page_content} -D "FILES=${page_files}"
+    -D "ESBUILD=$<$<BOOL:${TOUCHLINE_ESBUILD}>:${TOUCHLINE_ESBUILD}>"
     -D "GZIP=$<$<BOOL:${TOUCHLINE_GZIP}>:${TOUCHLINE_GZIP}>" -P ${PROJECT_SOURCE_DIR}/cmake/embed_page.cmake
-  DEPENDS ${page_sources} ${PROJECT_SOURCE_DIR}/cmake/embed_page.cmake
+  DEPENDS ${page_sources} ${PROJECT_SOURCE_DIR}/cmake/embed_page.cmake ${PROJECT_SOURCE_DIR}/cmake/pack_page.cmake
   COMMENT "The front's page" VERBATIM)
 
 # What the catalogue's fields are, in the words of its .proto files.

@@ -57,9 +57,11 @@ http_response page_response(const page_file& file, const http_request& request) 
       out.set("Content-Encoding", "gzip");
   }
   out.set("ETag", std::move(etag));
-  // To be kept, and asked about each time: a page of one version with scripts of another does not
-  // work.
-  out.set("Cache-Control", "no-cache");
+  // A packed file has its content's hash in its name. Others are asked about each time: a page of
+  // one version with scripts of another does not work.
+  out.set("Cache-Control", file.path.starts_with("/page/packed/")
+                             ? "public, max-age=31536000, immutable"
+                             : "no-cache");
   out.set("Vary", "Accept-Encoding");
   add_page_headers(out);
   return out;

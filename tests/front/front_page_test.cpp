@@ -140,7 +140,9 @@ BOOST_AUTO_TEST_CASE(a_file_comes_compressed_to_those_who_take_it_and_not_twice)
 
 BOOST_AUTO_TEST_CASE(no_file_of_the_page_names_another_host) {
   for (auto& file : front::page_files()) {
-    if (file.path.find("/vendor/") != std::string_view::npos)
+    // Packed files are made of the others.
+    if (file.path.find("/vendor/") != std::string_view::npos
+        || file.path.starts_with("/page/packed/"))
       continue;
     BOOST_TEST(file.bytes.find("//cdn") == std::string_view::npos, file.path);
     auto at = file.bytes.find("http");

@@ -2,3 +2,6 @@
 foreach(suite install package setup upgrade)
   touchline_node_test(packaging_${suite}_test packaging/${suite}_test.mjs LABELS packaging)
 endforeach()
+
+add_test(NAME packaging_bare_root_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bare_root_test ${CMAKE_BINARY_DIR})
+set_tests_properties(packaging_bare_root_test PROPERTIES LABELS packaging TIMEOUT 900 SKIP_RETURN_CODE 77)

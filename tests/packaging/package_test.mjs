@@ -1,4 +1,4 @@
-// The Debian package, as dpkg sees it. That it can be installed and removed is tried by hand on a bare Debian (docs/installing.md).
+// The Debian package, as dpkg sees it. bare_root_test installs and removes it.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';

@@ -8,7 +8,8 @@ import { eventually, freePorts, pause } from './real_cluster.mjs';
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
 
 export class RealFront {
-  constructor(name = 'office') {
+  constructor(name = 'office', of = program) {
+    this.program = of;
     this.folder = mkdtempSync(path.join(os.tmpdir(), `touchline-${name}-`));
     this.data = path.join(this.folder, 'data');
     this.said = '';
@@ -19,7 +20,7 @@ export class RealFront {
     this.port ??= (await freePorts(1, 0))[0];
     this.base = `http://127.0.0.1:${this.port}`;
     this.child = spawn(
-      program,
+      this.program,
       ['front', '--data-dir', this.data, '--listen', `127.0.0.1:${this.port}`, ...more],
       { stdio: ['ignore', 'ignore', 'pipe'], cwd: this.folder }
     );
@@ -37,7 +38,7 @@ export class RealFront {
 
   /** Runs a command about the same data directory, while the front runs. */
   run(input, ...words) {
-    const child = spawn(program, [...words, '--data-dir', this.data], {
+    const child = spawn(this.program, [...words, '--data-dir', this.data], {
       stdio: ['pipe', 'pipe', 'pipe'],
       cwd: this.folder
     });

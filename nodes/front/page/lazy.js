@@ -1,12 +1,16 @@
 // What few need is loaded when one of them is there: the office, and the pages that a visitor does
 // not begin with.
 import { Component, div, el } from './elements.js';
-import { redraw } from './data.js';
+import { holder } from './account.js';
+import { read, redraw } from './data.js';
 import { texts } from './language.js';
 import { heading } from './pieces.js';
 
+/** After an upgrade the front has other files than this page asks for: then it is loaded anew. */
 const again = (asked, pauseMs = 2000) =>
-  setTimeout(() => {
+  setTimeout(async () => {
+    const own = await fetch(import.meta.url, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
+    if (own?.status === 404) location.reload();
     asked.yet = false;
     redraw();
   }, pauseMs);
@@ -64,6 +68,11 @@ export const loadedOffice = () => office;
 export function loadOffice() {
   if (!asked.yet) {
     asked.yet = true;
+    // What it asks for first comes meanwhile.
+    if (holder()) {
+      read('/openapi.json');
+      read('/v1/accounts/' + encodeURIComponent(holder().account));
+    }
     Promise.all([import('./office/office.js'), styled()]).then(
       ([found]) => {
         office = found;
