@@ -45,6 +45,9 @@ public:
                                     storage::commit_token token)
     = 0;
 
+  /// Whether a partition has other replicas, of which one may lead by now.
+  virtual bool is_shared(uint32_t partition) const = 0;
+
   /// Why it takes nothing more; for the sentence of a failure.
   virtual std::string last_error() const = 0;
 };

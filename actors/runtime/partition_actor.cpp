@@ -329,6 +329,12 @@ void partition_actor::finish(entity_outcome& outcome) {
       submit({});
     return;
   }
+  if (needs_majority(entry)) {
+    entry.ticket = last_ticket_ + 1;
+    in_flight_.push_back(std::move(entry));
+    submit({});
+    return;
+  }
   entry.ticket = x->committed_position >= outcome.position || x->unapplied == 0 ? 0 : last_ticket_;
   if (entry.ticket > durable_ticket_) {
     in_flight_.push_back(std::move(entry));
@@ -337,6 +343,15 @@ void partition_actor::finish(entity_outcome& outcome) {
   std::vector<acknowledgement> entries;
   release(std::move(entry), entries);
   send_acknowledgements(std::move(entries));
+}
+
+/// A leader that was replaced without knowing it would refuse a command, or find nothing to change,
+/// by a state of the past; and its caller would believe it. An empty entry that is committed shows
+/// that it still leads. Who guesses passwords is not worth one.
+bool partition_actor::needs_majority(const in_flight& entry) const {
+  return entry.from_outside && !entry.reply.repeated && entry.reply.code != TOO_MANY_ATTEMPTS
+         && catalogue_data::find(entry.number)->mode != message_mode::read
+         && environment_.log->is_shared(index_);
 }
 
 void partition_actor::note_letters(const header& head, const entity_outcome& outcome,

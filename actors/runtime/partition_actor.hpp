@@ -175,6 +175,7 @@ private:
   bool may_be_released(const in_flight& entry) const;
   void note_applied();
   void open();
+  bool needs_majority(const in_flight& entry) const;
   void note_letters(const header& head, const entity_outcome& outcome, in_flight& entry) const;
   std::optional<span> begin_span(const header& head, const in_flight& entry) const;
   void measure(in_flight& entry) const;

@@ -280,6 +280,8 @@ void replica_actor::settle() {
 }
 
 void replica_actor::notice_role() {
+  environment_->queues->at[partition_].is_shared.store(core_->members().servers.size() > 1,
+                                                       std::memory_order_relaxed);
   auto leads = core_->role() == consensus::member_role::leader;
   if (leading_ && (!leads || core_->term() != leading_term_)) {
     leading_ = false;

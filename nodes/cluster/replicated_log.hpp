@@ -45,6 +45,8 @@ struct proposal_queues {
   struct queue {
     std::atomic<size_t> batches = 0;
     std::atomic<size_t> bytes = 0;
+    /// The group has more than one member.
+    std::atomic<bool> is_shared = true;
   };
   std::array<queue, max_partitions> at;
 };
@@ -60,6 +62,7 @@ public:
 
   storage::submitted submit(uint64_t epoch, storage::write_batch&& batch,
                             storage::commit_token token) override;
+  bool is_shared(uint32_t partition) const override { return queues_->at[partition].is_shared; }
   std::string last_error() const override { return "the replica has ended"; }
 
 private:

@@ -30,6 +30,11 @@ bool comes_to_rest(simulated_cluster& cluster) {
     calm_us);
 }
 
+bool has_outbox_marks(simulated_cluster& cluster) {
+  const auto marks = cluster.node(1).disk().outbox({}, 1);
+  return marks && !marks->empty();
+}
+
 } // namespace
 
 cluster_options drawn_options(uint64_t seed, uint32_t nodes) {
@@ -72,6 +77,12 @@ void mend_and_check(simulated_cluster& cluster, league_workload& played) {
   cluster.run_until([&] { return played.table().has_value(); }, calm_us);
   if (!comes_to_rest(cluster))
     cluster.report("The cluster does not come to rest after a read.");
+  // A leader that came in the meantime has delivered the marked messages again, and clears the
+  // marks at its own next upkeep. One that stays for good is still found.
+  for (int upkeeps = 0; upkeeps < 3 && has_outbox_marks(cluster); ++upkeeps) {
+    cluster.run_for(second);
+    comes_to_rest(cluster);
+  }
   check_cluster(cluster, played);
 }
 

@@ -145,6 +145,12 @@ BOOST_AUTO_TEST_CASE(an_old_leader_that_was_cut_off_drops_what_it_could_not_comm
   x.finish();
 }
 
+BOOST_AUTO_TEST_CASE(an_old_leader_refuses_nothing_by_a_state_of_the_past) {
+  // In each of these a result meets a leader that has not heard of its season, or of its successor.
+  for (const uint64_t seed : {15'986U, 21'778U, 31'616U, 36'991U})
+    run_seeds(seed, seed, 3);
+}
+
 BOOST_AUTO_TEST_CASE(a_majority_that_is_not_there_acknowledges_nothing) {
   played_cluster x;
   x.cluster.run_for(300 * millisecond);
