@@ -363,24 +363,6 @@ test('every form opens, and pages fit a phone with text of 200 %, in the dark', 
   }
 });
 
-test('the history undoes an added match, a withdrawal and an early end', async () => {
-  await fromOffice('Add a match');
-  await save({ home: 'ash', away: 'elm', date: '2025-05-07' });
-  await undo('was added');
-  await list(x => x.fixtures.length === 56);
-  await fromOffice('A club leaves the season');
-  await save({ team: 'willow', reason: 'Too few players' });
-  await undo('Willow left the season');
-  await list(x => x.rules.withdrawn.length === 0);
-  await fromOffice('End the season early');
-  await save({ how: 'AS_IT_STANDS', reason: 'Floods' });
-  await undo('The season was closed');
-  await list(x => !x.complete);
-  await page.waitForSelector('text=The season was opened again');
-  assert.equal(await page.getByText('The fixture list was made').count(), 1);
-  await checkPage(page, 'year-history-phone', { whole: true });
-});
-
 test('the history undoes what was done to players, transfers and money', async () => {
   const { home, away } = drawn[0];
   const [dora] = (await known('teams/' + home)).former_players;
@@ -417,7 +399,7 @@ test('the history undoes what programs and other people changed, settings too', 
     ['PATCH', 'site', { colour: '#112233' }, '→ #112233', 'site', x => x.colour],
     ['POST', 'hidden-people', { name: 'Bea' }, 'Bea was taken off', 'hidden-people', x => x],
     [
-      ...['PATCH', season + 'desk', { rules: fine }, '→ €9', season + 'desk'],
+      ...['PATCH', season + 'desk', { rules: fine }, '→ €9.00', season + 'desk'],
       x => Number(x.rules.red_card_fine?.minor_units ?? 0)
     ],
     [
@@ -472,6 +454,24 @@ test('a file with unknown columns corrects a result, and is undone as a whole', 
   await undo('odd.csv was taken over');
   await tap('Undo the whole file');
   await match(x, y => y.score.home === 4);
+});
+
+test('the history undoes an added match, a withdrawal and an early end', async () => {
+  await fromOffice('Add a match');
+  await save({ home: 'ash', away: 'elm', date: '2025-05-07' });
+  await undo('was added');
+  await list(x => x.fixtures.length === 56);
+  await fromOffice('A club leaves the season');
+  await save({ team: 'willow', reason: 'Too few players' });
+  await undo('Willow left the season');
+  await list(x => x.rules.withdrawn.length === 0);
+  await fromOffice('End the season early');
+  await save({ how: 'AS_IT_STANDS', reason: 'Floods' });
+  await undo('The season was closed');
+  await list(x => !x.complete);
+  await page.waitForSelector('text=The season was opened again');
+  assert.equal(await page.getByText('The fixture list was made').count(), 1);
+  await checkPage(page, 'year-history-phone', { whole: true });
 });
 
 test('the next season has the rules, the length and the remaining clubs of the last', async () => {

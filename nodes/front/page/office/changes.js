@@ -56,7 +56,7 @@ const waysBack = {
   rules: (where, x) => [
     'PUT',
     leagueOf(where) + 'rules',
-    { rules: { disclosure: {}, ...x.before, revision: 0 } }
+    { rules: { disclosure: x.after.disclosure && {}, ...x.before, revision: 0 } }
   ],
   player(where, x) {
     const players = teamPath(where, x.team) + '/players';
