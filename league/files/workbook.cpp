@@ -79,7 +79,7 @@ std::string text_of(const pugi::xml_node& node) {
 std::string cell_text(const pugi::xml_node& node) {
   const auto text = text_of(node);
   auto plain = read_text(text);
-  auto out = plain ? std::move(plain->text) : text;
+  auto out = plain ? plain->text : text;
   std::replace_if(
     out.begin(), out.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
   return out;
@@ -142,7 +142,10 @@ public:
         if (std::string_view{attribute.name()}.ends_with(":id"))
           id = attribute.value();
       auto path = targets[id];
-      path = path.starts_with('/') ? path.substr(1) : "xl/" + path;
+      if (path.starts_with('/'))
+        path.erase(0, 1);
+      else
+        path.insert(0, "xl/");
       if (auto read = read_sheet(path)) {
         read->sheet = sheet.attribute("name").value();
         sheets.push_back(std::move(*read));
@@ -219,7 +222,7 @@ private:
     const std::string_view type = cell.attribute("t").value();
     if (type == "inlineStr")
       return cell_text(child(cell, "is"));
-    const std::string value = child(cell, "v").text().get();
+    std::string value = child(cell, "v").text().get();
     if (type == "s") {
       std::size_t place = 0;
       std::from_chars(value.data(), value.data() + value.size(), place);
@@ -241,7 +244,7 @@ private:
       return value;
     constexpr int days_1900_to_1904 = 1462;
     const auto days = std::floor(number);
-    const auto time = time_of_part(number - days).to_string();
+    auto time = time_of_part(number - days).to_string();
     if (how == shown::as_time || days == 0)
       return time;
     const auto day

@@ -96,8 +96,9 @@ std::string sheet_xml(std::span<const sheet_column> columns,
            "activePane=\"bottomLeft\" state=\"frozen\"/></sheetView></sheetViews><cols>";
   for (std::size_t i = 0; i < columns.size(); ++i) {
     const auto number = std::to_string(i + 1);
-    out += "<col min=\"" + number + "\" max=\"" + number + "\" width=\""
-           + std::to_string(columns[i].width) + "\" customWidth=\"1\"/>";
+    out += "<col min=\"" + number;
+    out += "\" max=\"" + number;
+    out += "\" width=\"" + std::to_string(columns[i].width) + "\" customWidth=\"1\"/>";
   }
   out += "</cols><sheetData><row r=\"1\">";
   for (std::size_t i = 0; i < columns.size(); ++i)

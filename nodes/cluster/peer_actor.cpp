@@ -432,7 +432,7 @@ void peer_actor::take_message(wire_message& x) {
   }
   const auto* info = catalogue_data::find(x.number);
   auto body = info ? parse_message(x.number, x.body) : nullptr;
-  if (!body) {
+  if (!info || !body) {
     refuse_other_end(x.head,
                      {INVALID_ARGUMENT, "The message is none of this version's catalogue."});
     return;

@@ -55,7 +55,7 @@ storage::result<void> add_log(const storage::store& from, const std::string& gro
 } // namespace
 
 tl::expected<std::shared_ptr<const storage::store>, std::string> with_logs(
-  std::shared_ptr<const storage::lmdb_store> stored) {
+  const std::shared_ptr<const storage::lmdb_store>& stored) {
   auto groups = stored->groups();
   if (!groups)
     return tl::unexpected{groups.error().text + '.'};

@@ -15,6 +15,6 @@ namespace touchline::cluster {
 /// something that no majority ever had, and that nobody was told of. One sentence when a replica
 /// was being copied from another node: its content is not whole.
 tl::expected<std::shared_ptr<const storage::store>, std::string> with_logs(
-  std::shared_ptr<const storage::lmdb_store> stored);
+  const std::shared_ptr<const storage::lmdb_store>& stored);
 
 } // namespace touchline::cluster

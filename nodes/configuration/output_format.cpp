@@ -33,7 +33,7 @@ bool looks_like_formula(std::string_view text) {
 } // namespace
 
 std::string csv_field(const std::string& plain) {
-  const auto text = looks_like_formula(plain) ? '\'' + plain : plain;
+  auto text = looks_like_formula(plain) ? '\'' + plain : plain;
   if (text.find_first_of(",\"\r\n") == std::string::npos)
     return text;
   std::string out = "\"";

@@ -759,10 +759,10 @@ private:
     error_code wrong;
     tls->set_options(net::ssl::context::default_workarounds | net::ssl::context::no_sslv3
                      | net::ssl::context::no_tlsv1 | net::ssl::context::no_tlsv1_1);
-    tls->use_certificate_chain_file(options_.certificate.string(), wrong);
+    wrong = tls->use_certificate_chain_file(options_.certificate.string(), wrong);
     if (wrong)
       return unusable("The certificate " + options_.certificate.string(), wrong);
-    tls->use_private_key_file(options_.key.string(), net::ssl::context::pem, wrong);
+    wrong = tls->use_private_key_file(options_.key.string(), net::ssl::context::pem, wrong);
     if (wrong)
       return unusable("The key " + options_.key.string(), wrong);
     return tls;

@@ -66,7 +66,7 @@ std::optional<missing_field> find_in_part(const json& said, const FieldDescripto
   // Typed ones have their places as names.
   if (said.is_structured())
     for (const auto& [place, part] : said.items())
-      if (auto found = find_missing(part, *field.message_type(), path + '.' + place))
+      if (auto found = find_missing(part, *field.message_type(), (path + '.').append(place)))
         return found;
   return std::nullopt;
 }

@@ -53,7 +53,11 @@ tl::expected<std::string, std::string> read_entity(const storage::store& from,
       = from.read_stream(address, next, {}, [&](uint64_t position, std::string_view bytes) {
           ++records;
           if (auto what = read_record(bytes, *entity); !what.empty())
-            wrong = "record " + std::to_string(position) + " of " + address + ' ' + what;
+            wrong = ("record " + std::to_string(position))
+                      .append(" of ")
+                      .append(address)
+                      .append(" ")
+                      .append(what);
           return wrong.empty();
         });
     if (!progress)

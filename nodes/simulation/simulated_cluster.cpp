@@ -318,6 +318,7 @@ void simulated_cluster::note_committed(uint32_t node, uint32_t partition, uint64
 bool simulated_cluster::is_whole() {
   auto whole = std::make_shared<uint32_t>(0);
   for (uint32_t node = 1; node <= nodes(); ++node)
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its callable
     for (uint32_t i = 0; i < partitions(); ++i) {
       // Who has a new disk is a voter under its new name when its group knows that.
       if (!is_up(node) || around_.nodes[node]->has_old_disk() || strangers_.contains({node, i}))

@@ -39,7 +39,7 @@ struct strict_league : season_office {
     x.set_number(number);
     for (auto& name : players) {
       auto& player = *x.add_players();
-      player.set_player(team + '.' + name);
+      player.set_player((team + '.').append(name));
       player.set_name(name);
     }
     return to_desk(x);
@@ -67,7 +67,7 @@ struct strict_league : season_office {
     for (auto& [name, kind] : all) {
       auto& card = *x.add_cards();
       card.set_team(team);
-      card.set_player(team + '.' + name);
+      card.set_player((team + '.').append(name));
       card.set_name(name);
       card.set_kind(kind);
     }

@@ -90,8 +90,10 @@ std::vector<dated_season> drawn_seasons(std::size_t teams, int seasons, double s
 BOOST_AUTO_TEST_SUITE(the_forecast)
 
 BOOST_AUTO_TEST_CASE(has_functions_that_are_those_of_the_c_library_but_for_rounding) {
+  // NOLINTNEXTLINE(bugprone-float-loop-counter): any points of the range will do
   for (auto x = -8.0; x <= 8; x += 0.01)
     BOOST_TEST(league::exponential(x) == std::exp(x), boost::test_tools::tolerance(1e-13));
+  // NOLINTNEXTLINE(bugprone-float-loop-counter): any points of the range will do
   for (auto x = 1e-9; x < 1e9; x *= 1.1)
     BOOST_TEST(std::abs(league::logarithm(x) - std::log(x)) < 1e-13);
 }

@@ -338,6 +338,7 @@ BOOST_AUTO_TEST_CASE(what_is_read_ahead_is_what_is_there) {
             BOOST_TEST(read_once(remote, address, next, {1, 1}, 1).front()
                        == read_once(direct, address, next, {1, 1}, 1).front());
           }
+          // NOLINTNEXTLINE(bugprone-random-generator-seed): the same order in each run
           std::ranges::shuffle(addresses, std::mt19937{7});
         }
         std::ranges::sort(addresses);

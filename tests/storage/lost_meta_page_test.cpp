@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(a_store_goes_on_after_its_meta_page_found_no_room) {
   auto store = open_store(folder.path());
   value_of(commit(*store, record_batch("team/a", 1, "one")));
   for (int round = 0; round < 3; ++round) {
-    const auto next = static_cast<std::uint64_t>(round + 2);
+    const auto next = static_cast<std::uint64_t>(round) + 2;
     is_full = true;
     const auto refused = commit(*store, record_batch("team/a", next, "more"));
     is_full = false;

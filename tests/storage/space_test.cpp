@@ -91,7 +91,7 @@ public:
 
 private:
   static bool run(const std::string& command) {
-    // NOLINTNEXTLINE(cert-env33-c): the test's own words
+    // NOLINTNEXTLINE(bugprone-command-processor): the test's own words
     return std::system((command + " >/dev/null 2>&1").c_str()) == 0;
   }
 
