@@ -72,7 +72,7 @@ function(touchline_protos name folder)
   endif()
 endfunction()
 
-# touchline_room(NAME [HEADERS SET] [BATCH N] SOURCES ... [ALONE ...] LINKS ...): the static library touchline_NAME of the folder
+# touchline_room(NAME HEADERS SET [BATCH N] SOURCES ... [ALONE ...] LINKS ...): the static library touchline_NAME of the folder
 # NAME. Headers are included by their path from the project's root: "league/table.hpp". SET is one of cmake/precompiled.cmake.
 # N sources are compiled as one, 12 unless it is said, because most of a source's time goes to headers and templates that its
 # neighbours need too. Under ALONE stand sources whose private names are those of others, and those that change with the catalogue.
@@ -81,9 +81,7 @@ function(touchline_room name)
   add_library(touchline_${name} STATIC ${room_SOURCES} ${room_ALONE})
   target_include_directories(touchline_${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(touchline_${name} PUBLIC ${room_LINKS} PRIVATE touchline_warnings)
-  if(room_HEADERS)
-    touchline_precompiled(touchline_${name} ${room_HEADERS})
-  endif()
+  touchline_precompiled(touchline_${name} ${room_HEADERS})
   if(NOT room_BATCH)
     set(room_BATCH 12)
   endif()

@@ -41,4 +41,10 @@ SeasonRules without_import(SeasonRules rules, const SeasonImport& import) {
   return rules;
 }
 
+bool has_withdrawn_team(const SeasonRules& rules, const Fixture& match) {
+  return std::ranges::any_of(rules.withdrawn(), [&match](auto& x) {
+    return x.team() == match.home() || x.team() == match.away();
+  });
+}
+
 } // namespace touchline::actors

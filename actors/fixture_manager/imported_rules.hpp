@@ -10,4 +10,7 @@ namespace touchline::actors {
 /// Nothing is known of one that was not finished.
 SeasonRules without_import(SeasonRules rules, const SeasonImport& import);
 
+/// Whether one of the two teams of a match has withdrawn, by these rules.
+bool has_withdrawn_team(const SeasonRules& rules, const Fixture& match);
+
 } // namespace touchline::actors

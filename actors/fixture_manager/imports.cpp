@@ -16,13 +16,9 @@ using state = FixtureManagerState;
 
 /// The matches that were called off or awarded when teams withdrew that `rules` have playing.
 event::Changed matches_of_returning_teams(const state& now, const SeasonRules& rules) {
-  const auto has_left = [](const SeasonRules& by, const Fixture& x) {
-    return std::ranges::any_of(
-      by.withdrawn(), [&x](auto& y) { return y.team() == x.home() || y.team() == x.away(); });
-  };
   event::Changed result;
   for (auto& x : now.fixtures()) {
-    if (x.state() == REMOVED || !has_left(now.rules(), x) || has_left(rules, x)
+    if (x.state() == REMOVED || !has_withdrawn_team(now.rules(), x) || has_withdrawn_team(rules, x)
         || x.reason().find(words_of_withdrawal) == std::string::npos)
       continue;
     auto& open = *result.add_fixtures() = x;

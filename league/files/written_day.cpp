@@ -312,8 +312,8 @@ calendar_date day_of_serial(int days) {
           static_cast<int>(static_cast<unsigned>(date.day()))};
 }
 
-written_time time_of_part(double date_part) {
-  const auto minutes = static_cast<int>(std::lround(date_part * minutes_of_day)) % minutes_of_day;
+written_time time_of_part(double part) {
+  const auto minutes = static_cast<int>(std::lround(part * minutes_of_day)) % minutes_of_day;
   return {minutes / 60, minutes % 60, std::nullopt};
 }
 
@@ -361,9 +361,8 @@ std::optional<written_time> read_written_time(std::string_view text) {
   text = trimmed(text);
   // "0.30" is half past midnight, "0.625" and "0.75" are parts of a day.
   const auto is_clock = text.size() == 4 && text[2] < '6';
-  if (const auto date_part = plain_number(text);
-      date_part && *date_part > 0 && *date_part < 1 && !is_clock)
-    return time_of_part(*date_part);
+  if (const auto part = plain_number(text); part && *part > 0 && *part < 1 && !is_clock)
+    return time_of_part(*part);
   if (auto found = time_at(text, 0, ":.hH")) {
     take_rest(text, *found);
     return is_time(found->time) ? std::optional{found->time} : std::nullopt;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <bit>
 #include <cstdint>
 #include <string>
@@ -11,6 +12,11 @@ namespace touchline::timetable {
 /// round of the competition, or a weekend.
 using team_number = std::uint8_t;
 using slot_number = std::uint8_t;
+
+/// Whether a team is one of these.
+inline bool contains(const std::vector<team_number>& teams, team_number team) {
+  return std::find(teams.begin(), teams.end(), team) != teams.end();
+}
 
 /// The bounds of a problem; teams as in a league's table.
 inline constexpr std::uint32_t most_teams = 64;

@@ -15,10 +15,6 @@ amount excess(amount count, amount least, amount most) {
   return std::max<amount>(0, count - most) + std::max<amount>(0, least - count);
 }
 
-bool is_among(const std::vector<team_number>& teams, team_number team) {
-  return std::find(teams.begin(), teams.end(), team) != teams.end();
-}
-
 /// Reads a timetable team by team, and counts what a rule looks at.
 class reader {
 public:
@@ -84,7 +80,7 @@ private:
       const auto home = match.home == team;
       if ((one.where == venue::home && !home) || (one.where == venue::away && home))
         continue;
-      if (!one.opponents.empty() && !is_among(one.opponents, home ? match.away : match.home))
+      if (!one.opponents.empty() && !contains(one.opponents, home ? match.away : match.home))
         continue;
       if (!in_slots || slots_[match.slot])
         counted.push_back(match);

@@ -159,14 +159,6 @@ private:
 
   // -- days and grounds ---------------------------------------------------------------------------
 
-  const wish* ground_of(team_number home) const {
-    for (const auto& one : wishes_.wishes)
-      if (one.kind == wish_kind::ground
-          && std::find(one.teams.begin(), one.teams.end(), home) != one.teams.end())
-        return &one;
-    return nullptr;
-  }
-
   /// The wish that puts a match on exactly this day.
   const wish* naming(pairing match, calendar_day day) const {
     for (const auto& one : wishes_.wishes)
@@ -214,7 +206,7 @@ private:
     std::stable_sort(order.begin(), order.end(),
                      [&](pairing one, pairing other) { return choices(one) < choices(other); });
     for (const auto match : order) {
-      const auto* ground = ground_of(match.home);
+      const auto* ground = ground_of(wishes_, match.home);
       const auto value = [&](const playing_time& time) {
         const auto is_full
           = ground != nullptr

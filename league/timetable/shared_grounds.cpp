@@ -15,10 +15,6 @@ namespace {
 /// More than any other wish that is there from the start.
 constexpr std::uint32_t weight_of_a_ground = 100;
 
-bool is_ground_of(const wish& one, team_number team) {
-  return one.kind == wish_kind::ground && std::ranges::count(one.teams, team) > 0;
-}
-
 wish* find_ground(season_wishes& wishes, const std::string& name) {
   const auto found = std::ranges::find_if(wishes.wishes, [key = plain(name)](const wish& one) {
     return one.kind == wish_kind::ground && plain(one.ground) == key;
@@ -27,7 +23,7 @@ wish* find_ground(season_wishes& wishes, const std::string& name) {
 }
 
 void house_team(team_number team, const std::string& name, season_wishes& wishes) {
-  if (std::ranges::any_of(wishes.wishes, [team](auto& one) { return is_ground_of(one, team); }))
+  if (ground_of(wishes, team) != nullptr)
     return;
   auto* ground = find_ground(wishes, name);
   if (ground == nullptr) {
@@ -50,6 +46,13 @@ void size_unnamed_ground(wish& ground) {
 }
 
 } // namespace
+
+const wish* ground_of(const season_wishes& wishes, team_number team) {
+  for (const auto& one : wishes.wishes)
+    if (one.kind == wish_kind::ground && contains(one.teams, team))
+      return &one;
+  return nullptr;
+}
 
 void add_known_grounds(const known_grounds& known, season_wishes& wishes) {
   for (const auto& [name, ground] : known.of_team)
@@ -89,7 +92,7 @@ std::uint32_t room_on(const season_wishes& wishes, const wish& ground, calendar_
   const auto booked = std::ranges::count(ground.bookings, day, &ground_booking::day);
   const auto played = std::ranges::count_if(wishes.wishes, [&](const wish& one) {
     return one.kind == wish_kind::played && one.days.front().contains(day)
-           && is_ground_of(ground, one.match.home);
+           && contains(ground.teams, one.match.home);
   });
   return static_cast<std::uint32_t>(std::max(std::ptrdiff_t{ground.number} - booked, played));
 }

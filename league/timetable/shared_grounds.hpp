@@ -12,6 +12,9 @@ namespace touchline::timetable {
 /// Minutes between two kick-offs on one pitch, unless the wishes name the times.
 inline constexpr std::uint32_t minutes_of_a_match = 120;
 
+/// The ground at which a team is at home; null when none is known.
+const wish* ground_of(const season_wishes& wishes, team_number team);
+
 /// Puts each team that no wish gives a ground on its own, and tells the grounds what other
 /// divisions play there. A ground that no wish names takes one match a day for every two of its
 /// teams, if possible: with fewer there are no whole rounds.

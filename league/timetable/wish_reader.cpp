@@ -558,8 +558,7 @@ private:
       made.teams = some_teams(trimmed(std::string_view{value}.substr(equals + 1)));
     wish* same = nullptr;
     for (auto& other : found_.wishes) {
-      const auto is_there
-        = [&](team_number team) { return std::ranges::count(other.teams, team) > 0; };
+      const auto is_there = [&](team_number team) { return contains(other.teams, team); };
       if (plain(other.ground) == plain(made.ground)) {
         same = &other;
         std::erase_if(made.teams, is_there);

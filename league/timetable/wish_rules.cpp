@@ -10,10 +10,6 @@ namespace touchline::timetable {
 
 namespace {
 
-bool contains(const std::vector<team_number>& teams, team_number team) {
-  return std::find(teams.begin(), teams.end(), team) != teams.end();
-}
-
 bool within(const wish& one, calendar_day day) {
   return std::any_of(one.days.begin(), one.days.end(),
                      [&](const day_range& range) { return range.contains(day); });

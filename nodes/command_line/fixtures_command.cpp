@@ -9,6 +9,7 @@
 #include "league/timetable/robinx.hpp"
 #include "league/timetable/season_draft.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/standard_output.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/seasons/league_grounds.hpp"
 #include "nodes/seasons/wished_list.hpp"
@@ -80,11 +81,6 @@ private:
   const end_signals signals_;
 };
 
-int print(const std::string& text) {
-  std::cout << text << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
-}
-
 /// Writes what others read, if it is wanted. Asked for before the search, so that nobody waits for
 /// a file that cannot be.
 tl::expected<std::optional<whole_file>, std::string> open_output(const generation& what) {
@@ -107,7 +103,7 @@ int finish(std::optional<whole_file>& output, const std::string& content, const 
     if (!written)
       return fail(written.error());
   }
-  const auto printed = print(shown);
+  const auto printed = print_result(shown);
   return playable ? printed : 1;
 }
 

@@ -4,6 +4,7 @@
 #include "league/season_label.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/reading_options.hpp"
+#include "nodes/command_line/standard_output.hpp"
 #include "nodes/seasons/forecast_format.hpp"
 #include "nodes/seasons/league_material.hpp"
 #include "nodes/seasons/season_messages.hpp"
@@ -17,11 +18,6 @@
 namespace touchline::nodes {
 
 namespace {
-
-int print_forecast(const std::string& text) {
-  std::cout << text << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
-}
 
 /// The seasons of some files; what is not taken of them is told on standard error.
 tl::expected<std::vector<league::season_file>, std::string> read_all(
@@ -121,8 +117,8 @@ int print_outlook(const outlook_request& request, const arguments& args) {
   if (!found)
     return fail(found.error());
   const forecast_heading about{season, material->by.outcome, request.options};
-  return print_forecast(request.each_match ? format_matches(about, *found, options->format)
-                                           : format_forecast(about, *found, options->format));
+  return print_result(request.each_match ? format_matches(about, *found, options->format)
+                                         : format_forecast(about, *found, options->format));
 }
 
 std::shared_ptr<outlook_request> add_outlook(CLI::App& command, arguments& args) {
@@ -181,7 +177,7 @@ int evaluate_files(const std::vector<std::string>& files, const arguments& args)
                 "played.");
   for (auto& note : found.notes)
     std::cerr << note << '\n';
-  return print_forecast(args.format == "json" ? evaluation_json(found) : evaluation_text(found));
+  return print_result(args.format == "json" ? evaluation_json(found) : evaluation_text(found));
 }
 
 void add_evaluate(CLI::App& forecast, arguments& args, chosen_command& chosen) {

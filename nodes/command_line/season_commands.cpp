@@ -4,6 +4,7 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/commands.hpp"
+#include "nodes/command_line/standard_output.hpp"
 #include "nodes/seasons/progress.hpp"
 #include "nodes/seasons/season_guest.hpp"
 #include "nodes/seasons/season_importer.hpp"
@@ -25,11 +26,6 @@
 namespace touchline::nodes {
 
 namespace {
-
-int print(const std::string& text) {
-  std::cout << text << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
-}
 
 /// What the sponsors paid for a season, and whether the payments add up to what they promised.
 std::string sponsor_lines(const played_season& season) {
@@ -137,8 +133,8 @@ int run_default_node(const common_options& options, bool fresh, const season_gue
                  ? "All " + std::to_string(last.recorded_before)
                      + " results were recorded already; ./run --fresh plays the season again.\n"
                  : "";
-  auto status = print(format_tables({last.table}, output_format::text) + '\n' + sponsor_lines(last)
-                      + '\n' + (*access)->summary() + found);
+  auto status = print_result(format_tables({last.table}, output_format::text) + '\n'
+                             + sponsor_lines(last) + '\n' + (*access)->summary() + found);
   if (status != 0 || !guest)
     return status;
   auto stayed = guest->stay();
@@ -166,7 +162,7 @@ int replay_season(const common_options& options, const std::filesystem::path& fi
     tables.push_back(std::move(season.table));
   }
   std::cerr << (*access)->summary();
-  return print(format_tables(tables, options.format));
+  return print_result(format_tables(tables, options.format));
 }
 
 int import_season(const common_options& options, const std::filesystem::path& file,
@@ -196,7 +192,7 @@ int import_season(const common_options& options, const std::filesystem::path& fi
   }
   constexpr int indent = 2;
   const auto status
-    = print(options.format == output_format::json ? reports.dump(indent) + '\n' : text);
+    = print_result(options.format == output_format::json ? reports.dump(indent) + '\n' : text);
   return has_questions && !is_preview ? 1 : status;
 }
 
@@ -209,7 +205,7 @@ int undo_import(const common_options& options, const std::string& league, const 
   auto undone = season_importer{**access, 0, display}.undo(league, season, import);
   if (!undone)
     return fail(undone.error().text);
-  return print(undo_text(*undone));
+  return print_result(undo_text(*undone));
 }
 
 int simulate_seasons(const common_options& options, const simulation& what) {
@@ -226,7 +222,7 @@ int simulate_seasons(const common_options& options, const simulation& what) {
     tables.push_back(std::move(season.table));
   }
   std::cerr << (*access)->summary();
-  return print(format_tables(tables, options.format));
+  return print_result(format_tables(tables, options.format));
 }
 
 } // namespace touchline::nodes

@@ -3,6 +3,7 @@
 #include "messages/account_name.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/text.hpp"
+#include "nodes/front/json_response.hpp"
 #include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
 
@@ -29,11 +30,7 @@ struct page_request {
 };
 
 tl::unexpected<problem> wrong_listing(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return tl::unexpected{std::move(out)};
+  return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
 }
 
 tl::expected<page_request, problem> read_request(const http_request& request) {
@@ -136,11 +133,7 @@ http_response list_accounts(const http_request& request, const Grant& holder,
     after = addresses->back();
     out["next"] = after.substr(identity_prefix.size());
   }
-  http_response response;
-  response.body = out.dump(-1, ' ', false, json::error_handler_t::replace);
-  response.set("Content-Type", "application/json");
-  response.set("Cache-Control", "no-store");
-  return response;
+  return json_response(out);
 }
 
 tl::expected<bool, problem> has_active_account(const storage::store& store,

@@ -32,6 +32,10 @@ json flag() {
   return {{"type", "boolean"}};
 }
 
+json flag(const char* description) {
+  return {{"type", "boolean"}, {"description", description}};
+}
+
 json list_of(json items) {
   return {{"type", "array"}, {"items", std::move(items)}};
 }
@@ -147,7 +151,7 @@ json draft_schema() {
   };
   return object_of(
     {{"list", json{{"$ref", "#/components/schemas/FixtureListGenerate"}}},
-     {"playable", json{{"type", "boolean"}, {"description", "Every wish that must be is met."}}},
+     {"playable", flag("Every wish that must be is met.")},
      {"unmet", list_of(wish({{"matches", list_of(number("Number of a fixture in the list."))},
                              {"instead", list_of(wish(json::object()))}}))},
      {"contradiction", list_of(wish(json::object()))},
@@ -193,21 +197,17 @@ json history_schema() {
      {"withdrawal", {{"$ref", "#/components/schemas/Withdrawal"}}},
      {"ended", object_of({{"how", text()}, {"reason", text()}})},
      {"reason", text("Why rules were changed, or a decision was undone.")},
-     {"rules_changed", {{"type", "boolean"}, {"description", "The season has other rules."}}},
+     {"rules_changed", flag("The season has other rules.")},
      {"duplicate", text("Key of the team that was made one with another.")},
-     {"import",
-      object_of({{"id", text("Of the import.")},
-                 {"file", text("Its file's name.")},
-                 {"undone", {{"type", "boolean"}, {"description", "It was taken back."}}}})}},
+     {"import", object_of({{"id", text("Of the import.")},
+                           {"file", text("Its file's name.")},
+                           {"undone", flag("It was taken back.")}})}},
     {"adjustment", "withdrawal", "ended", "reason", "rules_changed", "duplicate", "import"});
   return object_of({{"entries", list_of(std::move(entry))},
                     {"next", or_null("integer", "The parameter `before` of the next page.")}});
 }
 
 json changes_schema() {
-  const auto flag = [](const char* words) {
-    return json{{"type", "boolean"}, {"description", words}};
-  };
   auto change = object_of({{"id", text("Later changes have larger ones.")},
                            {"at_ms", number("Milliseconds since 1970.")},
                            {"account", text("Who changed it; empty when nobody is known.")},
@@ -497,10 +497,7 @@ json answer_schemas() {
     {"Minutes", minutes_schema()},
     {"FirstAccount", first_account_schema()},
     {"FirstAccountState",
-     object_of(
-       {{"open", flag()},
-        {"mail", {{"type", "boolean"}, {"description", "true where the league sends mail."}}}},
-       {"mail"})},
+     object_of({{"open", flag()}, {"mail", flag("true where the league sends mail.")}}, {"mail"})},
     {"LeagueChanges", changes_schema()},
     {"History", history_schema()},
     {"Positions", positions_schema()},

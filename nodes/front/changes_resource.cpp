@@ -3,6 +3,7 @@
 #include "messages/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/text.hpp"
+#include "nodes/front/json_response.hpp"
 #include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/front/problem.hpp"
@@ -61,11 +62,7 @@ http_response list_changes(const http_request& request, const Grant& holder,
     out["changes"].push_back(change_json(x));
   if (found->has_more)
     out["next"] = found->changes.back().id;
-  http_response response;
-  response.body = out.dump(-1, ' ', false, json::error_handler_t::replace);
-  response.set("Content-Type", "application/json");
-  response.set("Cache-Control", "no-store");
-  return response;
+  return json_response(out);
 }
 
 } // namespace touchline::front

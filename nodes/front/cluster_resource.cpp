@@ -25,11 +25,7 @@ constexpr std::string_view root = "/v1/cluster/";
 constexpr uint32_t usual_rows = 100;
 
 tl::unexpected<problem> wrong_question(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return tl::unexpected{std::move(out)};
+  return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
 }
 
 tl::unexpected<problem> no_cluster() {

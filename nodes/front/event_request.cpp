@@ -9,10 +9,7 @@ namespace touchline::front {
 namespace {
 
 tl::unexpected<problem> wrong_events(std::string detail, std::string field) {
-  problem out;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return tl::unexpected{std::move(out)};
+  return tl::unexpected{wrong(INVALID_ARGUMENT, std::move(detail), std::move(field))};
 }
 
 tl::expected<void, problem> take_names(std::string_view value, nodes::event_filter& out) {

@@ -2,6 +2,7 @@
 
 #include "league/timetable/draft_text.hpp"
 #include "messages/values.hpp"
+#include "nodes/front/json_response.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/seasons/league_grounds.hpp"
 #include "nodes/seasons/wished_list.hpp"
@@ -20,10 +21,7 @@ namespace {
 using nlohmann::json;
 
 tl::unexpected<problem> wrong_draft(std::string detail, std::string field = {}) {
-  problem out;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return tl::unexpected{std::move(out)};
+  return tl::unexpected{wrong(INVALID_ARGUMENT, std::move(detail), std::move(field))};
 }
 
 json wishes_json(const nodes::drafted_list& made, const std::vector<size_t>& numbers) {
@@ -97,16 +95,11 @@ http_response run_draft(nodes::league_access& league, const std::string& key,
   auto made = nodes::draft_list(asked.wishes, *about, today, how);
   if (!made)
     return response_of(wrong_draft(made.error(), "wishes").value());
-  http_response out;
-  out.body = json{{"list", nodes::to_json(made->list)},
-                  {"playable", timetable::is_playable(made->wishes, made->draft)},
-                  {"unmet", unmet_json(*made)},
-                  {"contradiction", wishes_json(*made, made->draft.contradiction)},
-                  {"report", timetable::report_text(made->wishes, made->draft)}}
-               .dump(-1, ' ', false, json::error_handler_t::replace);
-  out.set("Content-Type", "application/json");
-  out.set("Cache-Control", "no-store");
-  return out;
+  return json_response(json{{"list", nodes::to_json(made->list)},
+                            {"playable", timetable::is_playable(made->wishes, made->draft)},
+                            {"unmet", unmet_json(*made)},
+                            {"contradiction", wishes_json(*made, made->draft.contradiction)},
+                            {"report", timetable::report_text(made->wishes, made->draft)}});
 }
 
 } // namespace touchline::front

@@ -21,13 +21,6 @@ namespace {
 using nlohmann::ordered_json;
 using nodes::forecast_material;
 
-problem wrong_parameter(std::string detail, std::string field) {
-  problem out;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return out;
-}
-
 struct outlook_query {
   forecast::forecast_question question;
   /// What makes this one another answer than others about the season.
@@ -77,13 +70,13 @@ tl::expected<outlook_query, problem> read_query(const http_request& request,
   constexpr int usual_days = 7;
   auto parameters = query_parameters(request.query);
   if (!parameters)
-    return tl::unexpected{wrong_parameter("The query of the URL cannot be decoded.", {})};
+    return tl::unexpected{wrong(INVALID_ARGUMENT, "The query of the URL cannot be decoded.", {})};
   outlook_query out{{from.seasons, from.season, from.by, from.play_offs, {}, {}, {}, usual_days},
                     {}};
   out.question.options.runs = max_forecast_runs;
   for (auto& [name, value] : *parameters) {
     if (auto why = take(name, value, from, out.question))
-      return tl::unexpected{wrong_parameter(*why, name)};
+      return tl::unexpected{wrong(INVALID_ARGUMENT, *why, name)};
     out.key.append(name).append("=").append(value).append("\n");
   }
   return out;
@@ -94,7 +87,7 @@ tl::expected<std::string, problem> forecast_text(const forecast_material& from,
                                                  const forecast::forecast_question& question) {
   auto found = forecast::forecast_season(question);
   if (!found)
-    return tl::unexpected{wrong_parameter(found.error(), "if")};
+    return tl::unexpected{wrong(INVALID_ARGUMENT, found.error(), "if")};
   const nodes::forecast_heading about{from.seasons[from.season], from.by.outcome, question.options};
   auto out = ordered_json::parse(format_forecast(about, *found, nodes::output_format::json));
   out["upcoming"]

@@ -13,7 +13,7 @@ namespace touchline::front {
 
 namespace {
 
-constexpr size_t link_bytes = 16;
+constexpr size_t command_id_bytes = 16;
 
 http_response page(unsigned status, const std::string& sentence, const std::string& form = {}) {
   http_response out;
@@ -43,7 +43,7 @@ http_response page_about(const mail::subscription& what, bool is_off) {
 
 answer ask_about(const mail::subscription& what, const http_request& request,
                  actors::client& client) {
-  const auto id = nodes::random_hex(link_bytes);
+  const auto id = nodes::random_hex(command_id_bytes);
   if (request.method != "POST") {
     AccountGet get;
     get.set_account(what.account);

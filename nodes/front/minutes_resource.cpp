@@ -3,6 +3,7 @@
 #include "messages/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/text.hpp"
+#include "nodes/front/json_response.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/front/problem.hpp"
 #include "nodes/records/known_seasons.hpp"
@@ -83,11 +84,7 @@ http_response list_minutes(const http_request& request, const std::string& leagu
                               {"match", x.match},
                               {"teams", x.teams}});
   }
-  http_response response;
-  response.body = out.dump(-1, ' ', false, json::error_handler_t::replace);
-  response.set("Content-Type", "application/json");
-  response.set("Cache-Control", "no-store");
-  return response;
+  return json_response(out);
 }
 
 } // namespace touchline::front

@@ -33,14 +33,6 @@ constexpr std::array link_fields{
   credential_field{"league", "string", false,
                    "Which league it reads; otherwise the account's own"}};
 
-problem wrong_link(ErrorCode code, std::string detail, std::string field = {}) {
-  problem out;
-  out.code = code;
-  out.detail = std::move(detail);
-  out.field = std::move(field);
-  return out;
-}
-
 std::string signed_text(const std::string& maker, const std::string& account, uint64_t number) {
   return maker + ':' + account + ':' + std::to_string(number);
 }
@@ -89,12 +81,12 @@ tl::expected<std::string, problem> pyramid_for(const std::string& league, const 
   auto asked = league.empty() ? own : std::string{pyramid_of(league)};
   if (asked.empty())
     return tl::unexpected{
-      wrong_link(INVALID_ARGUMENT, "Say which league the link is to read.", "league")};
+      wrong(INVALID_ARGUMENT, "Say which league the link is to read.", "league")};
   if (auto why = check_key("The league's key", asked))
-    return tl::unexpected{wrong_link(INVALID_ARGUMENT, *why, "league")};
+    return tl::unexpected{wrong(INVALID_ARGUMENT, *why, "league")};
   if (!own.empty() && asked != own)
-    return tl::unexpected{wrong_link(FORBIDDEN, "The account " + excerpt(holder.account())
-                                                  + " makes links to its own leagues.")};
+    return tl::unexpected{wrong(FORBIDDEN, "The account " + excerpt(holder.account())
+                                             + " makes links to its own leagues.")};
   return asked;
 }
 
@@ -136,15 +128,15 @@ http_response add_link(const http_request& request, const Grant& holder,
     return response_of(body.error());
   auto name = body->at("name").get<std::string>();
   if (auto why = check_name("The link's name", name))
-    return response_of(wrong_link(INVALID_ARGUMENT, *why, "name"));
+    return response_of(wrong(INVALID_ARGUMENT, *why, "name"));
   auto pyramid = pyramid_for(body->value("league", std::string{}), holder);
   if (!pyramid)
     return response_of(pyramid.error());
   const auto known = read_links(*pyramid, holder, client);
   const auto free = std::ranges::find_if(known, [](const auto& x) { return !x || x->suspended(); });
   if (free == known.end())
-    return response_of(wrong_link(CONFLICT, "An account has at most " + std::to_string(max_links)
-                                              + " links; revoke one of them first."));
+    return response_of(wrong(CONFLICT, "An account has at most " + std::to_string(max_links)
+                                         + " links; revoke one of them first."));
   const auto place = static_cast<size_t>(free - known.begin()) + 1;
   auto made = make_link(link_account(*pyramid, holder, place), name, !*free, holder, client);
   if (!made)
@@ -163,11 +155,11 @@ http_response list_links(const http_request& request, const Grant& holder, actor
     if (name == "league")
       league = value;
     else
-      return response_of(wrong_link(INVALID_ARGUMENT,
-                                    "There is no parameter " + excerpt(name)
-                                      + " here; there is "
-                                        "league.",
-                                    excerpt(name)));
+      return response_of(wrong(INVALID_ARGUMENT,
+                               "There is no parameter " + excerpt(name)
+                                 + " here; there is "
+                                   "league.",
+                               excerpt(name)));
   auto pyramid = pyramid_for(league, holder);
   if (!pyramid)
     return response_of(pyramid.error());
@@ -186,8 +178,8 @@ http_response revoke_link(const std::string& link, const Grant& holder, actors::
     is_own |= link == link_account(pyramid, holder, i);
   const bool is_link = link.find(link_part) != std::string::npos;
   if (!is_link || (!is_own && !sees_all(holder, pyramid)))
-    return response_of(wrong_link(NOT_FOUND, "The account " + excerpt(holder.account())
-                                               + " has no link " + excerpt(link) + '.'));
+    return response_of(wrong(NOT_FOUND, "The account " + excerpt(holder.account()) + " has no link "
+                                          + excerpt(link) + '.'));
   AccountUpdate update;
   update.set_account(link);
   update.set_suspended(true);
@@ -196,7 +188,7 @@ http_response revoke_link(const std::string& link, const Grant& holder, actors::
 }
 
 problem revoked_link() {
-  return wrong_link(UNAUTHENTICATED, "This link was revoked; ask for a new one.", "key");
+  return wrong(UNAUTHENTICATED, "This link was revoked; ask for a new one.", "key");
 }
 
 /// Goes on with an account that has its rights, or tells `done` why not.
@@ -228,10 +220,10 @@ std::string link_key(const nodes::identity_key& key, const std::string& maker,
 void check_link(guarded_client& client, const nodes::identity_key& key, std::string_view text,
                 grant_callback done) {
   auto refuse = [&done] {
-    done(tl::unexpected{wrong_link(UNAUTHENTICATED,
-                                   "This link is no good any more, or not all of "
-                                   "it is here; ask for a new one.",
-                                   "key")});
+    done(tl::unexpected{wrong(UNAUTHENTICATED,
+                              "This link is no good any more, or not all of "
+                              "it is here; ask for a new one.",
+                              "key")});
   };
   auto point = text.find('.');
   auto content = nodes::from_base64(text.substr(0, point));

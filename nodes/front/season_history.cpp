@@ -5,9 +5,11 @@
 #include "messages/disclosure.hpp"
 #include "messages/record.pb.h"
 #include "messages/text.hpp"
+#include "nodes/front/json_response.hpp"
 #include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/front/problem.hpp"
+#include "nodes/records/whole_stream.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -199,28 +201,16 @@ http_response season_history(const http_request& request, const Grant& holder,
     return response_of(wrong(FORBIDDEN, "Who decided what is for administrators of the league."));
   const auto address = "fixture-manager/" + league + '/' + season;
   season_reader reader{asked->before, asked->limit};
-  for (uint64_t from = 1;;) {
-    bool stopped = false;
-    auto progress = store.read_stream(address, from, {}, [&](uint64_t position, auto bytes) {
-      stopped = !reader.take(position, bytes);
-      return !stopped;
-    });
-    if (!progress || !reader.is_readable())
-      return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
-    if (stopped || progress->at_end)
-      break;
-    from = progress->next_position;
-  }
+  const auto done = nodes::read_whole_stream(
+    store, address, 1, [&](uint64_t position, auto bytes) { return reader.take(position, bytes); });
+  if (!done || !reader.is_readable())
+    return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
   json out{{"entries", json::array()}, {"next", nullptr}};
   for (auto& x : reader.entries())
     out["entries"].insert(out["entries"].begin(), json_of(x));
   if (reader.has_more())
     out["next"] = reader.entries().front().position;
-  http_response response;
-  response.body = out.dump(-1, ' ', false, json::error_handler_t::replace);
-  response.set("Content-Type", "application/json");
-  response.set("Cache-Control", "no-store");
-  return response;
+  return json_response(out);
 }
 
 } // namespace touchline::front

@@ -9,6 +9,7 @@
 #include "actors/team_manager/team_manager.hpp"
 #include "actors/transfer_manager/transfer_manager.hpp"
 #include "messages/catalogue.hpp"
+#include "nodes/records/whole_stream.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -83,26 +84,22 @@ private:
 
   template <class State, class Event>
   void follow(const std::string& address) {
+    if (failure_)
+      return;
     address_ = address;
     facts_ = 0;
     State now;
-    for (uint64_t next = 1; !failure_;) {
-      auto progress = from_.read_stream(address, next, {}, [&](uint64_t, std::string_view bytes) {
-        if (record_.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-          for (auto& event : record_.event())
-            if (Event fact; fact.ParseFromString(event)) {
-              ++facts_;
-              take(now, fact);
-            }
-        return true;
-      });
-      if (!progress)
-        failure_ = progress.error();
-      else if (progress->at_end)
-        return;
-      else
-        next = progress->next_position;
-    }
+    auto done = read_whole_stream(from_, address, 1, [&](uint64_t, std::string_view bytes) {
+      if (record_.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+        for (auto& event : record_.event())
+          if (Event fact; fact.ParseFromString(event)) {
+            ++facts_;
+            take(now, fact);
+          }
+      return true;
+    });
+    if (!done)
+      failure_ = done.error();
   }
 
   /// A thing is so from now on. What follows from something else is not shown.

@@ -3,6 +3,7 @@
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "actors/season_rules.hpp"
 #include "messages/values.hpp"
+#include "nodes/records/whole_stream.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -249,22 +250,16 @@ storage::result<std::deque<minute>> read_minutes(const storage::store& from,
                                                  const minute_filter& wanted) {
   std::deque<minute> out;
   reader season{out, wanted};
-  for (uint64_t next = 1;;) {
-    bool done = false;
-    auto progress
-      = from.read_stream(address, next, {}, [&](uint64_t position, std::string_view bytes) {
-          done = wanted.before > 0 && position >= wanted.before;
-          Record record;
-          if (!done && record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-            season.take(record);
-          return !done;
-        });
-    if (!progress)
-      return tl::unexpected{progress.error()};
-    if (done || progress->at_end)
-      return out;
-    next = progress->next_position;
-  }
+  auto done = read_whole_stream(from, address, 1, [&](uint64_t position, std::string_view bytes) {
+    if (wanted.before > 0 && position >= wanted.before)
+      return false;
+    if (Record record; record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+      season.take(record);
+    return true;
+  });
+  if (!done)
+    return tl::unexpected{done.error()};
+  return out;
 }
 
 } // namespace touchline::nodes

@@ -4,6 +4,7 @@
 #include "messages/catalogue.hpp"
 #include "messages/record.pb.h"
 #include "nodes/records/stored_state.hpp"
+#include "nodes/records/whole_stream.hpp"
 
 #include <memory>
 
@@ -48,26 +49,16 @@ tl::expected<std::string, std::string> read_entity(const storage::store& from,
     return address + " is of a kind that this program does not have";
   auto entity = kind->create();
   std::string wrong;
-  for (uint64_t next = 1;;) {
-    auto progress
-      = from.read_stream(address, next, {}, [&](uint64_t position, std::string_view bytes) {
-          ++records;
-          if (auto what = read_record(bytes, *entity); !what.empty())
-            wrong = ("record " + std::to_string(position))
-                      .append(" of ")
-                      .append(address)
-                      .append(" ")
-                      .append(what);
-          return wrong.empty();
-        });
-    if (!progress)
-      return tl::unexpected{progress.error().text + '.'};
-    if (!wrong.empty())
-      return wrong;
-    if (progress->at_end)
-      break;
-    next = progress->next_position;
-  }
+  auto done = read_whole_stream(from, address, 1, [&](uint64_t position, std::string_view bytes) {
+    ++records;
+    if (auto what = read_record(bytes, *entity); !what.empty())
+      wrong = "record " + std::to_string(position) + " of " + address + ' ' + what;
+    return wrong.empty();
+  });
+  if (!done)
+    return tl::unexpected{done.error().text + '.'};
+  if (!wrong.empty())
+    return wrong;
   auto snapshot = from.read_snapshot(address);
   if (!snapshot)
     return tl::unexpected{snapshot.error().text + '.'};

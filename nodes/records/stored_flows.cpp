@@ -4,6 +4,7 @@
 #include "actors/runtime/outbox.hpp"
 #include "messages/catalogue.hpp"
 #include "messages/header.hpp"
+#include "nodes/records/whole_stream.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -16,7 +17,7 @@ namespace {
 using storage::result;
 using visitor = std::function<void(const std::string& address, const Record& record)>;
 
-constexpr size_t flows_per_page = 1'000;
+constexpr size_t address_page = 1'000;
 /// A dead letter may have a mebibyte.
 constexpr size_t letter_page = 64;
 
@@ -31,32 +32,25 @@ std::string message_name(uint32_t number) {
 result<void> visit_stream(const storage::store& from, const std::string& address, uint64_t next,
                           const std::string& part, const visitor& visit) {
   Record record;
-  for (;;) {
-    auto progress = from.read_stream(address, next, {}, [&](uint64_t, std::string_view bytes) {
-      if (bytes.find(part) != std::string_view::npos
-          && record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-        visit(address, record);
-      return true;
-    });
-    if (!progress)
-      return tl::unexpected{progress.error()};
-    if (progress->at_end)
-      return {};
-    next = progress->next_position;
-  }
+  return read_whole_stream(from, address, next, [&](uint64_t, std::string_view bytes) {
+    if (bytes.find(part) != std::string_view::npos
+        && record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+      visit(address, record);
+    return true;
+  });
 }
 
 /// Visits the records of all entities that have `part` in their bytes.
 result<void> visit_all(const storage::store& from, const std::string& part, const visitor& visit) {
   std::string after;
   for (;;) {
-    auto addresses = from.addresses({}, after, flows_per_page);
+    auto addresses = from.addresses({}, after, address_page);
     if (!addresses)
       return tl::unexpected{addresses.error()};
     for (auto& address : *addresses)
       if (auto done = visit_stream(from, address, 1, part, visit); !done)
         return done;
-    if (addresses->size() < flows_per_page)
+    if (addresses->size() < address_page)
       return {};
     after = addresses->back();
   }
@@ -315,13 +309,13 @@ result<std::vector<open_step>> read_open_steps(const storage::store& from) {
   std::map<std::string, inbox_marks> known;
   std::string after;
   for (;;) {
-    auto marks = from.outbox(after, flows_per_page);
+    auto marks = from.outbox(after, address_page);
     if (!marks)
       return tl::unexpected{marks.error()};
     for (auto& mark : *marks)
       if (auto done = add_undelivered(from, mark, known, out); !done)
         return tl::unexpected{done.error()};
-    if (marks->size() < flows_per_page)
+    if (marks->size() < address_page)
       break;
     after = marks->back().address;
   }

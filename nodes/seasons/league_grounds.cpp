@@ -74,8 +74,9 @@ private:
 
   void read_own() {
     out_.now = list_of(out_.league);
-    const auto members = ask<Teams>(out_.league, TeamList{}).value_or(Teams{});
-    for (auto& x : out_.now ? out_.now->teams() : members.teams()) {
+    const auto teams = out_.now ? out_.now->teams()
+                                : ask<Teams>(out_.league, TeamList{}).value_or(Teams{}).teams();
+    for (auto& x : teams) {
       const auto listed = out_.now ? usual_ground(*out_.now, x.team()) : std::string{};
       out_.teams.push_back(x.name());
       out_.keys[x.name()] = x.team();

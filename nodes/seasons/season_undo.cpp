@@ -20,10 +20,7 @@ bool was_entered(const Imports& season, const SeasonImport& import, const Fixtur
   if (said != season.said().end() && said->has_score())
     return said->score().SerializeAsString() != x.score().SerializeAsString();
   const auto is_of_withdrawal
-    = x.score().award() != BY_GOALS
-      && std::ranges::any_of(import.rules_after().withdrawn(), [&x](auto& y) {
-           return y.team() == x.home() || y.team() == x.away();
-         });
+    = x.score().award() != BY_GOALS && actors::has_withdrawn_team(import.rules_after(), x);
   return import.has_rules_after() && !is_of_withdrawal;
 }
 
