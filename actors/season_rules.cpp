@@ -335,4 +335,9 @@ void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& ta
   table.set_note(note);
 }
 
+bool has_same_score(const Fixture& a, const Fixture& b) {
+  return a.has_score() == b.has_score()
+         && a.score().SerializeAsString() == b.score().SerializeAsString();
+}
+
 } // namespace touchline::actors

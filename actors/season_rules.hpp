@@ -70,4 +70,7 @@ void add_standings(const std::vector<league::standing>& rows, const team_refs& t
 /// know whether it is complete.
 void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& table);
 
+/// Whether two matches have the same result, or both none.
+bool has_same_score(const Fixture& a, const Fixture& b);
+
 } // namespace touchline::actors

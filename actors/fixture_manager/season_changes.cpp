@@ -149,10 +149,6 @@ Fixture taken_off(Fixture x, const std::string& reason) {
   return x;
 }
 
-bool is_same_score(const Fixture& a, const Fixture& b) {
-  return a.score().SerializeAsString() == b.score().SerializeAsString();
-}
-
 /// The matches as they are after the merger; or why it cannot be.
 tl::expected<event::Changed, refusal> merged_matches(const state& now, const TeamMerge& message) {
   std::map<std::pair<std::string, std::string>, std::vector<const Fixture*>> kept;
@@ -176,7 +172,7 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
       continue;
     }
     const auto& other = *known.back();
-    if (x.has_score() && other.has_score() && !is_same_score(x, other))
+    if (x.has_score() && other.has_score() && !has_same_score(x, other))
       return refuse(CONFLICT, pair_of(other) + " has two results, " + score_text(other.score())
                                 + " as number " + std::to_string(other.number()) + " and "
                                 + score_text(x.score()) + " as number " + std::to_string(x.number())

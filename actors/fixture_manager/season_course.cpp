@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <vector>
 
 namespace touchline::actors {
@@ -413,11 +414,46 @@ void apply_request(const FixtureRequest& x, state& now) {
 }
 
 /// What an import said is added to what it said before; the oldest one is forgotten.
+/// What the files said last of matches, by number.
+using said_matches = std::map<uint32_t, Fixture>;
+
+void copy_score(const Fixture& from, Fixture& to) {
+  to.clear_score();
+  if (from.has_score())
+    *to.mutable_score() = from.score();
+}
+
+/// A result that no file said is a person's, and has to be so again when the import is undone.
+void remember_said(const ImportRecord& x, const said_matches& said, SeasonImport& import) {
+  const auto earlier = [&said](uint32_t number) -> const Fixture& {
+    const auto at = said.find(number);
+    return at == said.end() ? Fixture::default_instance() : at->second;
+  };
+  std::set<uint32_t> numbers;
+  for (auto& match : x.before())
+    numbers.insert(match.number());
+  for (auto& match : x.said())
+    if (!has_same_score(match, earlier(match.number())))
+      numbers.insert(match.number());
+  for (auto& known : import.said_before())
+    numbers.erase(known.number());
+  for (const auto number : numbers) {
+    auto& kept = *import.add_said_before();
+    kept.set_number(number);
+    copy_score(earlier(number), kept);
+  }
+}
+
 void apply_import(const ImportRecord& x, state& now) {
+  said_matches said;
+  for (auto& fixture : now.said())
+    said[fixture.number()] = fixture;
+  google::protobuf::RepeatedPtrField<Fixture> said_again;
   auto& all = *now.mutable_imports();
   auto at = std::ranges::find(all, x.import(), &SeasonImport::import);
   if (x.undone()) {
     if (at != all.end()) {
+      said_again = at->said_before();
       all.erase(at);
       now.set_undone_imports(now.undone_imports() + 1);
     }
@@ -429,6 +465,7 @@ void apply_import(const ImportRecord& x, state& now) {
   }
   if (!x.undone()) {
     at->set_file(x.file());
+    remember_said(x, said, *at);
     // An import that was interrupted keeps the rules that it began with. When a finished one goes
     // on, what people decided in between is none of its doing.
     if (x.has_rules_before() && (!at->has_rules_before() || at->has_rules_after())) {
@@ -444,10 +481,11 @@ void apply_import(const ImportRecord& x, state& now) {
       if (std::ranges::count(at->added(), number) == 0)
         at->add_added(number);
   }
-  std::map<uint32_t, Fixture> said;
-  for (const auto& list : {now.said(), x.said()})
-    for (auto& fixture : list)
-      said[fixture.number()] = fixture;
+  for (auto& fixture : x.said())
+    said[fixture.number()] = fixture;
+  for (auto& fixture : said_again)
+    if (const auto known = said.find(fixture.number()); known != said.end())
+      copy_score(fixture, known->second);
   now.clear_said();
   for (auto& [number, fixture] : said)
     *now.add_said() = std::move(fixture);

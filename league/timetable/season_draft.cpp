@@ -196,9 +196,10 @@ private:
     // Kick-offs on each ground and day.
     std::map<std::pair<const wish*, calendar_day>, std::vector<std::uint32_t>> taken;
     const auto choices = [&](pairing match) -> std::ptrdiff_t {
-      if (std::ranges::any_of(times,
-                              [&](auto& time) { return naming(match, time.day) != nullptr; }))
-        return 0;
+      // A match with its day has no choice, and one with its time has not even that of a kick-off.
+      for (const auto& time : times)
+        if (const auto* named = naming(match, time.day))
+          return named->kick_off ? -1 : 0;
       return std::count_if(times.begin(), times.end(), [&](const playing_time& time) {
         return badness(match, time) < full / 100;
       });

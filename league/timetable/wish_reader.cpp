@@ -573,6 +573,11 @@ private:
     same->teams.insert(same->teams.end(), made.teams.begin(), made.teams.end());
     same->number = std::max(same->number, made.number);
     same->has_pitches = same->has_pitches || made.has_pitches;
+    // The stricter line counts.
+    if (std::pair{made.must, made.weight} > std::pair{same->must, same->weight}) {
+      same->must = made.must;
+      same->weight = made.weight;
+    }
     same->text += "; " + made.text;
   }
 

@@ -76,7 +76,7 @@ private:
 
   void restore(const Fixture& before) {
     const auto& x = now(before.number());
-    if (was_entered(season_, import_, x)) {
+    if (was_entered(season_, import_, x) && !actors::has_same_score(x, before)) {
       out_.report.kept.push_back({x.number(), name_of(x), actors::score_text(x.score()), ""});
       return;
     }

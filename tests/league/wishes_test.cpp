@@ -271,6 +271,9 @@ BOOST_AUTO_TEST_CASE(matches_on_one_pitch_follow_one_another) {
   };
   BOOST_TEST(times_of("ground: Rec = A, B, C, D (2 a day)") == "13:00 15:00");
   BOOST_TEST(times_of("ground: Rec = A, B\nground: rec = B, C, D (2 a day)") == "13:00 15:00");
+  BOOST_TEST(times_of("ground: Rec = A, B, C, D (2 a day)\nmatch: A - B on 5 September\n"
+                      "match: C - D on 5 September 15:00")
+             == "13:00 15:00");
   BOOST_TEST(times_of("ground: Rec = A, B, C, D (2 pitches)") == "15:00 15:00");
   BOOST_TEST(times_of("days: Sunday 10:00, Sunday 11:15\nground: Rec = A, B, C, D (2 a day)")
              == "10:00 11:15");
@@ -301,4 +304,10 @@ BOOST_AUTO_TEST_CASE(a_listed_match_leaves_a_closed_saturday_for_the_sunday) {
                                         "listed: Bay - Ash on 12 September 15:00"));
   BOOST_TEST(date_text(draft.matches[0].day) == "2026-09-06");
   BOOST_TEST(draft.unmet.size() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_ground_in_two_lines_must_be_kept_if_one_of_them_must) {
+  const auto wishes = wishes_of("teams: A, B, C, D\nfrom: 5 September 2026\n"
+                                "ground: Rec = A, B (if possible)\nground: Rec = C, D");
+  BOOST_TEST(wishes.wishes.front().must);
 }

@@ -595,3 +595,23 @@ BOOST_AUTO_TEST_CASE(a_split_goes_with_its_import_and_comes_again) {
     BOOST_TEST(league.table() == after);
   }
 }
+
+BOOST_AUTO_TEST_CASE(a_result_is_a_persons_again_when_the_file_that_named_it_is_taken_back) {
+  // The file corrects it, confirms it, or only moves its match.
+  for (const auto* row :
+       {"2026-09-05,Ash,Bay,1-0,\n", "2026-09-05,Ash,Bay,2-0,\n", "2026-09-06,Ash,Bay,,\n"})
+    BOOST_TEST_CONTEXT(row) {
+      importing_league league;
+      league.import(scores + "2026-09-05,Ash,Bay,,\n2026-10-05,Bay,Ash,,\n");
+      ResultCreate typed;
+      typed.set_number(1);
+      typed.mutable_score()->set_home(2);
+      typed.mutable_score()->set_away(0);
+      league.send("typed", typed);
+      const auto before = league.matches();
+      league.import(scores + row, correcting());
+      league.undo();
+      BOOST_TEST(league.matches() == before);
+      BOOST_TEST(!league.try_undo().has_value());
+    }
+}

@@ -31,7 +31,7 @@ test('the package has what a Debian package has', { skip: missing && `no ${missi
   assert.match(path.basename(file), /^touchline_[\d.]+_\w+\.deb$/);
 
   const needed = deb('--field', file, 'Depends');
-  for (const library of ['libc6 (>=', 'liblmdb0', 'libprotobuf32', 'adduser'])
+  for (const library of ['libc6 (>=', 'liblmdb0', 'libprotobuf32', 'adduser', 'procps'])
     assert.ok(needed.includes(library), `${library} in ${needed}`);
 
   const content = new Map(
