@@ -68,7 +68,9 @@ set(league_sources
   timetable/shared_grounds.cpp
   timetable/spoken_dates.cpp
   timetable/wish_reader.cpp
-  timetable/wish_rules.cpp)
+  timetable/wish_rules.cpp
+  timetable/holidays.cpp
+  timetable/day_check.cpp)
 
 touchline_room(league HEADERS standard SOURCES ${league_sources} LINKS tl::expected nlohmann_json::nlohmann_json pugixml::pugixml
   PkgConfig::icu PkgConfig::libzip ${TOUCHLINE_CSV_LIBRARY})

@@ -1,9 +1,11 @@
 #include "league/timetable/draft_text.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include "league/timetable/match_grid.hpp"
 #include "league/timetable/spoken_dates.hpp"
+#include "league/timetable/wish_rules.hpp"
 
 namespace touchline::timetable {
 
@@ -30,6 +32,38 @@ std::string matches_text(const season_wishes& wishes, const season_draft& draft,
   if (places.size() > most)
     out += "    And " + std::to_string(places.size() - most) + " more.\n";
   return out;
+}
+
+/// Of several meetings, the one that no other line of the list has.
+std::string move_text(const season_wishes& wishes, const season_draft& draft, const wish& listed,
+                      std::vector<const drafted_match*>& told) {
+  const auto was = listed.days.front().first;
+  for (const auto& x : draft.matches) {
+    if (pairing{x.home, x.away} != listed.match || std::ranges::count(told, &x) > 0)
+      continue;
+    if (const auto* named = wish_naming(wishes, listed.match, x.day);
+        named != nullptr && named != &listed && named->kind != wish_kind::match_on)
+      continue;
+    told.push_back(&x);
+    return "  " + pairing_text(wishes, x)
+           + (x.day == was ? " on " + day_text(was) + " moves to " + time_text(x.kick_off)
+                           : " moves from " + day_text(was) + " to " + day_text(x.day))
+           + ".\n";
+  }
+  return {};
+}
+
+/// What to change, where no other wish is the cause.
+std::string advice_text(const season_draft& draft, const wish& wanted) {
+  if (wanted.kind == wish_kind::ground && !wanted.has_pitches)
+    return "    It takes one match at a time. If it has more room, write \"ground: " + wanted.ground
+           + " (" + std::to_string(std::max(2U, wanted.number)) + " pitches)\".\n";
+  if (wanted.kind == wish_kind::at_home || wanted.kind == wish_kind::away
+      || wanted.kind == wish_kind::match_on)
+    for (const auto& x : wanted.days)
+      if (x.first == x.last && std::ranges::count(draft.matches, x.first, &drafted_match::day) == 0)
+        return "    The league has no match on " + day_text(x.first) + ".\n";
+  return {};
 }
 
 std::string joined(const season_wishes& wishes, const std::vector<std::size_t>& numbers) {
@@ -82,21 +116,19 @@ std::string calendar_text(const season_wishes& wishes, const season_draft& draft
 std::string report_text(const season_wishes& wishes, const season_draft& draft) {
   std::string moved;
   std::string unmet;
+  std::vector<const drafted_match*> told;
   std::size_t changes = 0;
   std::size_t count = 0;
   for (const auto& one : draft.unmet) {
     const auto& wanted = wishes.wishes[one.wish];
     if (wanted.kind == wish_kind::listed) {
       ++changes;
-      for (const auto& match : draft.matches)
-        if (match.home == wanted.match.home && match.away == wanted.match.away)
-          moved += "  " + pairing_text(wishes, match) + " moves from "
-                   + day_text(wanted.days.front().first) + " to " + day_text(match.day) + ".\n";
+      moved += move_text(wishes, draft, wanted, told);
       continue;
     }
     ++count;
     unmet += "  " + std::string{wanted.must ? "Must: " : "Wish: "} + wish_text(wishes, one.wish)
-             + '\n' + matches_text(wishes, draft, one.matches);
+             + '\n' + matches_text(wishes, draft, one.matches) + advice_text(draft, wanted);
     if (!one.instead.empty())
       unmet += "    It can be had if this gives way:\n" + joined(wishes, one.instead);
   }
@@ -108,7 +140,11 @@ std::string report_text(const season_wishes& wishes, const season_draft& draft) 
     return out + "Every wish is met.\n";
   out += std::to_string(count) + (count == 1 ? " wish is not met:\n" : " wishes are not met:\n")
          + unmet;
-  if (!draft.contradiction.empty())
+  if (draft.contradiction.size() == 1)
+    out += "No list was found that keeps this; change it, or let it give way with \"(if "
+           "possible)\":\n"
+           + joined(wishes, draft.contradiction);
+  if (draft.contradiction.size() > 1)
     out += "No list was found that keeps all of these, and there is one as soon as any of them is "
            "changed or may give way:\n"
            + joined(wishes, draft.contradiction);

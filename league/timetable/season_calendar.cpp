@@ -15,9 +15,6 @@ namespace {
 
 using std::chrono::days;
 
-/// A season without a last day ends before this.
-constexpr days longest_season{700};
-
 /// Weekends are even numbers, what is between them odd ones.
 std::int64_t slot_of(calendar_day day) {
   const auto since_friday = day.time_since_epoch().count() - 1;
@@ -156,7 +153,9 @@ private:
         break;
       }
     }
-    const auto named = [](const season_slot& slot) { return !open(slot); };
+    const auto named = [this](const season_slot& slot) {
+      return std::ranges::any_of(slot.times, [this](auto& x) { return named_.contains(x.day); });
+    };
     for (auto at = end; at < slots_.size(); ++at)
       if (named(slots_[at]))
         end = at + 1;

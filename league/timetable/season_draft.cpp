@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "league/timetable/contradiction.hpp"
+#include "league/timetable/day_check.hpp"
 #include "league/timetable/first_timetable.hpp"
 #include "league/timetable/score.hpp"
 #include "league/timetable/season_calendar.hpp"
@@ -38,6 +39,8 @@ public:
         = find_contradiction(rules_, found.matches, options_.seed, options_.steps / 10);
     write_matches(found.matches, made);
     write_unmet(broken, made);
+    if (found.value.hard == 0)
+      made.contradiction = contradiction_of_days(made);
     if (!found.stopped)
       find_alternatives(found.matches, made);
     return made;
@@ -159,31 +162,43 @@ private:
 
   // -- days and grounds ---------------------------------------------------------------------------
 
-  /// The wish that puts a match on exactly this day.
-  const wish* naming(pairing match, calendar_day day) const {
-    for (const auto& one : wishes_.wishes)
-      if ((one.kind == wish_kind::match_on || one.kind == wish_kind::played
-           || one.kind == wish_kind::listed)
-          && one.match == match
-          && std::any_of(one.days.begin(), one.days.end(), [&](const day_range& range) {
-               return range.first == range.last && range.first == day;
-             }))
-        return &one;
-    return nullptr;
+  /// Whether a wish would be met by this match on this day.
+  static bool wants(const wish& one, pairing match, calendar_day day) {
+    const auto is_about = one.kind == wish_kind::match_on
+                            ? one.match == match
+                            : (one.kind == wish_kind::at_home && contains(one.teams, match.home))
+                                || (one.kind == wish_kind::away && contains(one.teams, match.away));
+    return is_about && std::ranges::any_of(one.days, [day](auto& x) { return x.contains(day); });
   }
 
   /// How bad a day of a slot is for a match: wishes that it breaks, by weight.
-  std::uint64_t badness(pairing match, const playing_time& time) const {
+  std::uint64_t badness(pairing match, const playing_time& time, const season_slot& slot) const {
     constexpr std::uint64_t impossible = 1'000'000;
-    const auto* named = naming(match, time.day);
-    if (named != nullptr && named->kind != wish_kind::listed)
+    const auto* named = wish_naming(wishes_, match, time.day);
+    if (named != nullptr && named->must && named->days.size() == 1)
       return 0;
     // A listed match keeps its day, unless a wish has closed that since.
     std::uint64_t sum = named != nullptr ? 0 : time.named_only ? impossible : 1;
-    for (const auto& one : wishes_.wishes)
-      if (keeps_off(one, match, time.day))
+    for (const auto& one : wishes_.wishes) {
+      const auto is_wanted = [&](const playing_time& x) { return wants(one, match, x.day); };
+      if (keeps_off(one, match, time.day)
+          || (!is_wanted(time) && std::ranges::any_of(slot.times, is_wanted)))
         sum += one.must ? impossible : std::uint64_t{10} * one.weight;
+    }
     return sum;
+  }
+
+  /// A kept time gives way only to a ground that a wish describes: another may have many pitches.
+  std::uint32_t kick_off_of(pairing match, const playing_time& time, const wish* ground,
+                            const std::vector<std::uint32_t>& others) const {
+    const auto* named = wish_naming(wishes_, match, time.day);
+    auto wanted = named != nullptr ? named->kick_off : std::nullopt;
+    for (const auto& one : wishes_.wishes)
+      if (one.kick_off && wants(one, match, time.day))
+        return *one.kick_off;
+    if (ground == nullptr || (wanted && (named->kind == wish_kind::played || ground->line == 0)))
+      return wanted.value_or(time.kick_off);
+    return free_kick_off(wishes_, *ground, time.day, wanted.value_or(time.kick_off), others);
   }
 
   /// Gives each match of a slot its day: those with the fewest days first, as long as their grounds
@@ -197,34 +212,36 @@ private:
     std::map<std::pair<const wish*, calendar_day>, std::vector<std::uint32_t>> taken;
     const auto choices = [&](pairing match) -> std::ptrdiff_t {
       // A match with its day has no choice, and one with its time has not even that of a kick-off.
-      for (const auto& time : times)
-        if (const auto* named = naming(match, time.day))
+      // One that is only listed goes before those that have as many days.
+      std::ptrdiff_t rank = 2;
+      for (const auto& time : times) {
+        const auto* named = wish_naming(wishes_, match, time.day);
+        if (named != nullptr && named->kind != wish_kind::listed)
           return named->kick_off ? -1 : 0;
-      return std::count_if(times.begin(), times.end(), [&](const playing_time& time) {
-        return badness(match, time) < full / 100;
-      });
+        rank += (badness(match, time, slots_[slot]) < full / 100 ? 2 : 0) - (named ? 1 : 0);
+      }
+      return rank;
     };
     std::stable_sort(order.begin(), order.end(),
                      [&](pairing one, pairing other) { return choices(one) < choices(other); });
     for (const auto match : order) {
-      const auto* ground = ground_of(wishes_, match.home);
       const auto value = [&](const playing_time& time) {
+        const auto* ground = ground_of(wishes_, match, time.day);
         const auto is_full
           = ground != nullptr
             && taken[{ground, time.day}].size() >= room_on(wishes_, *ground, time.day);
-        return badness(match, time) + (is_full ? full : 0);
+        return badness(match, time, slots_[slot])
+               + (!is_full       ? 0
+                  : ground->must ? full
+                                 : std::uint64_t{10} * ground->weight);
       };
       const auto& best
         = *std::min_element(times.begin(), times.end(), [&](const auto& one, const auto& other) {
             return value(one) < value(other);
           });
-      const auto* named = naming(match, best.day);
+      const auto* ground = ground_of(wishes_, match, best.day);
       auto& others = taken[{ground, best.day}];
-      auto kick_off = best.kick_off;
-      if (named != nullptr && named->kick_off)
-        kick_off = *named->kick_off;
-      else if (ground != nullptr)
-        kick_off = free_kick_off(wishes_, *ground, best.day, kick_off, others);
+      const auto kick_off = kick_off_of(match, best, ground, others);
       others.push_back(kick_off);
       found.push_back({best.day, kick_off, 0, match.home, match.away,
                        ground == nullptr ? std::string{} : ground->ground});
@@ -266,15 +283,26 @@ private:
       for (const auto& match : one.matches)
         places.insert(place_of_.at({match.home, match.away, match.slot}));
     }
-    // Rules know weekends: a match that goes to another day of its own has moved all the same.
     for (std::size_t number = 0; number < wishes_.wishes.size(); ++number)
-      if (const auto& one = wishes_.wishes[number];
-          one.kind == wish_kind::listed && std::ranges::none_of(made.matches, [&](auto& x) {
-            return pairing{x.home, x.away} == one.match && one.days.front().contains(x.day);
-          }))
-        by_wish.try_emplace(number);
+      if (const auto places = check_days(wishes_, wishes_.wishes[number], made.matches))
+        by_wish[number].insert(places->begin(), places->end());
     for (const auto& [wish, places] : by_wish)
       made.unmet.push_back({wish, {places.begin(), places.end()}, {}});
+  }
+
+  /// A hard wish that is broken within a weekend, with those that hold its matches where they are.
+  std::vector<std::size_t> contradiction_of_days(const season_draft& made) const {
+    const auto& all = wishes_.wishes;
+    const auto first = std::ranges::find_if(made.unmet, [&](auto& x) { return all[x.wish].must; });
+    if (first == made.unmet.end())
+      return {};
+    std::set<std::size_t> found{first->wish};
+    for (const auto place : first->matches)
+      for (std::size_t number = 0; number < all.size(); ++number)
+        if (const auto& x = made.matches[place];
+            all[number].must && wants(all[number], {x.home, x.away}, x.day))
+          found.insert(number);
+    return {found.begin(), found.end()};
   }
 
   std::set<std::size_t> broken_wishes(const placed_matches& matches) const {

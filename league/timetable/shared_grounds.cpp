@@ -22,18 +22,46 @@ wish* find_ground(season_wishes& wishes, const std::string& name) {
   return found == wishes.wishes.end() ? nullptr : &*found;
 }
 
-void house_team(team_number team, const std::string& name, season_wishes& wishes) {
-  if (ground_of(wishes, team) != nullptr)
-    return;
-  auto* ground = find_ground(wishes, name);
-  if (ground == nullptr) {
-    ground = &wishes.wishes.emplace_back();
-    ground->kind = wish_kind::ground;
-    ground->ground = name;
-    ground->must = false;
-    ground->weight = weight_of_a_ground;
-  }
-  ground->teams.push_back(team);
+wish& known_ground(season_wishes& wishes, const std::string& name) {
+  if (auto* found = find_ground(wishes, name))
+    return *found;
+  auto& ground = wishes.wishes.emplace_back();
+  ground.kind = wish_kind::ground;
+  ground.ground = name;
+  ground.must = false;
+  ground.weight = weight_of_a_ground;
+  return ground;
+}
+
+std::optional<team_number> team_called(const season_wishes& wishes, const std::string& name) {
+  const auto team = std::ranges::find(wishes.teams, plain(name), plain);
+  if (team == wishes.teams.end())
+    return std::nullopt;
+  return static_cast<team_number>(team - wishes.teams.begin());
+}
+
+std::uint32_t minutes_between(std::uint32_t a, std::uint32_t b) {
+  return a < b ? b - a : a - b;
+}
+
+/// The kick-offs that the wishes have for a day, in their order.
+std::vector<std::uint32_t> kick_offs_on(const season_wishes& wishes, calendar_day day) {
+  std::vector<std::uint32_t> found;
+  for (const auto* playing : {&wishes.days, &wishes.midweek})
+    for (const auto& x : *playing)
+      if (x.weekday == std::chrono::weekday{day} && std::ranges::count(found, x.kick_off) == 0)
+        found.push_back(x.kick_off);
+  return found;
+}
+
+/// Times that the wishes name tell how long a match takes: those of children are shorter.
+std::uint32_t match_length(const season_wishes& wishes, calendar_day day) {
+  auto times = kick_offs_on(wishes, day);
+  std::ranges::sort(times);
+  auto length = minutes_of_a_match;
+  for (std::size_t at = 1; at < times.size(); ++at)
+    length = std::min(length, times[at] - times[at - 1]);
+  return length;
 }
 
 /// Its text is the line that a secretary would write to change it.
@@ -41,7 +69,8 @@ void size_unnamed_ground(wish& ground) {
   std::set<std::pair<std::string, std::string>> guests;
   for (const auto& x : ground.bookings)
     guests.emplace(x.division, x.host);
-  ground.number = static_cast<std::uint32_t>(ground.teams.size() + guests.size() + 1) / 2;
+  ground.number
+    = std::max(1U, static_cast<std::uint32_t>(ground.teams.size() + guests.size() + 1) / 2);
   ground.text = "ground: " + ground.ground + " (" + std::to_string(ground.number) + " a day)";
 }
 
@@ -54,11 +83,30 @@ const wish* ground_of(const season_wishes& wishes, team_number team) {
   return nullptr;
 }
 
+const wish* ground_of(const season_wishes& wishes, pairing match, calendar_day day) {
+  for (const auto& x : wishes.venues)
+    if (x.match == match && (x.day == day || wishes.meetings <= 2))
+      return &*std::ranges::find(wishes.wishes, x.ground, &wish::ground);
+  return ground_of(wishes, match.home);
+}
+
+bool overlap(const season_wishes& wishes, calendar_day day, std::uint32_t one,
+             std::uint32_t other) {
+  return minutes_between(one, other) < match_length(wishes, day);
+}
+
 void add_known_grounds(const known_grounds& known, season_wishes& wishes) {
   for (const auto& [name, ground] : known.of_team)
-    if (const auto team = std::ranges::find(wishes.teams, plain(name), plain);
-        team != wishes.teams.end() && !ground.empty())
-      house_team(static_cast<team_number>(team - wishes.teams.begin()), ground, wishes);
+    if (const auto team = team_called(wishes, name);
+        team && !ground.empty() && ground_of(wishes, *team) == nullptr)
+      known_ground(wishes, ground).teams.push_back(*team);
+  for (const auto& x : known.venues) {
+    const auto home = team_called(wishes, x.home);
+    const auto away = team_called(wishes, x.away);
+    const auto usual = known.of_team.find(x.home);
+    if (home && away && (usual == known.of_team.end() || plain(usual->second) != plain(x.ground)))
+      wishes.venues.push_back({{*home, *away}, x.day, known_ground(wishes, x.ground).ground});
+  }
   for (const auto& booking : known.bookings)
     if (auto* ground = find_ground(wishes, booking.ground))
       ground->bookings.push_back(booking);
@@ -92,7 +140,7 @@ std::uint32_t room_on(const season_wishes& wishes, const wish& ground, calendar_
   const auto booked = std::ranges::count(ground.bookings, day, &ground_booking::day);
   const auto played = std::ranges::count_if(wishes.wishes, [&](const wish& one) {
     return one.kind == wish_kind::played && one.days.front().contains(day)
-           && contains(ground.teams, one.match.home);
+           && ground_of(wishes, one.match, day) == &ground;
   });
   return static_cast<std::uint32_t>(std::max(std::ptrdiff_t{ground.number} - booked, played));
 }
@@ -106,22 +154,16 @@ std::uint32_t free_kick_off(const season_wishes& wishes, const wish& ground, cal
   for (const auto& x : ground.bookings)
     if (x.day == day)
       taken.push_back(x.kick_off.value_or(usual));
-  std::vector<std::uint32_t> times{usual};
-  // Times that the wishes name tell how long a match takes: those of children are shorter.
-  auto length = minutes_of_a_match;
-  const auto distance = [](std::uint32_t a, std::uint32_t b) { return a < b ? b - a : a - b; };
-  for (const auto* days : {&wishes.days, &wishes.midweek})
-    for (const auto& x : *days)
-      if (x.weekday == std::chrono::weekday{day} && x.kick_off != times.back()) {
-        length = std::min(length, distance(x.kick_off, times.back()));
-        times.push_back(x.kick_off);
-      }
+  auto times = kick_offs_on(wishes, day);
+  times.insert(times.begin(), usual);
+  const auto length = match_length(wishes, day);
   for (auto time = usual; time >= earliest + length; time -= length)
     times.push_back(time - length);
   for (auto time = usual + length; time <= latest; time += length)
     times.push_back(time);
   const auto found = std::ranges::find_if(times, [&](std::uint32_t time) {
-    return std::ranges::all_of(taken, [&](auto other) { return distance(time, other) >= length; });
+    return std::ranges::all_of(taken,
+                               [&](auto other) { return minutes_between(time, other) >= length; });
   });
   return found == times.end() ? usual : *found;
 }

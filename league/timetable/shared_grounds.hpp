@@ -15,6 +15,13 @@ inline constexpr std::uint32_t minutes_of_a_match = 120;
 /// The ground at which a team is at home; null when none is known.
 const wish* ground_of(const season_wishes& wishes, team_number team);
 
+/// The same for a match, which a kept list may have elsewhere. It keeps that venue when it moves,
+/// unless its teams have several matches with the same hosts.
+const wish* ground_of(const season_wishes& wishes, pairing match, calendar_day day);
+
+/// Whether two matches that begin at these times of a day cannot have the same pitch.
+bool overlap(const season_wishes& wishes, calendar_day day, std::uint32_t one, std::uint32_t other);
+
 /// Puts each team that no wish gives a ground on its own, and tells the grounds what other
 /// divisions play there. A ground that no wish names takes one match a day for every two of its
 /// teams, if possible: with fewer there are no whole rounds.

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <utility>
 
+#include "league/timetable/holidays.hpp"
+
 namespace touchline::timetable {
 
 namespace {
@@ -85,6 +87,8 @@ struct partial_day {
   std::optional<unsigned> month_place;
   std::optional<int> in_year;
   std::optional<unsigned> on_weekday;
+  /// As in "October 3".
+  bool month_first = false;
   std::string text;
 };
 
@@ -130,34 +134,43 @@ std::string_view without_ending(std::string_view word) {
 
 tl::expected<partial_day, std::string> read_partial(std::string_view text) {
   partial_day found;
-  for (const auto& word : split(text, " ")) {
+  for (auto word : split(text, " ")) {
+    if (word.ends_with('.'))
+      word.pop_back();
     if (word == "of" || word == "the" || word == "on")
       continue;
-    if (const auto on = weekday_of(word))
+    const auto number = digits(without_ending(word));
+    if (const auto on = weekday_of(word)) {
       found.on_weekday = on;
-    else if (const auto in = month_of(word))
+    } else if (const auto in = month_of(word); in && !found.month_place) {
       found.month_place = in;
-    else if (const auto number = digits(without_ending(word)); number && word.size() == 4)
+      found.month_first = !found.day_of_month;
+    } else if (number && *number >= 1000 && *number <= 9999) {
       found.in_year = static_cast<int>(*number);
-    else if (number && !found.day_of_month)
+    } else if (number && !found.day_of_month) {
       found.day_of_month = number;
-    else if (auto whole = numeric_day(word); whole && !found.day_of_month) {
+    } else if (auto whole = numeric_day(word); whole && !found.day_of_month && !found.month_place) {
       whole->on_weekday = found.on_weekday;
       found = *whole;
-    } else
+    } else {
       return no_day(text);
+    }
   }
-  if (!found.day_of_month)
+  // A month alone is all its days.
+  if (found.day_of_month > 99U || (!found.day_of_month && (!found.month_place || found.on_weekday)))
     return no_day(text);
   found.text = text;
   return found;
 }
 
-tl::expected<calendar_day, std::string> complete(const partial_day& given, calendar_day start) {
+tl::expected<calendar_day, std::string> complete(const partial_day& given, calendar_day start,
+                                                 bool is_last) {
   if (!given.month_place)
     return no_day(given.text);
   const auto in = [&](int wanted) {
-    return year_month_day{year{wanted}, month{*given.month_place + 1}, day{*given.day_of_month}};
+    const auto whole = year{wanted} / month{*given.month_place + 1};
+    return is_last && !given.day_of_month ? year_month_day{whole / std::chrono::last}
+                                          : whole / day{given.day_of_month.value_or(1)};
   };
   auto found = in(given.in_year.value_or(static_cast<int>(year_month_day{start}.year())));
   // The 29th of February may be some years away.
@@ -171,6 +184,102 @@ tl::expected<calendar_day, std::string> complete(const partial_day& given, calen
     return tl::unexpected{"\"" + given.text + "\" is wrong: " + day_text(result)
                           + " is its weekday"};
   return result;
+}
+
+/// A day, or days from one to another, as far as they were written.
+struct partial_range {
+  partial_day first;
+  partial_day last;
+  /// "from ", "after ", "until " or "before " where it has one end only.
+  std::string_view open;
+};
+
+/// What stands between commas. Those in "Saturday, October 10, 2026" part nothing.
+std::vector<std::string> listed_days(std::string text, calendar_day start) {
+  for (const auto apostrophe : {"'"sv, "\xe2\x80\x99"sv})
+    replace_all(text, apostrophe, "");
+  for (const auto& [name, days] : holidays_from(start))
+    replace_all(text, name, date_text(days.first).append("..").append(date_text(days.last)));
+  replace_all(text, " inclusive", "");
+  replace_all(text, " and ", ",");
+  replace_all(text, " & ", ",");
+  std::vector<std::string> found;
+  for (const auto& part : split(text, ",;")) {
+    const auto words = split(part, " ");
+    if (words.empty())
+      continue;
+    if (!found.empty()
+        && (weekday_of(split(found.back(), " ").back()) || digits(words.front()) >= 1000U))
+      found.back().append(" ").append(plain(part));
+    else
+      found.push_back(plain(part));
+  }
+  return found;
+}
+
+tl::expected<partial_range, std::string> read_range(std::string text) {
+  std::string_view open;
+  for (const auto word : {"from "sv, "after "sv, "until "sv, "before "sv})
+    if (text.starts_with(word) && open.empty())
+      open = word;
+  text.erase(0, open.size());
+  for (const auto between : {" - "sv, " until "sv, " till "sv, " through "sv})
+    replace_all(text, between, " to ");
+  // "19-26 December" and "19/12-9/1" are many days, "5-Sep-2026" and "5-9" are one.
+  const auto has_month
+    = std::ranges::any_of(split(text, " -"), [](auto& x) { return month_of(x).has_value(); });
+  if (has_month && text.find(' ') == std::string::npos)
+    replace_all(text, "-", " ");
+  else if (std::ranges::count(text, '-') == 1
+           && (has_month || text.find_first_of("/.") != std::string::npos))
+    replace_all(text, "-", " to ");
+  if (open == "from " && text.find(" to ") != std::string::npos)
+    open = {};
+  // Between the days of a holiday.
+  replace_all(text, "..", " to ");
+  const auto to = text.find(" to ");
+  auto first = read_partial(text.substr(0, to));
+  auto last = to == std::string::npos ? first : read_partial(text.substr(text.rfind(" to ") + 4));
+  if (!first || !last)
+    return tl::unexpected{first ? last.error() : first.error()};
+  return partial_range{std::move(*first), std::move(*last), open};
+}
+
+/// "5, 12 and 19 September" and "September 5, 12 and 19" name their month once.
+void share_months(std::vector<partial_range>& ranges) {
+  std::vector<partial_day*> all;
+  for (auto& x : ranges)
+    all.insert(all.end(), {&x.first, &x.last});
+  const auto share = [](const partial_day& from, partial_day& to) {
+    if (to.month_place)
+      return;
+    to.month_place = from.month_place;
+    to.month_first = from.month_first;
+    to.in_year = to.in_year ? to.in_year : from.in_year;
+  };
+  for (std::size_t at = 1; at < all.size(); ++at)
+    if (all[at - 1]->month_first && all[at - 1]->day_of_month)
+      share(*all[at - 1], *all[at]);
+  for (auto at = all.size(); at-- > 1;)
+    share(*all[at], *all[at - 1]);
+}
+
+/// Without years the end decides: days that begin before `start` and reach it are this year's.
+tl::expected<day_range, std::string> complete(const partial_range& given, calendar_day start) {
+  constexpr std::chrono::days one{1};
+  auto from = complete(given.first, start, false);
+  const auto to = complete(given.last, given.first.in_year ? from.value_or(start) : start, true);
+  if (to)
+    from = complete(given.first, *to - 364 * one, false);
+  if (!from || !to)
+    return tl::unexpected{to ? from.error() : to.error()};
+  if (*to < *from)
+    return tl::unexpected{day_text(*to) + " is before " + day_text(*from)};
+  if (given.open == "from " || given.open == "after ")
+    return day_range{given.open == "from " ? *from : *to + one, *to + longest_season};
+  if (!given.open.empty())
+    return day_range{start, given.open == "until " ? *to : *from - one};
+  return day_range{*from, *to};
 }
 
 /// "half past two" is not supported; "10", "10:30", "10.30", "10:30am" are.
@@ -303,48 +412,22 @@ tl::expected<std::vector<playing_day>, std::string> read_playing_days(std::strin
 
 tl::expected<std::vector<day_range>, std::string> read_days(std::string_view text,
                                                             calendar_day start) {
-  auto whole = plain(text);
-  for (const auto between : {" - "sv, " until "sv, " till "sv, " through "sv})
-    replace_all(whole, between, " to ");
-  replace_all(whole, " and ", ",");
-  replace_all(whole, " & ", ",");
-  if (whole.starts_with("from "))
-    whole.erase(0, "from "sv.size());
-  std::vector<std::pair<partial_day, partial_day>> parts;
-  for (const auto& item : split(whole, ",;")) {
-    const auto trimmed = plain(item);
-    if (trimmed.empty())
-      continue;
-    const auto to = trimmed.find(" to ");
-    auto first = read_partial(trimmed.substr(0, to));
-    auto last = to == std::string::npos ? first : read_partial(trimmed.substr(to + 4));
-    if (!first || !last)
-      return tl::unexpected{first ? last.error() : first.error()};
-    parts.emplace_back(std::move(*first), std::move(*last));
+  std::vector<partial_range> parts;
+  for (auto& item : listed_days(plain(text), start)) {
+    auto range = read_range(std::move(item));
+    if (!range)
+      return tl::unexpected{range.error()};
+    parts.push_back(std::move(*range));
   }
   if (parts.empty())
     return tl::unexpected{std::string{"no day is named; write it like 5 September 2026"}};
-  // "5, 12 and 19 September 2026": what comes last says the month of what has none.
-  partial_day after;
-  for (auto part = parts.rbegin(); part != parts.rend(); ++part)
-    for (auto* one : {&part->second, &part->first}) {
-      if (!one->month_place) {
-        one->month_place = after.month_place;
-        one->in_year = after.in_year;
-      }
-      after = *one;
-    }
+  share_months(parts);
   std::vector<day_range> found;
-  for (const auto& [first, last] : parts) {
-    const auto from = complete(first, start);
-    if (!from)
-      return tl::unexpected{from.error()};
-    const auto to = complete(last, *from);
-    if (!to)
-      return tl::unexpected{to.error()};
-    if (*to < *from)
-      return tl::unexpected{day_text(*to) + " is before " + day_text(*from)};
-    found.push_back({*from, *to});
+  for (const auto& part : parts) {
+    const auto range = complete(part, start);
+    if (!range)
+      return tl::unexpected{range.error()};
+    found.push_back(*range);
   }
   return found;
 }

@@ -13,8 +13,8 @@
 namespace touchline::timetable {
 
 /// Days as people write them: "5 September 2026", "Sat 5 Sept", "2026-09-05", "05/09/2026" with the
-/// day first, "5, 12 and 19 September", "20 December to 9 January". A day without a year is the
-/// first such day from `start` on. Errors are sentences.
+/// day first, "5, 12 and 19 September", "20 December to 9 January", "September", "Easter", "after
+/// 10 April". A day without a year is the first such day from `start` on. Errors are sentences.
 tl::expected<std::vector<day_range>, std::string> read_days(std::string_view text,
                                                             calendar_day start);
 

@@ -77,6 +77,9 @@ constexpr std::array key_names{
   key_name{"closed", key::closed},
   key_name{"no matches", key::closed},
   key_name{"winter break", key::closed},
+  key_name{"unavailable", key::closed},
+  key_name{"christmas break", key::closed},
+  key_name{"bank holidays", key::closed},
   key_name{"break", key::closed},
   key_name{"holiday", key::closed},
   key_name{"holidays", key::closed},
@@ -205,7 +208,14 @@ private:
   // -- lines --------------------------------------------------------------------------------------
 
   void read_line(std::uint32_t number, std::string_view line) {
-    auto text = trimmed(line.substr(0, std::min(line.find(" #"), line.size())));
+    // "Pitch #2" is a name.
+    auto comment = line.find(" #");
+    while (comment != std::string_view::npos
+           && line.find_first_of("0123456789", comment) == comment + 2)
+      comment = line.find(" #", comment + 1);
+    auto text = trimmed(line.substr(0, comment));
+    if (std::ranges::any_of(text, [](unsigned char x) { return x < ' ' && x != '\t'; }))
+      throw refusal{"it has a control character; save the wishes as plain text"};
     if (text.starts_with("- ") || text.starts_with("* "))
       text = trimmed(std::string_view{text}.substr(2));
     if (text.empty() || text.starts_with('#'))
@@ -415,6 +425,32 @@ private:
     return false;
   }
 
+  /// Parts who is meant from the days. Words such as "until" belong to the days.
+  static bool part_days(const std::string& value,
+                        const std::function<bool(const std::string&, const std::string&)>& fits) {
+    for (const auto between : {" from "sv, " until "sv, " before "sv, " after "sv})
+      if (part(value, between,
+               [&](auto& who, auto& days) { return fits(who, std::string{between} + days); }))
+        return true;
+    return part(value, " on ", fits) || part(value, " in ", fits) || part(value, " at ", fits);
+  }
+
+  /// Takes "12:30", "at 3pm" or "at three" off the end.
+  static std::optional<std::uint32_t> take_kick_off(std::string& days) {
+    const auto at = days.rfind(" at ");
+    const auto end = at != std::string::npos ? at : days.rfind(' ');
+    if (end == std::string::npos)
+      return std::nullopt;
+    const auto time = days.substr(end + (end == at ? " at "sv.size() : 1));
+    if (end != at && time.find(':') == std::string::npos && !time.ends_with("am")
+        && !time.ends_with("pm"))
+      return std::nullopt;
+    days.resize(end);
+    if (const auto minutes = read_time(time))
+      return minutes;
+    throw refusal{"\"" + time + "\" is no kick-off time; write it like 15:00"};
+  }
+
   void read_ground(const entry& one) {
     if (one.meaning == key::ground)
       add_ground(made_of(one, wish_kind::ground), one.value);
@@ -475,7 +511,8 @@ private:
 
   void add_days(wish made, const std::string& value, bool league_too) {
     const auto of_somebody = [&](const std::string& subject, const std::string& days) {
-      const auto ground = league_too ? ground_named(subject) : std::nullopt;
+      const auto ground
+        = league_too || made.kind == wish_kind::not_at_home ? ground_named(subject) : std::nullopt;
       const auto teams = ground ? std::nullopt : teams_named(subject);
       if (!ground && !teams)
         return false;
@@ -489,9 +526,8 @@ private:
       made.days = checked(read_days(days, found_.first));
       return true;
     };
-    for (const auto between : {" on "sv, " from "sv, " in "sv})
-      if (part(value, between, of_somebody))
-        return add(std::move(made));
+    if (part_days(value, of_somebody))
+      return add(std::move(made));
     if (plain(value).find(" on ") != std::string::npos || !league_too)
       throw refusal{"\"" + value + "\" should name a team"
                     + (league_too ? " or a ground" : std::string{})
@@ -520,22 +556,17 @@ private:
       if (!read_pairing(made, match))
         return false;
       auto days = when;
-      // A kick-off time is the last word, and has a colon.
-      const auto last = days.rfind(' ');
-      if (last != std::string::npos && days.find(':', last) != std::string::npos) {
-        made.kick_off = read_time(days.substr(last + 1));
-        days.resize(last);
-      }
+      made.kick_off = take_kick_off(days);
       made.days = checked(read_days(days, found_.first));
       return true;
     };
-    if (part(value, " not on ", with)) {
+    if (part(value, " not ",
+             [&](auto& match, auto& days) { return part_days(match + ' ' + days, with); })) {
       made.kind = wish_kind::match_not_on;
       return add(std::move(made));
     }
-    for (const auto between : {" on "sv, " in "sv, " from "sv})
-      if (part(value, between, with))
-        return add(std::move(made));
+    if (part_days(value, with))
+      return add(std::move(made));
     throw refusal{"\"" + value + "\" should name two teams of the league and a day, as in \""
                   + found_.teams[0] + " - " + found_.teams[1] + " on 26 December\""};
   }

@@ -203,16 +203,29 @@ private:
   /// A ground takes so many matches on each day. On a weekend with several days the matches that
   /// have only one of them are counted as well: that is enough for two days (Hall's theorem).
   void write_ground(const wish& one) {
-    if (one.teams.size() < 2 && one.bookings.empty())
+    auto possible = home_matches(one.teams);
+    auto is_shared = one.teams.size() > 1 || !one.bookings.empty();
+    for (const auto& x : wishes_.venues)
+      if (x.ground == one.ground && std::ranges::count(possible, x.match) == 0) {
+        possible.push_back(x.match);
+        is_shared = true;
+      }
+    if (!is_shared)
       return;
-    const auto matches = home_matches(one.teams);
     for (std::size_t slot = 0; slot < slots_.size(); ++slot) {
       const auto& times = slots_[slot].times;
+      auto matches = possible;
+      std::erase_if(matches, [&](pairing match) {
+        return std::ranges::none_of(
+          times, [&](auto& x) { return ground_of(wishes_, match, x.day) == &one; });
+      });
       std::uint32_t room = 0;
       for (const auto& time : times)
         room += room_on(wishes_, one, time.day);
       // A ground that others fill is closed by wishes of its own, which name them.
       if (room == 0 && times.size() == 1)
+        std::erase_if(matches, [&](pairing match) { return contains(one.teams, match.home); });
+      if (matches.empty())
         continue;
       limit(one, slot, matches, room);
       for (std::size_t only = 0; times.size() > 1 && only < times.size(); ++only) {
@@ -238,11 +251,17 @@ private:
   /// The times of a slot that no hard wish takes from a match, as bits.
   std::uint64_t days_left(pairing match, const season_slot& slot) const {
     std::uint64_t left = 0;
-    for (std::size_t at = 0; at < slot.times.size(); ++at)
-      if (std::none_of(wishes_.wishes.begin(), wishes_.wishes.end(), [&](const wish& one) {
-            return one.must && keeps_off(one, match, slot.times[at].day);
-          }))
+    for (std::size_t at = 0; at < slot.times.size(); ++at) {
+      const auto& time = slot.times[at];
+      const auto* named = wish_naming(wishes_, match, time.day);
+      if (named != nullptr && named->must && named->days.size() == 1)
+        return std::uint64_t{1} << at;
+      if ((named != nullptr || !time.named_only)
+          && std::ranges::none_of(wishes_.wishes, [&](const wish& one) {
+               return one.must && keeps_off(one, match, time.day);
+             }))
         left |= std::uint64_t{1} << at;
+    }
     return left;
   }
 
@@ -330,6 +349,17 @@ bool keeps_off(const wish& one, pairing match, calendar_day day) {
     default:
       return false;
   }
+}
+
+const wish* wish_naming(const season_wishes& wishes, pairing match, calendar_day day) {
+  for (const auto& one : wishes.wishes)
+    if ((one.kind == wish_kind::match_on || one.kind == wish_kind::played
+         || one.kind == wish_kind::listed)
+        && one.match == match && std::ranges::any_of(one.days, [day](auto& x) {
+             return x.first == day && x.last == day;
+           }))
+      return &one;
+  return nullptr;
 }
 
 problem rules_of(const season_wishes& wishes, const std::vector<season_slot>& slots) {

@@ -16,4 +16,7 @@ bool keeps_off(const wish& one, pairing match, calendar_day day);
 /// place in `season_wishes::wishes`.
 problem rules_of(const season_wishes& wishes, const std::vector<season_slot>& slots);
 
+/// The wish that puts a match on exactly this day; null when none does.
+const wish* wish_naming(const season_wishes& wishes, pairing match, calendar_day day);
+
 } // namespace touchline::timetable

@@ -16,6 +16,9 @@ namespace touchline::timetable {
 
 using calendar_day = std::chrono::sys_days;
 
+/// A season without a last day ends before this.
+inline constexpr std::chrono::days longest_season{700};
+
 /// Days from the first to the last, both included.
 struct day_range {
   calendar_day first;
@@ -43,11 +46,27 @@ struct ground_booking {
   std::string host;
 };
 
+/// Where the list that is mended has a match; teams by their names.
+struct listed_venue {
+  std::string home;
+  std::string away;
+  calendar_day day;
+  std::string ground;
+};
+
+/// A match that is not played at the ground of its hosts.
+struct other_venue {
+  pairing match;
+  calendar_day day;
+  std::string ground;
+};
+
 /// What a league knows of its grounds before anybody wishes anything.
 struct known_grounds {
   /// Where each team is at home, by its name.
   std::map<std::string, std::string> of_team;
   std::vector<ground_booking> bookings;
+  std::vector<listed_venue> venues = {};
 };
 
 /// What a wish is about.
@@ -113,6 +132,7 @@ struct season_wishes {
   /// As soon as everything is played when there is none.
   std::optional<calendar_day> last;
   std::vector<wish> wishes;
+  std::vector<other_venue> venues;
 };
 
 /// The most bytes and lines of a text of wishes.

@@ -155,13 +155,14 @@ tl::expected<league::season_file, std::string> read_list(const std::string& file
 
 int meet_wishes(const generation& what, std::string text) {
   constexpr uint64_t usual_seconds = 2;
+  timetable::known_grounds grounds;
   if (!what.keep.empty()) {
     auto kept = read_list(what.keep);
     if (!kept)
       return fail(kept.error());
     text += '\n' + kept_lines(*kept);
+    add_venues(*kept, grounds);
   }
-  timetable::known_grounds grounds;
   for (auto& file : what.beside) {
     auto other = read_list(file);
     if (!other)

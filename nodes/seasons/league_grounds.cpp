@@ -16,13 +16,17 @@ namespace touchline::nodes {
 
 namespace {
 
+std::string most_used(const std::map<std::string, int>& matches_by_ground) {
+  return std::ranges::max_element(matches_by_ground, {}, [](auto& x) { return x.second; })->first;
+}
+
 /// Empty where most of them name none.
 std::string usual_ground(const FixtureList& list, const std::string& team) {
   std::map<std::string, int> matches{{"", 0}};
   for (auto& x : list.fixtures())
     if (x.home() == team)
       ++matches[x.ground()];
-  return std::ranges::max_element(matches, {}, [](auto& x) { return x.second; })->first;
+  return most_used(matches);
 }
 
 class ground_reader {
@@ -76,12 +80,19 @@ private:
     out_.now = list_of(out_.league);
     const auto teams = out_.now ? out_.now->teams()
                                 : ask<Teams>(out_.league, TeamList{}).value_or(Teams{}).teams();
+    std::map<std::string, std::string> names;
     for (auto& x : teams) {
       const auto listed = out_.now ? usual_ground(*out_.now, x.team()) : std::string{};
       out_.teams.push_back(x.name());
       out_.keys[x.name()] = x.team();
       out_.grounds.of_team[x.name()] = listed.empty() ? stadium_of(x.team()) : listed;
+      names[x.team()] = x.name();
     }
+    if (out_.now)
+      for (auto& x : out_.now->fixtures())
+        if (const auto day = actors::parse_date(x.date().empty() ? x.postponed_from() : x.date());
+            day && !x.ground().empty() && !x.play_off())
+          out_.grounds.venues.push_back({names[x.home()], names[x.away()], *day, x.ground()});
   }
 
   void read_division(const std::string& league) {
@@ -108,6 +119,17 @@ tl::expected<wished_season, refusal> read_wished_season(league_access& access,
                                                         const std::string& league,
                                                         const std::string& season) {
   return ground_reader{access, league, season}.read();
+}
+
+void add_venues(const league::season_file& kept, timetable::known_grounds& to) {
+  std::map<std::string, std::map<std::string, int>> matches;
+  for (auto& x : kept.matches) {
+    ++matches[kept.team_name(x.home)][x.ground];
+    if (const auto day = actors::parse_date(x.date.to_string()); day && !x.ground.empty())
+      to.venues.push_back({kept.team_name(x.home), kept.team_name(x.away), *day, x.ground});
+  }
+  for (auto& [team, by_ground] : matches)
+    to.of_team[team] = most_used(by_ground);
 }
 
 void add_bookings(const league::season_file& other, const std::string& division,

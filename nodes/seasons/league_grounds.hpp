@@ -21,6 +21,9 @@ tl::expected<wished_season, refusal> read_wished_season(league_access& access,
                                                         const std::string& league,
                                                         const std::string& season);
 
+/// Adds where the teams and the matches of a list that is kept are at home.
+void add_venues(const league::season_file& kept, timetable::known_grounds& to);
+
 /// Adds the matches of another division's file that name their ground.
 void add_bookings(const league::season_file& other, const std::string& division,
                   timetable::known_grounds& to);

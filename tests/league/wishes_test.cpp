@@ -311,3 +311,78 @@ BOOST_AUTO_TEST_CASE(a_ground_in_two_lines_must_be_kept_if_one_of_them_must) {
                                 "ground: Rec = A, B (if possible)\nground: Rec = C, D");
   BOOST_TEST(wishes.wishes.front().must);
 }
+
+BOOST_AUTO_TEST_CASE(days_are_read_as_notes_to_clubs_have_them) {
+  const std::map<std::string, texts> cases{
+    {"10th October.", {"2026-10-10"}},
+    {"Saturday, October 10, 2026", {"2026-10-10"}},
+    {"10-Oct-2026", {"2026-10-10"}},
+    {"10-12 October", {"2026-10-10 to 2026-10-12"}},
+    {"19 Dec-9 Jan inclusive", {"2026-12-19 to 2027-01-09"}},
+    {"19/12-9/1", {"2026-12-19 to 2027-01-09"}},
+    {"October 3, 10, November 7", {"2026-10-03", "2026-10-10", "2026-11-07"}},
+    {"20 June to 12 July", {"2026-06-20 to 2026-07-12"}},
+    {"February", {"2027-02-01 to 2027-02-28"}},
+    {"before 19 September, after April", {"2026-07-01 to 2026-09-18", "2027-05-01 to 2029-03-30"}},
+    {"Easter and New Year's Day", {"2027-03-26 to 2027-03-29", "2027-01-01"}},
+    {"Christmas to 9 January", {"2026-12-24 to 2027-01-09"}}};
+  for (const auto& [written, meant] : cases)
+    BOOST_TEST(days_of(written) == meant, written << ": " << days_of(written).front());
+  for (const auto easter : {1981y / 4 / 19, 2038y / 4 / 25, 2049y / 4 / 18, 2285y / 3 / 22})
+    BOOST_TEST(date_text(read_days("Easter Sunday", easter.year() / 1 / 1).value().front().first)
+               == date_text(easter));
+}
+
+BOOST_AUTO_TEST_CASE(no_part_of_a_wish_is_passed_over) {
+  const std::string start = "teams: Ash, Bay\nfrom: 5 September 2026\n";
+  const auto wish_of
+    = [&](const std::string& line) { return wishes_of(start + line).wishes.at(0); };
+  BOOST_TEST(wish_of("not at home: Ash from 1 May").days.at(0).contains(2027y / 5 / 8));
+  BOOST_TEST(wish_of("match: Ash v Bay on Boxing Day at 1pm").kick_off.value_or(0) == 13U * 60);
+  BOOST_TEST(wish_of("match: Ash v Bay not before October").days.at(0).contains(2026y / 9 / 26));
+  BOOST_TEST(wish_of("ground: Pitch #2 = Ash # theirs").ground == "Pitch #2");
+  BOOST_TEST(error_of(start + "match: Ash - Bay on 3 October 25:00")
+             == "line 3: \"25:00\" is no kick-off time; write it like 15:00");
+  BOOST_TEST(error_of(start + "teams: C" + '\0').starts_with("line 3: it has a control character"));
+}
+
+BOOST_AUTO_TEST_CASE(what_is_broken_within_a_weekend_is_reported_with_its_causes) {
+  const auto causes = [](const std::string& more) {
+    const auto wishes = wishes_of(
+      "teams: Ash, Bay, Cob, Dun\nfrom: 5 September 2026\ndays: Saturday, Sunday\n" + more);
+    const auto draft = draft_of(wishes, 200'000);
+    BOOST_TEST(is_playable(wishes, draft) == draft.contradiction.empty(), more);
+    return draft.contradiction.size();
+  };
+  const std::string both
+    = "match: Ash - Bay on 5 September 15:00\nmatch: Cob - Dun on 5 September 15:30\n";
+  BOOST_TEST(causes(both + "ground: Rec = Ash, Cob (2 a day)") == 3U);
+  BOOST_TEST(causes(both + "ground: Rec = Ash, Cob (1 a day)") == 3U);
+  BOOST_TEST(causes(both + "ground: Rec = Ash, Cob (2 pitches)") == 0U);
+  BOOST_TEST(causes(both + "closed: Bay on 5 September") == 2U);
+  BOOST_TEST(causes("at home: Ash on 9 September") == 1U);
+  BOOST_TEST(causes("at home: Ash on 6 September") == 0U);
+  BOOST_TEST(causes("match: Ash - Bay on 5 December") == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(a_kept_match_makes_room_for_another_division_at_its_own_venue) {
+  const calendar_day first{2026y / 9 / 5};
+  const known_grounds known{{{"Ash", "Rec"}, {"Bay", "Moor"}},
+                            {{"Moor", first, 15 * 60, "Division One", "Yew"}},
+                            {{"Ash", "Bay", first, "Moor"}}};
+  const auto report = [&](const std::string& ground) {
+    const auto wishes = read_wishes("from: 5 September\nuntil: 19 September\n"
+                                    "listed: Ash - Bay on 5 September 15:00\n"
+                                    "listed: Bay - Ash on 12 September 15:00\n"
+                                      + ground,
+                                    today, {"Ash", "Bay"}, known)
+                          .value();
+    return report_text(wishes, draft_of(wishes, 200'000));
+  };
+  BOOST_TEST(
+    report("ground: Moor (2 a day)")
+    == "1 match moves:\n  Ash - Bay on Sat 5 September 2026 moves to 13:00.\nEvery wish is met.\n");
+  BOOST_TEST(report("")
+             == "1 match moves:\n  Ash - Bay moves from Sat 5 September 2026 to Sat 19 September "
+                "2026.\nEvery wish is met.\n");
+}
