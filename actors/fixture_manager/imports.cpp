@@ -6,6 +6,8 @@
 #include "messages/text.hpp"
 
 #include <algorithm>
+#include <deque>
+#include <utility>
 
 namespace touchline::actors {
 
@@ -30,6 +32,25 @@ event::Changed matches_of_returning_teams(const state& now, const SeasonRules& r
   return result;
 }
 
+/// Decisions remember the rules before them, and would bring the import's back. So all are recorded
+/// again without it, but for those that were its own: they change nothing then.
+void rewrite_decisions(const state& now, const SeasonImport& import, decision<event>& result) {
+  std::deque<SeasonDecision> kept;
+  auto after = without_import(now.rules(), import).SerializeAsString();
+  for (int place = now.decisions_size() - 1; place >= 0; --place) {
+    result.events.emplace_back().set_forgotten(static_cast<uint32_t>(place));
+    auto x = now.decisions(place);
+    if (x.has_rules()) {
+      *x.mutable_rules() = without_import(x.rules(), import);
+      if (const auto before = x.rules().SerializeAsString(); std::exchange(after, before) == before)
+        continue;
+    }
+    kept.push_front(std::move(x));
+  }
+  for (auto& x : kept)
+    *result.events.emplace_back().mutable_decided() = std::move(x);
+}
+
 decided<event> take_rules_back(const state& now, const SeasonImport& import,
                                decision<event> result) {
   const auto rules = without_import(now.rules(), import);
@@ -37,10 +58,7 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
     return result;
   if (auto over = check_decidable(now))
     return tl::unexpected{*over};
-  // Decisions remember the rules before them, and would bring the import's back.
-  for (int place = now.decisions_size() - 1; place >= 0; --place)
-    if (now.decisions(place).has_rules())
-      result.events.emplace_back().set_forgotten(static_cast<uint32_t>(place));
+  rewrite_decisions(now, import, result);
   *result.events.emplace_back().mutable_ruled() = rules;
   change_fixtures(now, matches_of_returning_teams(now, rules), result);
   return go_on(now, std::move(result));

@@ -413,7 +413,6 @@ void apply_request(const FixtureRequest& x, state& now) {
     all.erase(answered);
 }
 
-/// What an import said is added to what it said before; the oldest one is forgotten.
 /// What the files said last of matches, by number.
 using said_matches = std::map<uint32_t, Fixture>;
 
@@ -444,6 +443,7 @@ void remember_said(const ImportRecord& x, const said_matches& said, SeasonImport
   }
 }
 
+/// What an import said is added to what it said before; the oldest one is forgotten.
 void apply_import(const ImportRecord& x, state& now) {
   said_matches said;
   for (auto& fixture : now.said())

@@ -433,7 +433,7 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
   if (at == all.end())
     return tl::unexpected{refusal{NOT_FOUND, "The season " + season + " of " + league
                                                + " has no import " + import + '.'}};
-  if (auto lost = check_undo(*known->imports, *at))
+  if (auto lost = check_undo(*known->imports, known->list->rules(), *at))
     return tl::unexpected{*lost};
   scope_ = scope_of(season, *known);
   if (at->has_rules_before() && at->rules_before().ending() == PLAYED_OUT

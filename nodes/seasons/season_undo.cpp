@@ -5,6 +5,7 @@
 #include "nodes/seasons/season_update.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace touchline::nodes {
@@ -22,6 +23,21 @@ bool was_entered(const Imports& season, const SeasonImport& import, const Fixtur
   const auto is_of_withdrawal
     = x.score().award() != BY_GOALS && actors::has_withdrawn_team(import.rules_after(), x);
   return import.has_rules_after() && !is_of_withdrawal;
+}
+
+/// A team whose points or place in the season were decided after the import; empty for none.
+std::string decided_team(const SeasonRules& imported, const SeasonRules& now) {
+  std::map<std::string, int64_t> points;
+  for (auto& x : now.adjustments())
+    points[x.team()] += x.points();
+  for (auto& x : imported.adjustments())
+    points[x.team()] -= x.points();
+  for (auto& [team, difference] : points)
+    if (difference != 0)
+      return team;
+  if (now.withdrawn_size() > imported.withdrawn_size())
+    return now.withdrawn().rbegin()->team();
+  return now.mergers_size() > imported.mergers_size() ? now.mergers().rbegin()->duplicate() : "";
 }
 
 class undo_planner {
@@ -180,7 +196,12 @@ season_update plan_undo(const Imports& season, const FixtureList& list,
   return undo_planner{season, import}.plan(list);
 }
 
-std::optional<refusal> check_undo(const Imports& season, const SeasonImport& import) {
+std::optional<refusal> check_undo(const Imports& season, const SeasonRules& rules,
+                                  const SeasonImport& import) {
+  if (const auto team = decided_team(import.rules_after(), rules);
+      !import.has_rules_before() && import.has_rules_after() && !team.empty())
+    return refusal{CONFLICT, "The season came with this import, and something was decided about "
+                               + team + " since; take that back first, or remove the season."};
   for (auto number : import.added())
     if (const auto& x = season.fixtures(static_cast<int>(number) - 1);
         was_entered(season, import, x))

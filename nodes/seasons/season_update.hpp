@@ -31,6 +31,7 @@ season_update plan_update(const league::season_file& file, const import_target& 
 season_update plan_undo(const Imports& season, const FixtureList& list, const SeasonImport& import);
 
 /// Why an import is not taken back, if so: people have entered results for matches that it brought.
-std::optional<refusal> check_undo(const Imports& season, const SeasonImport& import);
+std::optional<refusal> check_undo(const Imports& season, const SeasonRules& rules,
+                                  const SeasonImport& import);
 
 } // namespace touchline::nodes

@@ -615,3 +615,31 @@ BOOST_AUTO_TEST_CASE(a_result_is_a_persons_again_when_the_file_that_named_it_is_
       BOOST_TEST(!league.try_undo().has_value());
     }
 }
+
+BOOST_AUTO_TEST_CASE(what_people_decided_beside_an_import_stays_theirs_to_take_back) {
+  const auto file = before_split + "2026-10-03,Dun,Ash,,\n2026-10-03,Cob,Bay,,\n";
+  TableAdjust fine;
+  fine.set_team("ash");
+  fine.set_points(-4);
+  importing_league source;
+  source.import(file);
+  source.send("fine", fine);
+
+  importing_league league;
+  league.import(file);
+  fine.set_team("bay");
+  league.send("own fine", fine);
+  league.import(front::fixtures_csv(source.fixtures(), false));
+  TeamWithdraw leave;
+  leave.set_team("dun");
+  league.send("leave", leave);
+  league.undo();
+  for (const auto* team : {"dun", "bay"}) {
+    BOOST_TEST_REQUIRE(!league.try_undo().has_value());
+    DecisionUndo back;
+    back.set_team(team);
+    league.send(team, back);
+  }
+  BOOST_TEST(league.table() == "Ash 9, Bay 6, Cob 3, Dun 0");
+  league.undo();
+}
