@@ -33,3 +33,7 @@ else()
   add_library(touchline_allocator INTERFACE)
   target_link_libraries(touchline_allocator INTERFACE PkgConfig::jemalloc)
 endif()
+
+# See precompiled_log.hpp.
+add_library(touchline_formatting STATIC ${PROJECT_SOURCE_DIR}/cmake/formatting.cpp)
+target_link_libraries(touchline_formatting PUBLIC spdlog::spdlog)

@@ -3,8 +3,8 @@
 #   standard   the standard library and JSON
 #   protobuf   the standard library and Protobuf
 #   actor      all of these, CAF and the log
-#   cold       the same, for rooms that no command passes on its way to the disk: optimised for size, which compiles faster
-#   test       the same and Boost.Test, not optimised
+#   cold       the same and CLI11, for rooms that no command passes on its way to the disk: optimised for size, which compiles faster
+#   test       those of actor and Boost.Test, not optimised
 set(touchline_library_headers ${PROJECT_SOURCE_DIR}/cmake/precompiled_algorithm.hpp
   <tl/expected.hpp> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
   <functional> <iostream> <map> <memory> <mutex> <numeric> <optional> <set> <span> <sstream> <string> <thread> <unordered_map>
@@ -16,9 +16,9 @@ set(touchline_protobuf_headers ${touchline_library_headers}
   <google/protobuf/repeated_field.h>)
 set(touchline_actor_headers ${touchline_standard_headers} ${touchline_protobuf_headers}
   <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp> <caf/send.hpp>
-  <spdlog/spdlog.h> <future>)
-set(touchline_cold_headers ${touchline_actor_headers})
-set(touchline_test_headers ${touchline_actor_headers} <boost/test/unit_test.hpp> <random> <regex>)
+  <spdlog/spdlog.h> ${PROJECT_SOURCE_DIR}/cmake/precompiled_log.hpp <future> <random> <caf/io/middleman.hpp>)
+set(touchline_cold_headers ${touchline_actor_headers} <CLI/CLI.hpp>)
+set(touchline_test_headers ${touchline_actor_headers} <boost/test/unit_test.hpp> <regex>)
 
 set(touchline_cold_options $<$<CONFIG:Release>:-Os>)
 set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK=)
@@ -40,13 +40,15 @@ function(touchline_precompiled target set)
     if(<spdlog/spdlog.h> IN_LIST ${headers})
       target_link_libraries(${headers} PRIVATE spdlog::spdlog)
     endif()
-    target_compile_options(${headers} PRIVATE ${touchline_${set}_options})
+    # CMake gives the list the time of its first header, so only another command makes Ninja see that it has changed.
+    string(MD5 of_list "${${headers}}")
+    target_compile_options(${headers} PRIVATE ${touchline_${set}_options} -frandom-seed=${of_list})
     target_precompile_headers(${headers} PRIVATE ${${headers}})
   endif()
   target_precompile_headers(${target} REUSE_FROM ${headers})
   target_compile_options(${target} PRIVATE ${touchline_${set}_options} ${touchline_precompiled_warnings})
   if(<spdlog/spdlog.h> IN_LIST ${headers})
-    target_link_libraries(${target} PRIVATE spdlog::spdlog)
+    target_link_libraries(${target} PRIVATE touchline_formatting)
   endif()
   if(<caf/error.hpp> IN_LIST ${headers})
     target_link_libraries(${target} PRIVATE CAF::core protobuf::libprotobuf)

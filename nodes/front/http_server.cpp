@@ -18,6 +18,7 @@
 #include <cstdio>
 #include <ctime>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <set>
 #include <thread>
@@ -38,6 +39,9 @@ using tcp_acceptor = net::basic_socket_acceptor<tcp, executor_type>;
 using steady_timer = net::steady_timer::rebind_executor<executor_type>::other;
 using boost::system::error_code;
 using milliseconds = std::chrono::milliseconds;
+// Asio is compiled anew for every type of handler and of buffers, so there is one of each.
+using io_handler = std::function<void(error_code, size_t)>;
+using sent_buffers = std::array<net::const_buffer, 3>;
 
 /// Who turns up when there is no room is told so in one packet, if it can be.
 constexpr std::string_view no_room
@@ -220,6 +224,20 @@ public:
   }
 
 private:
+  void read_some(size_t bytes, io_handler then) {
+    stream_.async_read_some(buffer_.prepare(bytes), std::move(then));
+  }
+
+  void write(const sent_buffers& bytes, io_handler then) {
+    net::async_write(stream_, bytes, std::move(then));
+  }
+
+  /// An empty one is the last.
+  void write_chunk(std::string_view bytes, io_handler then) {
+    head_ = fmt::format("{:x}\r\n", bytes.size());
+    write({net::buffer(head_), net::buffer(bytes), net::buffer("\r\n", 2)}, std::move(then));
+  }
+
   void expire_after(int64_t ms) {
     beast::get_lowest_layer(stream_).expires_after(milliseconds{ms});
   }
@@ -235,15 +253,14 @@ private:
     is_idle_ = true;
     watch_idleness();
     constexpr size_t first_read = 4'096;
-    stream_.async_read_some(buffer_.prepare(first_read),
-                            [self = this->shared_from_this()](error_code wrong, size_t bytes) {
-                              self->is_idle_ = false;
-                              self->buffer_.commit(bytes);
-                              if (!wrong)
-                                self->take_bytes();
-                              else if (self->is_late_)
-                                ++self->environment_.count.timed_out;
-                            });
+    read_some(first_read, [self = this->shared_from_this()](error_code wrong, size_t bytes) {
+      self->is_idle_ = false;
+      self->buffer_.commit(bytes);
+      if (!wrong)
+        self->take_bytes();
+      else if (self->is_late_)
+        ++self->environment_.count.timed_out;
+    });
   }
 
   /// One timer for many waits, most of which end long before it.
@@ -345,13 +362,11 @@ private:
     // A client that asks first whether its body is welcome is told to send it.
     if (parser_->get().version() >= http_1_1
         && beast::iequals(parser_->get()[http::field::expect], "100-continue")) {
-      auto response
-        = std::make_shared<http::response<http::empty_body>>(http::status::continue_, 11);
-      http::async_write(stream_, *response,
-                        [self = this->shared_from_this(), response](error_code failed, size_t) {
-                          if (!failed)
-                            self->read_body();
-                        });
+      head_ = "HTTP/1.1 100 Continue\r\n\r\n";
+      write({net::buffer(head_)}, [self = this->shared_from_this()](error_code failed, size_t) {
+        if (!failed)
+          self->read_body();
+      });
       return;
     }
     read_body();
@@ -372,14 +387,13 @@ private:
   void read_chunks() {
     if (take_chunks())
       return;
-    stream_.async_read_some(buffer_.prepare(spare_bytes),
-                            [self = this->shared_from_this()](error_code wrong, size_t bytes) {
-                              self->buffer_.commit(bytes);
-                              if (wrong)
-                                self->refuse(wrong);
-                              else
-                                self->read_chunks();
-                            });
+    read_some(spare_bytes, [self = this->shared_from_this()](error_code wrong, size_t bytes) {
+      self->buffer_.commit(bytes);
+      if (wrong)
+        self->refuse(wrong);
+      else
+        self->read_chunks();
+    });
   }
 
   /// What cannot be read is answered when it came at all, and ends the connection.
@@ -443,28 +457,26 @@ private:
     is_chunked_ = version_ >= http_1_1;
     head_ = head_of(out, version_, keep_alive_);
     expire_after(environment_.limits.response_ms);
-    net::async_write(
-      stream_, net::buffer(head_),
-      [self = this->shared_from_this(), begun = std::move(out.stream)](error_code wrong, size_t) {
-        if (wrong)
-          return;
-        self->facts_ = std::make_shared<stream_facts>();
-        self->watch_for_end();
-        begun(std::make_shared<session_stream<Stream>>(self));
-      });
+    write({net::buffer(head_)}, [self = this->shared_from_this(),
+                                 begun = std::move(out.stream)](error_code wrong, size_t) {
+      if (wrong)
+        return;
+      self->facts_ = std::make_shared<stream_facts>();
+      self->watch_for_end();
+      begun(std::make_shared<session_stream<Stream>>(self));
+    });
   }
 
   /// A client that listens sends nothing any more; that it closes is found here.
   void watch_for_end() {
     beast::get_lowest_layer(stream_).expires_never();
     buffer_.clear();
-    stream_.async_read_some(buffer_.prepare(spare_bytes),
-                            [self = this->shared_from_this()](error_code wrong, size_t) {
-                              if (!wrong && !self->finishing_)
-                                self->watch_for_end();
-                              else if (wrong)
-                                self->end_stream();
-                            });
+    read_some(spare_bytes, [self = this->shared_from_this()](error_code wrong, size_t) {
+      if (!wrong && !self->finishing_)
+        self->watch_for_end();
+      else if (wrong)
+        self->end_stream();
+    });
   }
 
   void end_stream() {
@@ -495,9 +507,9 @@ private:
       self->send_piece();
     };
     if (is_chunked_)
-      net::async_write(stream_, http::make_chunk(net::buffer(pieces_.front())), std::move(sent));
+      write_chunk(pieces_.front(), std::move(sent));
     else
-      net::async_write(stream_, net::buffer(pieces_.front()), std::move(sent));
+      write({net::buffer(pieces_.front())}, std::move(sent));
   }
 
   void send_last() {
@@ -516,7 +528,7 @@ private:
     facts_->ended = true;
     expire_after(environment_.limits.response_ms);
     if (is_chunked_)
-      net::async_write(stream_, http::make_chunk_last(), std::move(sent));
+      write_chunk({}, std::move(sent));
     else
       net::post(stream_.get_executor(), [sent] { sent({}, 0); });
   }
@@ -543,19 +555,18 @@ private:
         return finish_response();
     }
     expire_after(environment_.limits.response_ms);
-    net::async_write(stream_, response_from(sent),
-                     [self = this->shared_from_this()](error_code wrong, size_t) {
-                       if (wrong == beast::error::timeout)
-                         ++self->environment_.count.timed_out;
-                       if (wrong)
-                         return;
-                       beast::get_lowest_layer(self->stream_).expires_never();
-                       self->finish_response();
-                     });
+    write(response_from(sent), [self = this->shared_from_this()](error_code wrong, size_t) {
+      if (wrong == beast::error::timeout)
+        ++self->environment_.count.timed_out;
+      if (wrong)
+        return;
+      beast::get_lowest_layer(self->stream_).expires_never();
+      self->finish_response();
+    });
   }
 
   /// What has to be sent when so many bytes were.
-  std::array<net::const_buffer, 2> response_from(size_t sent) const {
+  sent_buffers response_from(size_t sent) const {
     return {net::buffer(head_) + sent,
             net::buffer(body_) + (sent > head_.size() ? sent - head_.size() : 0)};
   }
@@ -583,11 +594,10 @@ private:
   /// Reads what still comes and throws it away, until the other end closes or the time is over.
   void linger() {
     buffer_.clear();
-    stream_.async_read_some(buffer_.prepare(spare_bytes),
-                            [self = this->shared_from_this()](error_code wrong, size_t) {
-                              if (!wrong && !self->environment_.draining)
-                                self->linger();
-                            });
+    read_some(spare_bytes, [self = this->shared_from_this()](error_code wrong, size_t) {
+      if (!wrong && !self->environment_.draining)
+        self->linger();
+    });
   }
 
   session_environment& environment_;
