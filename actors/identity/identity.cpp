@@ -128,8 +128,8 @@ std::optional<std::string> check_token_request(const TokenIssue& message) {
     return "A token's id has " + std::to_string(token_id_digits)
            + " hexadecimal digits in lower case.";
   if (message.lifetime_ms() < 0 || message.lifetime_ms() > max_token_lifetime_ms)
-    return "A token is good for at most " + std::to_string(max_token_lifetime_ms / 60'000)
-           + " minutes.";
+    return "A token is good for at most " + std::to_string(max_token_lifetime_ms / 86'400'000)
+           + " days.";
   return std::nullopt;
 }
 

@@ -34,7 +34,7 @@ inline constexpr uint64_t default_password_operations = 3;
 inline constexpr size_t token_id_digits = 32;
 /// How long a token is good for, in milliseconds.
 inline constexpr int64_t default_token_lifetime_ms = int64_t{15} * 60'000;
-inline constexpr int64_t max_token_lifetime_ms = int64_t{60} * 60'000;
+inline constexpr int64_t max_token_lifetime_ms = int64_t{30} * 24 * 60 * 60'000;
 /// Tokens of an account that are open at the same time; the oldest is revoked for another one.
 inline constexpr int max_open_tokens = 32;
 

@@ -185,40 +185,45 @@ json history_schema() {
   json fixture{{"$ref", "#/components/schemas/Fixture"}};
   auto change = object_of(
     {{"before", {{"anyOf", json::array({fixture, {{"type", "null"}}})}}}, {"after", fixture}});
-  auto entry = object_of(
-    {{"position", number("Of the record.")},
-     {"at_ms", number("Milliseconds since 1970.")},
-     {"account", text("Who decided; empty when nobody is known.")},
-     {"from", text("The way that it came.")},
-     {"message", text()},
-     {"changed", number("Matches.")},
-     {"fixtures", list_of(std::move(change))},
-     {"adjustment", {{"$ref", "#/components/schemas/Adjustment"}}},
-     {"withdrawal", {{"$ref", "#/components/schemas/Withdrawal"}}},
-     {"ended", object_of({{"how", text()}, {"reason", text()}})},
-     {"reason", text("Why rules were changed, or a decision was undone.")},
-     {"rules_changed", flag("The season has other rules.")},
-     {"duplicate", text("Key of the team that was made one with another.")},
-     {"import", object_of({{"id", text("Of the import.")},
-                           {"file", text("Its file's name.")},
-                           {"undone", flag("It was taken back.")}})}},
-    {"adjustment", "withdrawal", "ended", "reason", "rules_changed", "duplicate", "import"});
+  auto entry = object_of({{"position", number("Of the record.")},
+                          {"at_ms", number("Milliseconds since 1970.")},
+                          {"account", text("Who decided; empty when nobody is known.")},
+                          {"from", text("The way that it came.")},
+                          {"message", text()},
+                          {"changed", number("Matches.")},
+                          {"fixtures", list_of(std::move(change))},
+                          {"adjustment", {{"$ref", "#/components/schemas/Adjustment"}}},
+                          {"withdrawal", {{"$ref", "#/components/schemas/Withdrawal"}}},
+                          {"ended", object_of({{"how", text()}, {"reason", text()}})},
+                          {"reason", text("Why rules were changed, or a decision was undone.")},
+                          {"former_goals", list_of({{"$ref", "#/components/schemas/Goal"}})},
+                          {"rules_changed", flag("The season has other rules.")},
+                          {"duplicate", text("Key of the team that was made one with another.")},
+                          {"import", object_of({{"id", text("Of the import.")},
+                                                {"file", text("Its file's name.")},
+                                                {"undone", flag("It was taken back.")}})}},
+                         {"adjustment", "withdrawal", "ended", "reason", "rules_changed",
+                          "duplicate", "import", "former_goals"});
   return object_of({{"entries", list_of(std::move(entry))},
                     {"next", or_null("integer", "The parameter `before` of the next page.")}});
 }
 
 json changes_schema() {
-  auto change = object_of({{"id", text("Later changes have larger ones.")},
-                           {"at_ms", number("Milliseconds since 1970.")},
-                           {"account", text("Who changed it; empty when nobody is known.")},
-                           {"from", text("The way that it came.")},
-                           {"kind", text("club, rules, player, fine, transfer, sponsor, account, "
-                                         "invitation, site, hidden, desk or suspension.")},
-                           {"team", text("Key of the team that it is about, if any.")},
-                           {"key", text("Which one of its kind.")},
-                           {"before", or_null("object", "As it was; null before it was made.")},
-                           {"after", or_null("object", "As it became; null when it was removed.")},
-                           {"latest", flag("Nothing has happened to it since.")}});
+  auto change = object_of(
+    {{"id", text("Later changes have larger ones.")},
+     {"at_ms", number("Milliseconds since 1970.")},
+     {"account", text("Who changed it; empty when nobody is known.")},
+     {"from", text("The way that it came.")},
+     {"kind", text("club, rules, player, fine, transfer, sponsor, account, "
+                   "invitation, site, hidden, desk or suspension.")},
+     {"team", text("Key of the team that it is about, if any.")},
+     {"key", text("Which one of its kind.")},
+     {"before", or_null("object", "As it was; null before it was made.")},
+     {"after", or_null("object", "As it became; null when it was removed.")},
+     {"replaced",
+      or_null("object",
+              "Of a latest change: the crest before, or the player before his transfer.")},
+     {"latest", flag("Nothing has happened to it since.")}});
   auto changes = list_of(std::move(change));
   changes["description"] = "The newest first.";
   return object_of(
@@ -378,6 +383,7 @@ json replica_schema() {
 }
 
 json nodes_schema() {
+  const auto troubles = list_of(object_of({{"kind", text()}, {"text", text()}}));
   auto node = object_of({{"node", number()},
                          {"address", text()},
                          {"state", text()},
@@ -389,11 +395,15 @@ json nodes_schema() {
                          {"disk_bytes", number()},
                          {"connected", list_of(number())},
                          {"unhealthy", text("Why it is.")},
-                         {"troubles", list_of(object_of({{"kind", text()}, {"text", text()}}))},
+                         {"troubles", troubles},
                          {"counters", map_of(number())},
                          {"replicas", list_of(replica_schema())}},
                         {"unhealthy", "counters"});
-  return object_of({{"nodes", list_of(std::move(node))}, {"known", list_of(number())}});
+  return object_of(
+    {{"nodes", list_of(std::move(node))},
+     {"known", list_of(number())},
+     {"not_reached", list_of(object_of({{"node", number()}, {"troubles", troubles}}))}},
+    {"not_reached"});
 }
 
 json partitions_schema() {

@@ -29,6 +29,7 @@ json change_json(const nodes::league_change& x) {
           {"key", x.key},
           {"before", value(x.before)},
           {"after", value(x.after)},
+          {"replaced", value(x.replaced)},
           {"latest", x.is_latest}};
 }
 

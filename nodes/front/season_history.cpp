@@ -1,6 +1,7 @@
 #include "nodes/front/season_history.hpp"
 
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/stats_manager/stats_manager.pb.h"
 #include "messages/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/record.pb.h"
@@ -16,6 +17,7 @@
 #include <algorithm>
 #include <charconv>
 #include <deque>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -167,7 +169,39 @@ json fixture_of(Fixture x) {
   return json_of(x);
 }
 
-json json_of(const entry& x) {
+/// Scorers are the statistics' alone, by match and its revision.
+using scorers_by_revision
+  = std::map<std::pair<uint32_t, uint32_t>, google::protobuf::RepeatedPtrField<Goal>>;
+
+bool is_correction(const entry& x) {
+  return x.cause.message() == number_of<ResultCorrect> && x.fixtures.size() == 1
+         && !x.fixtures.front().second.play_off();
+}
+
+storage::result<void> read_scorers(const storage::store& store, const std::string& address,
+                                   scorers_by_revision& out) {
+  return nodes::read_whole_stream(store, address, 1, [&out](uint64_t, std::string_view bytes) {
+    Record record;
+    record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+    for (auto& event : record.event())
+      if (actors::StatsManagerEvent fact; fact.ParseFromString(event) && fact.has_scored())
+        out[{fact.scored().fixture(), fact.scored().revision()}] = fact.scored().goals();
+      else if (fact.removed())
+        out.clear();
+    return true;
+  });
+}
+
+json former_goals(const Fixture& corrected, const scorers_by_revision& all) {
+  auto out = json::array();
+  const auto next = all.lower_bound({corrected.number(), corrected.revision()});
+  if (next != all.begin() && std::prev(next)->first.first == corrected.number())
+    for (auto& goal : std::prev(next)->second)
+      out.push_back(json_of(goal));
+  return out;
+}
+
+json json_of(const entry& x, const scorers_by_revision& scorers) {
   const auto* message = catalogue_data::find(x.cause.message());
   json out{{"position", x.position},
            {"at_ms", x.handled_ms},
@@ -180,6 +214,8 @@ json json_of(const entry& x) {
     out["fixtures"].push_back(
       {{"before", before ? fixture_of(*before) : json{}}, {"after", fixture_of(after)}});
   out.update(x.more);
+  if (is_correction(x))
+    out["former_goals"] = former_goals(x.fixtures.front().second, scorers);
   if (x.adjustment)
     out["adjustment"] = json_of(*x.adjustment);
   if (x.withdrawal)
@@ -201,13 +237,16 @@ http_response season_history(const http_request& request, const Grant& holder,
     return response_of(wrong(FORBIDDEN, "Who decided what is for administrators of the league."));
   const auto address = "fixture-manager/" + league + '/' + season;
   season_reader reader{asked->before, asked->limit};
-  const auto done = nodes::read_whole_stream(
+  auto done = nodes::read_whole_stream(
     store, address, 1, [&](uint64_t position, auto bytes) { return reader.take(position, bytes); });
+  scorers_by_revision scorers;
+  if (done && std::ranges::any_of(reader.entries(), is_correction))
+    done = read_scorers(store, "stats-manager/" + league + '/' + season, scorers);
   if (!done || !reader.is_readable())
     return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
   json out{{"entries", json::array()}, {"next", nullptr}};
   for (auto& x : reader.entries())
-    out["entries"].insert(out["entries"].begin(), json_of(x));
+    out["entries"].insert(out["entries"].begin(), json_of(x, scorers));
   if (reader.has_more())
     out["next"] = reader.entries().front().position;
   return json_response(out);

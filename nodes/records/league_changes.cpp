@@ -52,7 +52,10 @@ public:
     if (failure_)
       return tl::unexpected{*failure_};
     for (auto& [id, x] : kept_) {
-      x.is_latest = known_[{x.kind, x.team, x.key}].id == id;
+      const auto& known = known_[{x.kind, x.team, x.key}];
+      x.is_latest = known.id == id;
+      if (x.is_latest)
+        x.replaced = known.replaced;
       out_.changes.push_back(std::move(x));
     }
     std::ranges::reverse(out_.changes);
@@ -67,6 +70,7 @@ private:
     thing now;
     /// Of its last change.
     std::string id;
+    thing replaced;
   };
 
   std::vector<std::string> addresses(const std::string& prefix) {
@@ -167,6 +171,9 @@ private:
 
   void take(actors::TransferManagerState& now, const actors::TransferManagerEvent& fact) {
     const auto completed = now.completed();
+    for (auto& x : now.open())
+      if (x.has_released())
+        known_[{"transfer", {}, x.released().player()}].replaced = copy_of(x.released());
     actors::transfer_manager::apply(now, fact);
     if (now.completed() > completed) {
       const auto& done = *now.closed().rbegin();
@@ -209,6 +216,11 @@ private:
 
   void take(actors::SiteState& now, const actors::SiteEvent& fact) {
     auto before = copy_of(now.look());
+    if (fact.changed().has_crest()) {
+      Crest former;
+      former.set_image(now.crest());
+      known_[{"site", {}, {}}].replaced = copy_of(former);
+    }
     actors::site::apply(now, fact);
     if (fact.has_changed())
       note_from({"site", {}, {}}, std::move(before), copy_of(now.look()));

@@ -35,6 +35,9 @@ struct league_change {
   std::shared_ptr<const google::protobuf::Message> after;
   /// Nothing has happened to the thing since.
   bool is_latest = false;
+  /// What else it takes to undo the latest change: the crest that was replaced, or a player as he
+  /// was before his transfer.
+  std::shared_ptr<const google::protobuf::Message> replaced = nullptr;
 };
 
 struct league_changes {

@@ -578,8 +578,7 @@ BOOST_AUTO_TEST_CASE(a_token_lives_for_an_hour_at_most_and_has_an_id_of_its_own)
   for (auto lifetime : {int64_t{-1}, max_token_lifetime_ms + 1}) {
     auto request = issue(1);
     request.set_lifetime_ms(lifetime);
-    BOOST_TEST(account.send(request)
-               == "invalid-argument: A token is good for at most 60 minutes.");
+    BOOST_TEST(account.send(request) == "invalid-argument: A token is good for at most 30 days.");
   }
   auto request = issue(1);
   request.set_lifetime_ms(max_token_lifetime_ms);

@@ -438,6 +438,27 @@ test('matches that were called off get new days, and the rest stays', async () =
   await page.context().close();
 });
 
+test('who asks for it stays signed in on the device, until he signs out', async () => {
+  const page = await signedIn();
+  const asInNewTab = async () => {
+    await page.evaluate(() => sessionStorage.clear());
+    await page.reload();
+    await go(page, at('account'));
+  };
+  await asInNewTab();
+  await page.fill('input[name=account]', 'erika-muster');
+  await page.fill('input[name=password]', password);
+  await page.click('text=Stay signed in');
+  const granted = page.waitForResponse('**/tokens');
+  await page.click('main button.main');
+  assert.ok((await (await granted).json()).expires_ms > Date.now() + 29 * 86400000);
+  await page.waitForSelector('input[name=stays]', { state: 'detached' });
+  await asInNewTab();
+  await page.click('text=Sign out');
+  assert.equal(await page.evaluate(() => localStorage.getItem('touchline.token')), null);
+  await page.context().close();
+});
+
 test('a forgotten password is changed on the page by who knows it', async () => {
   const page = await signedIn();
   await go(page, at('account'));

@@ -30,6 +30,16 @@ const known = (path, fits = () => true) =>
     patienceMs
   );
 
+/** What a program does, beside the page. */
+async function change(method, path, body) {
+  const reply = await fetch(new URL(path, cluster.base(1) + '/v1/leagues/valley/'), {
+    method,
+    headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
+    body: JSON.stringify(body)
+  });
+  assert.ok(reply.ok, await reply.text());
+}
+
 const list = fits => known(season + 'fixtures', fits);
 const match = ({ number }, fits) => list(x => fits(x.fixtures.find(y => y.number === number)));
 const nameOf = team => clubs.find(x => x.toLowerCase() === team);
@@ -182,6 +192,12 @@ test('scorers are chosen from the squad, and one more leaves the others', async 
     await known(season + 'goals', x => x.matches[0]?.goals.length === i + 1);
     await page.reload();
   }
+  await undo(nameOf(first.home) + ' – ');
+  await known(season + 'goals', x => x.matches[0].goals.length === 1);
+  await page.reload();
+  await undo(nameOf(first.home) + ' – ');
+  await known(season + 'goals', x => x.matches[0].goals.length === 2);
+  await toWeek(first);
 });
 
 test('a result that is corrected without a connection arrives as corrected', async () => {
@@ -388,9 +404,15 @@ test('the history undoes what was done to players, transfers and money', async (
 test('the history undoes what programs and other people changed, settings too', async () => {
   const team = 'teams/' + drawn[0].home;
   const player = { name: 'Eve', position: 'GK', shirt_number: 30 };
-  const squad = x => x.squad.map(y => y.name + y.date_of_birth + y.transfer).sort();
+  const squad = x => x.squad.map(y => y.name + y.shirt_number + y.date_of_birth + y.transfer).sort();
   const fine = { red_card_fine: { minor_units: 900, currency: 'EUR' } };
+  const crest = async width =>
+    (await page.screenshot({ clip: { x: 0, y: 0, width, height: 32 } })).toString('base64');
+  await change('PATCH', 'site', { crest: await crest(32) });
+  const sale = { shirt_number: 1, to_team: drawn[1].home, new_shirt_number: 44 };
   const cases = [
+    ['PATCH', 'site', { crest: await crest(40), colour: '#456' }, '→ #445566', 'crest', x => x],
+    ['POST', team + '/transfers/out', sale, 'Ada went', team, squad],
     ['PATCH', team, { stadium: 'Dock' }, '→ Dock', team, x => x.stadium],
     ['PATCH', team + '/players/1', { player: { name: 'Adda' } }, 'Ada → Adda', team, squad],
     ['POST', team + '/transfers/in', { player }, 'Eve came to', team, squad],
@@ -409,12 +431,7 @@ test('the history undoes what programs and other people changed, settings too', 
   ];
   for (const [method, path, body, words, seenAt, seen] of cases) {
     const was = JSON.stringify(seen(await known(seenAt)));
-    const reply = await fetch(new URL(path, cluster.base(1) + '/v1/leagues/valley/'), {
-      method,
-      headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
-      body: JSON.stringify(body)
-    });
-    assert.ok(reply.ok, await reply.text());
+    await change(method, path, body);
     await known(seenAt, x => JSON.stringify(seen(x)) !== was);
     await undo(words);
     await known(seenAt, x => JSON.stringify(seen(x)) === was);
@@ -451,9 +468,16 @@ test('a file with unknown columns corrects a result, and is undone as a whole', 
   await page.waitForSelector('.import-plan .corrected');
   await insist('Take it over', '.import-plan a');
   await match(x, y => y.score.home === 6);
-  await undo('odd.csv was taken over');
-  await tap('Undo the whole file');
-  await match(x, y => y.score.home === 4);
+  await drop('late.csv', `date,home,away,score\n2024-09-07,${nameOf(x.home)},${nameOf(x.away)},7-4`);
+  await tap('Take the results of the file in their place');
+  await page.waitForSelector('.import-plan .corrected');
+  await insist('Take it over', '.import-plan a');
+  await match(x, y => y.score.home === 7);
+  for (const [file, goals] of Object.entries({ 'late.csv': 6, 'odd.csv': 4 })) {
+    await undo(`${file} was taken over`);
+    await tap('Undo the whole file');
+    await match(x, y => y.score.home === goals);
+  }
 });
 
 test('the history undoes an added match, a withdrawal and an early end', async () => {

@@ -188,9 +188,9 @@ test('every page can be reached and used by keyboard alone', async () => {
       const x = document.activeElement;
       return { tag: x.tagName, id: x.id, words: x.textContent.trim(), label: x.ariaLabel };
     });
-  const tabTo = async wanted => {
+  const tabTo = async (wanted, key = 'Tab') => {
     for (let i = 0; i < 200; ++i) {
-      await page.keyboard.press('Tab');
+      await page.keyboard.press(key);
       const now = await focused();
       if (wanted(now)) {
         const outline = await page.evaluate(
@@ -237,7 +237,7 @@ test('every page can be reached and used by keyboard alone', async () => {
 
   const theme = () => page.evaluate(() => document.documentElement.dataset.theme);
   await go(page, ofLeague('table'));
-  await tabTo(x => /colours/.test(x.label ?? ''));
+  await tabTo(x => /colours/.test(x.label ?? ''), 'Shift+Tab');
   await page.keyboard.press('Enter');
   assert.equal(await theme(), 'dark');
   await page.reload();

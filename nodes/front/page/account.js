@@ -1,21 +1,24 @@
-// Who uses the page: a token, kept until the tab is closed, in no cookie.
+// Who uses the page: a token in no cookie, kept until the tab is closed, or on the device for
+// whoever asks for that.
 const key = 'touchline.token';
+const hour = 3600000;
 let now = null;
 
 try {
-  now = JSON.parse(sessionStorage.getItem(key));
+  now = JSON.parse(sessionStorage.getItem(key) ?? localStorage.getItem(key));
 } catch {
   now = null;
 }
 
-/** {account, token, id}, or null. */
+/** {account, token, id, stays}, or null. */
 export const holder = () => now;
 
 /** `id` is what the token is revoked by, when it is known. */
-export function keep(account, token, id = null) {
-  now = { account, token, id };
+export function keep(account, token, id = null, stays = false) {
+  forget();
+  now = { account, token, id, stays };
   try {
-    sessionStorage.setItem(key, JSON.stringify(now));
+    (stays ? localStorage : sessionStorage).setItem(key, JSON.stringify(now));
   } catch {
     // Then it lasts until the page is loaded again.
   }
@@ -24,9 +27,12 @@ export function keep(account, token, id = null) {
 }
 
 export function forget() {
+  const was = JSON.stringify(now);
   now = null;
   try {
     sessionStorage.removeItem(key);
+    // Another tab may have signed in since.
+    if (localStorage.getItem(key) === was) localStorage.removeItem(key);
   } catch {
     // Nothing was kept.
   }
@@ -45,7 +51,7 @@ export async function signOut() {
     method: 'DELETE',
     headers: { Authorization: 'Bearer ' + was.token }
   }).catch(() => {
-    // It ends by itself within the hour.
+    // Nobody has it any more, and it ends by itself.
   });
 }
 
@@ -57,14 +63,19 @@ export async function postSecret(path, body, method = 'POST') {
     body: JSON.stringify(body)
   });
   const answer = await reply.json().catch(() => ({}));
-  if (!reply.ok) throw new Error(answer.detail ?? `The front answered ${reply.status}.`);
+  if (!reply.ok)
+    throw new Error(answer.detail ?? `The front answered ${reply.status}.`, { cause: reply.status });
   return answer;
 }
 
 /** Gets a token for a password. Throws an Error with a sentence. */
-export async function signIn(account, password) {
-  const hour = 3600000;
+export async function signIn(account, password, stays = now?.account === account && now.stays) {
   const path = `/v1/accounts/${encodeURIComponent(account)}/tokens`;
-  const body = await postSecret(path, { password, lifetime_ms: hour });
-  keep(body.account, body.token, body.id);
+  const forHours = hours => postSecret(path, { password, lifetime_ms: hours * hour });
+  const body = await forHours(stays ? 30 * 24 : 12).catch(why => {
+    // During an upgrade a node of the last release may answer, which grants no more.
+    if (why.cause === 422) return forHours(1);
+    throw why;
+  });
+  keep(body.account, body.token, body.id, stays);
 }

@@ -30,10 +30,10 @@ export class AccountPage extends Component {
 
   async enter(event) {
     event.preventDefault();
-    const { account, password } = event.currentTarget.elements;
+    const { account, password, stays } = event.currentTarget.elements;
     this.setState({ busy: true, wrong: '' });
     try {
-      await signIn(account.value.trim(), password.value);
+      await signIn(account.value.trim(), password.value, stays.checked);
       this.done();
     } catch (why) {
       this.setState({
@@ -62,7 +62,7 @@ export class AccountPage extends Component {
           p({}, words.signedIn, strong({}, now.account), '.'),
           p(
             { class: 'quiet' },
-            words.token
+            now.stays ? words.stays : words.token
           ),
           office?.me() && p({}, office.texts.roles[office.me().role]),
           p({}, a({ href: '#/cluster' }, words.machines)),
@@ -121,6 +121,7 @@ export class AccountPage extends Component {
               autocomplete: 'current-password'
             })
           ),
+          label({ class: 'check' }, input({ name: 'stays', type: 'checkbox' }), words.stay),
           p({ class: 'bad-words', role: 'alert' }, wrong),
           button(
             { class: 'button main', type: 'submit', disabled: busy },

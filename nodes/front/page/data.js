@@ -112,7 +112,9 @@ async function load(x) {
     };
     if (x.etag) asked.headers['If-None-Match'] = x.etag;
     asked.cache = 'no-store';
-    const reply = await fetch(x.url, asked);
+    const early = globalThis.earlyReplies?.get(x.url);
+    globalThis.earlyReplies?.delete(x.url);
+    const reply = (await early) ?? (await fetch(x.url, asked));
     if (reply.status === 304) {
       changed = x.problem !== null;
       x.problem = null;

@@ -12,6 +12,7 @@ import { texts } from './texts.js';
  * @property {string} key
  * @property {any} before Null before it was made.
  * @property {any} after Null when it was removed.
+ * @property {any} replaced The crest before, or the player before his transfer.
  * @property {boolean} latest
  */
 
@@ -34,7 +35,7 @@ const formerFields = x =>
   );
 
 /** The same transfer the other way, on its day and for its fee. @returns {Request} */
-function transferBack(where, { league, from_team: from, to_team: to, player, fee, date }) {
+function transferBack(where, { league, from_team: from, to_team: to, player, fee, date }, former) {
   const terms = { date, ...(Number(fee?.minor_units) ? { fee } : {}) };
   if (!to) {
     const body = { ...terms, player: { ...player, player: '', transfer: '' } };
@@ -43,7 +44,8 @@ function transferBack(where, { league, from_team: from, to_team: to, player, fee
   const now = squadOf(where, to).find(x => x.player === player.player);
   if (!now) return null;
   if (from) {
-    const body = { ...terms, from_team: to, player: { player: now.player } };
+    const who = { player: now.player, shirt_number: former?.shirt_number };
+    const body = { ...terms, from_team: to, player: who };
     return ['POST', teamPath({ league }, from) + '/transfers/in', body];
   }
   const body = { ...terms, shirt_number: now.shirt_number };
@@ -69,7 +71,7 @@ const waysBack = {
     teamPath(where, team) + '/fines',
     { reason, amount: { ...amount, minor_units: -amount.minor_units } }
   ],
-  transfer: (where, x) => transferBack(where, x.after),
+  transfer: (where, x) => transferBack(where, x.after, x.replaced),
   sponsor(_, x) {
     if (!x.after) return ['POST', leagueOf(x.before) + 'sponsors', x.before];
     const path = `${leagueOf(x.after)}sponsors/${encodeURIComponent(x.key)}`;
@@ -83,9 +85,9 @@ const waysBack = {
     x.before ? formerFields(x) : { suspended: true }
   ],
   site(where, x) {
-    const { crest, ...body } = formerFields(x);
-    if (crest > 0) return null;
-    return ['PATCH', leagueOf(where) + 'site', crest === 0 ? { ...body, crest: '' } : body];
+    const body = formerFields(x);
+    if ('crest' in body) body.crest = x.replaced.image;
+    return ['PATCH', leagueOf(where) + 'site', body];
   },
   hidden(where, x) {
     const people = leagueOf(where) + 'hidden-people';

@@ -90,11 +90,10 @@ export function undoing(where, entry, now, names) {
   if (!before) return command('DELETE', `fixtures/${after.number}`, {});
   const hasSameResult =
     before.state === after.state && JSON.stringify(before.score) === JSON.stringify(after.score);
-  // The history does not know the scorers of before.
-  if (hasSameResult && entry.message === 'result.correct') return null;
+  const goals = entry.former_goals;
   // Only the league can put an empty ground back.
   const isElsewhere = before.ground !== after.ground || before.round !== after.round;
-  if (hasSameResult && (after.score || isElsewhere))
+  if (hasSameResult && !goals && (after.score || isElsewhere))
     return command('POST', 'undo', { number: after.number });
   if (before.score) {
     const { score } = before;
@@ -105,7 +104,9 @@ export function undoing(where, entry, now, names) {
         number: after.number,
         score,
         reason: before.reason,
-        ...(after.score ? { revision: after.revision } : {})
+        goals,
+        ...(before.date === after.date ? {} : { date: before.date }),
+        ...(after.score ? { revision: after.revision, without_goals: goals?.length === 0 } : {})
       },
       about: aboutOf(where, after),
       label: `${names.get(after.home)} – ${names.get(after.away)}: ${scoreOf(before)}`,
@@ -122,7 +123,14 @@ export function undoing(where, entry, now, names) {
 export function isUndone(entry, entries, rules) {
   const { position, message, adjustment, withdrawal, duplicate } = entry;
   const since = entries.filter(x => x.position > position);
-  if (entry.import) return since.some(x => x.import);
+  if (entry.import) {
+    // Of each file the last word counts, which stands first. A later file is undone before this one.
+    const files = since.flatMap(x => x.import ?? []);
+    return files.some(x => x.id === entry.import.id || !files.find(y => y.id === x.id).undone);
+  }
+  // Points go with the file that brought them.
+  const isIt = x => ['team', 'points', 'reason'].every(name => x[name] === adjustment[name]);
+  if (adjustment && !rules?.adjustments.some(isIt)) return true;
   if (duplicate) return rules?.mergers.at(-1)?.duplicate !== duplicate;
   // The league takes back the last decision about the whole season.
   if (entry.rules_changed) return since.some(x => x.changed !== 1);

@@ -148,6 +148,7 @@ export class ImportBox extends Component {
   columns(headings) {
     const onSubmit = event => {
       event.preventDefault();
+      this.answers = this.answers.filter(([name]) => name !== 'column');
       for (const [name, heading] of new FormData(event.currentTarget))
         if (heading) this.answers.push(['column', `${name}=${heading}`]);
       this.take(this.state.file, true);

@@ -372,8 +372,9 @@ export const english = {
     title: 'Account',
     signIn: 'Sign in',
     signedIn: 'You are signed in as ',
-    token:
-      'The token stays in this tab and is forgotten when it is closed. It is good for at most an hour.',
+    token: 'You are signed out when this tab is closed, or after 12 hours.',
+    stay: 'Stay signed in on this device',
+    stays: 'You stay signed in on this device for 30 days.',
     machines: 'The machines that keep the leagues',
     signOut: 'Sign out',
     another: 'Another password',

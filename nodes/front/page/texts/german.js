@@ -376,8 +376,9 @@ export const german = {
     title: 'Konto',
     signIn: 'Anmelden',
     signedIn: 'Angemeldet als ',
-    token:
-      'Die Anmeldung bleibt in diesem Tab und ist vergessen, wenn er geschlossen wird. Sie gilt höchstens eine Stunde.',
+    token: 'Die Anmeldung endet, wenn dieser Tab geschlossen wird, oder nach 12 Stunden.',
+    stay: 'Auf diesem Gerät angemeldet bleiben',
+    stays: 'Die Anmeldung gilt auf diesem Gerät 30 Tage.',
     machines: 'Die Rechner, auf denen die Ligen liegen',
     signOut: 'Abmelden',
     another: 'Anderes Passwort',
