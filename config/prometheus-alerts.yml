@@ -11,7 +11,7 @@ groups:
           description: "Its process has ended, hangs or is cut off. While a majority of its replicas is there, a partition goes on: touchline nodes."
       - alert: PartitionWithoutLeader
         expr: max by (job, partition) (touchline_replica_leader) == 0
-        for: 30s
+        for: 10s
         labels: {severity: page}
         annotations:
           summary: "Nobody leads partition {{ $labels.partition }}."
@@ -38,21 +38,34 @@ groups:
           description: "Nodes restart, or a network or disks are slower than cluster.election-timeout: touchline nodes."
       - alert: ReplicaBehind
         expr: touchline_troubles{trouble="behind"} > 0
-        for: 1m
+        for: 10s
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} leads members that stay behind."
           description: "Without them one failure more can stop partitions: touchline nodes says which node it is."
       - alert: SlowDisk
         expr: touchline_troubles{trouble="slow-disk"} > 0
-        for: 1m
+        for: 10s
         labels: {severity: ticket}
         annotations:
           summary: "The disk of {{ $labels.instance }} is much slower than those of others."
           description: "Other nodes lead what it led; the log of the node says how long a write takes."
+      - alert: NodeStalled
+        expr: max by (job) (touchline_troubles{trouble="stalled"}) > 0
+        for: 5s
+        labels: {severity: page}
+        annotations:
+          summary: "Nothing moves in a node: its disk hangs, or its processors are overloaded."
+          description: "Other nodes lead what it led; touchline nodes says which node it is."
+      - alert: NodeTwice
+        expr: touchline_troubles{trouble="twin"} > 0
+        labels: {severity: page}
+        annotations:
+          summary: "Two processes run as the node {{ $labels.instance }}."
+          description: "The second one is turned away. Stop it; it runs on a copy of the data directory."
       - alert: ClocksDiffer
         expr: touchline_troubles{trouble="clocks-differ"} > 0
-        for: 1m
+        for: 10s
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} sees a node whose clock is more than a second ahead."

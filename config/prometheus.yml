@@ -1,8 +1,8 @@
 # Prometheus for the cluster of config/cluster-3.conf, for "prometheus --config.file=config/prometheus.yml" (docs/front.md).
 # "promtool check config FILE" says what is wrong with it.
 global:
-  scrape_interval: 15s
-  evaluation_interval: 15s
+  scrape_interval: 5s
+  evaluation_interval: 5s
 
 rule_files:
   - prometheus-alerts.yml

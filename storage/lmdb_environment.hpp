@@ -45,7 +45,11 @@ cursor_handle open_cursor(MDB_txn* txn, MDB_dbi dbi, int& error) noexcept;
 class write_transaction {
 public:
   explicit write_transaction(MDB_env* env) noexcept
-    : error_(mdb_txn_begin(env, nullptr, 0, &txn_)) {}
+    : error_(mdb_txn_begin(env, nullptr, 0, &txn_)) {
+    // A tool that was killed while it read would keep every old page. This needs no system call
+    // while no other process reads.
+    mdb_reader_check(env, nullptr);
+  }
   write_transaction(const write_transaction&) = delete;
   write_transaction& operator=(const write_transaction&) = delete;
   ~write_transaction() {

@@ -13,8 +13,8 @@ namespace touchline::testing {
 inline constexpr std::chrono::seconds test_patience{60};
 
 /// Looks again and again until it is true; false when that took longer than the patience.
-inline bool eventually(const std::function<bool()>& is_true,
-                       std::chrono::milliseconds patience = test_patience) {
+[[nodiscard]] inline bool eventually(const std::function<bool()>& is_true,
+                                     std::chrono::milliseconds patience = test_patience) {
   // Soon at first, and then less often: to look may take a process of its own.
   constexpr std::chrono::milliseconds longest_pause{100};
   std::chrono::milliseconds pause{5};

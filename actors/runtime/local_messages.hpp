@@ -134,7 +134,10 @@ struct drop_request {
 };
 
 /// Is anything under way? Answered with `activity`.
-struct activity_query {};
+struct activity_query {
+  /// Only of flows that had begun by then, in milliseconds since 1970; 0 for everything.
+  int64_t begun_until_ms = 0;
+};
 
 /// `idle`: nothing waits, nothing is being written, every message is acknowledged. `handled` grows
 /// with every message, so that two equal answers in a row mean that nothing happened in between.

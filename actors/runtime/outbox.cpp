@@ -217,4 +217,14 @@ int64_t outbox::oldest_wait_ms(int64_t now_ms) const {
   return result;
 }
 
+bool outbox::has_flow_until(int64_t time_ms) const {
+  if (size_ == 0)
+    return false;
+  for (const auto& [address, from] : senders_)
+    for (const auto& [to, queue] : from.to)
+      if (std::ranges::any_of(queue.messages, [=](auto& x) { return x.head.time_ms <= time_ms; }))
+        return true;
+  return false;
+}
+
 } // namespace touchline::actors

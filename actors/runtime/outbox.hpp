@@ -83,6 +83,9 @@ public:
   /// Messages that are committed and not acknowledged.
   size_t size() const noexcept { return size_; }
 
+  /// Whether one of them belongs to a flow that had begun by then.
+  bool has_flow_until(int64_t time_ms) const;
+
   /// Milliseconds since the pair that waits longest made progress; 0 when nothing waits.
   int64_t oldest_wait_ms(int64_t now_ms) const;
 

@@ -72,7 +72,7 @@ caf::behavior partition_actor::make_behavior() {
           [this](partition_tick) { tick(); },
           [this](const resign& x) { fail_upward(x.why.code, x.why.text); },
           [this](const drop_request& x) { return drop_dead_letter(x.dead_letter); },
-          [this](activity_query) { return current_activity(); },
+          [this](activity_query x) { return current_activity(x.begun_until_ms); },
           [this](const entity_rows_query& x) { return rows(x); },
           [this](census_query) { return take_census(); },
           [this](const restart_request& x) { return restart_entity_now(x.address); },
@@ -286,6 +286,7 @@ void partition_actor::finish(entity_outcome& outcome) {
   if (outcome.kind == outcome_kind::out_of_order)
     return;
   const auto& head = message.content.get_as<header>(0);
+  awaited_.note(head.time_ms, {handled_, last_ticket_ + 1});
   if (outcome.kind == outcome_kind::waiting) {
     keep_waiting(x->address, head.id, std::move(message.from));
     return;
@@ -926,15 +927,24 @@ void partition_actor::update_marks() {
   submit(std::move(batch));
 }
 
-activity partition_actor::current_activity() {
+activity partition_actor::current_activity(int64_t begun_until_ms) {
+  awaited_flows::progress last{handled_, last_ticket_};
+  const auto is_through
+    = [&last](const auto& queue) { return queue.empty() || queue.front().ticket > last.ticket; };
   auto quiet
     = open_ && waiting_ == 0 && in_flight_.empty() && backlog_.empty() && outbox_.size() == 0;
+  if (begun_until_ms != 0) {
+    last = awaited_.last_of(begun_until_ms, last);
+    // What waits here for its entity is still in the outbox of its sender.
+    quiet = open_ && is_through(in_flight_) && !outbox_.has_flow_until(begun_until_ms);
+  }
   // Who asks wants to read what was done: it is put where it can be read.
-  if (quiet && !unapplied_.empty() && unapplied_.back().ticket > barrier_ticket_) {
+  if (quiet && !is_through(unapplied_)
+      && std::min(unapplied_.back().ticket, last.ticket) > barrier_ticket_) {
     submit({});
     barrier_ticket_ = last_ticket_;
   }
-  return {quiet && unapplied_.empty(), handled_, slots_.size()};
+  return {quiet && is_through(unapplied_), last.handled, slots_.size()};
 }
 
 int64_t partition_actor::now_ms() const {

@@ -4,6 +4,7 @@
 // behind commit_log: the writer of a node, or a replicated one.
 #pragma once
 
+#include "actors/runtime/awaited_flows.hpp"
 #include "actors/runtime/commit_log.hpp"
 #include "actors/runtime/deadline_table.hpp"
 #include "actors/runtime/deferred_callers.hpp"
@@ -230,7 +231,7 @@ private:
   void tick();
   void update_marks();
   void show_gauges(const std::array<int64_t, 3>& values);
-  activity current_activity();
+  activity current_activity(int64_t begun_until_ms);
   int64_t now_ms() const;
 
   partition_environment environment_;
@@ -264,6 +265,7 @@ private:
   deferred_callers<held_answer> held_;
   deadline_table deadlines_;
   restart_tracker restarts_;
+  awaited_flows awaited_;
 
   size_t commands_ = 0;
   size_t waiting_ = 0;

@@ -65,7 +65,7 @@ runtime::~runtime() {
     std::this_thread::sleep_for(std::chrono::microseconds{100});
 }
 
-bool runtime::settle(int64_t timeout_ms) {
+bool runtime::settle(int64_t timeout_ms, int64_t begun_until_ms) {
   caf::scoped_actor self{system_};
   auto deadline = time_.steady_ms() + timeout_ms;
   uint64_t handled_before = 0;
@@ -78,7 +78,7 @@ bool runtime::settle(int64_t timeout_ms) {
       idle = idle && partition;
       if (!partition)
         continue;
-      self->request(partition, std::chrono::seconds{1}, activity_query{})
+      self->request(partition, std::chrono::seconds{1}, activity_query{begun_until_ms})
         .receive(
           [&](const activity& x) {
             idle = idle && x.idle;

@@ -71,7 +71,8 @@ public:
 
   /// Waits until nothing is under way: every message handled, every record durable, every outbox
   /// empty. False after `timeout_ms`, or when the node failed.
-  bool settle(int64_t timeout_ms);
+  /// With `begun_until_ms`, flows that begin later are not waited for.
+  bool settle(int64_t timeout_ms, int64_t begun_until_ms = 0);
 
   /// Entities in memory.
   uint64_t active_entities();

@@ -316,6 +316,7 @@ public:
     const auto& time = actors::system_clock();
     Request question;
     question.set_activity(true);
+    question.set_begun_until_ms(time.now_ms());
     uint64_t handled_before = 0;
     bool idle_before = false;
     for (auto deadline = time.steady_ms() + timeout_ms;
@@ -432,8 +433,12 @@ tl::expected<cluster::wire_welcome, refusal> meet(caf::actor_system& system,
     caf::scoped_actor self{system};
     cluster::wire_welcome welcome;
     welcome.refused = "no answer";
-    self->request(*gateway, std::chrono::seconds{3}, hello)
-      .receive([&](const cluster::wire_welcome& x) { welcome = x; }, [](const caf::error&) {});
+    // A stalled node hangs up, and a request would wait for its deadline all the same.
+    self->monitor(*gateway);
+    self->send(*gateway, hello);
+    self->receive([&](const cluster::wire_welcome& x) { welcome = x; },
+                  [&](const caf::down_msg&) { welcome.refused = "it hangs up"; },
+                  [](const caf::error&) {}, caf::after(std::chrono::seconds{3}) >> [] {});
     if (welcome.refused.empty() && welcome.partitions > 0)
       return welcome;
     why += (why.empty() ? "" : "; ") + to_string(node) + ": " + welcome.refused;

@@ -28,7 +28,9 @@ public:
   /// Nothing waits here for others.
   void stop_waiting_when(std::function<bool()>) override {}
   std::optional<refusal> failure() const override { return node_->failure(); }
-  bool settle(int64_t timeout_ms) override { return node_->runtime().settle(timeout_ms); }
+  bool settle(int64_t timeout_ms) override {
+    return node_->runtime().settle(timeout_ms, actors::system_clock().now_ms());
+  }
   void passivate_all() override { node_->runtime().passivate_all(); }
   answer drop_dead_letter(const std::string& id) override;
   std::string summary() const override { return node_->summary(); }

@@ -66,6 +66,7 @@ public:
 
   /// Waits until nothing is under way: every message handled, every record durable, every outbox
   /// empty. False after `timeout_ms`, or when it failed.
+  /// Flows that others begin meanwhile are not waited for.
   virtual bool settle(int64_t timeout_ms) = 0;
 
   /// Makes idle entities leave memory.

@@ -127,22 +127,33 @@ std::vector<cluster::Trouble> troubles_of(const std::vector<cluster::NodeStatus>
   return out;
 }
 
-std::string health_of(const std::vector<cluster::NodeStatus>& nodes,
-                      const cluster::NodeStatus& node) {
-  std::string out = node.unhealthy().empty() ? "" : "unhealthy: " + node.unhealthy();
-  for (auto& x : troubles_of(nodes, node.node().id()))
-    out += (out.empty() ? "" : "; ") + x.kind() + ": " + x.text();
+std::string troubles_text(const std::vector<cluster::NodeStatus>& nodes, uint32_t id) {
+  std::string out;
+  for (auto& x : troubles_of(nodes, id))
+    out.append("; ").append(x.kind()).append(": ").append(x.text());
   return out;
 }
 
+std::string health_of(const std::vector<cluster::NodeStatus>& nodes,
+                      const cluster::NodeStatus& node) {
+  auto troubles = troubles_text(nodes, node.node().id());
+  return node.unhealthy().empty() ? troubles.erase(0, 2)
+                                  : "unhealthy: " + node.unhealthy() + troubles;
+}
+
 json nodes_json(const std::vector<cluster::NodeStatus>& nodes, const std::vector<uint32_t>& known) {
+  const auto troubles = [&nodes](uint32_t id) {
+    auto all = json::array();
+    for (auto& x : troubles_of(nodes, id))
+      all.push_back({{"kind", x.kind()}, {"text", x.text()}});
+    return all;
+  };
   json out{{"nodes", json::array()}, {"known", known}};
-  for (auto& x : nodes) {
-    auto& node = out["nodes"].emplace_back(to_json(x));
-    node["troubles"] = json::array();
-    for (auto& trouble : troubles_of(nodes, x.node().id()))
-      node["troubles"].push_back({{"kind", trouble.kind()}, {"text", trouble.text()}});
-  }
+  for (auto& x : nodes)
+    out["nodes"].emplace_back(to_json(x))["troubles"] = troubles(x.node().id());
+  for (auto id : known)
+    if (std::ranges::none_of(nodes, [id](auto& x) { return x.node().id() == id; }))
+      out["not_reached"].push_back({{"node", id}, {"troubles", troubles(id)}});
   return out;
 }
 

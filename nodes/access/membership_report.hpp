@@ -60,6 +60,9 @@ nlohmann::json to_json(const cluster::NodeStatus& node);
 std::vector<cluster::Trouble> troubles_of(const std::vector<cluster::NodeStatus>& nodes,
                                           uint32_t id);
 
+/// What these nodes find wrong with one that does not answer, as "; kind: text" for each trouble.
+std::string troubles_text(const std::vector<cluster::NodeStatus>& nodes, uint32_t id);
+
 /// What is wrong with a node of these, for people; empty when nothing is.
 std::string health_of(const std::vector<cluster::NodeStatus>& nodes,
                       const cluster::NodeStatus& node);

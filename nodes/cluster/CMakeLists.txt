@@ -48,5 +48,6 @@ touchline_room(cluster HEADERS actor
     tls_sessions.cpp
     troubles.cpp
     wire_origin.cpp
+    far_ends.cpp
   LINKS touchline_consensus touchline_security touchline_telemetry touchline_records touchline_node_protos CAF::io
     CAF::openssl)

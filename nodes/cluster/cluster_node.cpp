@@ -327,10 +327,15 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   show_writer(*system_, writer_->statistics());
   cluster::show_backup_age(*system_, 0, 0);
   if (setup.id != 0)
-    stall_watch_ = std::make_unique<cluster::stall_watch>([this] {
-      constexpr uint64_t ms_us = 1'000;
-      return writer_->statistics().waiting_us / ms_us;
-    });
+    stall_watch_ = std::make_unique<cluster::stall_watch>(
+      [this] {
+        constexpr uint64_t ms_us = 1'000;
+        return writer_->statistics().waiting_us / ms_us;
+      },
+      [this](bool stalled) {
+        show_trouble(*system_, cluster::stalled_trouble, stalled ? 1 : 0);
+        peer_environment_->ends->set_stalled(stalled);
+      });
   env.at_tick = [this](int64_t now_ms) {
     if (stall_watch_)
       stall_watch_->beat();

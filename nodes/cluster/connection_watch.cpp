@@ -34,9 +34,12 @@ caf::io::basp_broker* connections_of(caf::actor_system& system) {
 
 class watch_state {
 public:
-  watch_state(const watch_options& options, time_point now) : options_{options}, last_{now} {}
+  watch_state(const watch_options& options, time_point now)
+    : options_{options},
+      last_{now},
+      moved_{now} {}
 
-  void look(caf::io::basp_broker& all, caf::execution_unit* host, time_point now) {
+  void look(caf::io::basp_broker& all, caf::execution_unit* host, time_point now, bool is_stalled) {
     all.instance.handle_heartbeat(host);
     // A process that stood still has heard nobody, which says nothing about the others.
     const auto late = std::max(time_point::duration::zero(), now - last_ - interval());
@@ -51,6 +54,12 @@ public:
         silent.push_back(handle);
     }
     add_speechless(all, now, silent);
+    // The word that tells the other ends why goes first.
+    constexpr milliseconds last_word{500};
+    if (!is_stalled)
+      moved_ = now;
+    else if (now - moved_ > last_word)
+      silent = all.connections();
     for (auto handle : silent) {
       // What waits for it would be kept until the system gives up as well.
       ::shutdown(static_cast<int>(handle.id()), SHUT_RDWR);
@@ -79,25 +88,28 @@ public:
 private:
   watch_options options_;
   time_point last_;
+  time_point moved_;
   /// Since when.
   std::map<caf::io::connection_handle, time_point> speechless_;
 };
 
-caf::behavior watch(caf::io::broker* self, const watch_options& options) {
+caf::behavior watch(caf::io::broker* self, const watch_options& options,
+                    const std::shared_ptr<const far_ends>& ends) {
   auto state = std::make_shared<watch_state>(options, self->clock().now());
   self->delayed_send(self, state->interval(), caf::tick_atom_v);
-  return {[self, state](caf::tick_atom) {
+  return {[self, state, ends](caf::tick_atom) {
     self->delayed_send(self, state->interval(), caf::tick_atom_v);
     if (auto* all = connections_of(self->system()))
-      state->look(*all, self->context(), self->clock().now());
+      state->look(*all, self->context(), self->clock().now(), ends->is_stalled());
   }};
 }
 
 } // namespace
 
-connection_watch::connection_watch(caf::actor_system& system, const watch_options& options)
+connection_watch::connection_watch(caf::actor_system& system, const watch_options& options,
+                                   std::shared_ptr<const far_ends> ends)
   : system_{system},
-    watch_{system.middleman().spawn_broker<caf::hidden>(watch, options)} {}
+    watch_{system.middleman().spawn_broker<caf::hidden>(watch, options, std::move(ends))} {}
 
 connection_watch::~connection_watch() {
   caf::scoped_actor self{system_, true};

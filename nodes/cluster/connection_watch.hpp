@@ -3,10 +3,13 @@
 // for those that are there, and gives the others time.
 #pragma once
 
+#include "nodes/cluster/far_ends.hpp"
+
 #include <caf/actor.hpp>
 #include <caf/actor_system.hpp>
 
 #include <cstdint>
+#include <memory>
 
 namespace touchline::cluster {
 
@@ -21,10 +24,11 @@ struct watch_options {
 };
 
 /// Watches all connections of CAF in a process, as long as it lives. CAF's own heartbeats have to
-/// be off.
+/// be off. While the node is stalled, it hangs up on whoever calls.
 class connection_watch {
 public:
-  connection_watch(caf::actor_system& system, const watch_options& options);
+  connection_watch(caf::actor_system& system, const watch_options& options,
+                   std::shared_ptr<const far_ends> ends);
   connection_watch(const connection_watch&) = delete;
   connection_watch& operator=(const connection_watch&) = delete;
   ~connection_watch();

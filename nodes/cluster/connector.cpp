@@ -105,7 +105,7 @@ connector::connector(caf::actor_system& system, std::shared_ptr<const peer_envir
     peers_{std::move(peers)},
     hello_{std::move(hello)},
     options_{options},
-    watch_{system, options.watch} {}
+    watch_{system, options.watch, environment_->ends} {}
 
 connector::~connector() {
   std::vector<std::unique_ptr<target>> targets;

@@ -138,9 +138,11 @@ void directory_watch::show_apart(uint64_t value) {
 }
 
 std::string directory_watch::trouble() const {
-  if (!why_apart_.empty())
-    return why_apart_;
-  return !rivalry_.empty() && now_ms() - rivalry_ms_ < rivalry_shown_ms ? rivalry_ : difference_;
+  return why_apart_.empty() ? difference_ : why_apart_;
+}
+
+bool directory_watch::has_twin() const {
+  return !rivalry_.empty() && now_ms() - rivalry_ms_ < rivalry_shown_ms;
 }
 
 void directory_watch::look_around(const ClusterMap& map,

@@ -38,8 +38,11 @@ public:
   /// Why the replicas of this node take no part; empty while they do.
   const std::string& why_apart() const { return why_apart_; }
 
-  /// What an operator should know: that, or that somebody else claims to be this node.
+  /// What an operator should know: that, or that it holds something else than others.
   std::string trouble() const;
+
+  /// Whether somebody else has claimed to be this node within the last minute.
+  bool has_twin() const;
 
   /// At every tick: finds out whether every partition of this node has a leader without it. Then
   /// the directory is made anew.

@@ -122,9 +122,9 @@ void node_actor::on_exit() {
 
 /// What is wrong with somebody who introduces himself; empty when nothing is.
 std::string node_actor::why_not(const wire_hello& x) const {
-  if (x.protocol != protocol_version)
+  if (x.protocol < protocol_version)
     return "it speaks version " + std::to_string(x.protocol) + " of the protocol and this node "
-           + std::to_string(protocol_version) + "; upgrade the older of the two";
+           + std::to_string(protocol_version) + "; upgrade it";
   if (!x.cluster.empty() && x.cluster != environment_->cluster)
     return "it belongs to the cluster " + x.cluster + " and this node to " + environment_->cluster
            + "; correct cluster.name or the address";
@@ -146,6 +146,9 @@ std::string node_actor::why_not(const wire_hello& x) const {
 caf::result<wire_welcome> node_actor::greet(const wire_hello& x) {
   // A promise takes the sender with it.
   auto caller = current_sender();
+  // It called while this node was stalled, and has gone since.
+  if (caller && caller->get()->getf(is_terminated_flag))
+    return caf::delegated<wire_welcome>{};
   if (x.node == 0 || !caller || !uses_certificates(home_system()))
     return welcome(x, {});
   auto promise = make_response_promise();
@@ -278,6 +281,8 @@ void node_actor::peer_went(const peer_down& x) {
   if (x.who.node == 0 || waited)
     return;
   spdlog::warn("{} is not connected any more: {}", x.who.name(), x.why);
+  if (x.is_stalled)
+    watch_.note_stalled(x.who.node);
   environment_->peers->set(x.who.node, nullptr);
   for (auto& [partition, replica] : environment_->replicas->all())
     send(replica, peer_lost{x.who.node});
@@ -612,13 +617,17 @@ void node_actor::take_map(ClusterMap map) {
 }
 
 void node_actor::act_by_map() {
+  // The higher id calls the lower. But nobody finds a node that has moved until the map says where.
+  const auto& self = environment_->self;
+  const auto* known = find_node(map_, self.id());
+  const auto has_moved = known && (known->host() != self.host() || known->port() != self.port());
   std::vector<node_address> others;
   for (auto& node : map_.node())
-    if (node.id() < environment_->self.id())
+    if (node.id() < self.id() || (has_moved && node.id() != self.id()))
       others.push_back({node.id(), node.host(), static_cast<uint16_t>(node.port())});
-  // Nodes of the configuration that are not in the map may be about to join.
+  // Nodes of the configuration may be about to join, or have moved as well.
   for (auto& founder : environment_->founder_addresses)
-    if (founder.node < environment_->self.id() && !find_node(map_, founder.node))
+    if (founder.node < self.id() && std::ranges::count(others, founder) == 0)
       others.push_back(founder);
   if (environment_->connect_to)
     environment_->connect_to(std::move(others));
@@ -793,7 +802,7 @@ caf::result<Reply> node_actor::serve(const serve_request& x) {
       return reply;
     }
     case Request::kActivity:
-      return serve_activity();
+      return serve_activity(x.body.begun_until_ms());
     case Request::kPassivate:
       for (uint32_t i = 0; i < environment_->partitions; ++i)
         if (auto here = environment_->runtime->routes().here(i))
@@ -926,7 +935,7 @@ caf::result<Reply> node_actor::serve_status() {
   return promise;
 }
 
-caf::result<Reply> node_actor::serve_activity() {
+caf::result<Reply> node_actor::serve_activity(int64_t begun_until_ms) {
   auto all = std::make_shared<collection>();
   all->promise = make_response_promise();
   auto& sum = *all->reply.mutable_activity();
@@ -936,7 +945,7 @@ caf::result<Reply> node_actor::serve_activity() {
     if (!here)
       continue;
     ++all->open;
-    request(here, std::chrono::seconds{5}, actors::activity_query{})
+    request(here, std::chrono::seconds{5}, actors::activity_query{begun_until_ms})
       .then(
         [all, i](const actors::activity& x) {
           auto& out = *all->reply.mutable_activity();
@@ -989,6 +998,7 @@ void node_actor::watch() {
   seen_cluster seen{environment_->self.id(),     map_, replica_states_,
                     *environment_->leaders,      {},   now,
                     environment_->time->now_ms()};
+  seen.has_twin = directory_.has_twin();
   for (auto& peer : peers_)
     if (peer.who.node != 0)
       seen.others.push_back({peer.who.node, peer.ahead_ms, peer.write_ms});

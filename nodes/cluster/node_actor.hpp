@@ -121,7 +121,7 @@ private:
   bool is_for_desk(const serve_request& x) const;
   caf::result<Reply> serve_partition(const PartitionQuery& x);
   caf::result<Reply> serve_status();
-  caf::result<Reply> serve_activity();
+  caf::result<Reply> serve_activity(int64_t begun_until_ms);
   caf::result<Reply> to_controller(const Request& x);
   caf::result<uint32_t> drain();
 

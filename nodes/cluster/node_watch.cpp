@@ -28,6 +28,10 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   std::vector<Trouble> found;
   find_leaderless(x, found);
   find_lags(x, found);
+  find_stalled(x, found);
+  if (x.has_twin)
+    found.push_back(make_trouble(
+      twin_trouble, x.self, "two processes run as " + node_text(x.self) + ": stop one of them"));
   if (yields_)
     found.push_back(make_trouble(disk_trouble, x.self,
                                  "a write on the disk of " + node_text(x.self) + " takes "
@@ -79,6 +83,17 @@ void node_watch::find_lags(const seen_cluster& x, std::vector<Trouble>& out) {
     out.push_back(make_trouble(behind_trouble, node,
                                node_text(node) + " stays behind in " + enumerate("partition", which)
                                  + ", which " + node_text(x.self) + " leads"));
+}
+
+void node_watch::find_stalled(const seen_cluster& x, std::vector<Trouble>& out) {
+  std::erase_if(stalled_, [&x](uint32_t node) {
+    return !find_node(x.map, node) || std::ranges::count(x.others, node, &seen_node::id) > 0;
+  });
+  for (auto node : stalled_)
+    out.push_back(make_trouble(
+      stalled_trouble, node,
+      "nothing moved in " + node_text(node)
+        + " when it was last heard: its disk hangs, or its processors are overloaded"));
 }
 
 /// They may have been replaced.

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,8 @@ struct seen_cluster {
   /// Of a clock that never goes back, and since 1970.
   int64_t steady_ms = 0;
   int64_t now_ms = 0;
+  /// Two processes claim to be this node.
+  bool has_twin = false;
 };
 
 /// How far clocks may differ.
@@ -52,6 +55,9 @@ public:
 
   uint32_t write_ms() const { return disk_.write_ms(); }
 
+  /// Another node has said that nothing moves in it. That holds until it is connected again.
+  void note_stalled(uint32_t node) { stalled_.insert(node); }
+
   /// Looks for everything else; gives what has to be logged.
   std::vector<trouble_book::line> look(const seen_cluster& x);
 
@@ -61,11 +67,13 @@ private:
   static std::string why_leaderless(const seen_cluster& x, uint32_t partition);
   static void find_leaderless(const seen_cluster& x, std::vector<Trouble>& out);
   static void find_lags(const seen_cluster& x, std::vector<Trouble>& out);
+  void find_stalled(const seen_cluster& x, std::vector<Trouble>& out);
   void find_old_certificates(const seen_cluster& x);
 
   const std::vector<std::filesystem::path> files_;
   disk_watch disk_;
   bool yields_ = false;
+  std::set<uint32_t> stalled_;
   std::vector<Trouble> old_certificates_;
   int64_t read_files_ms_ = 0;
   trouble_book book_;

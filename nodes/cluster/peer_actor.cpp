@@ -76,6 +76,12 @@ caf::behavior peer_actor::make_behavior() {
   set_down_handler([this](const caf::down_msg& down) {
     end("the connection has ended (" + to_string(down.reason) + ")");
   });
+  set_exit_handler([this](caf::exit_msg& exit) {
+    if (exit.reason == stalled_exit)
+      end("nothing moves in " + who_.name(), true);
+    else
+      default_exit_handler(this, exit);
+  });
   set_default_handler([this](caf::message& content) -> caf::skippable_result {
     forward(content);
     return caf::delegated<caf::message>{};
@@ -184,6 +190,7 @@ void peer_actor::begin(caf::actor remote) {
     return;
   }
   monitor(remote_);
+  environment_->ends->add(id(), remote_);
   active_ = true;
   is_called_ = !gateway_;
   gateway_ = nullptr;
@@ -200,7 +207,8 @@ void peer_actor::begin(caf::actor remote) {
 }
 
 /// Everybody who waits is told. Idempotent.
-void peer_actor::end(const std::string& why) {
+void peer_actor::end(const std::string& why, bool is_stalled) {
+  environment_->ends->remove(id());
   auto was_active = std::exchange(active_, false);
   gateway_ = nullptr;
   hello_.connection = nullptr;
@@ -213,7 +221,7 @@ void peer_actor::end(const std::string& why) {
   for (auto& [token, x] : std::exchange(requests_, {}))
     x.promise.deliver(failed(UNAVAILABLE, "The connection to " + who_.name() + " was lost."));
   if (was_active)
-    anon_send(environment_->owner, peer_down{who_, address(), why});
+    anon_send(environment_->owner, peer_down{who_, address(), why, is_stalled});
   quit(caf::make_error(caf::sec::runtime_error, why));
 }
 

@@ -10,6 +10,7 @@
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/router.hpp"
 #include "messages/catalogue.hpp"
+#include "nodes/cluster/far_ends.hpp"
 #include "nodes/cluster/peer_messages.hpp"
 #include "nodes/cluster/peer_outbox.hpp"
 #include "nodes/cluster/program_rights.hpp"
@@ -64,6 +65,7 @@ struct peer_environment {
   /// When this process last heard that the cluster has no operators, and therefore asks nobody for
   /// rights; 0 for never, or when it has some.
   mutable std::atomic<int64_t> unguarded_ms = 0;
+  std::shared_ptr<far_ends> ends = std::make_shared<far_ends>();
   std::shared_ptr<std::atomic<int64_t>> running = std::make_shared<std::atomic<int64_t>>(0);
 };
 
@@ -106,7 +108,7 @@ private:
   void welcomed(const wire_welcome& x);
   void enter(const caf::actor& remote);
   void begin(caf::actor remote);
-  void end(const std::string& why);
+  void end(const std::string& why, bool is_stalled = false);
 
   // -- out ----------------------------------------------------------------------------------------
 

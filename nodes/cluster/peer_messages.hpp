@@ -70,6 +70,8 @@ struct peer_down {
   peer_identity who;
   caf::actor_addr connection;
   std::string why;
+  /// The other end said that nothing moves in it.
+  bool is_stalled = false;
 };
 
 /// From a connection to its owner: what the other end told.

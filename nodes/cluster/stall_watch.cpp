@@ -9,8 +9,9 @@
 
 namespace touchline::cluster {
 
-stall_watch::stall_watch(std::function<uint64_t()> waiting_ms)
+stall_watch::stall_watch(std::function<uint64_t()> waiting_ms, std::function<void(bool)> tell)
   : waiting_ms_{std::move(waiting_ms)},
+    tell_{std::move(tell)},
     beat_ms_{actors::system_clock().steady_ms()},
     thread_{[this] { run(); }} {}
 
@@ -45,6 +46,8 @@ void stall_watch::look(int64_t now_ms) {
   auto still = now_ms - beat_ms_ > stall_patience_ms;
   if (stalled_.exchange(still) == still)
     return;
+  // Before the log, which may be on the disk that hangs.
+  tell_(still);
   if (!still) {
     spdlog::info("this node moves again");
     return;

@@ -18,7 +18,8 @@ inline constexpr int64_t stall_patience_ms = 2'000;
 class stall_watch {
 public:
   /// `waiting_ms`: how long the disk has been written to by now; 0 when it is not. Thread safe.
-  explicit stall_watch(std::function<uint64_t()> waiting_ms);
+  /// `tell` is called on the thread of the watch when a stall begins and ends.
+  stall_watch(std::function<uint64_t()> waiting_ms, std::function<void(bool)> tell);
   stall_watch(const stall_watch&) = delete;
   stall_watch& operator=(const stall_watch&) = delete;
   ~stall_watch();
@@ -33,6 +34,7 @@ private:
   void look(int64_t now_ms);
 
   const std::function<uint64_t()> waiting_ms_;
+  const std::function<void(bool)> tell_;
   std::atomic<int64_t> beat_ms_;
   std::atomic<bool> stalled_ = false;
   std::mutex mutex_;

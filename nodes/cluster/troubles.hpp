@@ -19,8 +19,11 @@ inline constexpr std::string_view behind_trouble = "behind";
 inline constexpr std::string_view disk_trouble = "slow-disk";
 inline constexpr std::string_view certificate_trouble = "certificate";
 inline constexpr std::string_view clock_trouble = "clocks-differ";
-inline constexpr std::array trouble_kinds{no_leader_trouble, behind_trouble, disk_trouble,
-                                          certificate_trouble, clock_trouble};
+inline constexpr std::string_view stalled_trouble = "stalled";
+inline constexpr std::string_view twin_trouble = "twin";
+inline constexpr std::array trouble_kinds{no_leader_trouble,   behind_trouble, disk_trouble,
+                                          certificate_trouble, clock_trouble,  stalled_trouble,
+                                          twin_trouble};
 
 /// What a node finds, in a sentence without its full stop. `node`: whom it is about.
 Trouble make_trouble(std::string_view kind, uint32_t node, std::string text);

@@ -14,8 +14,9 @@
 
 namespace touchline::cluster {
 
-/// The version of everything in this file, and of what is in its byte strings. A peer with another
-/// one is turned away.
+/// The version of everything in this file, and of what is in its byte strings. A peer with an older
+/// one is turned away. One with a newer one is let in: every connection begins in this version, and
+/// an end uses more only when the other has offered it in its `News`, as with `wire_piece`.
 inline constexpr uint32_t protocol_version = 2;
 
 /// The first words of whoever opens a connection, to the gateway of a node. `connection` is the

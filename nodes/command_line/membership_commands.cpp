@@ -63,7 +63,7 @@ int print_nodes(const common_options& options) {
   }
   for (auto id : known)
     if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
-      std::cout << std::setw(4) << id << "  not reached\n";
+      std::cout << std::setw(4) << id << "  not reached" << troubles_text(found, id) << '\n';
   if (is_upgrading(**access))
     std::cout
       << "What is new since " << first_release

@@ -1,7 +1,6 @@
 #include "nodes/telemetry/process_limits.hpp"
 
 #include <algorithm>
-#include <array>
 #include <fstream>
 #include <limits>
 
@@ -20,18 +19,6 @@ uint64_t limit_of(decltype(RLIMIT_AS) what) {
                                                                            : limit.rlim_cur;
 }
 
-/// What a control group says of itself, as processes in a container see it.
-uint64_t memory_of_group() {
-  constexpr std::array files{"/sys/fs/cgroup/memory.max",
-                             "/sys/fs/cgroup/memory/memory.limit_in_bytes"};
-  auto least = unlimited;
-  for (const auto* file : files)
-    // The word "max" is no number.
-    if (uint64_t bytes = 0; std::ifstream{file} >> bytes)
-      least = std::min(least, bytes);
-  return least;
-}
-
 uint64_t memory_of_machine() {
   auto pages = ::sysconf(_SC_PHYS_PAGES);
   auto page_bytes = ::sysconf(_SC_PAGESIZE);
@@ -46,13 +33,36 @@ std::string mebibytes_of(uint64_t bytes) {
 
 } // namespace
 
+uint64_t memory_of_groups(const std::filesystem::path& root) {
+  const auto all = root / "sys/fs/cgroup";
+  auto least = unlimited;
+  std::ifstream groups{root / "proc/self/cgroup"};
+  // "0::/system.slice/touchline.service", or "4:memory:/..." in the first version of the groups.
+  for (std::string line; std::getline(groups, line);) {
+    const auto is_first_version = line.find(":memory:/") != std::string::npos;
+    if (!is_first_version && !line.starts_with("0::/"))
+      continue;
+    for (std::filesystem::path group = line.substr(line.find('/') + 1);;
+         group = group.parent_path()) {
+      std::ifstream limit{is_first_version ? all / "memory" / group / "memory.limit_in_bytes"
+                                           : all / group / "memory.max"};
+      // The word "max" is no number.
+      if (uint64_t bytes = 0; limit >> bytes)
+        least = std::min(least, bytes);
+      if (!group.has_relative_path())
+        break;
+    }
+  }
+  return least;
+}
+
 process_limits raise_process_limits() {
   rlimit files{};
   if (::getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < files.rlim_max) {
     files.rlim_cur = files.rlim_max;
     ::setrlimit(RLIMIT_NOFILE, &files);
   }
-  return {limit_of(RLIMIT_NOFILE), std::min(memory_of_machine(), memory_of_group()),
+  return {limit_of(RLIMIT_NOFILE), std::min(memory_of_machine(), memory_of_groups()),
           limit_of(RLIMIT_AS)};
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,10 @@ struct process_limits {
   uint64_t memory_bytes = 0;
   uint64_t address_bytes = 0;
 };
+
+/// The least memory that the control groups of this process allow it: its own, and those above.
+/// `root` has the folders proc and sys.
+uint64_t memory_of_groups(const std::filesystem::path& root = "/");
 
 /// Lets the process open as many files as it may at most, and says what it may have then.
 process_limits raise_process_limits();

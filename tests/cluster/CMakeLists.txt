@@ -10,6 +10,7 @@ target_include_directories(touchline_real_cluster PUBLIC ${PROJECT_SOURCE_DIR})
 touchline_tests(cluster_tests
   TESTS cluster_damage_test cluster_decisions_test cluster_determinism_test cluster_disk_test cluster_hang_test cluster_membership_test cluster_partition_test
     cluster_replacement_test cluster_season_test cluster_signals_test cluster_tls_test cluster_watch_test operator_test slow_network_test
+    cluster_addresses_test
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/../shell/pseudo_terminal.cpp ${CMAKE_CURRENT_SOURCE_DIR}/../properties/season_model.cpp
   LINKS touchline_real_cluster touchline_cluster
   NEEDS touchline touchline_next

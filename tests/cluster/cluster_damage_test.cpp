@@ -216,6 +216,7 @@ BOOST_FIXTURE_TEST_CASE(of_two_that_claim_to_be_the_same_node_one_is_turned_away
     last_words(cluster, 3));
   BOOST_TEST(eventually([&] { return twin_says("turned this node away"); }),
              read_file(folder / "stderr"));
+  BOOST_TEST(eventually([&] { return cluster.shows("twin: two processes run as node 3"); }));
   BOOST_TEST_REQUIRE(writer.gets(some_commands), last_words(cluster, 3));
   writer.ends_sound(2 * some_commands);
 }

@@ -127,10 +127,10 @@ std::vector<std::string> play(const real_cluster& cluster, uint32_t seed) {
   const auto model = model_of(list);
   out.push_back(list.dump());
   // The table hears of it a moment later.
-  eventually([&] {
-    auto table = cluster.ask_json(send({"leaguetable.get"}));
+  BOOST_TEST(eventually([&] {
+    auto table = json::parse(cluster.ask(send({"leaguetable.get"})).out, nullptr, false);
     return table.is_object() && table.value("results", 0U) == model.results();
-  });
+  }));
   out.push_back(cluster.ask(send({"leaguetable.get"})).out);
   check_table(json::parse(out.back()), model);
   return out;

@@ -72,6 +72,19 @@ size_t copies(const real_cluster& cluster, uint32_t node) {
 
 } // namespace
 
+BOOST_AUTO_TEST_CASE(a_season_is_imported_to_its_end_although_the_cluster_never_rests) {
+  real_cluster cluster;
+  cluster.start_all();
+  const full_load load{cluster};
+  const auto played = cluster.ask({"season", "replay", project_file("data/2022-23/en.1.json")});
+  const work_folder alone;
+  const auto expected = run(alone, {"season", "replay", project_file("data/2022-23/en.1.json"),
+                                    "--data-dir", alone / "data"});
+  BOOST_TEST(played.status == 0, played.err);
+  BOOST_TEST(played.out == expected.out);
+  BOOST_TEST(load.acknowledged() > 0U);
+}
+
 BOOST_AUTO_TEST_CASE(members_are_replaced_ten_times_under_full_load) {
   constexpr size_t some_commands = 20;
   // What is copied grows with every second.

@@ -48,11 +48,13 @@ struct authority : work_folder {
   }
 
   /// The same certificate with an end in the past, signed again.
-  nodes::tls_files expired(const std::string& name) const {
+  nodes::tls_files expired(const std::string& name) const { return ending(name, -60); }
+
+  nodes::tls_files ending(const std::string& name, long in_seconds) const {
     auto certificate = nodes::read_certificate(file(name + ".pem"));
     auto key = nodes::read_private_key(file("ca.key"));
     BOOST_TEST_REQUIRE(certificate.get() != nullptr);
-    X509_gmtime_adj(X509_getm_notAfter(certificate.get()), -60);
+    X509_gmtime_adj(X509_getm_notAfter(certificate.get()), in_seconds);
     BOOST_TEST_REQUIRE(X509_sign(certificate.get(), key.get(), EVP_sha256()) > 0);
     nodes::tls_files out{file("ca.pem"), file("expired.pem"), file(name + ".key")};
     nodes::bio_object to{BIO_new_file(out.certificate.c_str(), "w")};
@@ -270,12 +272,14 @@ BOOST_AUTO_TEST_CASE(a_node_of_a_cluster_of_the_same_name_founded_elsewhere_is_t
   BOOST_TEST(eventually([&] { return cluster.has_said(1, welcome.refused); }));
 }
 
-BOOST_AUTO_TEST_CASE(another_version_of_the_protocol_is_turned_away) {
+BOOST_AUTO_TEST_CASE(an_older_protocol_is_turned_away_and_a_newer_one_is_let_in) {
   real_cluster cluster;
   cluster.start(1);
   BOOST_TEST_REQUIRE(eventually([&] { return cluster.has_said(1, "listens on"); }));
   cluster::wire_hello hello;
   hello.protocol = cluster::protocol_version + 1;
+  BOOST_TEST(welcome_of(cluster, 1, hello).refused.empty());
+  hello.protocol = cluster::protocol_version - 1;
   auto welcome = welcome_of(cluster, 1, hello);
   BOOST_TEST(welcome.refused.find("of the protocol") != std::string::npos, welcome.refused);
   BOOST_TEST(!welcome.connection);
@@ -296,4 +300,21 @@ BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_wants_certificates) {
   }
   cluster.start(1, {"--unsafe-plain-text-beyond-loopback"});
   BOOST_TEST(eventually([&] { return cluster.has_said(1, "listens on " + host); }), cluster.log(1));
+}
+
+BOOST_AUTO_TEST_CASE(a_certificate_that_will_expire_is_said_until_it_is_replaced) {
+  namespace fs = std::filesystem;
+  constexpr long five_days = 5L * 24 * 3'600;
+  const authority ours;
+  const auto soon = ours.ending("node-2", five_days - 60);
+  fs::rename(ours.file("node-2.pem"), ours.file("new.pem"));
+  fs::rename(soon.certificate, ours.file("node-2.pem"));
+  real_cluster cluster{with_certificates(ours)};
+  cluster.start_all();
+  const auto trouble = ours.file("node-2.pem") + " expires in 4 days";
+  BOOST_TEST(eventually([&] { return cluster.shows("certificate: " + trouble); }));
+  BOOST_TEST(cluster.has_said(2, trouble));
+  fs::rename(ours.file("new.pem"), ours.file("node-2.pem"));
+  cluster.send(2, SIGHUP);
+  BOOST_TEST(eventually([&] { return cluster.has_said(2, "this is over: " + trouble); }));
 }

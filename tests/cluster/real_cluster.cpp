@@ -3,6 +3,7 @@
 
 #include "tests/cluster/real_cluster.hpp"
 
+#include "nodes/configuration/host_port.hpp"
 #include "tests/free_port.hpp"
 
 #include <algorithm>
@@ -48,7 +49,7 @@ std::filesystem::path real_cluster::data_directory(uint32_t node) const {
 }
 
 std::string real_cluster::address(uint32_t node) const {
-  return host(node) + ':' + std::to_string(port(node));
+  return to_string(nodes::host_port{host(node), port(node)});
 }
 
 std::string real_cluster::addresses() const {
@@ -69,6 +70,15 @@ nodes::connection real_cluster::connection() const {
 void real_cluster::resize(uint32_t nodes) {
   shape_.nodes = nodes;
   write_configuration();
+}
+
+void real_cluster::move(uint32_t node) {
+  ports_.erase(node);
+  write_configuration();
+}
+
+bool real_cluster::shows(const std::string& text) const {
+  return ask({"nodes"}).out.find(text) != std::string::npos;
 }
 
 void real_cluster::write_configuration() {

@@ -63,6 +63,9 @@ public:
   /// Writes the configuration anew with nodes 1 to `nodes`; those that run keep theirs.
   void resize(uint32_t nodes);
 
+  /// Writes it anew with another port for a node.
+  void move(uint32_t node);
+
   // -- processes ----------------------------------------------------------------------------------
 
   void start(uint32_t node, std::vector<std::string> more = {},
@@ -95,6 +98,8 @@ public:
   finished ask_at(uint32_t node, std::vector<std::string> arguments) const;
   /// The answer as JSON; null when the command failed.
   nlohmann::json ask_json(std::vector<std::string> arguments) const;
+  /// Whether `touchline nodes` prints this.
+  bool shows(const std::string& text) const;
   /// The arguments with what they need to reach the cluster.
   std::vector<std::string> connected(std::vector<std::string> arguments) const;
 

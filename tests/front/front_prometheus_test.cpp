@@ -53,7 +53,7 @@ class running_prometheus {
 public:
   explicit running_prometheus(const served_cluster& cluster) : port_{cluster.port(0)} {
     auto config = read_file(project_file("config/prometheus.yml"));
-    config = replaced(config, "_interval: 15s", "_interval: 1s");
+    config = replaced(config, "_interval: 5s", "_interval: 1s");
     config = replaced(config, R"(127\.0\.0\.1:808([1-3]))",
                       "127.0.0.1:" + std::to_string(cluster.prefix) + "$1");
     write_file(folder_ / "prometheus.yml", config);

@@ -148,6 +148,31 @@ tests:
               summary: "A certificate of one expires within two weeks, or has expired."
               description: "touchline nodes says which file it is. Replace it and send the node SIGHUP."
 
+  - name: a stalled node pages once however many see it, and a twin at once
+    interval: 15s
+    input_series:
+      - series: 'touchline_troubles{job="touchline", instance="one", trouble="stalled"}'
+        values: 0 1 1
+      - series: 'touchline_troubles{job="touchline", instance="two", trouble="stalled"}'
+        values: 0 1 1
+      - series: 'touchline_troubles{instance="two", trouble="twin"}'
+        values: 0 1 1
+    alert_rule_test:
+      - eval_time: 30s
+        alertname: NodeStalled
+        exp_alerts:
+          - exp_labels: {job: touchline, severity: page}
+            exp_annotations:
+              summary: "Nothing moves in a node: its disk hangs, or its processors are overloaded."
+              description: "Other nodes lead what it led; touchline nodes says which node it is."
+      - eval_time: 15s
+        alertname: NodeTwice
+        exp_alerts:
+          - exp_labels: {instance: two, trouble: twin, severity: page}
+            exp_annotations:
+              summary: "Two processes run as the node two."
+              description: "The second one is turned away. Stop it; it runs on a copy of the data directory."
+
   - name: messages set aside page somebody, and old ones do not
     interval: 15s
     input_series:

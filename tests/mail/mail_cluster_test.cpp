@@ -36,14 +36,14 @@ http_reply send(const served_cluster& x, const std::string& token, const std::st
                 const std::string& target, const std::string& id, const json& body) {
   http_reply reply;
   const header_list headers{{"Authorization", "Bearer " + token}, {"Idempotency-Key", id}};
-  eventually([&] {
+  BOOST_TEST(eventually([&] {
     for (uint32_t node = 1; node <= served_cluster::node_count; ++node) {
       reply = ask(x.port(node), method, target, headers, body.dump());
       if (reply.status != 0 && reply.status < 500 && reply.status != 429)
         return true;
     }
     return false;
-  });
+  }));
   return reply;
 }
 

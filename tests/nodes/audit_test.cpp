@@ -281,8 +281,8 @@ BOOST_AUTO_TEST_CASE(a_player_who_leaves_the_league_adds_up_wherever_the_node_is
 BOOST_AUTO_TEST_CASE(a_transfer_that_is_undone_adds_up_wherever_the_node_is_stopped) {
   for (auto& [number, nth] : std::vector<place>{{number_of<TransferCancel>, 1},
                                                 {number_of<TransferCancel>, 2},
-                                                {number_of<TransferConfirm>, 4},
-                                                {number_of<TransferConfirm>, 5}}) {
+                                                {number_of<TransferConfirm>, 1},
+                                                {number_of<TransferConfirm>, 2}}) {
     BOOST_TEST_CONTEXT(catalogue_data::find(number)->name << ' ' << nth) {
       stumbling_block block;
       leaping_clock time;
@@ -296,6 +296,7 @@ BOOST_AUTO_TEST_CASE(a_transfer_that_is_undone_adds_up_wherever_the_node_is_stop
       node.start();
       for (int i = 0; i < 1'500 && block.hits() == 0; ++i)
         node.client().wait();
+      BOOST_TEST(block.hits() > 0);
       check_the_league_of_two(audit_as_it_lies(node), 3);
       block.remove();
       node.start();

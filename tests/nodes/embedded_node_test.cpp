@@ -4,6 +4,8 @@
 #include "actors/runtime/client.hpp"
 #include "messages/teams.hpp"
 #include "nodes/access/embedded_node.hpp"
+#include "nodes/security/node_door.hpp"
+#include "tests/eventually.hpp"
 #include "tests/temporary_folder.hpp"
 
 #include <algorithm>
@@ -33,4 +35,19 @@ BOOST_AUTO_TEST_CASE(the_summary_counts_messages_although_their_numbers_have_gap
   // What was not handled is left out.
   BOOST_TEST(summary.find("result.create") == std::string::npos, summary);
   BOOST_TEST(summary.find("\nRecords committed ") != std::string::npos, summary);
+}
+
+BOOST_AUTO_TEST_CASE(a_node_whose_main_actor_ends_has_failed_and_says_so) {
+  testing::temporary_folder folder;
+  nodes::configuration config;
+  config.data_directory = folder.path();
+  const auto node = nodes::embedded_node::start(config, true).value();
+  const auto door = nodes::read_node_door(folder.path()).value_or(nodes::host_port{});
+  const auto main_actor = cluster::reach(node->system(), {0, door.host, door.port}, {}).value();
+  BOOST_TEST(!node->failure().has_value());
+  caf::anon_send(main_actor, caf::exit_msg{{}, caf::sec::runtime_error});
+  BOOST_TEST(testing::eventually([&] {
+    const auto why = node->failure();
+    return why && why->text.find("node's main actor") != std::string::npos;
+  }));
 }

@@ -6,7 +6,11 @@
 #include "nodes/cluster/lag_watch.hpp"
 #include "nodes/cluster/leader_watch.hpp"
 #include "nodes/cluster/troubles.hpp"
+#include "nodes/telemetry/process_limits.hpp"
 #include "storage/writer.hpp"
+#include "tests/temporary_folder.hpp"
+
+#include <fstream>
 
 using namespace touchline;
 using namespace touchline::cluster;
@@ -105,4 +109,21 @@ BOOST_AUTO_TEST_CASE(a_trouble_is_told_when_it_begins_and_when_it_ends) {
 BOOST_AUTO_TEST_CASE(partitions_with_the_same_reason_share_a_sentence) {
   BOOST_TEST(tell_reasons({{0, "why"}, {1, "because"}, {2, "why"}, {5, "why"}})
              == "partition 1 has no leader: because; partitions 0, 2 and 5 have no leader: why");
+}
+
+BOOST_AUTO_TEST_CASE(the_memory_that_a_service_is_given_is_found_and_too_little_is_said) {
+  namespace nodes = touchline::nodes;
+  const touchline::testing::temporary_folder root;
+  const auto put = [&root](const std::string& file, const std::string& text) {
+    std::filesystem::create_directories((root.path() / file).parent_path());
+    std::ofstream{root.path() / file} << text << '\n';
+  };
+  put("proc/self/cgroup", "0::/system.slice/touchline.service");
+  put("sys/fs/cgroup/system.slice/touchline.service/memory.max", "max");
+  put("sys/fs/cgroup/system.slice/memory.max", "134217728");
+  const nodes::process_limits limits{100, nodes::memory_of_groups(root.path()), 1U << 29};
+  const auto warnings = nodes::warnings_of(limits);
+  BOOST_TEST(warnings.at(0).starts_with("this node has 128 MiB of memory and needs 256 MiB"));
+  BOOST_TEST(warnings.at(1).starts_with("this node may open 100 files and needs 512"));
+  BOOST_TEST(nodes::refusal_of(limits).ends_with("raise the limit (ulimit -v)."));
 }

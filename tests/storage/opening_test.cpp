@@ -181,6 +181,16 @@ BOOST_AUTO_TEST_CASE(a_reader_that_was_killed_is_forgotten_although_a_tool_has_t
   }};
   reader.kill();
   auto store = open_store(folder.path());
+  // And so is a tool that is killed while the store is in use.
+  helper_process{[&] {
+    MDB_env* env = nullptr;
+    MDB_txn* txn = nullptr;
+    if (mdb_env_create(&env) != 0 || mdb_env_open(env, folder.path().c_str(), MDB_RDONLY, 0644) != 0
+        || mdb_txn_begin(env, nullptr, MDB_RDONLY, &txn) != 0)
+      return;
+    helper_process::is_ready();
+    ::pause();
+  }}.kill();
   for (std::uint64_t i = 1; i <= 100; ++i) {
     write_batch batch;
     batch.put_snapshot("team/a", i, std::string(100'000, 's'));

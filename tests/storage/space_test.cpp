@@ -4,6 +4,7 @@
 
 #include "storage/page_check.hpp"
 #include "storage/writer.hpp"
+#include "tests/loop_disk.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <sys/mount.h>
@@ -50,55 +51,6 @@ private:
   bool mounted_ = false;
 };
 
-// A btrfs in a file, which writes each changed block to a new place, if this process may mount one.
-class btrfs_disk {
-public:
-  btrfs_disk() {
-    const auto image = (folder_.path() / "image").string();
-    fs::create_directory(path());
-    std::ofstream{image}.close();
-    fs::resize_file(image, std::uintmax_t{128} << 20);
-    mounted_
-      = run("mkfs.btrfs -q " + image) && run("mount -o loop " + image + ' ' + path().string());
-  }
-  btrfs_disk(const btrfs_disk&) = delete;
-  btrfs_disk& operator=(const btrfs_disk&) = delete;
-  ~btrfs_disk() {
-    if (mounted_)
-      run("umount -l " + path().string());
-  }
-  explicit operator bool() const {
-    if (!mounted_)
-      BOOST_TEST_MESSAGE("skipped: may not mount a btrfs, or btrfs-progs is missing");
-    return mounted_;
-  }
-  fs::path path() const { return folder_.path() / "disk"; }
-
-  // Leaves no room that any file would get.
-  void fill() const {
-    std::ofstream filler{path() / "filler", std::ios::app};
-    for (std::size_t bytes = std::size_t{1} << 20; bytes >= 4096; bytes /= 2) {
-      const std::string block(bytes, 'f');
-      while (filler << block << std::flush) {
-      }
-      filler.clear();
-    }
-  }
-  void make_room() const {
-    fs::remove(path() / "filler");
-    ::sync();
-  }
-
-private:
-  static bool run(const std::string& command) {
-    // NOLINTNEXTLINE(bugprone-command-processor): the test's own words
-    return std::system((command + " >/dev/null 2>&1").c_str()) == 0;
-  }
-
-  temporary_folder folder_;
-  bool mounted_ = false;
-};
-
 std::uint64_t append_until_full(store& target, const std::string& address, std::uint64_t next) {
   for (;; ++next) {
     const auto done = commit(target, record_batch(address, next, std::string(20'000, 'x')));
@@ -140,7 +92,7 @@ BOOST_AUTO_TEST_CASE(a_full_disk_loses_nothing_and_writing_goes_on_when_there_is
 
 // A lack of room behind a map is a SIGBUS, and this program would end with it.
 BOOST_AUTO_TEST_CASE(a_full_disk_that_moves_blocks_refuses_and_takes_more_when_there_is_room) {
-  const btrfs_disk disk;
+  const touchline::testing::loop_disk disk{"btrfs", 128};
   if (!disk)
     return;
   // As an older program left it: with blocks that move.
@@ -157,6 +109,20 @@ BOOST_AUTO_TEST_CASE(a_full_disk_that_moves_blocks_refuses_and_takes_more_when_t
     disk.make_room();
     value_of(commit(*store, record_batch("team/a", next++, "there is room again")));
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_store_that_shares_its_blocks_with_a_copy_survives_a_full_disk) {
+  const touchline::testing::loop_disk disk{"xfs", 300};
+  if (!disk)
+    return;
+  value_of(commit(*open_store(disk.path() / "data"), record_batch("team/a", 1, "one")));
+  disk.copy_with_reflinks("data", "copy");
+  auto store = open_store(disk.path() / "data");
+  disk.fill();
+  const auto next = append_until_full(*store, "team/a", 2);
+  BOOST_TEST(value_of(store->last_position("team/a")) == next - 1);
+  disk.make_room();
+  value_of(commit(*store, record_batch("team/a", next, "there is room again")));
 }
 
 BOOST_AUTO_TEST_CASE(a_full_disk_fails_every_batch_of_the_group_and_none_is_half_written) {

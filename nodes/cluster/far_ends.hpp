@@ -1,0 +1,34 @@
+// The other ends of a node's connections, for the moment when none of its actors can speak to them.
+#pragma once
+
+#include <caf/actor.hpp>
+#include <caf/exit_reason.hpp>
+
+#include <atomic>
+#include <map>
+#include <mutex>
+
+namespace touchline::cluster {
+
+/// Why a stalled node ends the actors at the other ends. Every release understands an exit.
+inline constexpr auto stalled_exit = caf::exit_reason::out_of_workers;
+
+/// The network's thread goes on in a stalled node, so its connections look alive, and everybody
+/// would wait for answers that do not come. Thread safe.
+class far_ends {
+public:
+  /// `near` is the actor of the connection in this process.
+  void add(caf::actor_id near, caf::actor far);
+  void remove(caf::actor_id near);
+
+  /// A node that stalls tells all other ends to give their connections up.
+  void set_stalled(bool stalled);
+  bool is_stalled() const { return stalled_; }
+
+private:
+  std::mutex mutex_;
+  std::map<caf::actor_id, caf::actor> ends_;
+  std::atomic<bool> stalled_ = false;
+};
+
+} // namespace touchline::cluster
