@@ -3,6 +3,7 @@
 #include "actors/runtime/client.hpp"
 #include "messages/catalogue.hpp"
 
+#include <cstdlib>
 #include <fstream>
 #include <thread>
 
@@ -91,9 +92,11 @@ std::unique_ptr<nodes::cluster_access> trial_cluster::connect() const {
 }
 
 void trial_cluster::start(uint32_t id) {
-  node(id) = child_process{
-    {TOUCHLINE_PROGRAM, "node", "--config", folder_ / "cluster.conf", "--id", std::to_string(id)},
-    folder_ / (node_folder(id) + ".log")};
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody changes the environment
+  const auto* other = std::getenv("TOUCHLINE_PROGRAM");
+  node(id) = child_process{{other ? other : TOUCHLINE_PROGRAM, "node", "--config",
+                            folder_ / "cluster.conf", "--id", std::to_string(id)},
+                           folder_ / (node_folder(id) + ".log")};
 }
 
 void trial_cluster::create_leagues() {
