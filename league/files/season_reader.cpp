@@ -118,12 +118,15 @@ private:
 
   tl::expected<season_source, import_error> read_source(std::string_view bytes) {
     if (is_workbook(bytes)) {
-      const auto sheets = read_workbook(bytes);
+      auto sheets = read_workbook(bytes);
       if (!sheets)
         return fail(import_code::not_json, sheets.error());
-      for (const auto& sheet : *sheets)
+      for (auto& sheet : *sheets) {
+        for (auto& row : sheet.rows)
+          std::ranges::for_each(row.cells, drop_formula_guard);
         if (points_.empty())
           points_ = read_points(sheet);
+      }
       return read_tables(*sheets, "XLSX");
     }
     const auto text = read_text(bytes);

@@ -30,10 +30,7 @@ void take_cell(void* cell, std::size_t size, void* into) {
   std::string text{static_cast<const char*>(cell), size};
   std::replace_if(
     text.begin(), text.end(), [](char c) { return c == '\n' || c == '\t' || c == '\0'; }, ' ');
-  // An apostrophe keeps spreadsheets from taking a name for a formula; it is no part of the name.
-  if (text.size() > 1 && text[0] == '\''
-      && std::string_view{"=+-@"}.find(text[1]) != std::string_view::npos)
-    text.erase(0, 1);
+  drop_formula_guard(text);
   parsed.row.push_back(std::move(text));
   ++parsed.cells;
 }
@@ -187,6 +184,11 @@ tl::expected<text_table, std::string> read_text_table(std::string_view text) {
   }
   std::erase_if(table.rows, is_wrapping);
   return table;
+}
+
+void drop_formula_guard(std::string& cell) {
+  if (cell.starts_with('\'') && cell.find_first_of("=+-@") == 1)
+    cell.erase(0, 1);
 }
 
 } // namespace touchline::league

@@ -36,4 +36,8 @@ struct text_table {
 /// @returns the table, or what is wrong, as the rest of a sentence that begins with the file's name
 tl::expected<text_table, std::string> read_text_table(std::string_view text);
 
+/// An apostrophe keeps spreadsheets from taking a name for a formula; it is no part of the name.
+/// They leave it in the cell when they save a CSV file as a workbook.
+void drop_formula_guard(std::string& cell);
+
 } // namespace touchline::league

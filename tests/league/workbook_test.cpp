@@ -42,3 +42,12 @@ BOOST_AUTO_TEST_CASE(a_damaged_workbook_is_refused) {
   BOOST_TEST(!read_workbook(bytes.substr(0, bytes.size() / 2)).has_value());
   BOOST_TEST(!read_workbook("PK\x03\x04").has_value());
 }
+
+BOOST_AUTO_TEST_CASE(a_csv_export_that_was_saved_as_a_workbook_keeps_its_names) {
+  const std::vector<std::vector<std::string>> saved{
+    {"2026-09-05", "", "'=1+1", "'t Gooi", "2", "1"}};
+  const auto bytes = write_workbook("Matches", columns, saved);
+  const auto season = read_seasons(bytes, "2026-27/park.xlsx", {}).value().seasons.front();
+  BOOST_TEST(season.team_name(0) == "=1+1");
+  BOOST_TEST(season.team_name(1) == "'t Gooi");
+}
