@@ -22,6 +22,7 @@ pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(curl REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
+pkg_check_modules(libxml2 REQUIRED IMPORTED_TARGET libxml-2.0)
 find_library(TOUCHLINE_CSV_LIBRARY csv REQUIRED)
 
 # Actors allocate on one thread and free on another, which jemalloc does better than the C library; the sanitizers bring

@@ -70,7 +70,15 @@ set(league_sources
   timetable/wish_reader.cpp
   timetable/wish_rules.cpp
   timetable/holidays.cpp
-  timetable/day_check.cpp)
+  timetable/day_check.cpp
+  files/calendar_file.cpp
+  files/heading_words.cpp
+  files/match_lines.cpp
+  files/open_document.cpp
+  files/section_heading.cpp
+  files/table_layouts.cpp
+  files/web_page.cpp
+  files/xml_archive.cpp)
 
 touchline_room(league HEADERS standard SOURCES ${league_sources} LINKS tl::expected nlohmann_json::nlohmann_json pugixml::pugixml
-  PkgConfig::icu PkgConfig::libzip ${TOUCHLINE_CSV_LIBRARY})
+  PkgConfig::icu PkgConfig::libzip PkgConfig::libxml2 ${TOUCHLINE_CSV_LIBRARY})

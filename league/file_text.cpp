@@ -71,6 +71,16 @@ std::string_view trimmed(std::string_view text) noexcept {
   return text;
 }
 
+std::vector<std::string_view> pieces_of(std::string_view text, std::string_view separators) {
+  std::vector<std::string_view> pieces;
+  for (auto begin = text.find_first_not_of(separators); begin != std::string_view::npos;) {
+    const auto end = text.find_first_of(separators, begin);
+    pieces.push_back(text.substr(begin, end - begin));
+    begin = text.find_first_not_of(separators, end);
+  }
+  return pieces;
+}
+
 std::string in_quotes(std::string_view text) {
   std::string quote = "'";
   std::size_t points = 0;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace touchline::league {
 
@@ -21,6 +22,9 @@ std::optional<int> number_in(std::string_view text) noexcept;
 
 /// A text without the spaces around it.
 std::string_view trimmed(std::string_view text) noexcept;
+
+/// What stands between any of the separators, without empty pieces.
+std::vector<std::string_view> pieces_of(std::string_view text, std::string_view separators);
 
 /// The number that a text is, digits only.
 std::optional<int> whole_number(std::string_view text) noexcept;

@@ -183,6 +183,7 @@ private:
     for (auto& named : league_) {
       named.match.home = team_of_name_.at(named.home);
       named.match.away = team_of_name_.at(named.away);
+      named.match.place = named.place;
       hosted_.emplace(named.match.home, named.match.away);
     }
     std::map<std::pair<team_index, team_index>, std::vector<std::size_t>> met;
@@ -474,9 +475,16 @@ public:
     }
     for (auto& [said, matches] : seasons) {
       const auto name = with_both_years(said, matches);
-      if (auto refused = build(name, std::move(matches)))
+      auto refused = build(name, std::move(matches));
+      // A league's list has its cups between the league matches.
+      if (refused && refused->code == import_code::not_a_league && seasons.size() > 1)
+        source_.notes.push_back(in_quotes(name) + " is a knock-out cup, which has no table; it is "
+                                + "left out.");
+      else if (refused)
         return tl::unexpected{std::move(*refused)};
     }
+    if (built_.empty())
+      return fail(import_code::not_a_league, "these are knock-out cups, which have no table");
     auto& first = built_.front();
     first.notes.insert(first.notes.begin(), source_.notes.begin(), source_.notes.end());
     first.left_out.insert(first.left_out.begin(), source_.left_out.begin(), source_.left_out.end());
@@ -529,8 +537,11 @@ private:
     const auto [title, label] = split_league_name(source_.name);
     auto name = match.league.empty() ? std::string{title} : match.league;
     const auto own = parse_season_label(match.season);
-    if (own || label)
-      name += ' ' + (own ? own->text : label->text);
+    // A column that says 2026 means the 2026-27 of the file's name.
+    if (own && (!label || own->text.size() > 4 || own->start_year != label->start_year))
+      name += ' ' + own->text;
+    else if (label)
+      name += ' ' + label->text;
     return name;
   }
 

@@ -114,6 +114,7 @@ enum class match_status : std::uint8_t {
 /// One match of a season.
 struct season_match {
   std::size_t number = 0; ///< where it stands in the file, from 1
+  std::string place;      ///< the same in the file's words: "row 12"
   std::string round;      ///< as in the file; empty if the file has none
   std::optional<int> round_number;
   std::string stage;  ///< as in the file; empty if the file has none

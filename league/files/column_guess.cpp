@@ -160,6 +160,30 @@ std::optional<std::string> guess_score_columns(const table_row& headings,
          + " may hold them; say which column is score, or which are home_goals and away_goals.";
 }
 
+std::optional<std::string> guess_day_column(const table_row& headings,
+                                            std::span<const table_row> rows, int first_year,
+                                            column_places& columns) {
+  const auto contents = contents_of(rows, first_year);
+  // "Day" may be the day of the week, and a kick-off stands in for a day that has no heading.
+  if (const auto known = columns.find(column::date);
+      known != columns.end()
+      && (known->second >= contents.size() || contents[known->second] == content::day))
+    return std::nullopt;
+  std::vector<std::size_t> places;
+  for (std::size_t i = 0; i < contents.size(); ++i) {
+    // A number of spectators is a day too, as spreadsheets count them.
+    const auto is_number
+      = [i](const table_row& row) { return whole_number(row.at(i)).has_value(); };
+    if (contents[i] == content::day && std::ranges::none_of(rows, is_number)
+        && std::ranges::none_of(columns, [i](const auto& x) { return x.second == i; }))
+      places.push_back(i);
+  }
+  if (places.size() != 1)
+    return std::nullopt;
+  columns[column::date] = places.front();
+  return "The days are read from " + names_of(headings, places) + '.';
+}
+
 std::optional<table_row> guess_headings(std::span<const table_row> rows, int first_year) {
   const auto contents = contents_of(rows, first_year);
   std::map<content, std::vector<std::size_t>> places;

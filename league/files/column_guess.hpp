@@ -31,4 +31,10 @@ std::optional<std::string> guess_score_columns(const table_row& headings,
 /// @param first_year as in read_written_day()
 std::optional<table_row> guess_headings(std::span<const table_row> rows, int first_year);
 
+/// Where no heading names the days, takes the one column whose cells are days.
+/// @returns a sentence that says so, if it did
+std::optional<std::string> guess_day_column(const table_row& headings,
+                                            std::span<const table_row> rows, int first_year,
+                                            column_places& columns);
+
 } // namespace touchline::league

@@ -1,5 +1,6 @@
 #include "league/files/column_names.hpp"
 
+#include "league/files/heading_words.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
@@ -24,7 +25,7 @@ constexpr std::array headings = std::to_array<heading>({
   {column::round,
    "round roundnumber matchday gameweek week matchweek gw md rd spieltag runde spieltagnr journee "
    "jornada fecha giornata speelronde ronde rodada kolejka kolo fordulo etapa omgang omgong runda "
-   "kierros hafta тур groupgroupname"},
+   "rodata kierros hafta тур groupgroupname"},
   {column::date,
    "date matchdate dateoftheday day dateandtime datetime datetimelocal dateutc utcdate kickoff "
    "kickoffdate gamedate matchdatetime datum spieldatum datumzeit tag dato data datamatch "
@@ -143,6 +144,11 @@ column_places find_columns(const table_row& row) {
       found[known.what] = i;
       rank[known.what] = place;
     }
+  // A usual name goes before one that is read word by word.
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (const auto meant = column_of_words(row.at(i));
+        meant && std::ranges::none_of(found, [i](const auto& x) { return x.second == i; }))
+      found.try_emplace(*meant, i);
   // "home" beside "home_name" is the key.
   for (const auto& [key, name, short_name] : {std::tuple{column::home_key, column::home, "home"},
                                               std::tuple{column::away_key, column::away, "away"}}) {

@@ -2,46 +2,16 @@
 
 // What the columns of a table are called, in the programs and languages in which leagues keep them.
 
+#include "league/files/column.hpp"
 #include "league/files/text_table.hpp"
 
 #include <cstddef>
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace touchline::league {
-
-/// What a column of a list of matches can hold.
-enum class column : std::uint8_t {
-  round,
-  date,
-  time,
-  home,
-  away,
-  home_key,
-  away_key,
-  pairing, ///< both teams in one cell
-  score,   ///< both teams' goals in one cell
-  home_goals,
-  away_goals,
-  half_time,
-  home_half_time,
-  away_half_time,
-  award,
-  home_shoot_out,
-  away_shoot_out,
-  play_off,
-  state,
-  ground,
-  reason,
-  season,
-  league,
-  tier,
-  stage,
-  season_rules, ///< of Touchline's own lists, in one of the rows
-};
 
 /// The columns of a table that are known, by what they hold.
 using column_places = std::map<column, std::size_t>;

@@ -2,6 +2,7 @@
 
 #include "league/files/column_guess.hpp"
 #include "league/files/column_names.hpp"
+#include "league/files/section_heading.hpp"
 #include "league/files/written_score.hpp"
 #include "league/season_label.hpp"
 #include "league/team_names.hpp"
@@ -9,14 +10,12 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <set>
 #include <tuple>
 
 namespace touchline::league {
 
 namespace {
-
-// The headings stand within so many rows, below titles and notes.
-constexpr std::size_t heading_rows = 40;
 
 // So many rows are named in one note.
 constexpr std::size_t most_noted_rows = 10;
@@ -28,15 +27,26 @@ public:
       choice_{choice} {}
 
   tl::expected<season_source, std::string> read() {
+    if (table_.rows.size() > max_table_rows)
+      return tl::unexpected{"there are more than " + std::to_string(max_table_rows)
+                            + " rows; bring one season at a time"};
     find_first_year();
     if (auto wrong = find_headings())
       return tl::unexpected{*wrong};
+    if (!table_.note.empty())
+      source_.notes.push_back(table_.note);
+    if (!table_.unread.empty())
+      noted_["no match is read there"] = table_.unread;
+    if (auto told = choice_.columns.contains("date")
+                      ? std::nullopt
+                      : guess_day_column(headings_, body(), first_year_, columns_))
+      source_.notes.push_back(std::move(*told));
     if (auto wrong = find_day_order())
       return tl::unexpected{*wrong};
     find_score_column();
-    if (auto told
-        = guess_score_columns(headings_, std::span{table_.rows}.subspan(first_), columns_))
+    if (auto told = guess_score_columns(headings_, body(), columns_))
       source_.notes.push_back(std::move(*told));
+    find_layout();
     for (auto row = first_; row < table_.rows.size(); ++row)
       read_row(table_.rows[row]);
     tell_noted_rows();
@@ -53,7 +63,7 @@ private:
 
   std::optional<std::string> find_headings() {
     std::size_t best = 0;
-    const auto last = std::min(table_.rows.size(), heading_rows);
+    const auto last = std::min(table_.rows.size(), max_heading_rows);
     for (std::size_t i = 0; i < last; ++i) {
       auto columns = find_columns(table_.rows[i]);
       if (auto wrong = add_chosen(table_.rows[i], columns); wrong && i + 1 == last && best == 0)
@@ -82,7 +92,7 @@ private:
   // What the widest of the first rows has, for a sentence.
   std::string heard_headings() const {
     const table_row* widest = nullptr;
-    for (std::size_t i = 0; i < std::min(table_.rows.size(), heading_rows); ++i)
+    for (std::size_t i = 0; i < std::min(table_.rows.size(), max_heading_rows); ++i)
       if (widest == nullptr || table_.rows[i].cells.size() > widest->cells.size())
         widest = &table_.rows[i];
     if (widest == nullptr)
@@ -118,19 +128,91 @@ private:
     return at == columns_.end() ? std::string_view{} : row.at(at->second);
   }
 
+  std::span<const table_row> body() const { return std::span{table_.rows}.subspan(first_); }
+
+  std::string place_of(const table_row& row) const {
+    return std::string{table_.unit} + ' ' + std::to_string(row.number);
+  }
+
+  // The text of a row that has no other.
+  static std::optional<std::string_view> lone_text(const table_row& row) {
+    const auto is_filled = [](const std::string& x) { return !trimmed(x).empty(); };
+    if (std::ranges::count_if(row.cells, is_filled) != 1)
+      return std::nullopt;
+    return trimmed(*std::ranges::find_if(row.cells, is_filled));
+  }
+
+  std::optional<written_day> day_in(const table_row& row) const {
+    const auto text = lone_text(row);
+    return text ? read_section_heading(*text, first_year_).day
+                : read_written_day(cell(row, column::date), first_year_);
+  }
+
+  void find_layout() {
+    std::set<std::string_view> competitions;
+    std::vector<const table_row*> matches;
+    for (const auto& row : body())
+      if (const auto text = lone_text(row)) {
+        if (read_section_heading(*text, first_year_).is_competition)
+          competitions.insert(*text);
+      } else if (row.cells != headings_.cells && !teams_of(row).first.empty()) {
+        matches.push_back(&row);
+      }
+    // One alone is the title.
+    has_competitions_ = competitions.size() > 1 && !columns_.contains(column::league);
+    if (columns_.contains(column::award) || matches.empty())
+      return;
+    has_counters_ = std::ranges::all_of(matches, [this](const table_row* row) {
+      const auto [home, away] = teams_of(*row);
+      return without_counter(home) != home && without_counter(away) != away;
+    });
+    has_days_once_ = has_days_once(matches);
+  }
+
+  // "Arsenal FC (12)": which match of the team it is, or its place in the table.
+  static std::string_view without_counter(std::string_view name) {
+    const auto open = name.rfind(" (");
+    const auto is_counter = open != std::string_view::npos && name.ends_with(')')
+                            && name.find_first_not_of("0123456789.", open + 2) + 1 == name.size();
+    return is_counter ? name.substr(0, open) : name;
+  }
+
+  // Whether a day is written for the first of its matches only, as in cells that are merged. The
+  // matches without a day at the end of a list look alike, but their teams meet others among them.
+  bool has_days_once(const std::vector<const table_row*>& matches) const {
+    std::set<std::string_view> days;
+    std::set<std::string_view> playing;
+    std::set<std::string_view> shared_days;
+    std::string_view day;
+    auto has_result = false;
+    for (const auto* row : matches) {
+      const auto text = cell(*row, column::date);
+      if (text.empty()) {
+        shared_days.insert(day);
+        has_result = has_result || has_score(*row);
+      } else {
+        day = text;
+        playing.clear();
+      }
+      const auto [home, away] = teams_of(*row);
+      if (day.empty() || (!text.empty() && !days.insert(text).second)
+          || !playing.insert(home).second || !playing.insert(away).second)
+        return false;
+    }
+    return has_result || (shared_days.size() > 1 && 2 * shared_days.size() > days.size());
+  }
+
   void find_first_year() {
     if (const auto label = split_league_name(choice_.name).second)
       first_year_ = label->start_year;
   }
 
   std::optional<std::string> find_day_order() {
-    if (!columns_.contains(column::date))
-      return std::nullopt;
     std::size_t day_first = 0;
     std::size_t month_first = 0;
     const table_row* in_doubt = nullptr;
     for (auto i = first_; i < table_.rows.size(); ++i) {
-      const auto day = read_written_day(cell(table_.rows[i], column::date), first_year_);
+      const auto day = day_in(table_.rows[i]);
       if (!day)
         continue;
       day_first += day->day_first && !day->month_first ? 1U : 0U;
@@ -143,9 +225,9 @@ private:
                                        : choice_.order;
     if (in_doubt == nullptr || order_ != day_order::unknown)
       return std::nullopt;
-    const auto text = cell(*in_doubt, column::date);
-    const auto day = read_written_day(text, first_year_);
-    return "in row " + std::to_string(in_doubt->number) + ", " + in_quotes(text) + " can be "
+    const auto text = lone_text(*in_doubt).value_or(cell(*in_doubt, column::date));
+    const auto day = day_in(*in_doubt);
+    return "in " + place_of(*in_doubt) + ", " + in_quotes(text) + " can be "
            + day->day_first->to_string() + " or " + day->month_first->to_string()
            + ", and no other row tells; say whether the day or the month stands first";
   }
@@ -169,7 +251,7 @@ private:
   // ---- Rows ----
 
   void leave_out(const table_row& row, import_code code, std::string reason) {
-    const auto place = "row " + std::to_string(row.number);
+    const auto place = place_of(row);
     source_.left_out.push_back({code, "", source_.matches.size() + source_.left_out.size() + 1,
                                 row.number, place, std::move(reason)});
   }
@@ -178,7 +260,8 @@ private:
 
   void tell_noted_rows() {
     for (const auto& [what, rows] : noted_) {
-      std::string text = rows.size() == 1 ? "Row " : "Rows ";
+      std::string text = table_.unit == "row" ? "Row" : "Line";
+      text += rows.size() == 1 ? " " : "s ";
       for (std::size_t i = 0; i < std::min(rows.size(), most_noted_rows); ++i)
         text += (i == 0 ? "" : ", ") + std::to_string(rows[i]);
       if (rows.size() > most_noted_rows)
@@ -194,17 +277,26 @@ private:
 
   // A row with one text alone names a round, a day or nothing that matters.
   bool take_section(const table_row& row) {
-    const auto is_filled = [](const std::string& x) { return !trimmed(x).empty(); };
-    if (std::count_if(row.cells.begin(), row.cells.end(), is_filled) != 1)
+    const auto text = lone_text(row);
+    if (!text)
       return false;
-    const auto text = trimmed(*std::find_if(row.cells.begin(), row.cells.end(), is_filled));
-    if (const auto day = read_written_day(text, first_year_); day && day->in(order_))
-      section_day_ = day->in(order_);
-    else if (text.find(" v ") != std::string_view::npos
-             || std::ranges::count_if(text, [](char c) { return c == ',' || c == ';'; }) > 2)
+    const auto said = read_section_heading(*text, first_year_);
+    if (said.day && said.day->in(order_)) {
+      section_day_ = said.day->in(order_);
+      is_day_used_ = false;
+      if (!said.round.empty())
+        section_ = said.round;
+    } else if (text->find(" v ") != std::string_view::npos
+               || std::ranges::count_if(*text, [](char c) { return c == ',' || c == ';'; }) > 2) {
       note(row, "all stands in one cell, which is read as no match");
-    else if (!columns_.contains(column::round) && !problem_of_name(text))
-      section_ = text;
+    } else if (has_competitions_ && said.is_competition) {
+      competition_ = name_or_nothing(*text);
+    } else if (!columns_.contains(column::round) && !problem_of_name(*text)) {
+      section_ = *text;
+      // The next round is not on the day of the last.
+      if (!said.round.empty() && is_day_used_)
+        section_day_.reset();
+    }
     return true;
   }
 
@@ -250,12 +342,9 @@ private:
     if (!read_teams(row, home, away, read) || !read_day(row, read) || !read_result(row, read))
       return;
     read_words(row, read);
-    if (read.match.full_time && !read.match.date) {
-      leave_out(row, import_code::missing_field, "it has a score but no day");
-      return;
-    }
+    is_day_used_ = true;
     read.match.number = source_.matches.size() + source_.left_out.size() + 1;
-    read.place = "row " + std::to_string(row.number);
+    read.place = place_of(row);
     source_.matches.push_back(std::move(read));
   }
 
@@ -272,7 +361,7 @@ private:
                   heading(what) + " is " + in_quotes(name) + ", with a quote that nothing closes");
         return false;
       }
-      *field = name;
+      *field = has_counters_ ? without_counter(name) : name;
     }
     into.home_key = cell(row, column::home_key);
     into.away_key = cell(row, column::away_key);
@@ -282,7 +371,8 @@ private:
   void set_time(const written_time& time, column from, season_match& into) const {
     into.time = time.to_string();
     into.utc_offset = time.offset;
-    if (!time.offset && slug(heading(from), "").find("utc") != std::string::npos)
+    const auto name = slug(heading(from), "");
+    if (!time.offset && (name.find("utc") != std::string::npos || name.ends_with("gmt")))
       into.utc_offset = 0;
   }
 
@@ -291,6 +381,8 @@ private:
     if (text.empty()) {
       if (section_day_)
         into.match.date = *section_day_;
+      if (section_day_ && has_days_once_)
+        note(row, "the day is that of the match above");
     } else {
       const auto day = read_written_day(text, first_year_);
       const auto date = day ? day->in(order_) : std::nullopt;
@@ -302,6 +394,8 @@ private:
       }
       if (date)
         into.match.date = *date;
+      if (has_days_once_)
+        section_day_ = date;
       if (date && day->time)
         set_time(*day->time, column::date, into.match);
     }
@@ -437,7 +531,7 @@ private:
     match.stage = name_or_nothing(cell(row, column::stage));
     match.ground = name_or_nothing(cell(row, column::ground));
     match.reason = name_or_nothing(cell(row, column::reason));
-    into.league = name_or_nothing(cell(row, column::league));
+    into.league = has_competitions_ ? competition_ : name_or_nothing(cell(row, column::league));
     into.season = cell(row, column::season);
     const auto words = name_words(cell(row, column::play_off));
     match.is_play_off
@@ -464,6 +558,11 @@ private:
   std::size_t first_ = 0; // the row below the headings
   int first_year_ = 0;
   day_order order_ = day_order::unknown;
+  bool has_competitions_ = false; // named between the matches
+  bool has_counters_ = false;
+  bool has_days_once_ = false;
+  bool is_day_used_ = false; // a match has been read since the last day between them
+  std::string competition_;
   std::string section_;
   std::optional<calendar_date> section_day_;
   season_source source_;

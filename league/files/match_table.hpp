@@ -9,6 +9,9 @@
 
 namespace touchline::league {
 
+/// The most rows of a table of matches: some for each match of the largest season.
+inline constexpr std::size_t max_table_rows = 40'000;
+
 /// Reads the matches of a table. Rows that are none, such as a title, a total or a round's name
 /// between the matches, are understood as that; a row with a fault is left out and named.
 /// @returns the matches, or what is missing, as one sentence without the file's name: headings that

@@ -414,7 +414,9 @@ private:
                               || std::any_of(parts_.begin(), parts_.end(), [](const auto& part) {
                                    return has_any(name_words(part.label), bracket_words);
                                  });
-    return goes_on && losers_are_out(matches) && (is_called_so || is_far);
+    // Only its name tells the first round of a cup from that of a league.
+    const auto is_named_so = has_any(name_words(name_), cup_words);
+    return (goes_on || is_named_so) && losers_are_out(matches) && (is_called_so || is_far);
   }
 
   bool losers_are_out(const match_places& matches) const {

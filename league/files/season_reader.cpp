@@ -1,9 +1,14 @@
 #include "league/files/season_reader.hpp"
 
+#include "league/files/calendar_file.hpp"
 #include "league/files/football_json.hpp"
 #include "league/files/football_txt.hpp"
+#include "league/files/match_lines.hpp"
 #include "league/files/match_table.hpp"
+#include "league/files/open_document.hpp"
+#include "league/files/table_layouts.hpp"
 #include "league/files/text_encoding.hpp"
+#include "league/files/web_page.hpp"
 #include "league/files/workbook.hpp"
 #include "league/season_label.hpp"
 
@@ -66,6 +71,8 @@ public:
       choice_{choice} {
     if (choice_.name.empty())
       choice_.name = name_of_file();
+    if (parse_season_label(choice_.season) && !split_league_name(choice_.name).second)
+      choice_.name += ' ' + choice_.season;
   }
 
   tl::expected<file_contents, import_error> read(std::string_view bytes) {
@@ -117,18 +124,10 @@ private:
   }
 
   tl::expected<season_source, import_error> read_source(std::string_view bytes) {
-    if (is_workbook(bytes)) {
-      auto sheets = read_workbook(bytes);
-      if (!sheets)
-        return fail(import_code::not_json, sheets.error());
-      for (auto& sheet : *sheets) {
-        for (auto& row : sheet.rows)
-          std::ranges::for_each(row.cells, drop_formula_guard);
-        if (points_.empty())
-          points_ = read_points(sheet);
-      }
-      return read_tables(*sheets, "XLSX");
-    }
+    if (is_open_document(bytes))
+      return read_sheets(read_open_document(bytes), "ODS");
+    if (is_workbook(bytes))
+      return read_sheets(read_workbook(bytes), "XLSX");
     const auto text = read_text(bytes);
     if (!text)
       return fail(import_code::not_json, "the file " + text.error());
@@ -142,15 +141,41 @@ private:
       return read_football_json(content, file_.base, choice_);
     if (is_football_txt(content))
       return read_football_txt(content);
-    auto table = read_text_table(content);
-    if (!table)
-      return fail(import_code::too_large, "the file " + table.error());
-    points_ = read_points(*table);
-    auto source = read_tables({std::move(*table)}, "CSV");
+    auto source = read_rows(content);
     if (source && text->is_guessed)
       source->notes.push_back("The file is read as " + text->encoding
                               + "; save it as UTF-8 if a name looks wrong.");
     return source;
+  }
+
+  tl::expected<season_source, import_error> read_rows(std::string_view text) {
+    if (is_calendar(text))
+      return read_tables({read_calendar(text)}, "iCalendar");
+    if (is_web_page(text))
+      return read_sheets(read_web_page(text), "HTML");
+    auto table = read_text_table(text);
+    if (!table)
+      return fail(import_code::too_large, "the file " + table.error());
+    points_ = read_points(*table);
+    auto source = read_tables({std::move(*table)}, "CSV");
+    if (source && !source->matches.empty())
+      return source;
+    const auto label = split_league_name(choice_.name).second;
+    const auto lines = read_match_lines(text, label ? label->start_year : 0);
+    return lines ? read_tables({*lines}, "text") : source;
+  }
+
+  tl::expected<season_source, import_error> read_sheets(
+    tl::expected<std::vector<text_table>, std::string> sheets, const char* format) {
+    if (!sheets)
+      return fail(import_code::not_json, sheets.error());
+    for (auto& sheet : *sheets) {
+      for (auto& row : sheet.rows)
+        std::ranges::for_each(row.cells, drop_formula_guard);
+      if (points_.empty())
+        points_ = read_points(sheet);
+    }
+    return read_tables(*sheets, format);
   }
 
   // A text that was copied from a chat or a README stands between two lines of its own.
@@ -169,7 +194,8 @@ private:
     std::optional<season_source> best;
     std::string why = "the file is empty";
     for (const auto& sheet : sheets) {
-      auto source = read_match_table(sheet, choice_);
+      const auto rows = choice_.columns.empty() ? as_match_rows(sheet) : std::nullopt;
+      auto source = read_match_table(rows ? *rows : sheet, choice_);
       if (!source) {
         if (!sheet.rows.empty())
           why = source.error();

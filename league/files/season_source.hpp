@@ -36,6 +36,8 @@ struct reading_choice {
   std::map<std::string, std::string> columns;
   /// How often every two teams meet, 1 to 4; 0 for what the matches tell.
   std::size_t meetings = 0;
+  /// The season that the file goes into. Days without a year are in it, unless `name` has one.
+  std::string season;
 };
 
 } // namespace touchline::league

@@ -152,8 +152,13 @@ std::optional<guess> guessed(std::string_view bytes) {
 
 // -- one form -------------------------------------------------------------------------------------
 
-// Spaces at which no line breaks are for those who set type.
+// Spaces at which no line breaks are for those who set type. Those without a width, and marks of
+// the direction of writing, come unseen with what is copied from a page or a chat.
 void unify_spaces(utf16& text) {
+  std::erase_if(text, [](UChar unit) {
+    return std::u16string_view{u"\u00ad\u200b\u200e\u200f\u2060"}.find(unit)
+           != std::u16string_view::npos;
+  });
   std::replace_if(
     text.begin(), text.end(),
     [](UChar unit) { return unit == u'\u00a0' || unit == u'\u2007' || unit == u'\u202f'; }, u' ');

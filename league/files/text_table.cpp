@@ -186,7 +186,17 @@ tl::expected<text_table, std::string> read_text_table(std::string_view text) {
   return table;
 }
 
+std::string repeated_cell(const std::string& text) {
+  constexpr std::size_t longest_letter = 4;
+  auto end = std::min(text.size(), longest_letter * (max_name_length + 1));
+  while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U)
+    ++end;
+  return text.substr(0, end);
+}
+
 void drop_formula_guard(std::string& cell) {
+  if (cell.size() > 3 && cell.starts_with("=\"") && is_digit(cell[2]) && cell.ends_with('"'))
+    cell = cell.substr(2, cell.size() - 3);
   if (cell.starts_with('\'') && cell.find_first_of("=+-@") == 1)
     cell.erase(0, 1);
 }

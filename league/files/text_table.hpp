@@ -15,6 +15,9 @@ namespace touchline::league {
 /// The most cells of one table.
 inline constexpr std::size_t max_table_cells = 4'000'000;
 
+/// The headings stand within so many rows, below titles and notes.
+inline constexpr std::size_t max_heading_rows = 40;
+
 /// One row that is not empty.
 struct table_row {
   std::size_t number = 0; ///< as a spreadsheet counts it, from 1
@@ -26,8 +29,12 @@ struct table_row {
 
 /// A table as a file has it.
 struct text_table {
-  std::string sheet; ///< of a spreadsheet; empty for a text
-  std::vector<table_row> rows;
+  std::string sheet{}; ///< of a spreadsheet; empty for a text
+  std::vector<table_row> rows{};
+  std::string_view unit = "row"; ///< what the numbers of the rows count
+  std::string note{};            ///< how it was read, where that is a guess; one sentence
+  /// Of a text that is no table: lines that were perhaps meant for matches, and are none.
+  std::vector<std::size_t> unread{};
 };
 
 /// Reads a text as a table. The separator is the one that gives rows of the same width: a comma, a
@@ -36,8 +43,12 @@ struct text_table {
 /// @returns the table, or what is wrong, as the rest of a sentence that begins with the file's name
 tl::expected<text_table, std::string> read_text_table(std::string_view text);
 
+/// A cell that a file has once for many: as much of it as a name can be long, and a letter more.
+std::string repeated_cell(const std::string& text);
+
 /// An apostrophe keeps spreadsheets from taking a name for a formula; it is no part of the name.
-/// They leave it in the cell when they save a CSV file as a workbook.
+/// They leave it in the cell when they save a CSV file as a workbook. `="2-1"` keeps them from
+/// taking a score for a day.
 void drop_formula_guard(std::string& cell);
 
 } // namespace touchline::league

@@ -1,7 +1,7 @@
 #include "league/files/workbook.hpp"
 
-#include "league/files/text_encoding.hpp"
 #include "league/files/written_day.hpp"
+#include "league/files/xml_archive.hpp"
 #include "league/match_reader.hpp"
 
 #include <algorithm>
@@ -9,60 +9,13 @@
 #include <charconv>
 #include <cmath>
 #include <map>
-#include <memory>
 #include <optional>
-
-#include <pugixml.hpp>
-#include <zip.h>
 
 namespace touchline::league {
 
 namespace {
 
-// A part of a workbook may not unfold to more.
-constexpr std::size_t largest_part = std::size_t{256} << 20U;
 constexpr std::size_t most_sheets = 64;
-
-using archive = std::unique_ptr<zip_t, decltype(&zip_discard)>;
-
-archive open_archive(std::string_view bytes) {
-  zip_error_t failed;
-  zip_error_init(&failed);
-  auto* source = zip_source_buffer_create(bytes.data(), bytes.size(), 0, &failed);
-  auto* opened = source != nullptr ? zip_open_from_source(source, ZIP_RDONLY, &failed) : nullptr;
-  if (source != nullptr && opened == nullptr)
-    zip_source_free(source);
-  zip_error_fini(&failed);
-  return {opened, &zip_discard};
-}
-
-std::optional<pugi::xml_document> read_part(zip_t* from, const std::string& name) {
-  zip_stat_t about;
-  if (zip_stat(from, name.c_str(), 0, &about) != 0 || (about.valid & ZIP_STAT_SIZE) == 0
-      || about.size > largest_part)
-    return std::nullopt;
-  const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> file{zip_fopen(from, name.c_str(), 0),
-                                                                &zip_fclose};
-  std::string text(about.size, '\0');
-  if (!file
-      || zip_fread(file.get(), text.data(), about.size) != static_cast<zip_int64_t>(about.size))
-    return std::nullopt;
-  std::optional<pugi::xml_document> document{std::in_place};
-  if (!document->load_buffer(text.data(), text.size(), pugi::parse_default | pugi::parse_ws_pcdata))
-    return std::nullopt;
-  return document;
-}
-
-// The name of an element without its namespace's prefix.
-std::string_view plain_name(const pugi::xml_node& node) {
-  const std::string_view name = node.name();
-  const auto colon = name.find(':');
-  return colon == std::string_view::npos ? name : name.substr(colon + 1);
-}
-
-pugi::xml_node child(const pugi::xml_node& parent, std::string_view name) {
-  return parent.find_child([name](const auto& node) { return plain_name(node) == name; });
-}
 
 // All text of a cell or a shared text, without the readings of Asian names.
 std::string text_of(const pugi::xml_node& node) {
@@ -73,16 +26,6 @@ std::string text_of(const pugi::xml_node& node) {
     else if (plain_name(part) == "r")
       text += text_of(part);
   return text;
-}
-
-// A text of a cell in the form that all other texts get, and on one line.
-std::string cell_text(const pugi::xml_node& node) {
-  const auto text = text_of(node);
-  auto plain = read_text(text);
-  auto out = plain ? plain->text : text;
-  std::replace_if(
-    out.begin(), out.end(), [](char c) { return c == '\n' || c == '\t'; }, ' ');
-  return out;
 }
 
 enum class shown : std::uint8_t { as_number, as_day, as_time };
@@ -117,11 +60,11 @@ shown shown_by(unsigned built_in) {
 
 class workbook_reader {
 public:
-  explicit workbook_reader(zip_t* from) : from_{from} {}
+  explicit workbook_reader(const xml_archive& from) : from_{from} {}
 
   tl::expected<std::vector<text_table>, std::string> read() {
-    const auto book = read_part(from_, "xl/workbook.xml");
-    const auto links = read_part(from_, "xl/_rels/workbook.xml.rels");
+    const auto book = from_.part("xl/workbook.xml");
+    const auto links = from_.part("xl/_rels/workbook.xml.rels");
     if (!book || !links)
       return tl::unexpected<std::string>{
         "the file is an archive but no workbook; save the table as XLSX or CSV"};
@@ -161,13 +104,13 @@ public:
 
 private:
   void read_texts() {
-    if (const auto part = read_part(from_, "xl/sharedStrings.xml"))
+    if (const auto part = from_.part("xl/sharedStrings.xml"))
       for (const auto& text : part->document_element().children())
-        texts_.push_back(cell_text(text));
+        texts_.push_back(as_cell(text_of(text)));
   }
 
   void read_formats() {
-    const auto part = read_part(from_, "xl/styles.xml");
+    const auto part = from_.part("xl/styles.xml");
     if (!part)
       return;
     std::map<unsigned, shown> own;
@@ -182,7 +125,7 @@ private:
   }
 
   std::optional<text_table> read_sheet(const std::string& path) {
-    const auto part = read_part(from_, path);
+    const auto part = from_.part(path);
     if (!part)
       return std::nullopt;
     text_table table;
@@ -221,7 +164,7 @@ private:
   std::string value_of(const pugi::xml_node& cell) const {
     const std::string_view type = cell.attribute("t").value();
     if (type == "inlineStr")
-      return cell_text(child(cell, "is"));
+      return as_cell(text_of(child(cell, "is")));
     std::string value = child(cell, "v").text().get();
     if (type == "s") {
       std::size_t place = 0;
@@ -252,7 +195,7 @@ private:
     return number == days ? day : day + ' ' + time;
   }
 
-  zip_t* from_;
+  const xml_archive& from_;
   bool is_1904_ = false;
   std::size_t cells_ = 0;
   std::vector<std::string> texts_;
@@ -266,10 +209,10 @@ bool is_workbook(std::string_view bytes) noexcept {
 }
 
 tl::expected<std::vector<text_table>, std::string> read_workbook(std::string_view bytes) {
-  const auto opened = open_archive(bytes);
+  const auto opened = xml_archive::open(bytes);
   if (!opened)
     return tl::unexpected<std::string>{"the workbook is damaged; save it again as XLSX"};
-  return workbook_reader{opened.get()}.read();
+  return workbook_reader{*opened}.read();
 }
 
 } // namespace touchline::league

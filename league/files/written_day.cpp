@@ -338,7 +338,10 @@ std::optional<written_day> read_written_day(std::string_view text, int first_yea
   auto is_numeric = false;
   for (std::size_t i = 0; i < parts.size(); ++i) {
     const auto& x = parts[i];
-    if (x.digits > 0) {
+    // The week of the year: "(W33)", "KW 33".
+    if ((x.word == "w" && is_digit(x.after)) || x.word == "kw") {
+      ++i;
+    } else if (x.digits > 0) {
       // "mar 08/09" is a Tuesday, the 8th of September.
       is_numeric = is_numeric
                    || (i + 1 < parts.size() && parts[i + 1].digits > 0 && parts[i + 1].digits < 3

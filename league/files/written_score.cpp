@@ -36,7 +36,11 @@ constexpr std::array state_words
                                {"aplazado", postponed},
                                {"rinviata", postponed},
                                {"rinviato", postponed},
+                               {"ausfall", postponed},
+                               {"spielausfall", postponed},
+                               {"ausgefallen", postponed},
                                {"uitgesteld", postponed},
+                               {"afgelast", postponed},
                                {"adiado", postponed},
                                {"przelozony", postponed},
                                {"odlozeno", postponed},
@@ -51,6 +55,7 @@ constexpr std::array state_words
                                {"cancelado", cancelled},
                                {"annullata", cancelled},
                                {"abgesetzt", cancelled},
+                               {"absetzung", cancelled},
                                {"abandoned", abandoned},
                                {"abd", abandoned},
                                {"aa", abandoned},
@@ -78,7 +83,13 @@ constexpr std::array state_words
                                {"homewalkover", match_status::awarded, award::home},
                                {"aw", match_status::awarded, award::away},
                                {"awaywalkover", match_status::awarded, award::away},
+                               {"nichtantrittgast", match_status::awarded, award::home},
+                               {"nichtantrittheim", match_status::awarded, award::away},
+                               {"awardedtothehosts", match_status::awarded, award::home},
+                               {"awardedtothevisitors", match_status::awarded, award::away},
+                               {"lostbyboth", match_status::awarded, award::nobody},
                                {"played", none},
+                               {"uitgespeeld", none},
                                {"finished", none},
                                {"final", none},
                                {"result", none},
@@ -94,7 +105,7 @@ constexpr std::array state_words
 constexpr auto progress_words = std::to_array<std::pair<match_progress, std::string_view>>(
   {{match_progress::to_come,
     " scheduled fixture timed notstarted ns notplayed unplayed upcoming pending incomplete tbc tbd "
-    "tba geplant angesetzt offen avenir programado pendiente dagiocare gepland agendado "},
+    "tba geplant angesetzt offen avenir programado pendiente dagiocare tespelen gepland agendado "},
    {match_progress::under_way,
     " live inplay inprogress playing paused halftime ht firsthalf secondhalf 1sthalf 2ndhalf 1h 2h "
     "lauft halbzeit encours enjuego envivo incorso "},
@@ -170,6 +181,10 @@ std::optional<std::vector<pair_of_goals>> read_pairs(std::string_view text, writ
       const auto word = text.substr(0, end);
       if (pairs.empty())
         return std::nullopt;
+      if (const auto phrase = read_match_state(text); phrase && phrase->status != none) {
+        state = *phrase;
+        break;
+      }
       if (word == "p" || word == "p."
           || begins_with_any(word, {"pen", "i.e.", "n.e.", "elfm", "tab", "t.a.b", "pso"}))
         pairs.back().is_shoot_out = true;
@@ -238,6 +253,11 @@ std::optional<written_score> read_match_state(std::string_view word) {
 
 std::optional<written_score> read_written_score(std::string_view text) {
   text = trimmed(text);
+  // What spreadsheets leave: the apostrophe that made it a text, or the seconds of a time.
+  if (text.starts_with('\''))
+    text.remove_prefix(1);
+  if (std::ranges::count(text, ':') == 2 && text.ends_with(":00") && text.size() <= 8)
+    text.remove_suffix(3);
   const auto has_sign = std::any_of(text.begin(), text.end(), [](char c) {
     return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
            || static_cast<unsigned char>(c) >= 0xC3;

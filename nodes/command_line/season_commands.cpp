@@ -167,7 +167,9 @@ int replay_season(const common_options& options, const std::filesystem::path& fi
 
 int import_season(const common_options& options, const std::filesystem::path& file,
                   const import_choice& choice, bool is_preview) {
-  auto contents = read_import_file(file, choice.reading);
+  auto reading = choice.reading;
+  reading.season = choice.season;
+  auto contents = read_import_file(file, reading);
   if (!contents)
     return fail(contents.error());
   auto access = open_access(options);

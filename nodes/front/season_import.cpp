@@ -176,6 +176,7 @@ tl::expected<posted_file, problem> read_import(const http_request& request) {
     return wrong_import("CSV does not say which season it is; say it, as in "
                         "?name=English%20Premier%20League%202022/23.",
                         "name");
+  file->choice.reading.season = file->choice.season;
   auto contents = league::read_seasons(
     request.body, file->name.empty() ? std::string{"The body"} : file->name, file->choice.reading);
   if (!contents) {

@@ -109,18 +109,23 @@ ResultCreate to_result(const league::season_file& file, const league::season_mat
 
 tl::expected<league::file_contents, std::string> read_season_file(
   const std::filesystem::path& file, const league::reading_choice& choice) {
-  if (file.extension() != ".json") {
+  const auto read_whole = [&]() -> tl::expected<league::file_contents, std::string> {
     auto contents = read_import_file(file, choice);
     if (contents)
       for (auto& season : contents->seasons)
         if (!season.left_out.empty())
           return tl::unexpected{season.left_out.front().message};
     return contents;
-  }
+  };
+  if (file.extension() != ".json")
+    return read_whole();
   auto text = read_text(file);
   if (!text)
     return tl::unexpected{text.error()};
   auto season = league::parse_season(*text, file.string(), choice);
+  // Groups and half seasons are leagues of their own.
+  if (!season && season.error().code == league::import_code::too_many)
+    return read_whole();
   if (!season)
     return tl::unexpected{season.error().message};
   league::file_contents contents{"football.json", {}};

@@ -118,6 +118,7 @@ public:
     if (!out_.report.questions.empty())
       return std::move(out_);
     read_fixtures();
+    leave_out_results_without_day();
     describe_season();
     plan_rules(file_, known_, choice_, season_, out_);
     if (!to_local_times(file_.matches, actors::time_zone_of(season_.rules())))
@@ -308,6 +309,32 @@ private:
     // New ones are added to them, and nothing may move.
     fixtures_.reserve(known_count_ + file_.matches.size());
   }
+
+  /// A result without a day is that of the one match which the league has of these hosts and
+  /// visitors.
+  void leave_out_results_without_day() {
+    if (!file_.exported.empty() || (!known_.list && !std::ranges::any_of(file_.matches, has_day)))
+      return;
+    std::map<std::pair<std::string, std::string>, std::vector<const Fixture*>> hosted;
+    for (const auto& x : fixtures_)
+      if (!x.play_off() && x.state() != REMOVED)
+        hosted[{x.home(), x.away()}].push_back(&x);
+    std::erase_if(file_.matches, [&](const season_match& match) {
+      if (match.date || !match.counts())
+        return false;
+      const auto& known = hosted[teams_of(match)];
+      if (known.size() == 1 && !known.front()->date().empty())
+        return false;
+      const auto why = std::string{"it has a score but no day, and the league has "}
+                       + (known.size() > 1 ? "several such matches" : "no day for this match");
+      out_.report.left_out.push_back({league::import_code::missing_field,
+                                      out_.record.file() + ", " + match.place + ": " + why + '.',
+                                      match.number, 0, match.place, why});
+      return true;
+    });
+  }
+
+  static bool has_day(const season_match& match) { return static_cast<bool>(match.date); }
 
   void find_matches() {
     for (auto at : match_fixtures(file_, fixtures_, season_.rules()))
@@ -516,7 +543,9 @@ private:
       out_.record.add_added(fixtures_[i].number());
     }
     if (!known_.list && list.fixtures().empty())
-      out_.report.questions.push_back("No match of the file has a day; on which are they played?");
+      out_.report.questions.push_back(
+        "No match of the file has a day, and the league has no such season; add a column with the "
+        "days, or import the fixture list first.");
     else if (!list.fixtures().empty())
       out_.list = std::move(list);
   }

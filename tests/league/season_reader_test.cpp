@@ -223,3 +223,62 @@ BOOST_AUTO_TEST_CASE(damaged_lines_of_football_txt_are_named) {
   BOOST_TEST(matches(season) == "2026-09-05 Ash 1-1 Bay\n");
   BOOST_TEST(season.left_out.size() == 3U);
 }
+
+BOOST_AUTO_TEST_CASE(headings_that_no_list_has_are_read_word_by_word) {
+  for (const auto* text :
+       {"Date,Start Time,End Time,Home,Visitor,Home Score,Visitor Score\n"
+        "9/5/2026,3:00 PM,5:00 PM,Ash,Bay,2,1\n9/25/2026,,,Bay,Ash,,\n",
+        "date,home_club_id,home_club_goals,away_club_goals,home_club_name,away_club_name\n"
+        "2026-09-05 15:00,11,2,1,Ash,Bay\n2026-09-25,12,,,Bay,Ash\n",
+        "timestamp,date_GMT,status,home_team_name,away_team_name,home_ppg,away_ppg,"
+        "home_team_goal_count,away_team_goal_count,home_team_goal_count_half_time\n"
+        "1788616800,Sep 05 2026 - 3:00pm,complete,Ash,Bay,1,1,2,1,0\n"
+        "1790344800,Sep 25 2026,incomplete,Bay,Ash,1,1,0,0,0\n",
+        "Wedstrijddatum;Aanvangstijd;Thuisteam;Uitteam;Uitslag\n05-09-2026;15:00;Ash;Bay;2 - 1\n"
+        "25-09-2026;;Bay;Ash;\n",
+        "Date du match;Heure du match;Equipe recevante;Equipe visiteuse;Score\n"
+        "samedi 05 septembre 2026;15H00;Ash;Bay;2 - 1\nvendredi 25 septembre 2026;;Bay;Ash;\n",
+        "h_title,a_title,goals_h,goals_a,xG_h,xG_a,datetime\nAsh,Bay,2,1,0,3,2026-09-05 15:00:00\n"
+        "Bay,Ash,,,,,2026-09-25\n",
+        "Day,When,Gate,Home,Away,Score\nSat,2026-09-05 15:00,30014,Ash,Bay,2-1\n"
+        "Fri,2026-09-25,,Bay,Ash,\n"})
+    BOOST_TEST(first(text) == two_matches, text << first(text));
+}
+
+BOOST_AUTO_TEST_CASE(what_spreadsheets_and_pages_leave_in_cells_does_not_matter) {
+  for (const auto* row :
+       {"2026-09-05;Ash;Bay;=\"2-1\"", "2026-09-05;Ash;Bay;'2-1", "2026-09-05;Ash;Bay;02:01:00",
+        "2026-09-05;\u200eAsh\u200b;Bay;2-1", "(Sat) 5 Sep 2026 (W36);Ash (1);Bay (1);2-1"})
+    BOOST_TEST(first(std::string{"Date;Home;Away;FT\n"} + row) == "2026-09-05 Ash 2-1 Bay\n", row);
+  BOOST_TEST(first("Date;Home;Away;FT\n2026-09-05;Ash (2);Ash;2-1")
+             == "2026-09-05 Ash (2) 2-1 Ash\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_day_that_is_written_once_is_that_of_the_matches_below) {
+  const std::string all = "2026-09-05 Ash 2-1 Bay\n2026-09-05 Cob 0-2 Dale\n2026-09-19 Bay v Cob\n"
+                          "2026-09-19 Dale v Ash\n";
+  BOOST_TEST(first("Date,Home,Score,Away\n5 Sep 2026,Ash,2-1,Bay\n,Cob,0-2,Dale\n"
+                   "19 Sep 2026,Bay,,Cob\n,Dale,,Ash\n")
+             == all);
+  for (const auto& [one, two] : {std::pair{"Week 1 - 5 September", "Week 2 - 19 September"},
+                                 std::pair{"1. Spieltag (05.09.2026)", "2. Spieltag 19.09.2026"},
+                                 std::pair{"05/09/2026", "19/09/2026"}})
+    BOOST_TEST(first(std::string{"Home;Score;Away\n"} + one + "\nAsh;2-1;Bay\nCob;0-2;Dale\n" + two
+                       + "\nBay;;Cob\nDale;;Ash\n",
+                     "Park League 2026-27.csv")
+                 == all,
+               one);
+  // Matches that have no day yet, and a round that has none.
+  BOOST_TEST(first("Date,Home,Score,Away\n5 Sep 2026,Ash,2-1,Bay\n,Cob,,Dale\n,Bay,,Cob\n")
+             == "2026-09-05 Ash 2-1 Bay\n Cob v Dale\n Bay v Cob\n");
+  BOOST_TEST(first("Home;Score;Away\nRound 1: 5.9.2026\nAsh;2-1;Bay\nRound 2\nBay;;Cob\n")
+             == "2026-09-05 Ash 2-1 Bay\n Bay v Cob\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_cup_between_the_league_matches_is_left_out_and_named) {
+  const auto contents = read("Date,Home,Away,Score,Competition\n2026-09-05,Ash,Bay,1-0,Premier\n"
+                             "2026-09-12,Ash,Cob,3-0,League Cup\n");
+  BOOST_TEST_REQUIRE(contents.seasons.size() == 1U);
+  BOOST_TEST(contents.seasons[0].league == "Premier");
+  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'League Cup 2026-27' is a knock-out"));
+}

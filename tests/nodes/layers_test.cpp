@@ -36,6 +36,7 @@ const std::map<std::string, std::set<std::string>> may_know{
   {"csv.h", {"league/files"}},
   {"google/protobuf", {"messages", "actors", "nodes"}},
   {"histedit.h", {"nodes/shell"}},
+  {"libxml/", {"league/files"}},
   {"lmdb.h", {"storage"}},
   {"pugixml.hpp", {"league", "nodes/backup"}},
   {"openssl/", {"nodes/security", "nodes/cluster"}},

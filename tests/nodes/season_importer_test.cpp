@@ -643,3 +643,17 @@ BOOST_AUTO_TEST_CASE(what_people_decided_beside_an_import_stays_theirs_to_take_b
   BOOST_TEST(league.table() == "Ash 9, Bay 6, Cob 3, Dun 0");
   league.undo();
 }
+
+BOOST_AUTO_TEST_CASE(results_without_days_go_to_the_matches_that_the_league_has) {
+  importing_league league;
+  const std::string results = "Ash 2-1 Bay\nBay 0-0 Cob\nCob 1-0 Bay\n";
+  BOOST_TEST(league.import(results, {}, true).report.questions.size() == 1U);
+  league.import(head + "2026-09-05,Ash,Bay,,\n2026-09-12,Bay,Cob,,\n2026-09-19,Cob,Ash,,\n");
+  const auto done = league.import(results);
+  BOOST_TEST(done.report.left_out.at(0).message
+             == "park.csv, line 3: it has a score but no day, and the league has no day for this "
+                "match.");
+  BOOST_TEST(league.matches()
+             == "ash 2-1 bay 2026-09-05; bay 0-0 cob 2026-09-12; cob v ash 2026-09-19; ");
+  BOOST_TEST(league.import(results).is_empty());
+}

@@ -1,0 +1,94 @@
+#include "league/files/calendar_file.hpp"
+
+#include "league/file_text.hpp"
+#include "league/files/match_lines.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string>
+
+namespace touchline::league {
+
+namespace {
+
+// A line that begins with a space goes on the one before.
+std::string take_unfolded(std::string_view& text, std::size_t& lines) {
+  std::string out;
+  for (auto is_first = true; !text.empty(); is_first = false, ++lines) {
+    if (!is_first && text.front() != ' ' && text.front() != '\t')
+      break;
+    const auto line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(text.size(), line.size() + 1));
+    out += line.substr(is_first ? 0 : 1);
+  }
+  return out;
+}
+
+// What follows the first colon outside of quotes, without its escapes.
+std::string property_value(std::string_view line) {
+  std::size_t at = 0;
+  for (auto is_quoted = false; at < line.size() && (is_quoted || line[at] != ':'); ++at)
+    is_quoted = is_quoted != (line[at] == '"');
+  std::string out;
+  for (++at; at < line.size(); ++at) {
+    const auto is_escaped = line[at] == '\\' && at + 1 < line.size();
+    const auto c = line[is_escaped ? ++at : at];
+    out += is_escaped && (c == 'n' || c == 'N') ? ' ' : c;
+  }
+  return out;
+}
+
+// 20260905T140000Z as 20260905 14:00Z. A time with a zone's name is that of the ground.
+std::string day_of_start(const std::string& start) {
+  constexpr std::size_t hour = 9;
+  constexpr std::size_t minute = 11;
+  if (start.size() < minute + 2)
+    return start;
+  return start.substr(0, hour - 1) + ' ' + start.substr(hour, 2) + ':' + start.substr(minute, 2)
+         + (start.ends_with('Z') ? "Z" : "");
+}
+
+void add_event(std::size_t line, std::map<std::string, std::string>& event, text_table& to) {
+  auto match = read_typed_match(event["SUMMARY"]);
+  if (!match) {
+    to.unread.push_back(line);
+    return;
+  }
+  match->day = day_of_start(event["DTSTART"]);
+  match->time.clear();
+  if (event["STATUS"] == "CANCELLED" && match->score.empty())
+    match->score = "postponed";
+  to.rows.push_back(row_of(line, *match, event["LOCATION"]));
+}
+
+} // namespace
+
+bool is_calendar(std::string_view text) noexcept {
+  return trimmed(text).starts_with("BEGIN:VCALENDAR");
+}
+
+text_table read_calendar(std::string_view text) {
+  text_table table{.rows = {typed_headings()}, .unit = "line"};
+  std::map<std::string, std::string> event;
+  std::size_t begun = 0;
+  std::size_t depth = 0; // within an event; its alarms have titles too
+  for (std::size_t lines = 0; !text.empty();) {
+    const auto line = take_unfolded(text, lines);
+    const auto name = line.substr(0, line.find_first_of(";:"));
+    if (depth == 0 && line.starts_with("BEGIN:VEVENT")) {
+      event.clear();
+      begun = lines;
+      depth = 1;
+    } else if (depth > 0 && name == "BEGIN") {
+      ++depth;
+    } else if (depth > 0 && name == "END") {
+      if (--depth == 0)
+        add_event(begun, event, table);
+    } else if (depth == 1) {
+      event[name] = property_value(line);
+    }
+  }
+  return table;
+}
+
+} // namespace touchline::league

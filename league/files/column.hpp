@@ -1,0 +1,37 @@
+#pragma once
+
+#include <cstdint>
+
+namespace touchline::league {
+
+/// What a column of a list of matches can hold.
+enum class column : std::uint8_t {
+  round,
+  date,
+  time,
+  home,
+  away,
+  home_key,
+  away_key,
+  pairing, ///< both teams in one cell
+  score,   ///< both teams' goals in one cell
+  home_goals,
+  away_goals,
+  half_time,
+  home_half_time,
+  away_half_time,
+  award,
+  home_shoot_out,
+  away_shoot_out,
+  play_off,
+  state,
+  ground,
+  reason,
+  season,
+  league,
+  tier,
+  stage,
+  season_rules, ///< of Touchline's own lists, in one of the rows
+};
+
+} // namespace touchline::league

@@ -1,0 +1,16 @@
+#pragma once
+
+// Headings that no list has, read word by word: "home_team_goal_count", "Heure du match".
+
+#include "league/files/column.hpp"
+
+#include <optional>
+#include <string_view>
+
+namespace touchline::league {
+
+/// What a column holds whose heading is made of words for a side, a team, goals, a day, a time or
+/// a ground. Nothing as soon as one word says something else, as in "home_club_id" or "End time".
+std::optional<column> column_of_words(std::string_view heading);
+
+} // namespace touchline::league

@@ -1,0 +1,25 @@
+#pragma once
+
+// What stands between the matches of a list: "Week 1 - 5 September 2026", "Division Two".
+
+#include "league/files/written_day.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace touchline::league {
+
+/// What a heading says of the matches below it.
+struct section_heading {
+  std::string round; ///< a word for a round and its number, as they are written; or empty
+  std::optional<written_day> day;
+  bool is_competition = false; ///< it has a word for a league, a division or a cup
+
+  bool says_something() const noexcept { return !round.empty() || day || is_competition; }
+};
+
+/// @param first_year as for read_written_day()
+section_heading read_section_heading(std::string_view text, int first_year);
+
+} // namespace touchline::league
