@@ -78,7 +78,10 @@ set(league_sources
   files/section_heading.cpp
   files/table_layouts.cpp
   files/web_page.cpp
-  files/xml_archive.cpp)
+  files/xml_archive.cpp
+  timetable/home_days.cpp
+  timetable/recurring_days.cpp
+  timetable/wish_lines.cpp)
 
 touchline_room(league HEADERS standard SOURCES ${league_sources} LINKS tl::expected nlohmann_json::nlohmann_json pugixml::pugixml
   PkgConfig::icu PkgConfig::libzip PkgConfig::libxml2 ${TOUCHLINE_CSV_LIBRARY})

@@ -76,6 +76,10 @@ private:
         }
       return false;
     };
+    for (auto day = wishes_.first - earliest_opening; day < wishes_.first; day += days{1})
+      if (const auto named = named_.find(day); named != named_.end())
+        slots[slot_of(day)].times.push_back(
+          {day, named->second.value_or(wishes_.days.front().kick_off), true});
     for (auto day = wishes_.first; day <= last; day += days{1}) {
       const auto midweek_allowed
         = wishes_.midweek_in.empty()
@@ -89,9 +93,25 @@ private:
         slots[slot_of(day)].times.push_back(
           {day, named->second.value_or(wishes_.days.front().kick_off), true});
     }
+    for (auto day = wishes_.first; day <= last && !wishes_.home_days.empty(); day += days{1})
+      if (const auto slot = slots.find(slot_of(day));
+          slot != slots.end() && open(slot->second) && !closed(day))
+        add_home_day(day, slot->second);
     for (auto& [number, slot] : slots) {
       prefer(slot);
       slots_.push_back(std::move(slot));
+    }
+  }
+
+  /// A club's own weekday makes no round: it is a day more of one that the league has.
+  void add_home_day(calendar_day day, season_slot& slot) const {
+    for (const auto& own : wishes_.home_days) {
+      if (own.weekday != std::chrono::weekday{day})
+        continue;
+      auto time = std::ranges::find(slot.times, day, &playing_time::day);
+      if (time == slot.times.end())
+        time = slot.times.insert(time, {day, slot.times.front().kick_off, true});
+      time->hosts.push_back(own.team);
     }
   }
 
@@ -123,17 +143,18 @@ private:
     return static_cast<std::size_t>(std::count_if(slots_.begin(), slots_.end(), open));
   }
 
-  /// How many teams cannot play in a slot.
-  std::size_t absent(const season_slot& slot) const {
+  /// The teams that cannot play in a slot.
+  std::set<team_number> absent(const season_slot& slot) const {
     std::set<team_number> teams;
     for (const auto& one : wishes_.wishes)
       if (one.kind == wish_kind::closed && one.must
           && std::all_of(slot.times.begin(), slot.times.end(), [&](const playing_time& time) {
-               return std::any_of(one.days.begin(), one.days.end(),
-                                  [&](const day_range& range) { return range.contains(time.day); });
+               return (time.named_only && !time.hosts.empty())
+                      || std::ranges::any_of(one.days,
+                                             [&](auto& x) { return x.contains(time.day); });
              }))
         teams.insert(one.teams.begin(), one.teams.end());
-    return teams.size();
+    return teams;
   }
 
   /// Ends the season when everybody has had the time to play everything, and some more if teams are
@@ -141,14 +162,20 @@ private:
   void shorten(std::uint32_t rounds) {
     std::size_t count = 0;
     std::size_t missed = 0;
+    std::size_t most_missed = 0;
+    std::map<team_number, std::size_t> missed_by;
+    const auto matches_of_team = (wishes_.teams.size() - 1) * wishes_.meetings;
     auto end = slots_.size();
     for (std::size_t at = 0; at < slots_.size(); ++at) {
       if (!open(slots_[at]))
         continue;
       ++count;
-      missed += absent(slots_[at]);
-      // A slot to make up for every three matches that are missed.
-      if (count >= rounds + (missed + 2) / 3) {
+      for (const auto team : absent(slots_[at])) {
+        ++missed;
+        most_missed = std::max(most_missed, ++missed_by[team]);
+      }
+      // A slot to make up for every three matches that are missed, and for each of one team.
+      if (count >= rounds + (missed + 2) / 3 && count >= matches_of_team + most_missed) {
         end = at + 1;
         break;
       }
@@ -191,7 +218,7 @@ private:
                         : 1.0;
     std::vector<double> own(count);
     for (std::size_t at = 0; at < count; ++at)
-      own[at] = open(slots_[at]) ? 0.5 * static_cast<double>(absent(slots_[at]))
+      own[at] = open(slots_[at]) ? 0.5 * static_cast<double>(absent(slots_[at]).size())
                                      + (in_midweek(slots_[at]) ? 10 : 0)
                                  : closed_slot;
     std::vector<std::vector<double>> best(rounds, std::vector<double>(count, never));

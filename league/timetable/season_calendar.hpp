@@ -16,6 +16,10 @@ struct playing_time {
   std::uint32_t kick_off = 0;
   /// Only for matches that wishes put on this day: the league is closed, or does not play on it.
   bool named_only = false;
+  /// And for the home matches of these teams, whose own weekday it is.
+  std::vector<team_number> hosts = {};
+
+  bool is_open_to(team_number host) const { return !named_only || contains(hosts, host); }
 };
 
 /// The times among which a team has one match: a weekend, Friday to Monday, or the days between two

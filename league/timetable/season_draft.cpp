@@ -9,6 +9,7 @@
 #include "league/timetable/contradiction.hpp"
 #include "league/timetable/day_check.hpp"
 #include "league/timetable/first_timetable.hpp"
+#include "league/timetable/home_days.hpp"
 #include "league/timetable/score.hpp"
 #include "league/timetable/season_calendar.hpp"
 #include "league/timetable/shared_grounds.hpp"
@@ -178,7 +179,7 @@ private:
     if (named != nullptr && named->must && named->days.size() == 1)
       return 0;
     // A listed match keeps its day, unless a wish has closed that since.
-    std::uint64_t sum = named != nullptr ? 0 : time.named_only ? impossible : 1;
+    std::uint64_t sum = named != nullptr ? 0 : time.is_open_to(match.home) ? 1 : impossible;
     for (const auto& one : wishes_.wishes) {
       const auto is_wanted = [&](const playing_time& x) { return wants(one, match, x.day); };
       if (keeps_off(one, match, time.day)
@@ -196,9 +197,10 @@ private:
     for (const auto& one : wishes_.wishes)
       if (one.kick_off && wants(one, match, time.day))
         return *one.kick_off;
+    const auto usual = kick_off_at_home(wishes_, match.home, time.day, time.kick_off);
     if (ground == nullptr || (wanted && (named->kind == wish_kind::played || ground->line == 0)))
-      return wanted.value_or(time.kick_off);
-    return free_kick_off(wishes_, *ground, time.day, wanted.value_or(time.kick_off), others);
+      return wanted.value_or(usual);
+    return free_kick_off(wishes_, *ground, time.day, wanted.value_or(usual), others);
   }
 
   /// Gives each match of a slot its day: those with the fewest days first, as long as their grounds

@@ -137,7 +137,8 @@ tl::expected<partial_day, std::string> read_partial(std::string_view text) {
   for (auto word : split(text, " ")) {
     if (word.ends_with('.'))
       word.pop_back();
-    if (word == "of" || word == "the" || word == "on")
+    if (word == "of" || word == "the" || word == "on" || word == "in" || word == "during"
+        || word == "over")
       continue;
     const auto number = digits(without_ending(word));
     if (const auto on = weekday_of(word)) {
@@ -181,8 +182,7 @@ tl::expected<calendar_day, std::string> complete(const partial_day& given, calen
     return tl::unexpected{"\"" + given.text + "\" is no day of the calendar"};
   const calendar_day result{found};
   if (given.on_weekday && weekday{result} != weekday{*given.on_weekday})
-    return tl::unexpected{"\"" + given.text + "\" is wrong: " + day_text(result)
-                          + " is its weekday"};
+    return tl::unexpected{"\"" + given.text + "\" cannot be: that day is " + day_text(result)};
   return result;
 }
 
@@ -201,6 +201,15 @@ std::vector<std::string> listed_days(std::string text, calendar_day start) {
   for (const auto& [name, days] : holidays_from(start))
     replace_all(text, name, date_text(days.first).append("..").append(date_text(days.last)));
   replace_all(text, " inclusive", "");
+  for (auto at = text.find("between "); at != std::string::npos; at = text.find("between ", at + 1))
+    if (const auto second = text.find(" and ", at); second != std::string::npos)
+      text.replace(second, " and "sv.size(), " to ");
+  replace_all(text, "between ", "from ");
+  // A month ends with its last day anyway.
+  for (const auto end : {"the end of "sv, "end of "sv}) {
+    replace_all(text, "to " + std::string{end}, "to ");
+    replace_all(text, "until " + std::string{end}, "until ");
+  }
   replace_all(text, " and ", ",");
   replace_all(text, " & ", ",");
   std::vector<std::string> found;
@@ -219,7 +228,8 @@ std::vector<std::string> listed_days(std::string text, calendar_day start) {
 
 tl::expected<partial_range, std::string> read_range(std::string text) {
   std::string_view open;
-  for (const auto word : {"from "sv, "after "sv, "until "sv, "before "sv})
+  for (const auto word :
+       {"from "sv, "after "sv, "until "sv, "before "sv, "the weekend of "sv, "weekend of "sv})
     if (text.starts_with(word) && open.empty())
       open = word;
   text.erase(0, open.size());
@@ -275,6 +285,12 @@ tl::expected<day_range, std::string> complete(const partial_range& given, calend
     return tl::unexpected{to ? from.error() : to.error()};
   if (*to < *from)
     return tl::unexpected{day_text(*to) + " is before " + day_text(*from)};
+  if (given.open.ends_with("weekend of ")) {
+    const auto friday = *from - (weekday{*from} - std::chrono::Friday);
+    if (*to > friday + 3 * one)
+      return tl::unexpected{day_text(*to) + " is not at that weekend"};
+    return day_range{friday, friday + 3 * one};
+  }
   if (given.open == "from " || given.open == "after ")
     return day_range{given.open == "from " ? *from : *to + one, *to + longest_season};
   if (!given.open.empty())

@@ -2,14 +2,19 @@
 #include "league/timetable/wishes.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <utility>
 
+#include "league/file_text.hpp"
 #include "league/fixture_list.hpp"
 #include "league/team_names.hpp"
+#include "league/timetable/home_days.hpp"
+#include "league/timetable/recurring_days.hpp"
+#include "league/timetable/season_calendar.hpp"
 #include "league/timetable/spoken_dates.hpp"
+#include "league/timetable/wish_lines.hpp"
 
 namespace touchline::timetable {
 
@@ -27,106 +32,6 @@ Value checked(tl::expected<Value, std::string> result) {
   if (!result)
     throw refusal{result.error()};
   return std::move(*result);
-}
-
-enum class key {
-  league,
-  teams,
-  days,
-  midweek,
-  first,
-  last,
-  meetings,
-  closed,
-  not_at_home,
-  at_home,
-  away,
-  match,
-  in_turn,
-  ground,
-  return_match,
-  in_a_row,
-  breaks,
-  played,
-  listed,
-};
-
-struct key_name {
-  std::string_view name;
-  key meaning;
-};
-
-constexpr std::array key_names{
-  key_name{"league", key::league},
-  key_name{"division", key::league},
-  key_name{"teams", key::teams},
-  key_name{"team", key::teams},
-  key_name{"clubs", key::teams},
-  key_name{"club", key::teams},
-  key_name{"days", key::days},
-  key_name{"day", key::days},
-  key_name{"midweek", key::midweek},
-  key_name{"from", key::first},
-  key_name{"start", key::first},
-  key_name{"first day", key::first},
-  key_name{"until", key::last},
-  key_name{"end", key::last},
-  key_name{"last day", key::last},
-  key_name{"meetings", key::meetings},
-  key_name{"meet", key::meetings},
-  key_name{"closed", key::closed},
-  key_name{"no matches", key::closed},
-  key_name{"winter break", key::closed},
-  key_name{"unavailable", key::closed},
-  key_name{"christmas break", key::closed},
-  key_name{"bank holidays", key::closed},
-  key_name{"break", key::closed},
-  key_name{"holiday", key::closed},
-  key_name{"holidays", key::closed},
-  key_name{"public holidays", key::closed},
-  key_name{"not at home", key::not_at_home},
-  key_name{"no home match", key::not_at_home},
-  key_name{"at home", key::at_home},
-  key_name{"away", key::away},
-  key_name{"match", key::match},
-  key_name{"fixed", key::match},
-  key_name{"in turn", key::in_turn},
-  key_name{"not both at home", key::in_turn},
-  key_name{"ground", key::ground},
-  key_name{"return match", key::return_match},
-  key_name{"in a row", key::in_a_row},
-  key_name{"running", key::in_a_row},
-  key_name{"breaks", key::breaks},
-  key_name{"played", key::played},
-  key_name{"listed", key::listed},
-};
-
-struct entry {
-  std::uint32_t line = 0;
-  std::string text;
-  key meaning = key::league;
-  /// As `plain` makes it, but for names.
-  std::string value;
-  bool must = true;
-  std::optional<std::uint32_t> weight;
-};
-
-std::string trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(" \t\r\n");
-  const auto last = text.find_last_not_of(" \t\r\n");
-  return first == std::string_view::npos ? std::string{}
-                                         : std::string{text.substr(first, last - first + 1)};
-}
-
-std::vector<std::string> items(std::string_view text) {
-  std::vector<std::string> found;
-  while (!text.empty()) {
-    const auto end = std::min(text.find_first_of(",;"), text.size());
-    if (auto item = trimmed(text.substr(0, end)); !item.empty())
-      found.push_back(std::move(item));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return found;
 }
 
 std::string joined(const std::vector<std::string>& names, std::size_t most) {
@@ -164,10 +69,13 @@ public:
       const auto end = std::min(text.find('\n'), text.size());
       if (++number > most_wish_lines)
         throw refusal{"there are more than " + std::to_string(most_wish_lines) + " lines"};
-      in_line(number, [&] { read_line(number, text.substr(0, end)); });
+      in_line(number, [&] {
+        for (auto& one : checked(read_wish_line(number, text.substr(0, end))))
+          entries_.push_back(std::move(one));
+      });
       text.remove_prefix(std::min(end + 1, text.size()));
     }
-    if (std::ranges::any_of(entries_, [](auto& one) { return one.meaning == key::teams; }))
+    if (std::ranges::any_of(entries_, [](auto& one) { return one.meaning == wish_key::teams; }))
       found_.teams.clear();
     each(&wish_reader::read_frame);
     if (found_.teams.size() < league::min_league_teams || found_.teams.size() > most_teams)
@@ -188,6 +96,8 @@ public:
     each(&wish_reader::read_wish);
     close_full_grounds(found_);
     add_usual_wishes();
+    give_rounds_their_days();
+    keep_to_home_days(found_);
     return std::move(found_);
   }
 
@@ -200,104 +110,26 @@ private:
     }
   }
 
-  void each(void (wish_reader::*part_of_reading)(const entry&)) {
+  void each(void (wish_reader::*part_of_reading)(const wish_line&)) {
     for (const auto& one : entries_)
-      in_line(one.line, [&] { (this->*part_of_reading)(one); });
-  }
-
-  // -- lines --------------------------------------------------------------------------------------
-
-  void read_line(std::uint32_t number, std::string_view line) {
-    // "Pitch #2" is a name.
-    auto comment = line.find(" #");
-    while (comment != std::string_view::npos
-           && line.find_first_of("0123456789", comment) == comment + 2)
-      comment = line.find(" #", comment + 1);
-    auto text = trimmed(line.substr(0, comment));
-    if (std::ranges::any_of(text, [](unsigned char x) { return x < ' ' && x != '\t'; }))
-      throw refusal{"it has a control character; save the wishes as plain text"};
-    if (text.starts_with("- ") || text.starts_with("* "))
-      text = trimmed(std::string_view{text}.substr(2));
-    if (text.empty() || text.starts_with('#'))
-      return;
-    entry made;
-    made.line = number;
-    made.text = text;
-    const auto colon = text.find(':');
-    if (colon != std::string::npos) {
-      const auto name = plain(std::string_view{text}.substr(0, colon));
-      const auto* known = std::find_if(key_names.begin(), key_names.end(),
-                                       [&](const key_name& one) { return one.name == name; });
-      if (known != key_names.end()) {
-        made.meaning = known->meaning;
-        made.value = trimmed(std::string_view{text}.substr(colon + 1));
-        read_strength(made);
-        entries_.push_back(std::move(made));
-        return;
+      try {
+        in_line(one.line, [&] { (this->*part_of_reading)(one); });
+      } catch (refusal& refused) {
+        if (one.value.ends_with(')') && one.meaning != wish_key::ground)
+          refused.reason += ", and put a remark behind a #";
+        throw;
       }
-    }
-    for (const auto& phrase : items(text))
-      read_phrase(made, phrase);
-  }
-
-  /// "twelve clubs, Saturdays at three, from 5 September, until 8 May".
-  void read_phrase(entry made, const std::string& phrase) {
-    const auto spoken = plain(phrase);
-    made.value = phrase;
-    if (spoken.starts_with("from ") || spoken.starts_with("until ")) {
-      made.meaning = spoken.starts_with("from ") ? key::first : key::last;
-      made.value = phrase.substr(phrase.find(' ') + 1);
-    } else if (spoken.ends_with(" clubs") || spoken.ends_with(" teams")) {
-      made.meaning = key::teams;
-    } else if (read_playing_days(phrase)) {
-      made.meaning = key::days;
-    } else if (spoken.find("twice") != std::string::npos || spoken.ends_with(" times")
-               || spoken.find("once") != std::string::npos) {
-      made.meaning = key::meetings;
-    } else {
-      throw refusal{"\"" + phrase
-                    + "\" is not understood; a wish begins with what it is about, as "
-                      "in \"closed: Ashby Town on 10 October\""};
-    }
-    entries_.push_back(std::move(made));
-  }
-
-  /// "(must)", "(if possible)" or "(weight 5)" at the end.
-  static void read_strength(entry& made) {
-    constexpr std::uint32_t usual = 10;
-    constexpr std::uint32_t heaviest = 1000;
-    const auto open = made.value.rfind('(');
-    if (open == std::string::npos || !made.value.ends_with(')'))
-      return;
-    const auto inside
-      = plain(std::string_view{made.value}.substr(open + 1, made.value.size() - open - 2));
-    if (inside == "must") {
-      made.must = true;
-    } else if (inside == "if possible") {
-      made.must = false;
-      made.weight = usual;
-    } else if (inside.starts_with("weight")) {
-      const auto weight = read_number(trimmed(std::string_view{inside}.substr("weight"sv.size())));
-      if (!weight || *weight < 1 || *weight > heaviest)
-        throw refusal{"a weight is a number from 1 to " + std::to_string(heaviest)
-                      + ", as in \"(weight 5)\""};
-      made.must = false;
-      made.weight = weight;
-    } else {
-      return;
-    }
-    made.value = trimmed(std::string_view{made.value}.substr(0, open));
   }
 
   // -- the season ---------------------------------------------------------------------------------
 
-  void read_frame(const entry& one) {
-    if (one.meaning == key::league)
+  void read_frame(const wish_line& one) {
+    if (one.meaning == wish_key::league)
       found_.league = one.value;
-    else if (one.meaning == key::teams)
+    else if (one.meaning == wish_key::teams)
       add_teams(one.value);
-    else if (one.meaning == key::first)
-      first_ = checked(read_days(one.value, today_)).front().first;
+    else if (one.meaning == wish_key::first)
+      first_ = checked(read_recurring_days(one.value, today_)).front().first;
   }
 
   void add_teams(const std::string& value) {
@@ -312,7 +144,7 @@ private:
         found_.teams.push_back("Team " + std::to_string(team));
       return;
     }
-    for (const auto& name : items(value)) {
+    for (const auto& name : listed_items(value)) {
       const auto same = [&](const std::string& other) { return plain(other) == plain(name); };
       if (std::any_of(found_.teams.begin(), found_.teams.end(), same))
         throw refusal{"the team " + name + " is named twice"};
@@ -320,29 +152,34 @@ private:
     }
   }
 
-  void read_season(const entry& one) {
-    if (one.meaning == key::days) {
+  void read_season(const wish_line& one) {
+    if (one.meaning == wish_key::days) {
       const auto days = checked(read_playing_days(one.value));
       if (!days_given_)
         found_.days.clear();
       days_given_ = true;
       found_.days.insert(found_.days.end(), days.begin(), days.end());
-    } else if (one.meaning == key::midweek) {
+    } else if (one.meaning == wish_key::midweek) {
       read_midweek(one);
-    } else if (one.meaning == key::last) {
-      found_.last = checked(read_days(one.value, found_.first)).back().last;
+    } else if (one.meaning == wish_key::last) {
+      const auto spoken = plain(one.value);
+      const auto is_end = spoken.starts_with("end of ") || spoken.starts_with("the end of ");
+      found_.last = checked(read_recurring_days(is_end ? "until " + spoken : spoken, found_.first))
+                      .back()
+                      .last;
       if (*found_.last < found_.first)
         throw refusal{"the season ends on " + day_text(*found_.last) + ", before it begins on "
                       + day_text(found_.first)};
-    } else if (one.meaning == key::meetings) {
-      found_.meetings = number_within(plain(one.value), "meetings: 2");
+    } else if (one.meaning == wish_key::meetings) {
+      found_.meetings
+        = plain(one.value) == "home and away" ? 2 : number_within(plain(one.value), "meetings: 2");
       if (found_.meetings < 1 || found_.meetings > most_meetings)
         throw refusal{"teams meet 1 to " + std::to_string(most_meetings) + " times"};
     }
   }
 
   /// "Wednesday 18:30 in 7 April to 31 May".
-  void read_midweek(const entry& one) {
+  void read_midweek(const wish_line& one) {
     const auto value = plain(one.value);
     const auto within = value.find(" in ");
     const auto days = checked(read_playing_days(value.substr(0, within)));
@@ -374,7 +211,7 @@ private:
     for (auto at = text.find(" and "); at != std::string::npos; at = text.find(" and ", at + 1))
       text.replace(at, " and "sv.size(), ", ");
     std::vector<team_number> found;
-    for (const auto& name : items(text))
+    for (const auto& name : listed_items(text))
       if (const auto team = team_named(name))
         found.push_back(*team);
       else
@@ -404,7 +241,7 @@ private:
     return {};
   }
 
-  wish made_of(const entry& one, wish_kind kind) const {
+  wish made_of(const wish_line& one, wish_kind kind) const {
     wish made;
     made.kind = kind;
     made.line = one.line;
@@ -428,11 +265,12 @@ private:
   /// Parts who is meant from the days. Words such as "until" belong to the days.
   static bool part_days(const std::string& value,
                         const std::function<bool(const std::string&, const std::string&)>& fits) {
-    for (const auto between : {" from "sv, " until "sv, " before "sv, " after "sv})
+    for (const auto between : {" from "sv, " until "sv, " before "sv, " after "sv, " between "sv})
       if (part(value, between,
                [&](auto& who, auto& days) { return fits(who, std::string{between} + days); }))
         return true;
-    return part(value, " on ", fits) || part(value, " in ", fits) || part(value, " at ", fits);
+    return part(value, " on ", fits) || part(value, " in ", fits) || part(value, " at ", fits)
+           || part(value, " during ", fits) || part(value, " over ", fits);
   }
 
   /// Takes "12:30", "at 3pm" or "at three" off the end.
@@ -451,51 +289,65 @@ private:
     throw refusal{"\"" + time + "\" is no kick-off time; write it like 15:00"};
   }
 
-  void read_ground(const entry& one) {
-    if (one.meaning == key::ground)
+  void read_ground(const wish_line& one) {
+    if (one.meaning == wish_key::ground)
       add_ground(made_of(one, wish_kind::ground), one.value);
   }
 
-  void check_ground(const entry& one) {
+  void check_ground(const wish_line& one) {
     for (const auto& x : found_.wishes)
       if (x.kind == wish_kind::ground && x.line == one.line && x.teams.empty())
         throw refusal{"no team is known to play at " + x.ground + "; name its teams, as in \""
                       + x.ground + " = " + joined({found_.teams[0], found_.teams[1]}, 2) + "\""};
   }
 
-  void read_wish(const entry& one) {
+  void read_wish(const wish_line& one) {
     switch (one.meaning) {
-      case key::closed:
+      case wish_key::closed:
         return add_days(made_of(one, wish_kind::closed), one.value, true);
-      case key::not_at_home:
+      case wish_key::not_at_home:
         return add_days(made_of(one, wish_kind::not_at_home), one.value, false);
-      case key::at_home:
-        return add_days(made_of(one, wish_kind::at_home), one.value, false);
-      case key::away:
+      case wish_key::at_home:
+        if (!add_home_day(one))
+          add_days(made_of(one, wish_kind::at_home), one.value, false);
+        return;
+      case wish_key::home_day:
+        if (!add_home_day(one))
+          throw refusal{"\"" + one.value + "\" should name a team and one weekday, as in \""
+                        + found_.teams[0] + " on Sunday 14:00\""};
+        return;
+      case wish_key::kick_off:
+        return add_kick_off(one.value);
+      case wish_key::derby:
+        return add_derby(one);
+      case wish_key::away:
         return add_days(made_of(one, wish_kind::away), one.value, false);
-      case key::match:
+      case wish_key::match:
         return add_match(made_of(one, wish_kind::match_on), one.value);
-      case key::played:
+      case wish_key::played:
         return add_match(made_of(one, wish_kind::played), one.value);
-      case key::listed: {
+      case wish_key::listed: {
         auto made = made_of(one, wish_kind::listed);
         made.must = false;
         made.weight = one.weight.value_or(usual_of_list);
         return add_match(std::move(made), one.value);
       }
-      case key::in_turn: {
-        auto made = made_of(one, wish_kind::in_turn);
+      case wish_key::in_turn:
+      case wish_key::together: {
+        const auto is_in_turn = one.meaning == wish_key::in_turn;
+        auto made = made_of(one, is_in_turn ? wish_kind::in_turn : wish_kind::together);
         made.teams = some_teams(one.value);
         if (made.teams.size() < 2)
-          throw refusal{"it takes two teams to be at home in turn"};
+          throw refusal{std::string{"it takes two teams to be at home "}
+                        + (is_in_turn ? "in turn" : "together")};
         return add(std::move(made));
       }
-      case key::return_match:
+      case wish_key::return_match:
         return add_number(made_of(one, wish_kind::return_match), one.value,
                           "return match: after 5 rounds");
-      case key::in_a_row:
+      case wish_key::in_a_row:
         return add_number(made_of(one, wish_kind::in_a_row), one.value, "in a row: 2");
-      case key::breaks:
+      case wish_key::breaks:
         return add_number(made_of(one, wish_kind::breaks), one.value, "breaks: 20");
       default:
         return;
@@ -523,7 +375,7 @@ private:
       } else {
         made.teams = *teams;
       }
-      made.days = checked(read_days(days, found_.first));
+      take_days(made, days);
       return true;
     };
     if (part_days(value, of_somebody))
@@ -533,8 +385,117 @@ private:
                     + (league_too ? " or a ground" : std::string{})
                     + " of the league and days, as in \"" + joined({found_.teams.front()}, 1)
                     + " on 10 October\""};
-    made.days = checked(read_days(value, found_.first));
+    take_days(made, value);
     add(std::move(made));
+  }
+
+  /// For the wish that is added next. Rounds get their days when the calendar is known.
+  void take_days(wish& made, const std::string& text) {
+    const auto is_wanted = made.kind != wish_kind::closed && made.kind != wish_kind::not_at_home
+                           && made.kind != wish_kind::match_not_on;
+    if (const auto rounds = read_rounds(text); rounds && made.kind != wish_kind::closed
+                                               && made.kind != wish_kind::played
+                                               && made.kind != wish_kind::listed) {
+      rounds_of_wish_[found_.wishes.size()] = *rounds;
+      return;
+    }
+    const auto start
+      = found_.first - (made.kind == wish_kind::match_on ? earliest_opening : std::chrono::days{});
+    made.days = checked(read_recurring_days(text, start));
+    if (is_wanted && made.days.size() > 1 && !read_days(text, start))
+      throw refusal{"\"" + text + "\" are many days; name one, or say which will not do"};
+  }
+
+  void give_rounds_their_days() {
+    if (rounds_of_wish_.empty())
+      return;
+    auto slots = plan_calendar(found_);
+    // The draft says what the calendar lacks.
+    if (!slots)
+      return;
+    std::erase_if(*slots, [](const season_slot& slot) { return slot.spare; });
+    for (const auto& [number, rounds] : rounds_of_wish_)
+      for (const auto round : rounds) {
+        auto& one = found_.wishes[number];
+        if (std::cmp_greater(round, slots->size()))
+          throw refusal{"line " + std::to_string(one.line) + ": the season has "
+                        + std::to_string(slots->size()) + " rounds"};
+        const auto& slot
+          = round < 0 ? slots->back() : (*slots)[static_cast<std::size_t>(round) - 1];
+        const auto [first, last] = std::ranges::minmax(slot.times, {}, &playing_time::day);
+        one.days.push_back({first.day, last.day});
+      }
+  }
+
+  /// "Denholme on Sundays 14:00".
+  bool add_home_day(const wish_line& one) {
+    return part(one.value, " on ", [&](const std::string& who, const std::string& when) {
+      const auto teams = teams_named(who);
+      const auto days = read_playing_days(when);
+      // "Saturday 10" could be a day of the month.
+      const auto is_weekly
+        = one.meaning == wish_key::home_day || when.substr(0, when.find(' ')).ends_with("days");
+      if (!teams || !days || days->size() != 1 || !is_weekly)
+        return false;
+      const auto day = days->front();
+      const auto is_beside = [&](const playing_day& x) {
+        return is_at_weekend(x.weekday) == is_at_weekend(day.weekday);
+      };
+      if (std::ranges::none_of(found_.days, is_beside)
+          && std::ranges::none_of(found_.midweek, is_beside))
+        throw refusal{"the league has no rounds in that part of the week; add a line such as "
+                      "\"midweek: Wednesday 19:30\""};
+      const auto has_time = when.find(' ') != std::string::npos;
+      for (const auto team : *teams) {
+        found_.home_days.push_back({team, day.weekday,
+                                    has_time ? std::optional{day.kick_off} : std::nullopt,
+                                    found_.wishes.size()});
+        auto made = made_of(one, wish_kind::not_at_home);
+        made.teams = {team};
+        add(std::move(made));
+      }
+      return true;
+    });
+  }
+
+  /// "14:00 from November to January", "Denholme 14:30".
+  void add_kick_off(const std::string& value) {
+    const auto spoken = plain(value);
+    for (const auto word : league::pieces_of(spoken, " ")) {
+      const auto time = league::whole_number(word) || !league::is_digit(word.front())
+                          ? std::nullopt
+                          : read_time(word);
+      if (!time)
+        continue;
+      const auto at = static_cast<std::size_t>(word.data() - spoken.data());
+      auto who = ' ' + spoken.substr(0, at);
+      if (who.ends_with(" at "))
+        who.resize(who.size() - "at "sv.size());
+      auto& made = found_.kick_offs.emplace_back();
+      made.kick_off = *time;
+      if (!stripped(who).empty())
+        made.hosts = some_teams(stripped(who));
+      if (const auto days = stripped(spoken.substr(at + word.size())); !days.empty())
+        made.days = checked(read_recurring_days(days, found_.first));
+      return;
+    }
+    throw refusal{"\"" + value
+                  + "\" has no time; write it like \"kick-off: 14:00 from November to "
+                    "January\" or \"kick-off: "
+                  + found_.teams[0] + " 14:00\""};
+  }
+
+  /// Where a derby must not be, it must not be at either ground.
+  void add_derby(const wish_line& one) {
+    add_match(made_of(one, wish_kind::match_on), one.value);
+    auto other = found_.wishes.back();
+    if (other.kind != wish_kind::match_not_on)
+      return;
+    std::swap(other.match.home, other.match.away);
+    if (const auto rounds = rounds_of_wish_.find(found_.wishes.size() - 1);
+        rounds != rounds_of_wish_.end())
+      rounds_of_wish_.emplace(found_.wishes.size(), rounds->second);
+    add(std::move(other));
   }
 
   bool read_pairing(wish& made, const std::string& text) const {
@@ -557,14 +518,14 @@ private:
         return false;
       auto days = when;
       made.kick_off = take_kick_off(days);
-      made.days = checked(read_days(days, found_.first));
+      take_days(made, days);
       return true;
     };
+    const auto kind = std::exchange(made.kind, wish_kind::match_not_on);
     if (part(value, " not ",
-             [&](auto& match, auto& days) { return part_days(match + ' ' + days, with); })) {
-      made.kind = wish_kind::match_not_on;
+             [&](auto& match, auto& days) { return part_days(match + ' ' + days, with); }))
       return add(std::move(made));
-    }
+    made.kind = kind;
     if (part_days(value, with))
       return add(std::move(made));
     throw refusal{"\"" + value + "\" should name two teams of the league and a day, as in \""
@@ -578,15 +539,15 @@ private:
       made.number = number_within(
         plain(std::string_view{value}.substr(open + 1, value.size() - open - 2)), "(2 a day)");
       made.has_pitches = plain(value.substr(open)).find("pitch") != std::string::npos;
-      value = trimmed(std::string_view{value}.substr(0, open));
+      value = stripped(std::string_view{value}.substr(0, open));
     }
     const auto equals = value.find('=');
     if (equals == 0 || value.empty() || made.number == 0)
       throw refusal{"a ground has a name, its teams and how many matches it takes in a day, as in "
                     "\"Recreation Ground = Ashby Town, Barton Rovers (1 a day)\""};
-    made.ground = trimmed(std::string_view{value}.substr(0, equals));
+    made.ground = stripped(std::string_view{value}.substr(0, equals));
     if (equals != std::string::npos)
-      made.teams = some_teams(trimmed(std::string_view{value}.substr(equals + 1)));
+      made.teams = some_teams(stripped(std::string_view{value}.substr(equals + 1)));
     wish* same = nullptr;
     for (auto& other : found_.wishes) {
       const auto is_there = [&](team_number team) { return contains(other.teams, team); };
@@ -643,7 +604,8 @@ private:
   static constexpr std::uint32_t usual_of_list = 30;
 
   calendar_day today_;
-  std::vector<entry> entries_;
+  std::vector<wish_line> entries_;
+  std::map<std::size_t, std::vector<int>> rounds_of_wish_;
   std::optional<calendar_day> first_;
   bool days_given_ = false;
   season_wishes found_;

@@ -63,10 +63,11 @@ private:
   }
 
   /// The slots that have no day left when those of a wish are gone.
-  std::vector<slot_number> slots_closed_by(const wish& one) const {
+  std::vector<slot_number> slots_closed_by(const wish& one,
+                                           std::optional<team_number> host = {}) const {
     return slots_where([&](const season_slot& slot) {
       return std::all_of(slot.times.begin(), slot.times.end(), [&](const playing_time& time) {
-        return time.named_only || within(one, time.day);
+        return (host ? !time.is_open_to(*host) : time.named_only) || within(one, time.day);
       });
     });
   }
@@ -83,7 +84,7 @@ private:
       case wish_kind::closed:
         return write_closing(one);
       case wish_kind::not_at_home:
-        return forbid(one, one.teams, venue::home, slots_closed_by(one));
+        return write_not_at_home(one);
       case wish_kind::at_home:
         return write_venue(one, venue::home);
       case wish_kind::away:
@@ -95,6 +96,8 @@ private:
         return write_match(one);
       case wish_kind::in_turn:
         return write_in_turn(one);
+      case wish_kind::together:
+        return write_together(one);
       case wish_kind::ground:
         return write_ground(one);
       case wish_kind::return_match: {
@@ -138,6 +141,17 @@ private:
     // already; a league that would rather not play is a wish like others.
     if (!one.teams.empty() || !one.must)
       forbid(one, one.teams.empty() ? everybody_ : one.teams, venue::either, slots_closed_by(one));
+  }
+
+  /// A team with a weekday of its own has days that the others have not.
+  void write_not_at_home(const wish& one) {
+    std::vector<team_number> others;
+    for (const auto team : one.teams)
+      if (std::ranges::count(wishes_.home_days, team, &home_day::team) > 0)
+        forbid(one, {team}, venue::home, slots_closed_by(one, team));
+      else
+        others.push_back(team);
+    forbid(one, others, venue::home, slots_closed_by(one));
   }
 
   /// On a single day there is a match at this venue; over many days there is none at the other.
@@ -200,6 +214,21 @@ private:
       limit(one, slot, matches, 1);
   }
 
+  /// One's home matches and another's away matches exclude each other; their own is both.
+  void write_together(const wish& one) {
+    for (const auto host : one.teams)
+      for (const auto guest : one.teams) {
+        if (guest == host)
+          continue;
+        auto matches = home_matches({host});
+        for (const auto other : everybody_)
+          if (other != host && other != guest)
+            matches.push_back({other, guest});
+        for (std::size_t slot = 0; slot < slots_.size(); ++slot)
+          limit(one, slot, matches, 1);
+      }
+  }
+
   /// A ground takes so many matches on each day. On a weekend with several days the matches that
   /// have only one of them are counted as well: that is enough for two days (Hall's theorem).
   void write_ground(const wish& one) {
@@ -256,7 +285,7 @@ private:
       const auto* named = wish_naming(wishes_, match, time.day);
       if (named != nullptr && named->must && named->days.size() == 1)
         return std::uint64_t{1} << at;
-      if ((named != nullptr || !time.named_only)
+      if ((named != nullptr || time.is_open_to(match.home))
           && std::ranges::none_of(wishes_.wishes, [&](const wish& one) {
                return one.must && keeps_off(one, match, time.day);
              }))
@@ -336,16 +365,15 @@ private:
 } // namespace
 
 bool keeps_off(const wish& one, pairing match, calendar_day day) {
-  if (!within(one, day))
-    return false;
   switch (one.kind) {
     case wish_kind::closed:
-      return one.teams.empty() || contains(one.teams, match.home)
-             || contains(one.teams, match.away);
+      return (one.teams.empty() || contains(one.teams, match.home)
+              || contains(one.teams, match.away))
+             && within(one, day);
     case wish_kind::not_at_home:
-      return contains(one.teams, match.home);
+      return contains(one.teams, match.home) && within(one, day);
     case wish_kind::match_not_on:
-      return one.match == match;
+      return one.match == match && within(one, day);
     default:
       return false;
   }

@@ -19,6 +19,9 @@ using calendar_day = std::chrono::sys_days;
 /// A season without a last day ends before this.
 inline constexpr std::chrono::days longest_season{700};
 
+/// An opening match may be so long before the first day.
+inline constexpr std::chrono::days earliest_opening{7};
+
 /// Days from the first to the last, both included.
 struct day_range {
   calendar_day first;
@@ -33,6 +36,21 @@ struct day_range {
 struct playing_day {
   std::chrono::weekday weekday;
   std::uint32_t kick_off = 0;
+};
+
+/// Another kick-off than that of the weekday.
+struct kick_off_rule {
+  std::vector<team_number> hosts; ///< all when there are none
+  std::vector<day_range> days;    ///< the whole season when there are none
+  std::uint32_t kick_off = 0;
+};
+
+/// The weekday on which a team is at home, whichever the league has in that part of the week.
+struct home_day {
+  team_number team = 0;
+  std::chrono::weekday weekday;
+  std::optional<std::uint32_t> kick_off;
+  std::size_t wish = 0; ///< the place of the wish that keeps it off the other days
 };
 
 /// A match of another division on a ground.
@@ -82,6 +100,8 @@ enum class wish_kind : std::uint8_t {
   match_not_on,
   /// Only one of `teams` is at home at a time.
   in_turn,
+  /// None of `teams` is away while another is at home, unless they meet.
+  together,
   /// At most `number` matches a day at `ground`, which `teams` share.
   ground,
   /// At least `number` rounds between two meetings.
@@ -127,6 +147,8 @@ struct season_wishes {
   /// Days in the week that are used when the others do not suffice, within `midweek_in` if given.
   std::vector<playing_day> midweek;
   std::vector<day_range> midweek_in;
+  std::vector<kick_off_rule> kick_offs;
+  std::vector<home_day> home_days;
   std::uint32_t meetings = 2;
   calendar_day first;
   /// As soon as everything is played when there is none.

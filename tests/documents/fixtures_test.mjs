@@ -9,7 +9,7 @@ const examples = [
   ...read('docs/fixtures.md').matchAll(/^```wishes\n(.*?)^```$.*?^```text\n(.*?)^```$/gms)
 ];
 
-test('there are three examples', () => assert.equal(examples.length, 3));
+test('there are four examples', () => assert.equal(examples.length, 4));
 
 for (const [, wishes, expected] of examples)
   test(`"${wishes.split('\n')[0]}" gives what the page says`, () => {

@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(days_are_read_as_people_write_them) {
   BOOST_TEST(days_of("20 December \xe2\x80\x93 9 January") == texts{"2026-12-20 to 2027-01-09"});
   BOOST_TEST(days_of("3 May") == texts{"2027-05-03"});
   BOOST_TEST(days_of("Sunday 5 September 2026")
-             == texts{"\"sunday 5 september 2026\" is wrong: Sat 5 September 2026 is its weekday"});
+             == texts{"\"sunday 5 september 2026\" cannot be: that day is Sat 5 September 2026"});
   BOOST_TEST(days_of("31 September") == texts{"\"31 september\" is no day of the calendar"});
   BOOST_TEST(days_of("soon")
              == texts{"\"soon\" is no day; write it like 5 September 2026 or 2026-09-05"});
