@@ -140,6 +140,11 @@ test('a league is made of a few answers, on a phone', async () => {
   await page.fill('input[name=wish-date]', '2026-09-12');
   await page.click('text=Add this wish');
   await page.waitForSelector('.wish-list >> text=not at home: Ash Rovers on 12 September 2026');
+  // The last wish is filled in, and nobody thinks of adding it.
+  await page.selectOption('select[name=wish-kind]', 'kickOff');
+  await page.fill('input[name=wish-time]', '14:00');
+  await page.fill('input[name=wish-date]', '2026-11-01');
+  await page.fill('input[name=wish-last]', '2027-01-31');
   await checkPage(page, 'office-new-full-phone', { whole: true });
   await page.click('button[type=submit]');
   await page.waitForSelector('.draft-round');
@@ -164,7 +169,7 @@ test('a league is made of a few answers, on a phone', async () => {
   season = '2026-27';
   const made = await fixtures();
   assert.equal(made.length, 56);
-  assert.ok(made.every(x => x.time === '15:00'));
+  assert.ok(made.every(x => x.time === (x.date < '2026-11' ? '15:00' : '14:00')));
   assert.deepEqual([...new Set(made.map(x => x.date))], days);
   const table = await eventually(async () => {
     const found = await read('table');
@@ -435,6 +440,52 @@ test('matches that were called off get new days, and the rest stays', async () =
   await eventually(async () => (await fixtures()).every(x => x.date), 'every match has a day');
   const moved = (await fixtures()).filter((x, i) => x.date !== before[i].date);
   assert.equal(moved.length, 2);
+  await page.context().close();
+});
+
+test('results are pasted from a chat, with or without their day', async () => {
+  const page = await signedIn({ viewport: sizes.phone });
+  const { teams, fixtures: all } = await read('fixtures');
+  const name = key => teams.find(x => x.team === key).name;
+  const [one, two] = all.filter(x => !x.score);
+  const day = new Date(two.date).toLocaleDateString('en-GB', {
+    day: 'numeric',
+    month: 'long',
+    timeZone: 'UTC'
+  });
+  await go(page, ofLeague('office'));
+  await page.click('text=Paste results');
+  await page.fill(
+    'textarea[name=pasted]',
+    `Evening all!\n${name(one.home)} 4-2 ${name(one.away)}\n` +
+      `${day}\n${name(two.home)} 0 - 3 ${name(two.away)}\n`
+  );
+  await page.click('text=Read them');
+  await page.waitForSelector('.import-plan >> text=2 new results');
+  await checkPage(page, 'office-pasted-phone');
+  await page.click('text=Take it over');
+  await page.waitForSelector('text=Look at the table');
+  const now = await fixtures();
+  assert.deepEqual(
+    [one, two].map(x => now[x.number - 1]).map(x => [x.date, x.score.home, x.score.away]),
+    [
+      [one.date, 4, 2],
+      [two.date, 0, 3]
+    ]
+  );
+  await page.context().close();
+});
+
+test('nothing in the top bar covers anything else, however wide the window is', async () => {
+  const page = await signedIn();
+  await go(page, ofLeague('office'));
+  for (const width of [870, 1024, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    const cramped = await page.$$eval('.top-row, .top-row > *', all =>
+      all.filter(x => x.scrollWidth > x.clientWidth).map(x => x.className)
+    );
+    assert.deepEqual(cramped, [], `at ${width} pixels`);
+  }
   await page.context().close();
 });
 

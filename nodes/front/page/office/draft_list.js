@@ -5,6 +5,7 @@ import { roundsOf } from '../match_list.js';
 import { icon, notice } from '../pieces.js';
 import { day } from '../words.js';
 import { texts } from './texts.js';
+import { usualTime } from './weeks.js';
 
 /**
  * @typedef {{home: string, away: string, date: string, time: string}} Match
@@ -65,7 +66,7 @@ export function draftReport({ playable, unmet, contradiction, list }) {
 }
 
 /** One round: its day, and its matches, of which each can be turned round. */
-const draftRound = (round, names, change, turn) =>
+const draftRound = (round, names, usual, change, turn) =>
   section(
     { class: 'card draft-round', key: round.name, 'aria-label': round.name },
     div(
@@ -91,7 +92,8 @@ const draftRound = (round, names, change, turn) =>
             names.get(x.home),
             ' – ',
             names.get(x.away),
-            x.date !== round.date && span({ class: 'quiet' }, ' ', day(x.date))
+            x.date !== round.date && span({ class: 'quiet' }, ' ', day(x.date)),
+            x.time !== usual && span({ class: 'quiet' }, ' ', x.time)
           ),
           button(
             {
@@ -110,12 +112,14 @@ const draftRound = (round, names, change, turn) =>
 /** Properties: `rounds`, `teams` with keys and names, `change` gets the rounds as they are to be. */
 export function DraftList({ rounds, teams, change }) {
   const names = new Map(teams.map(x => [x.team, x.name]));
+  const usual = usualTime(rounds.flatMap(x => x.matches), '');
   return div(
     { class: 'draft' },
     ...rounds.map((round, i) =>
       draftRound(
         round,
         names,
+        usual,
         changed => change(rounds.map((x, at) => (at === i ? changed : x))),
         match => change(turned(rounds, match))
       )

@@ -17,6 +17,7 @@ import {
   span,
   strong,
   summary,
+  textarea,
   ul
 } from '../elements.js';
 import { headers } from '../account.js';
@@ -171,6 +172,33 @@ export class ImportBox extends Component {
     );
   }
 
+  /** Only into a season that there is: such lines name no league. */
+  pasteForm() {
+    const onSubmit = event => {
+      event.preventDefault();
+      const text = new FormData(event.currentTarget).get('pasted') ?? '';
+      this.choose(new File([text], texts.importing.pastedName));
+    };
+    return details(
+      { class: 'paste' },
+      summary({}, texts.importing.paste),
+      form(
+        { class: 'stack', onSubmit },
+        label(
+          { class: 'field' },
+          span({}, texts.importing.pasted),
+          textarea({
+            name: 'pasted',
+            rows: 6,
+            required: true,
+            placeholder: texts.importing.pasteExample
+          })
+        ),
+        button({ type: 'submit', class: 'button' }, texts.importing.readPasted)
+      )
+    );
+  }
+
   async post(file, isPreview) {
     const { where } = this.props;
     const isJson = /\.json$/iu.test(file.name);
@@ -259,7 +287,7 @@ export class ImportBox extends Component {
     );
   }
 
-  render(_, { over, busy, wrong, plan }) {
+  render({ where }, { over, busy, wrong, plan }) {
     return div(
       { class: 'card drop' + (over ? ' over' : '') },
       h2({}, texts.importing.title),
@@ -270,13 +298,14 @@ export class ImportBox extends Component {
         input({
           type: 'file',
           class: 'unseen',
-          accept: '.json,.csv,.xlsx,.txt',
+          accept: '.json,.csv,.tsv,.xlsx,.xls,.ods,.txt,.html,.htm,.ics',
           onChange: event => {
             this.choose(event.currentTarget.files[0]);
             event.currentTarget.value = '';
           }
         })
       ),
+      where && this.pasteForm(),
       headingsIn(wrong).length
         ? this.columns(headingsIn(wrong))
         : wrong && p({ class: 'bad-words', role: 'alert' }, wrong),

@@ -48,6 +48,7 @@ export class MendPage extends Component {
   /** The days and times are those that the list has. */
   async find({ fixtures, rules }, closed) {
     this.setState({ busy: true, wrong: '', done: '' });
+    const wishes = this.wishBox?.add() ?? this.state.wishes;
     const dated = fixtures.filter(x => x.date && !x.play_off);
     const start = dated.map(x => x.date).sort()[0] ?? today();
     const counts = new Map();
@@ -65,7 +66,7 @@ export class MendPage extends Component {
           time: usualTime(dated, '') || '15:00',
           days: days.length ? days : [weekdayOf(start)],
           meetings: rules?.meetings || 2,
-          wishes: [...closed, ...this.state.wishes]
+          wishes: [...closed, ...wishes]
         })
       }
     });
@@ -150,6 +151,7 @@ export class MendPage extends Component {
             { class: 'card stack' },
             closed.length > 0 && p({}, texts.mend.closed(closed)),
             el(WishBox, {
+              shown: x => (this.wishBox = x),
               clubs: teams.map(x => x.name),
               wishes,
               change: x => this.setState({ wishes: x })

@@ -227,13 +227,14 @@ export class NewLeaguePage extends Component {
     if (twice.length) return this.set({ wrong: texts.newLeague.twice(twice) });
     if (names.length < fewest || names.length > mostTeams)
       return this.set({ wrong: texts.newLeague.howMany(names.length) });
+    const wishes = this.wishBox?.add() ?? this.state.wishes;
     this.set({ busy: 'draft', wrong: '' });
     const outcome = await ask({
       method: 'POST',
       path: `/v1/leagues/${this.state.league ?? this.key()}/seasons/${seasonOf(start)}/fixtures/draft`,
       patience: longPatienceMs,
       body: {
-        wishes: wishText({ ...this.state, days: days ?? [weekdayOf(start)] }),
+        wishes: wishText({ ...this.state, wishes, days: days ?? [weekdayOf(start)] }),
         teams: names,
         seed: parseInt(drawKey().slice(0, 8), 16)
       }
@@ -446,7 +447,12 @@ export class NewLeaguePage extends Component {
         div(
           { class: 'stack' },
           this.weekdays(),
-          el(WishBox, { clubs: names, wishes, change: x => this.set({ wishes: x }) })
+          el(WishBox, {
+            shown: x => (this.wishBox = x),
+            clubs: names,
+            wishes,
+            change: x => this.set({ wishes: x })
+          })
         )
       ),
       days.length > 0 &&

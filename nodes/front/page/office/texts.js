@@ -241,7 +241,7 @@ export const texts = {
     closedDays: 'Our ground is closed',
     closedHelp: 'The league sees it when it moves matches, and when it makes the next list.',
     closedFrom: 'From',
-    closedTo: 'Until (if several days)',
+    closedTo: 'Until (optional)',
     close: 'Add it',
     openAgain: date => `Open again: ${date}`,
     people: 'People',
@@ -301,6 +301,8 @@ export const texts = {
       ground: 'Two clubs share a ground',
       inTurn: 'Two clubs are never at home together',
       match: 'A match on a day of its own',
+      homeDay: 'A club has its own weekday at home',
+      kickOff: 'Another kick-off on some days',
       own: 'In your own words'
     },
     fields: {
@@ -310,13 +312,15 @@ export const texts = {
       home: 'At home',
       away: 'Away',
       date: 'Day',
-      last: 'Until (if several days)',
+      last: 'Until (optional)',
+      weekday: 'Weekday',
+      time: 'Kick-off',
       ground: 'The ground',
       text: 'Wish'
     },
     examples: {
       ground: 'Recreation Ground',
-      text: 'midweek: Wednesday 18:30 in 7 April to 31 May'
+      text: 'No matches between 19 December and 2 January'
     },
     allMet: 'Every wish is met.',
     unmet: 'Not all of it could be had',
@@ -350,6 +354,11 @@ export const texts = {
     title: 'Or bring a season file',
     help: 'Drop it here, as a spreadsheet or another program has it. You see what it would change before it does.',
     choose: 'Choose a file',
+    paste: 'Paste results from a chat, a mail or a page',
+    pasted: 'Matches, one a line',
+    pasteExample: 'Ash Rovers 2-1 Elm Town',
+    pastedName: 'Pasted text',
+    readPasted: 'Read them',
     tooLarge: 'The file is larger than 2 MB.',
     notReached:
       'The league cannot be reached. Try again in a moment: what was taken is not taken twice.',

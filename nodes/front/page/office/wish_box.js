@@ -15,23 +15,36 @@ import { icon } from '../pieces.js';
 import { texts } from './texts.js';
 import { optional, wishKinds } from './wishes.js';
 
-const isDate = name => name === 'date' || name === 'last';
+const inputTypes = { date: 'date', last: 'date', time: 'time' };
 const isText = name => name === 'text' || name === 'ground';
 
-/** Properties: `clubs`, their names; `wishes`, lines; `change` gets the new ones. */
+/** Properties: `clubs`, their names; `wishes`, lines; `change` gets the new ones, `shown` the box. */
 export class WishBox extends Component {
   constructor(properties) {
     super(properties);
     this.state = { kind: 'closed', values: {} };
   }
 
-  /** Not a form: it stands in one. */
+  componentDidMount() {
+    this.props.shown(this);
+  }
+
+  componentWillUnmount() {
+    this.props.shown(null);
+  }
+
+  /**
+   * Adds the wish of the fields if it is complete, and returns all. Who drafts a list calls this
+   * too: people fill a wish in and go on. It is no form, for it stands in one.
+   */
   add() {
     const { kind, values } = this.state;
     const { fields, write } = wishKinds[kind];
-    if (fields.some(x => !optional.has(x) && !values[x]?.trim())) return;
-    this.props.change([...this.props.wishes, write(values)]);
+    if (fields.some(x => !optional.has(x) && !values[x]?.trim())) return this.props.wishes;
+    const wishes = [...this.props.wishes, write(values)];
+    this.props.change(wishes);
     this.setState({ values: {} });
+    return wishes;
   }
 
   field(name) {
@@ -49,14 +62,16 @@ export class WishBox extends Component {
     return label(
       { class: 'field', key: name },
       span({}, texts.wishes.fields[name]),
-      isDate(name)
-        ? input({ type: 'date', ...properties })
+      inputTypes[name]
+        ? input({ type: inputTypes[name], ...properties })
         : isText(name)
           ? input({ maxlength: 200, placeholder: texts.wishes.examples[name], ...properties })
           : select(
               properties,
               option({ value: '' }, name === 'clubOrAll' ? texts.wishes.all : texts.form.choose),
-              ...this.props.clubs.map(x => option({ value: x, key: x }, x))
+              ...(name === 'weekday'
+                ? texts.wishes.weekdays.map((x, key) => option({ value: String(key), key }, x))
+                : this.props.clubs.map(x => option({ value: x, key: x }, x)))
             )
     );
   }

@@ -40,6 +40,14 @@ export const wishKinds = {
     fields: ['home', 'away', 'date'],
     write: x => `match: ${x.home} - ${x.away} on ${spoken(x.date)}`
   },
+  homeDay: {
+    fields: ['club', 'weekday', 'time'],
+    write: x => `home day: ${x.club} on ${weekdays[x.weekday]} ${x.time}`
+  },
+  kickOff: {
+    fields: ['clubOrAll', 'time', 'date', 'last'],
+    write: x => `kick-off: ${x.clubOrAll ? x.clubOrAll + ' ' : ''}${x.time} on ${daysOf(x)}`
+  },
   own: { fields: ['text'], write: x => x.text.trim() }
 };
 
