@@ -26,15 +26,25 @@ std::string just_before(std::string_view address) {
 read_ahead::read_ahead(read_channel& channel, std::uint32_t partitions, bool with_states)
   : channel_{channel},
     partitions_{partitions},
-    with_states_{with_states},
-    parts_(partitions) {}
+    with_states_{with_states} {}
+
+read_ahead::part& read_ahead::part_of(std::uint32_t partition, std::string_view address) {
+  const auto kind = with_states_ ? address.substr(0, address.find('/')) : std::string_view{};
+  auto known = parts_.find(kind);
+  if (known == parts_.end())
+    known
+      = parts_
+          .try_emplace(std::string{parts_.size() + 1 < max_ahead_kinds ? kind : ""}, partitions_)
+          .first;
+  return known->second[partition];
+}
 
 const StoreReply::Entity* read_ahead::find(std::string_view address) {
   if (is_refused_ || address.empty())
     return nullptr;
   auto partition = actors::partition_of(address, partitions_);
-  auto& x = parts_[partition];
-  if (!covers(x, address) && !turn_to(partition, address))
+  auto& x = part_of(partition, address);
+  if (!covers(x, address) && !turn_to(x, partition, address))
     return nullptr;
   ++x.used;
   const auto& all = x.page.entities();
@@ -77,9 +87,9 @@ bool read_ahead::take_next(part& x) {
 }
 
 /// Who goes on in order gets larger and larger pages, and the next one before he asks.
-bool read_ahead::turn_to(std::uint32_t partition, std::string_view address) {
-  auto& x = parts_[partition];
-  const auto most = std::clamp(max_read_ahead_bytes / 2 / partitions_, min_ahead_page_bytes,
+bool read_ahead::turn_to(part& x, std::uint32_t partition, std::string_view address) {
+  const auto kinds = with_states_ ? max_ahead_kinds : 1;
+  const auto most = std::clamp(max_read_ahead_bytes / 2 / kinds / partitions_, min_ahead_page_bytes,
                                max_ahead_page_bytes);
   const auto goes_on = x.is_there && address > x.page.looked_to()
                        && 2 * x.used >= static_cast<std::size_t>(x.page.entities_size());

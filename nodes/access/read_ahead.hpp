@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <future>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,6 +22,10 @@ namespace touchline::nodes {
 inline constexpr std::size_t max_read_ahead_bytes = std::size_t{64} << 20;
 inline constexpr std::size_t max_ahead_page_bytes = std::size_t{2} << 20;
 inline constexpr std::size_t min_ahead_page_bytes = std::size_t{16} << 10;
+
+/// Who reads states goes through several kinds side by side, a pyramid at a time. So many have
+/// pages of their own; further ones share theirs.
+inline constexpr std::size_t max_ahead_kinds = 8;
 
 /// For one thread at a time. What it gives may be older than the question, as old as the last page.
 class read_ahead {
@@ -51,12 +56,14 @@ private:
   bool covers(const part& x, std::string_view address) const;
   std::future<reply> ask(std::uint32_t partition, std::string after, std::size_t bytes);
   bool take_next(part& x);
-  bool turn_to(std::uint32_t partition, std::string_view address);
+  part& part_of(std::uint32_t partition, std::string_view address);
+  bool turn_to(part& x, std::uint32_t partition, std::string_view address);
 
   read_channel& channel_;
   const std::uint32_t partitions_;
   const bool with_states_;
-  std::vector<part> parts_;
+  /// By kind and partition.
+  std::map<std::string, std::vector<part>, std::less<>> parts_;
   /// Nodes of an earlier version do not know the question, and not everybody may ask it.
   bool is_refused_ = false;
 };

@@ -14,6 +14,7 @@
 #include "nodes/records/stored_state.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 namespace touchline::nodes {
@@ -61,16 +62,35 @@ load_result load(const storage::store& from, const std::string& address, State& 
   return {};
 }
 
-load_result load_teams(const storage::store& from, stored_pyramid& out) {
-  auto prefix = out.team_address({});
-  auto addresses = addresses_with(from, prefix);
-  if (!addresses)
-    return tl::unexpected{addresses.error()};
-  for (auto& address : *addresses) {
+/// The addresses of the kinds that pyramids are made of, in order. They are listed once: in a
+/// cluster each question takes a round trip to every partition.
+tl::expected<std::vector<std::string>, std::string> list_entities(const storage::store& from) {
+  std::vector<std::string> all;
+  for (const auto* kind : {"pyramid/", "sponsor-manager/", "team/", "transfer-manager/"}) {
+    auto addresses = addresses_with(from, kind);
+    if (!addresses)
+      return addresses;
+    std::ranges::move(*addresses, std::back_inserter(all));
+  }
+  return all;
+}
+
+load_result load_teams(const storage::store& from, const std::vector<std::string>& entities,
+                       stored_pyramid& out) {
+  const auto prefix = out.team_address({});
+  std::set<std::string> keys;
+  for (auto at = std::ranges::lower_bound(entities, prefix);
+       at != entities.end() && at->starts_with(prefix); ++at)
+    keys.insert(at->substr(prefix.size()));
+  // Of a cluster that runs, those that were made since.
+  for (const auto& entry : out.index.teams())
+    keys.insert(entry.team());
+  for (const auto& key : keys) {
     TeamState team;
-    if (auto read = load(from, address, team); !read)
+    if (auto read = load(from, prefix + key, team); !read)
       return read;
-    out.teams[address.substr(prefix.size())] = team.details();
+    if (team.has_details() || std::ranges::binary_search(entities, prefix + key))
+      out.teams[key] = team.details();
   }
   return {};
 }
@@ -88,16 +108,21 @@ load_result load_seasons(const storage::store& from, stored_pyramid& out) {
 }
 
 tl::expected<stored_pyramid, std::string> load_pyramid(const storage::store& from,
+                                                       const std::vector<std::string>& entities,
                                                        const std::string& key,
                                                        const std::vector<open_step>& open) {
   stored_pyramid out;
   out.key = key;
   out.open = &open;
+  const auto load_listed = [&](const std::string& kind, auto& state) {
+    return std::ranges::binary_search(entities, kind + key) ? load(from, kind + key, state)
+                                                            : load_result{};
+  };
   auto loaded = load(from, "team-manager/" + key, out.index)
-                  .and_then([&] { return load(from, "transfer-manager/" + key, out.transfers); })
-                  .and_then([&] { return load(from, "sponsor-manager/" + key, out.sponsors); })
-                  .and_then([&] { return load(from, "pyramid/" + key, out.pyramid); })
-                  .and_then([&] { return load_teams(from, out); })
+                  .and_then([&] { return load_listed("transfer-manager/", out.transfers); })
+                  .and_then([&] { return load_listed("sponsor-manager/", out.sponsors); })
+                  .and_then([&] { return load_listed("pyramid/", out.pyramid); })
+                  .and_then([&] { return load_teams(from, entities, out); })
                   .and_then([&] { return load_seasons(from, out); });
   if (!loaded)
     return tl::unexpected{loaded.error()};
@@ -372,10 +397,13 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
   auto managers = addresses_with(from, "team-manager/");
   if (!managers)
     return tl::unexpected{managers.error()};
+  const auto entities = list_entities(from);
+  if (!entities)
+    return tl::unexpected{entities.error()};
   std::vector<pyramid_audit> result;
   for (auto& address : *managers) {
     auto key = address.substr(address.find('/') + 1);
-    auto stored = load_pyramid(from, key, open);
+    auto stored = load_pyramid(from, *entities, key, open);
     if (!stored)
       return tl::unexpected{stored.error()};
     auto& out = result.emplace_back();

@@ -358,6 +358,21 @@ BOOST_AUTO_TEST_CASE(who_reads_everything_in_order_asks_little) {
   BOOST_TEST(way.asked <= static_cast<int>(2 * partitions));
 }
 
+BOOST_AUTO_TEST_CASE(who_reads_the_states_of_several_kinds_in_turns_asks_little) {
+  auto addresses = make_addresses();
+  std::erase_if(addresses, [](auto& x) { return !x.starts_with("team-manager/"); });
+  std::ranges::sort(addresses);
+  quiet_channel way{{}};
+  {
+    remote_store remote{way, partitions};
+    remote.expect_all(true);
+    for (auto& address : addresses)
+      for (const auto* kind : {"team/england", "team-manager", "fixture-manager/en.1"})
+        value_of(remote.read_snapshot(kind + address.substr(address.find('/'))));
+  }
+  BOOST_TEST(way.asked <= static_cast<int>(3 * partitions));
+}
+
 BOOST_AUTO_TEST_CASE(lists_are_those_of_all_partitions_in_order) {
   for (auto& bounds : all_bounds()) {
     reading x{bounds};
