@@ -23,6 +23,7 @@ import {
 } from './elements.js';
 import { holder } from './account.js';
 import {
+  afterEarlyReplies,
   begin,
   connection,
   isStreaming,
@@ -569,7 +570,9 @@ function App() {
     where.area !== 'first' && el(FirstSteps, {}),
     main(
       { id: 'content', tabindex: '-1', lang: isInEnglish ? englishOnly() : undefined },
-      where.area === 'league' &&
+      // Not in the first drawing: its day would make a phone load its calendars before the table.
+      lastPlace !== '' &&
+        where.area === 'league' &&
         lastLeague &&
         el(PaperHead, {
           where: lastLeague,
@@ -626,12 +629,15 @@ function moved() {
   lastPlace = place;
 }
 
-root.replaceChildren();
-for (const event of ['hashchange', 'popstate', 'touchline-moved']) addEventListener(event, moved);
-addEventListener('touchline-language', draw);
-addEventListener('resize', draw);
-document.addEventListener('visibilitychange', () => follow(followed));
-systemDark.addEventListener('change', draw);
-followLinks();
-begin(draw);
-moved();
+afterEarlyReplies(() => {
+  root.replaceChildren();
+  for (const event of ['hashchange', 'popstate', 'touchline-moved'])
+    addEventListener(event, moved);
+  addEventListener('touchline-language', draw);
+  addEventListener('resize', draw);
+  document.addEventListener('visibilitychange', () => follow(followed));
+  systemDark.addEventListener('change', draw);
+  followLinks();
+  begin(draw);
+  moved();
+});
