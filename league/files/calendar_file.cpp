@@ -48,12 +48,35 @@ std::string day_of_start(const std::string& start) {
          + (start.ends_with('Z') ? "Z" : "");
 }
 
-void add_event(std::size_t line, std::map<std::string, std::string>& event, text_table& to) {
-  auto match = read_typed_match(event["SUMMARY"]);
-  if (!match) {
-    to.unread.push_back(line);
-    return;
+struct calendar_event {
+  std::size_t line = 0;
+  std::map<std::string, std::string> properties;
+  std::optional<typed_match> match;
+};
+
+std::vector<calendar_event> events_of(std::string_view text) {
+  std::vector<calendar_event> events;
+  std::size_t depth = 0; // within an event; its alarms have titles too
+  for (std::size_t lines = 0; !text.empty();) {
+    const auto line = take_unfolded(text, lines);
+    const auto name = line.substr(0, line.find_first_of(";:"));
+    if (depth == 0 && line.starts_with("BEGIN:VEVENT")) {
+      events.emplace_back().line = lines;
+      depth = 1;
+    } else if (depth > 0 && name == "BEGIN") {
+      ++depth;
+    } else if (depth > 0 && name == "END") {
+      if (--depth == 0)
+        events.back().match = read_typed_match(events.back().properties["SUMMARY"]);
+    } else if (depth == 1) {
+      events.back().properties[name] = property_value(line);
+    }
   }
+  return events;
+}
+
+void add_event(calendar_event& from, text_table& to) {
+  auto& [line, event, match] = from;
   match->day = day_of_start(event["DTSTART"]);
   match->time.clear();
   if (event["STATUS"] == "CANCELLED" && match->score.empty())
@@ -69,25 +92,14 @@ bool is_calendar(std::string_view text) noexcept {
 
 text_table read_calendar(std::string_view text) {
   text_table table{.rows = {typed_headings()}, .unit = "line"};
-  std::map<std::string, std::string> event;
-  std::size_t begun = 0;
-  std::size_t depth = 0; // within an event; its alarms have titles too
-  for (std::size_t lines = 0; !text.empty();) {
-    const auto line = take_unfolded(text, lines);
-    const auto name = line.substr(0, line.find_first_of(";:"));
-    if (depth == 0 && line.starts_with("BEGIN:VEVENT")) {
-      event.clear();
-      begun = lines;
-      depth = 1;
-    } else if (depth > 0 && name == "BEGIN") {
-      ++depth;
-    } else if (depth > 0 && name == "END") {
-      if (--depth == 0)
-        add_event(begun, event, table);
-    } else if (depth == 1) {
-      event[name] = property_value(line);
-    }
-  }
+  auto events = events_of(text);
+  const auto has_only_dashes
+    = std::ranges::all_of(events, [](auto& x) { return !x.match || x.match->has_dash; });
+  for (auto& event : events)
+    if (event.match && (has_only_dashes || !event.match->is_plain()))
+      add_event(event, table);
+    else
+      table.unread.push_back(event.line);
   return table;
 }
 

@@ -1,6 +1,7 @@
 #include "league/files/column_guess.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/listed_words.hpp"
 #include "league/files/written_score.hpp"
 #include "league/team_names.hpp"
 
@@ -174,7 +175,12 @@ std::optional<std::string> guess_day_column(const table_row& headings,
     // A number of spectators is a day too, as spreadsheets count them.
     const auto is_number
       = [i](const table_row& row) { return whole_number(row.at(i)).has_value(); };
-    if (contents[i] == content::day && std::ranges::none_of(rows, is_number)
+    const auto is_of_entry = std::ranges::any_of(name_words(headings.at(i)), [](auto& word) {
+      return is_listed(" updated modified changed created entered submitted reported timestamp "
+                       "geandert stand zeitstempel ",
+                       word);
+    });
+    if (contents[i] == content::day && !is_of_entry && std::ranges::none_of(rows, is_number)
         && std::ranges::none_of(columns, [i](const auto& x) { return x.second == i; }))
       places.push_back(i);
   }

@@ -2,6 +2,7 @@
 
 #include "league/file_text.hpp"
 #include "league/files/column_guess.hpp"
+#include "league/files/listed_words.hpp"
 #include "league/files/match_table.hpp"
 #include "league/files/section_heading.hpp"
 #include "league/files/written_score.hpp"
@@ -21,12 +22,6 @@ using line_words = std::span<const std::string_view>;
 constexpr std::size_t most_line_words = 24;
 constexpr std::size_t most_name_words = 7;
 
-std::string_view text_between(line_words words) {
-  return words.empty()
-           ? std::string_view{}
-           : std::string_view{words.front().data(), words.back().data() + words.back().size()};
-}
-
 // Bullets, and the stars and strokes with which chats write bold and slanted.
 std::string_view without_marks(std::string_view line) {
   constexpr std::string_view bullet = "\u2022";
@@ -38,9 +33,15 @@ std::string_view without_marks(std::string_view line) {
 }
 
 bool is_typed_name(std::string_view name) {
-  return !problem_of_name(name) && name.find_first_of(",;:!?\t|") == std::string_view::npos
-         && !name.starts_with('(') && name_words(name).size() <= most_name_words
-         && !std::ranges::all_of(name, is_digit) && !split_pairing(name);
+  // A day, a time or a score that was not understood.
+  const auto is_left_over = [](std::string_view word) {
+    return (is_digit(word.front()) && word.find_first_of("/-") != std::string_view::npos)
+           || is_listed(" training referee ref meeting agm venue scorers motm ", word);
+  };
+  return std::ranges::none_of(pieces_of(name, " "), is_left_over) && !problem_of_name(name)
+         && name.find_first_of(",;:!?\t|") == std::string_view::npos && !name.starts_with('(')
+         && name_words(name).size() <= most_name_words && !std::ranges::all_of(name, is_digit)
+         && !split_pairing(name);
 }
 
 std::optional<typed_match> with_teams(typed_match match, std::string_view home,
@@ -89,14 +90,18 @@ bool is_typed_score(std::string_view text) {
     return read.has_value();
   constexpr std::size_t shortest_word = 5;
   const auto has_state = read->status != match_status::none;
-  return has_state && (text.find('-') != std::string_view::npos || text.size() >= shortest_word);
+  return has_state
+         && (text.find_first_of("-/") != std::string_view::npos || text.size() >= shortest_word
+             || is_listed(" off ", text));
 }
 
 // "Ash v Bay 2-1 (awarded to the hosts)".
-std::optional<typed_match> read_teams_then_score(const typed_match& begun, std::string_view text) {
+std::optional<typed_match> read_teams_then_score(typed_match begun, std::string_view text) {
   const auto teams = split_pairing(text);
   if (!teams)
     return std::nullopt;
+  begun.has_dash
+    = name_words(text).size() == name_words(teams->first).size() + name_words(teams->second).size();
   const auto behind = pieces_of(teams->second, " ");
   const line_words words{behind};
   for (std::size_t at = 1; at < words.size(); ++at)
@@ -107,16 +112,24 @@ std::optional<typed_match> read_teams_then_score(const typed_match& begun, std::
     if (is_typed_score(words[at]))
       return with_teams(begun, teams->first, text_between(words.first(at)),
                         text_between(words.subspan(at)));
-  auto match = with_teams(begun, teams->first, teams->second, {});
-  if (match)
-    match->is_plain = name_words(text).size()
-                      == name_words(teams->first).size() + name_words(teams->second).size();
-  return match;
+  return with_teams(begun, teams->first, teams->second, {});
 }
 
 // The 05 and the 1. of "Mainz 05 - 1. FC Köln" are none.
 bool is_goals_of_line(std::string_view word) {
   return whole_number(word) && read_goals(word) && (word.size() == 1 || word.front() != '0');
+}
+
+// "Ash 2-1 Bay (HT 1-0)", "Ash 1-0 Bay abandoned".
+std::optional<typed_match> with_state_behind(const typed_match& begun, std::string_view home,
+                                             line_words away, std::string_view score) {
+  for (std::size_t at = 1; at < away.size(); ++at) {
+    const auto behind = text_between(away.subspan(at));
+    const auto whole = std::string{score}.append(" ").append(behind);
+    if (is_typed_score(behind) || (behind.starts_with('(') && is_typed_score(whole)))
+      return with_teams(begun, home, text_between(away.first(at)), whole);
+  }
+  return with_teams(begun, home, text_between(away), score);
 }
 
 // "Ash 2-1 Bay", "Ash 2 - 1 (1-0) Bay", "Ash P-P Bay".
@@ -133,7 +146,7 @@ std::optional<typed_match> read_score_between(const typed_match& begun, line_wor
           && (!is_goals_of_line(words[at]) || !is_goals_of_line(words[at + 2])
               || is_typed_score(away.back())))
         return std::nullopt;
-      return with_teams(begun, text_between(words.first(at)), text_between(away), score);
+      return with_state_behind(begun, text_between(words.first(at)), away, score);
     }
   return std::nullopt;
 }
@@ -171,7 +184,7 @@ bool is_heading(const section_heading& heading, const std::optional<typed_match>
     return heading.says_something();
   if (!match->day.empty())
     return false;
-  if (match->is_plain)
+  if (match->is_plain())
     return heading.says_something();
   constexpr int most_usual_goals = 19;
   return heading.day && heading.day->has_year
@@ -199,6 +212,13 @@ std::optional<typed_match> read_typed_match(std::string_view line) {
   line_words words{all};
   typed_match begun;
   take_day_and_time(words, begun);
+  // "POSTPONED: Ash v Bay".
+  if (words.size() > 1 && !is_digit(words[0].front()) && is_typed_score(words[0])) {
+    auto match = read_teams_then_score(begun, text_between(words.subspan(1)));
+    if (match)
+      match->score.append(match->score.empty() ? "" : " ").append(words[0]);
+    return match;
+  }
   if (auto match = read_score_between(begun, words))
     return match;
   return read_teams_then_score(begun, text_between(words));
@@ -220,6 +240,8 @@ std::optional<text_table> read_match_lines(std::string_view text, int first_year
   // Beside scores such as 2-1, "Smith 2 Jones 1" are the scorers.
   const auto has_scores = std::ranges::any_of(
     lines, [](auto& x) { return x.match && std::ranges::any_of(x.match->score, is_digit); });
+  const auto has_only_dashes
+    = std::ranges::all_of(lines, [](auto& x) { return !x.match || x.match->has_dash; });
   text_table table{.rows = {typed_headings()}, .unit = "line"};
   auto has_day = false;
   auto has_match = false;
@@ -231,7 +253,7 @@ std::optional<text_table> read_match_lines(std::string_view text, int first_year
       table.rows.push_back({line.number, {std::string{line.text}}});
       continue;
     }
-    if (match && (!match->is_plain || has_day || !match->day.empty())) {
+    if (match && (!match->is_plain() || (has_only_dashes && (has_day || !match->day.empty())))) {
       has_match = true;
       table.rows.push_back(row_of(line.number, *match));
     } else if (match || std::ranges::any_of(line.text, is_digit)) {

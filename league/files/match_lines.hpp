@@ -17,7 +17,10 @@ struct typed_match {
   std::string home;
   std::string away;
   std::string score;
-  bool is_plain = false; ///< two names with a dash between them, which other texts have too
+  bool has_dash = false; ///< between the teams
+
+  /// Other texts have this form too. It is a match only where all matches are written so.
+  bool is_plain() const noexcept { return has_dash && score.empty(); }
 };
 
 /// Reads `Ash 2-1 Bay`, `Ash v Bay 2-1`, `Ash - Bay (postponed)`, `5.9.2026 15:00 Ash v Bay`.

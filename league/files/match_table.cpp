@@ -149,17 +149,20 @@ private:
   }
 
   void find_layout() {
-    std::set<std::string_view> competitions;
+    std::map<std::string, std::set<std::string_view>> teams_of_league;
     std::vector<const table_row*> matches;
+    section_heading above;
     for (const auto& row : body())
       if (const auto text = lone_text(row)) {
-        if (read_section_heading(*text, first_year_).is_competition)
-          competitions.insert(*text);
-      } else if (row.cells != headings_.cells && !teams_of(row).first.empty()) {
+        if (auto said = read_section_heading(*text, first_year_); !said.competition.empty())
+          above = std::move(said);
+      } else if (const auto [home, away] = teams_of(row);
+                 row.cells != headings_.cells && !home.empty()) {
         matches.push_back(&row);
+        if (!above.is_cup)
+          teams_of_league[above.competition].insert({home, away});
       }
-    // One alone is the title.
-    has_competitions_ = competitions.size() > 1 && !columns_.contains(column::league);
+    has_divisions_ = are_divisions(teams_of_league);
     if (columns_.contains(column::award) || matches.empty())
       return;
     has_counters_ = std::ranges::all_of(matches, [this](const table_row* row) {
@@ -167,6 +170,16 @@ private:
       return without_counter(home) != home && without_counter(away) != away;
     });
     has_days_once_ = has_days_once(matches);
+  }
+
+  // "League matches" and "League fixtures" have the same teams.
+  static bool are_divisions(const std::map<std::string, std::set<std::string_view>>& leagues) {
+    std::set<std::string_view> all;
+    for (const auto& [name, teams] : leagues)
+      for (const auto team : teams)
+        if (name.empty() || !all.insert(team).second)
+          return false;
+    return leagues.size() > 1;
   }
 
   // "Arsenal FC (12)": which match of the team it is, or its place in the table.
@@ -281,6 +294,11 @@ private:
     if (!text)
       return false;
     const auto said = read_section_heading(*text, first_year_);
+    const auto is_apart = said.is_cup || has_divisions_;
+    if (!said.competition.empty())
+      competition_ = is_apart ? name_or_nothing(said.competition) : std::string{};
+    if (said.is_of_other_day && is_day_used_)
+      section_day_.reset();
     if (said.day && said.day->in(order_)) {
       section_day_ = said.day->in(order_);
       is_day_used_ = false;
@@ -289,13 +307,9 @@ private:
     } else if (text->find(" v ") != std::string_view::npos
                || std::ranges::count_if(*text, [](char c) { return c == ',' || c == ';'; }) > 2) {
       note(row, "all stands in one cell, which is read as no match");
-    } else if (has_competitions_ && said.is_competition) {
-      competition_ = name_or_nothing(*text);
-    } else if (!columns_.contains(column::round) && !problem_of_name(*text)) {
+    } else if ((said.competition.empty() || !is_apart) && !columns_.contains(column::round)
+               && !problem_of_name(*text) && (table_.unit == "row" || !said.round.empty())) {
       section_ = *text;
-      // The next round is not on the day of the last.
-      if (!said.round.empty() && is_day_used_)
-        section_day_.reset();
     }
     return true;
   }
@@ -531,7 +545,8 @@ private:
     match.stage = name_or_nothing(cell(row, column::stage));
     match.ground = name_or_nothing(cell(row, column::ground));
     match.reason = name_or_nothing(cell(row, column::reason));
-    into.league = has_competitions_ ? competition_ : name_or_nothing(cell(row, column::league));
+    into.league = columns_.contains(column::league) ? name_or_nothing(cell(row, column::league))
+                                                    : competition_;
     into.season = cell(row, column::season);
     const auto words = name_words(cell(row, column::play_off));
     match.is_play_off
@@ -558,7 +573,7 @@ private:
   std::size_t first_ = 0; // the row below the headings
   int first_year_ = 0;
   day_order order_ = day_order::unknown;
-  bool has_competitions_ = false; // named between the matches
+  bool has_divisions_ = false; // named between the matches
   bool has_counters_ = false;
   bool has_days_once_ = false;
   bool is_day_used_ = false; // a match has been read since the last day between them

@@ -415,7 +415,8 @@ private:
                                    return has_any(name_words(part.label), bracket_words);
                                  });
     // Only its name tells the first round of a cup from that of a league.
-    const auto is_named_so = has_any(name_words(name_), cup_words);
+    const auto is_named_so
+      = has_any(name_words(name_), cup_words) && !has_any(name_words(name_), group_words);
     return (goes_on || is_named_so) && losers_are_out(matches) && (is_called_so || is_far);
   }
 

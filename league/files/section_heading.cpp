@@ -1,47 +1,98 @@
 #include "league/files/section_heading.hpp"
 
 #include "league/file_text.hpp"
-#include "league/team_names.hpp"
+#include "league/files/listed_words.hpp"
 
 #include <algorithm>
+#include <span>
 #include <vector>
 
 namespace touchline::league {
 
 namespace {
 
+using heading_words = std::span<const std::string_view>;
+
 constexpr std::string_view words_for_rounds
   = " round week matchday matchweek gameweek spieltag runde journee jornada giornata speelronde "
     "ronde rodada kolejka kolo omgang ";
-constexpr std::string_view words_for_competitions
+constexpr std::string_view words_for_leagues
   = " division div league liga kreisliga klasse kreisklasse staffel divisie premiership "
-    "championship cup pokal trophy shield vase friendlies ";
-
-bool is_word_of(std::string_view list, std::string_view word) {
-  const auto key = slug(word, "");
-  return !key.empty() && list.find(' ' + key + ' ') != std::string_view::npos;
-}
+    "championship ";
+constexpr std::string_view words_for_cups = " cup pokal trophy shield vase friendlies ";
+constexpr std::string_view words_for_months
+  = " jan january feb february mar march apr april may jun june jul july aug august sep sept "
+    "september oct october nov november dec december ";
+constexpr std::string_view words_for_weekdays
+  = " mon monday tue tuesday wed wednesday thu thursday fri friday sat saturday sun sunday ";
+constexpr std::string_view words_around_names
+  = " results fixtures matches games for from on ergebnisse spiele am vom ";
 
 // "3", "3." and "3rd", but not the beginning of "3.10.2026".
-bool is_round_number(std::string_view word) {
+bool is_small_number(std::string_view word) {
   const auto digits = std::min(word.find_first_not_of("0123456789"), word.size());
   return digits > 0 && digits <= 2 && std::ranges::none_of(word.substr(digits), is_digit);
 }
 
-// read_written_day() passes over words that it does not know, and takes Marsh for March. "Smith 2,
-// Jones 1" and "Marsh 2" are scorers.
+bool has_word_of(std::string_view list, heading_words words) {
+  return std::ranges::any_of(words, [list](auto x) { return is_listed(list, x); });
+}
+
+heading_words round_among(heading_words words) {
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    if (!is_listed(words_for_rounds, words[i]))
+      continue;
+    // "1. Spieltag 5 September" has its number before it.
+    if (i == 1 && is_small_number(words[0]))
+      return words.first(2);
+    if (i + 1 < words.size() && is_small_number(words[i + 1]))
+      return words.subspan(i, 2);
+  }
+  return {};
+}
+
+// "Division 1" of "Division 1 fixtures for 5 September".
+heading_words competition_among(heading_words words) {
+  const auto found = std::ranges::find_if(
+    words, [](auto x) { return is_listed(words_for_leagues, x) || is_listed(words_for_cups, x); });
+  if (found == words.end())
+    return {};
+  const auto is_of_name = [](std::string_view x) {
+    return !is_digit(x.front()) && !name_words(x).empty() && !is_listed(words_around_names, x)
+           && !is_listed(words_for_months, x) && !is_listed(words_for_rounds, x);
+  };
+  auto first = found;
+  while (first != words.begin()
+         && (is_of_name(first[-1]) || (first == words.begin() + 1 && is_small_number(first[-1]))))
+    --first;
+  auto end = found + 1;
+  if (end != words.end() && is_small_number(*end)
+      && (end + 1 == words.end() || !is_listed(words_for_months, end[1])))
+    ++end;
+  while (end != words.end() && is_of_name(*end) && !is_listed(words_for_weekdays, *end))
+    ++end;
+  return {first, end};
+}
+
+bool is_day_in_digits(std::string_view word) {
+  return is_digit(word.front())
+         && (pieces_of(word, "/").size() > 1 || std::ranges::count(word, '.') > 1
+             || pieces_of(word, "-").size() > 2 || whole_number(word) > 1000);
+}
+
+// read_written_day() passes over words that it does not know, and takes Marsh for March. "HT 1-1",
+// "Smith 12, May 67" and "The dinner is on 3 May" head no matches.
 bool is_written_as_day(std::string_view text) {
-  constexpr std::string_view months
-    = " jan january feb february mar march apr april may jun june jul july aug august sep sept "
-      "september oct october nov november dec december ";
-  const auto words = pieces_of(text, " :,()");
-  const auto is_number = [](std::string_view x) { return is_digit(x.front()); };
-  const auto has_whole_day = std::ranges::any_of(words, [&](std::string_view x) {
-    return is_word_of(months, x) || (is_number(x) && pieces_of(x, "./-").size() > 1)
-           || whole_number(x) > 1000;
-  });
-  return has_whole_day
-         || (std::ranges::count_if(words, is_number) == 1 && !is_number(words.back()));
+  const auto words = pieces_of(text, " :()");
+  if (has_word_of(" v vs is was are will be moved goals scorers ht att attendance ", words))
+    return false;
+  static constexpr int last_day = 31;
+  const auto is_day = [](auto x) { return is_small_number(x) && number_in(x) <= last_day; };
+  for (std::size_t i = 0; i + 1 < words.size(); ++i)
+    if ((is_day(words[i]) && !words[i].ends_with(','))
+        || (is_listed(words_for_months, words[i]) && is_day(words[i + 1])))
+      return true;
+  return std::ranges::any_of(words, is_day_in_digits);
 }
 
 } // namespace
@@ -53,23 +104,26 @@ section_heading read_section_heading(std::string_view text, int first_year) {
     return out;
   const auto words = pieces_of(text, " :,()");
   std::string rest{text};
-  for (std::size_t i = 0; i < words.size() && out.round.empty(); ++i) {
-    if (!is_word_of(words_for_rounds, words[i]))
-      continue;
-    // "1. Spieltag 5 September" has its number before it.
-    const auto is_before = i == 1 && is_round_number(words[0]);
-    if (!is_before && (i + 1 == words.size() || !is_round_number(words[i + 1])))
-      continue;
-    const auto first = words[is_before ? 0 : i];
-    const auto last = words[is_before ? 1 : i + 1];
-    out.round = std::string_view{first.data(), last.data() + last.size()};
-    rest.erase(static_cast<std::size_t>(first.data() - text.data()), out.round.size());
-  }
-  out.is_competition
-    = std::ranges::any_of(words, [](auto x) { return is_word_of(words_for_competitions, x); });
-  // The number of "Division 1 September" is no day of the month.
-  if (!out.is_competition && is_written_as_day(rest))
+  const auto take = [&](heading_words part) {
+    const auto taken = text_between(part);
+    if (!taken.empty())
+      rest.replace(static_cast<std::size_t>(taken.begin() - text.begin()), taken.size(),
+                   taken.size(), ' ');
+    return std::string{taken};
+  };
+  const auto competition = competition_among(words);
+  out.round = take(round_among(words));
+  out.competition = take(competition);
+  out.is_cup = has_word_of(words_for_cups, competition);
+  if (is_written_as_day(rest))
     out.day = read_written_day(rest, first_year);
+  constexpr std::size_t most_words = 4;
+  const auto others = pieces_of(rest, " :,()");
+  out.is_of_other_day
+    = !out.round.empty()
+      || (others.size() <= most_words
+          && (has_word_of(words_for_weekdays, others)
+              || has_word_of(" next last tomorrow today yesterday midweek ", others)));
   return out;
 }
 

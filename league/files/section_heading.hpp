@@ -14,9 +14,12 @@ namespace touchline::league {
 struct section_heading {
   std::string round; ///< a word for a round and its number, as they are written; or empty
   std::optional<written_day> day;
-  bool is_competition = false; ///< it has a word for a league, a division or a cup
+  std::string competition; ///< a league, a division or a cup; or empty
+  bool is_cup = false;
+  /// What follows is not on the day of what stands above: "Round 2", "Next week".
+  bool is_of_other_day = false;
 
-  bool says_something() const noexcept { return !round.empty() || day || is_competition; }
+  bool says_something() const noexcept { return is_of_other_day || day || !competition.empty(); }
 };
 
 /// @param first_year as for read_written_day()

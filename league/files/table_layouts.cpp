@@ -3,6 +3,7 @@
 #include "league/file_text.hpp"
 #include "league/files/column_guess.hpp"
 #include "league/files/column_names.hpp"
+#include "league/files/listed_words.hpp"
 #include "league/files/written_score.hpp"
 #include "league/team_names.hpp"
 
@@ -14,11 +15,6 @@
 namespace touchline::league {
 
 namespace {
-
-bool is_one_of(std::string_view list, std::string_view text) {
-  const auto key = slug(text, "");
-  return !key.empty() && list.find(' ' + key + ' ') != std::string_view::npos;
-}
 
 // ---- A grid ----
 
@@ -55,10 +51,39 @@ std::span<const table_row> grid_rows(std::span<const table_row> rows, std::size_
   return rows.size() >= fewest_teams && scores >= rows.size() ? rows : std::span<const table_row>{};
 }
 
-text_table matches_of_grid(std::span<const table_row> rows, std::size_t names) {
+// Whether the columns are in the order of the rows: each is called by its team's number, or begins
+// as a word of its name does and is no other team.
+bool has_teams_in_order(const table_row& headings, std::span<const table_row> rows,
+                        std::size_t names) {
+  auto end = headings.cells.size();
+  while (end > 0 && headings.at(end - 1).empty())
+    --end;
+  if (end < rows.size() || end > names + 1 + rows.size())
+    return false;
+  for (std::size_t team = 0; team < rows.size(); ++team) {
+    const auto heading = headings.at(end - rows.size() + team);
+    const auto said = name_words(heading);
+    const auto is_other = [&](const table_row& row) {
+      return &row != &rows[team] && name_words(row.at(names)) == said;
+    };
+    const auto begins_alike = [&](const std::string& word) { return word[0] == said[0][0]; };
+    if (said.empty() || std::ranges::any_of(rows, is_other)
+        || (whole_number(heading) != static_cast<int>(team) + 1
+            && std::ranges::none_of(name_words(rows[team].at(names)), begins_alike)))
+      return false;
+  }
+  return true;
+}
+
+text_table matches_of_grid(std::span<const table_row> rows, std::size_t names, bool are_visitors) {
   text_table out{.rows = {{0, {"home", "away", "score"}}},
                  .note = "The table is read as a grid: the hosts in its rows, and the visitors in "
                          "the same order in its columns."};
+  if (are_visitors) {
+    std::swap(out.rows[0].cells[0], out.rows[0].cells[1]);
+    out.note = "The table is read as a grid: the visitors in its rows, and the hosts, whose goals "
+               "stand first, in its columns.";
+  }
   for (const auto& host : rows)
     for (std::size_t guest = 0; guest < rows.size(); ++guest) {
       const auto cell = without_footnote(host.at(names + 1 + guest));
@@ -80,11 +105,9 @@ std::optional<text_table> read_grid(std::span<const table_row> rows) {
     // The teams may be numbered.
     for (std::size_t names = 0; names < 2; ++names)
       if (const auto teams = grid_rows(rows.subspan(heading + 1), names);
-          !teams.empty() && rows[heading].cells.size() >= teams.size()
-          && !rows[heading].at(teams.size() - 1).empty()
-          && rows[heading].at(names + 1 + teams.size()).empty()
+          !teams.empty() && has_teams_in_order(rows[heading], teams, names)
           && find_columns(rows[heading]).size() <= 1)
-        return matches_of_grid(teams, names);
+        return matches_of_grid(teams, names, slug(rows[heading].at(names), "").starts_with("away"));
   return std::nullopt;
 }
 
@@ -92,14 +115,14 @@ std::optional<text_table> read_grid(std::span<const table_row> rows) {
 
 std::optional<std::size_t> place_called(const table_row& headings, std::string_view list) {
   const auto found
-    = std::ranges::find_if(headings.cells, [&](auto& x) { return is_one_of(list, x); });
+    = std::ranges::find_if(headings.cells, [&](auto& x) { return is_listed(list, x); });
   return found == headings.cells.end()
            ? std::nullopt
            : std::optional{static_cast<std::size_t>(found - headings.cells.begin())};
 }
 
 bool says_away(std::string_view cell) {
-  return is_one_of(" a away auswarts uit ", cell);
+  return is_listed(" a away auswarts uit ", cell);
 }
 
 // The column that says in every row whether the team is at home.
@@ -107,7 +130,7 @@ std::optional<std::size_t> place_of_side(const table_row& headings,
                                          std::span<const table_row> rows) {
   for (std::size_t at = 0; at < headings.cells.size(); ++at) {
     const auto says_side = [at](const table_row& row) {
-      return says_away(row.at(at)) || is_one_of(" h home heim thuis n neutral ", row.at(at));
+      return says_away(row.at(at)) || is_listed(" h home heim thuis n neutral ", row.at(at));
     };
     if (!rows.empty() && std::ranges::all_of(rows, says_side))
       return at;

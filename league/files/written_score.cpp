@@ -25,6 +25,7 @@ using enum match_status;
 constexpr std::array state_words
   = std::to_array<state_word>({{"postponed", postponed},
                                {"ppd", postponed},
+                               {"off", postponed},
                                {"pst", postponed},
                                {"pp", postponed},
                                {"suspended", postponed},

@@ -10,6 +10,7 @@
 #include "nodes/seasons/season_importer.hpp"
 #include "nodes/seasons/season_messages.hpp"
 #include "nodes/seasons/season_player.hpp"
+#include "nodes/seasons/single_target.hpp"
 #include "nodes/seasons/table_format.hpp"
 #include "nodes/seasons/update_text.hpp"
 #include "storage/data_directory.hpp"
@@ -172,6 +173,8 @@ int import_season(const common_options& options, const std::filesystem::path& fi
   auto contents = read_import_file(file, reading);
   if (!contents)
     return fail(contents.error());
+  if (auto why = check_single_target(*contents, choice.league))
+    return fail(*why);
   auto access = open_access(options);
   if (!access)
     return fail(access.error().text);

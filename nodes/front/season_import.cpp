@@ -3,6 +3,7 @@
 #include "messages/text.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/seasons/season_importer.hpp"
+#include "nodes/seasons/single_target.hpp"
 #include "nodes/seasons/update_text.hpp"
 
 #include <nlohmann/json.hpp>
@@ -185,6 +186,8 @@ tl::expected<posted_file, problem> read_import(const http_request& request) {
                                        ? "matches[" + std::to_string(why.match - 1) + ']'
                                        : std::string{});
   }
+  if (auto why = nodes::check_single_target(*contents, file->choice.league))
+    return wrong_import(*why, "into");
   file->contents = std::move(*contents);
   file->choice.points = file->contents.points;
   for (auto& season : file->contents.seasons) {

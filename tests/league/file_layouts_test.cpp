@@ -163,3 +163,47 @@ BOOST_AUTO_TEST_CASE(what_libreoffice_saves_is_read_in_both_its_formats) {
                ending);
   }
 }
+
+BOOST_AUTO_TEST_CASE(remarks_of_a_chat_are_neither_days_nor_matches) {
+  for (const std::string remark :
+       {"HT 1-1", "Goals: Smith 12, May 67", "Ash v Cob is moved, now 26 September",
+        "Referee - John Brown", "Pitch - Top Field", "League table to follow", "Ash v Dale 19/9"})
+    BOOST_TEST(
+      matches_of("Sunday League results\n5 September\nAsh 2-1 Bay\n" + remark + "\nCob 0-0 Ash\n")
+        == "2026-09-05 Ash 2-1 Bay; 2026-09-05 Cob 0-0 Ash; ",
+      remark);
+}
+
+BOOST_AUTO_TEST_CASE(a_day_ends_with_the_heading_of_another) {
+  const std::string before = "Sat 5 September\nAsh 2-1 Bay\n";
+  BOOST_TEST(matches_of(before + "Division 1 fixtures for Saturday 12 September\nAsh v Cob\n")
+             == "2026-09-05 Ash 2-1 Bay; 2026-09-12 Ash v Cob; ");
+  BOOST_TEST(matches_of(before + "Next week:\nAsh v Cob\n")
+             == "2026-09-05 Ash 2-1 Bay; Ash v Cob; ");
+}
+
+BOOST_AUTO_TEST_CASE(a_cup_below_the_league_matches_is_not_the_league) {
+  const auto contents = read("5 September\nAsh 2-1 Bay\nCounty Cup\nAsh 5-0 Cob\n");
+  BOOST_TEST(contents.seasons.size() == 1U);
+  BOOST_TEST(matches(contents.seasons[0]) == "2026-09-05 Ash 2-1 Bay; ");
+  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'County Cup 2026-27' is a knock-out"));
+}
+
+BOOST_AUTO_TEST_CASE(what_became_of_a_match_is_no_part_of_a_name) {
+  BOOST_TEST(
+    matches_of("5 September\nAsh 2-1 Bay (HT 1-0)\nCob 1-0 Dale abandoned\nElm 3-0 Fen w/o\n"
+               "Gum v Hay OFF\nPOSTPONED: Kew v Lea\n")
+    == "2026-09-05 Ash 2-1 Bay; 2026-09-05 Cob v Dale; 2026-09-05 Elm 3-0 Fen; "
+       "2026-09-05 Gum off Hay; 2026-09-05 Kew off Lea; ");
+}
+
+BOOST_AUTO_TEST_CASE(the_headings_of_a_grid_are_heeded) {
+  const std::string rows = "Ash,,2-1,3-0\nBay,0-0,,\nCob,,1-4,\n";
+  BOOST_TEST(matches_of("Away \\ Home,1,2,3\n" + rows).starts_with("Bay 2-1 Ash; "));
+  BOOST_TEST(!try_to_read(",Bay,Ash,Cob\n" + rows));
+}
+
+BOOST_AUTO_TEST_CASE(the_day_of_an_entry_is_not_that_of_its_match) {
+  BOOST_TEST(matches_of("Home,Away,Score,Last updated\nAsh,Bay,2-1,2026-10-01\n")
+             == "Ash 2-1 Bay; ");
+}

@@ -261,3 +261,13 @@ BOOST_AUTO_TEST_CASE(a_club_asks_for_another_day_and_the_league_answers) {
   who.decides({"fixture.answer", "request=1", "granted=true"});
   BOOST_TEST(who.match(1)["date"] == "2026-10-31");
 }
+
+BOOST_AUTO_TEST_CASE(two_divisions_of_a_file_do_not_go_into_one_league) {
+  work_folder folder;
+  write_file(folder / "chat.txt",
+             "5 September\nDivision 1\nAsh 2-1 Bay\nDivision 2\nElm 1-0 Fir\n");
+  auto done = run(folder, {"season", "import", folder / "chat.txt", "--into", "park", "--season",
+                           "2026-27", "--data-dir", folder / "data"});
+  BOOST_TEST(done.status == 1);
+  BOOST_TEST(contains(done.err, "\"Division 1\" and \"Division 2\", and park is one"), done.err);
+}
