@@ -8,9 +8,14 @@ namespace touchline::timetable {
 namespace {
 
 // A time for some months does not move the evening matches in them.
-bool holds_on(const kick_off_rule& rule, const season_wishes& wishes, calendar_day on) {
+bool holds_on(const kick_off_rule& rule, const season_wishes& wishes, team_number host,
+              calendar_day on) {
+  const auto is_own_day = [&](const home_day& x) {
+    return x.team == host && x.weekday == std::chrono::weekday{on} && is_at_weekend(x.weekday);
+  };
   const auto is_usual_day
-    = std::ranges::count(wishes.days, std::chrono::weekday{on}, &playing_day::weekday) > 0;
+    = std::ranges::count(wishes.days, std::chrono::weekday{on}, &playing_day::weekday) > 0
+      || std::ranges::any_of(wishes.home_days, is_own_day);
   return (rule.days.empty() && is_usual_day) || std::ranges::any_of(rule.days, [&](auto& x) {
            return x.contains(on) && (is_usual_day || x.first == x.last);
          });
@@ -45,18 +50,25 @@ void keep_to_home_days(season_wishes& wishes) {
   }
 }
 
-std::uint32_t kick_off_at_home(const season_wishes& wishes, team_number host, calendar_day day,
-                               std::uint32_t usual) {
+std::optional<std::uint32_t> kick_off_of_league(const season_wishes& wishes, team_number host,
+                                                calendar_day day) {
+  std::optional<std::uint32_t> found;
   for (const auto& rule : wishes.kick_offs)
-    if (rule.hosts.empty() && holds_on(rule, wishes, day))
-      usual = rule.kick_off;
+    if (rule.hosts.empty() && holds_on(rule, wishes, host, day))
+      found = rule.kick_off;
+  return found;
+}
+
+std::optional<std::uint32_t> kick_off_of_club(const season_wishes& wishes, team_number host,
+                                              calendar_day day) {
+  std::optional<std::uint32_t> found;
   for (const auto& own : wishes.home_days)
-    if (own.team == host && own.weekday == std::chrono::weekday{day})
-      usual = own.kick_off.value_or(usual);
+    if (own.team == host && own.weekday == std::chrono::weekday{day} && own.kick_off)
+      found = own.kick_off;
   for (const auto& rule : wishes.kick_offs)
-    if (contains(rule.hosts, host) && holds_on(rule, wishes, day))
-      usual = rule.kick_off;
-  return usual;
+    if (contains(rule.hosts, host) && holds_on(rule, wishes, host, day))
+      found = rule.kick_off;
+  return found;
 }
 
 } // namespace touchline::timetable

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 
 #include "league/timetable/wishes.hpp"
 
@@ -17,9 +18,11 @@ bool is_at_weekend(std::chrono::weekday day) noexcept;
 /// on which a home match is fixed.
 void keep_to_home_days(season_wishes& wishes);
 
-/// When a home match of a team begins on a day whose usual time is `usual`. What is said of the
-/// team goes before what is said of all, and a later line before an earlier one.
-std::uint32_t kick_off_at_home(const season_wishes& wishes, team_number host, calendar_day day,
-                               std::uint32_t usual);
+/// When a home match of a team begins on a day, if a wish for all teams says so, or one for this
+/// team. A later line goes before an earlier one.
+std::optional<std::uint32_t> kick_off_of_league(const season_wishes& wishes, team_number host,
+                                                calendar_day day);
+std::optional<std::uint32_t> kick_off_of_club(const season_wishes& wishes, team_number host,
+                                              calendar_day day);
 
 } // namespace touchline::timetable

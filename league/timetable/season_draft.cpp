@@ -193,14 +193,21 @@ private:
   std::uint32_t kick_off_of(pairing match, const playing_time& time, const wish* ground,
                             const std::vector<std::uint32_t>& others) const {
     const auto* named = wish_naming(wishes_, match, time.day);
-    auto wanted = named != nullptr ? named->kick_off : std::nullopt;
+    const auto wanted = named != nullptr ? named->kick_off : std::nullopt;
     for (const auto& one : wishes_.wishes)
       if (one.kick_off && wants(one, match, time.day))
         return *one.kick_off;
-    const auto usual = kick_off_at_home(wishes_, match.home, time.day, time.kick_off);
+    if (named == nullptr || named->kind != wish_kind::played) {
+      // A club's own time does not give way on a ground: the report names what collides.
+      if (const auto own = kick_off_of_club(wishes_, match.home, time.day))
+        return *own;
+      if (const auto of_league = kick_off_of_league(wishes_, match.home, time.day))
+        return ground == nullptr ? *of_league
+                                 : free_kick_off(wishes_, *ground, time.day, *of_league, others);
+    }
     if (ground == nullptr || (wanted && (named->kind == wish_kind::played || ground->line == 0)))
-      return wanted.value_or(usual);
-    return free_kick_off(wishes_, *ground, time.day, wanted.value_or(usual), others);
+      return wanted.value_or(time.kick_off);
+    return free_kick_off(wishes_, *ground, time.day, wanted.value_or(time.kick_off), others);
   }
 
   /// Gives each match of a slot its day: those with the fewest days first, as long as their grounds
@@ -224,8 +231,12 @@ private:
       }
       return rank;
     };
-    std::stable_sort(order.begin(), order.end(),
-                     [&](pairing one, pairing other) { return choices(one) < choices(other); });
+    std::ranges::stable_sort(order, {}, [&](pairing match) {
+      const auto has_own_time = [&](const playing_time& time) {
+        return kick_off_of_club(wishes_, match.home, time.day).has_value();
+      };
+      return std::pair{choices(match), std::ranges::none_of(times, has_own_time)};
+    });
     for (const auto match : order) {
       const auto value = [&](const playing_time& time) {
         const auto* ground = ground_of(wishes_, match, time.day);

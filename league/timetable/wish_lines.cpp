@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "league/file_text.hpp"
 #include "league/timetable/spoken_dates.hpp"
 
 namespace touchline::timetable {
@@ -135,17 +136,40 @@ bool take_key(wish_line& made) {
   return true;
 }
 
-/// "Ashby and Barton share a ground", "Ashby and Barton share Moor Lane".
-bool take_sharing(wish_line& made, const std::string& sentence) {
-  constexpr auto share = " share "sv;
-  const auto at = sentence.find(share);
-  if (at == std::string::npos)
-    return false;
-  const auto what = sentence.substr(at + share.size());
-  const auto is_unnamed = what.starts_with("a ") || what.starts_with("their ");
+bool is_among_words(std::string_view word, std::string_view list) {
+  return list.find(' ' + std::string{word} + ' ') != std::string_view::npos;
+}
+
+/// "Ashby and Barton share a ground", "Ashby and Barton share Moor Lane"; not "with Calder" or
+/// "from January".
+bool take_sharing(wish_line& made, const std::string& teams, const std::string& what) {
+  const auto spoken = plain(what);
+  const auto words = league::pieces_of(spoken, " ,");
+  const auto is_one_of = [](std::string_view list) {
+    return [list](std::string_view word) { return is_among_words(word, list); };
+  };
+  const auto is_unnamed
+    = std::ranges::all_of(words, is_one_of(" a one the same their ground pitch "));
   made.meaning = is_unnamed ? wish_key::in_turn : wish_key::ground;
-  made.value = (is_unnamed ? "" : what + " = ") + sentence.substr(0, at);
-  return true;
+  made.value = (is_unnamed ? "" : what + " = ") + teams;
+  return is_unnamed
+         || std::ranges::none_of(
+           words, is_one_of(" a same their with and from until after before in on if but except "));
+}
+
+/// "twice", "teams meet three times"; not "at home once a month".
+bool tells_meetings(const std::string& spoken) {
+  const auto words = league::pieces_of(spoken, " ");
+  const auto has = [&words](std::string_view list) {
+    return std::ranges::any_of(words, [list](auto x) { return is_among_words(x, list); });
+  };
+  return spoken == "home and away"
+         || (has(" once twice times ") && std::ranges::all_of(words, [](std::string_view x) {
+               return read_number(x)
+                      || is_among_words(x,
+                                        " times they teams clubs all everybody everyone who that "
+                                        "meet meets meeting play plays playing each other ");
+             }));
 }
 
 /// A wish as a club would say it. Words that this does not know stay with the team's name or the
@@ -153,14 +177,15 @@ bool take_sharing(wish_line& made, const std::string& sentence) {
 bool take_sentence(wish_line& made) {
   auto sentence = made.value;
   drop_ending(sentence, {"."});
-  if (take_sharing(made, sentence))
-    return true;
+  if (drop_ending(sentence, {", if possible", " if possible"}))
+    made = *with_strength({made.line, made.text, {}, "(if possible)", true, {}});
+  constexpr auto share = " share "sv;
+  if (const auto at = sentence.find(share); at != std::string::npos)
+    return take_sharing(made, sentence.substr(0, at), sentence.substr(at + share.size()));
   auto spoken = plain(sentence);
   constexpr auto apostrophe = "\xe2\x80\x99"sv;
   for (auto at = spoken.find(apostrophe); at != std::string::npos; at = spoken.find(apostrophe))
     spoken.replace(at, apostrophe.size(), "'");
-  if (drop_ending(spoken, {", if possible", " if possible"}))
-    made = *with_strength({made.line, made.text, {}, "(if possible)", true, {}});
   for (const auto& [words, meaning] : sentence_beginnings)
     if (spoken.starts_with(words)) {
       made.meaning = meaning;
@@ -171,9 +196,7 @@ bool take_sentence(wish_line& made) {
     if (const auto at = spoken.find(words); at != std::string::npos) {
       auto who = spoken.substr(0, at);
       drop_ending(who, {" must be", " must play", " is", " are", " plays", " play"});
-      const auto is_of_ground
-        = meaning == wish_key::closed && drop_ending(who, {"'s ground", "' ground", "'s pitch"});
-      made.meaning = is_of_ground ? wish_key::not_at_home : meaning;
+      made.meaning = meaning;
       made.value = who + spoken.substr(at + words.size() - 1);
       return true;
     }
@@ -189,12 +212,12 @@ tl::expected<wish_line, std::string> read_phrase(wish_line made, const std::stri
   if (spoken.starts_with("from ") || spoken.starts_with("until ")) {
     made.meaning = spoken.starts_with("from ") ? wish_key::first : wish_key::last;
     made.value = phrase.substr(phrase.find(' ') + 1);
-  } else if (spoken.ends_with(" clubs") || spoken.ends_with(" teams")) {
+  } else if ((spoken.ends_with(" clubs") || spoken.ends_with(" teams"))
+             && read_number(spoken.substr(0, spoken.rfind(' ')))) {
     made.meaning = wish_key::teams;
   } else if (read_playing_days(phrase)) {
     made.meaning = wish_key::days;
-  } else if (spoken.find("twice") != std::string::npos || spoken.ends_with(" times")
-             || spoken.find("once") != std::string::npos || spoken == "home and away") {
+  } else if (tells_meetings(spoken)) {
     made.meaning = wish_key::meetings;
   } else {
     return tl::unexpected{"\"" + phrase

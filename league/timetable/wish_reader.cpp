@@ -241,6 +241,22 @@ private:
     return {};
   }
 
+  /// All who are at home at "Ashby's ground".
+  std::optional<std::vector<team_number>> at_ground_of(const std::string& text) const {
+    const auto team = text.ends_with(" ground") || text.ends_with(" pitch")
+                        ? team_named(text.substr(0, text.rfind('\'')))
+                        : std::nullopt;
+    if (!team || text.find('\'') == std::string::npos)
+      return std::nullopt;
+    if (const auto* ground = ground_of(found_, *team))
+      return ground->teams;
+    for (const auto& one : entries_)
+      if (one.meaning == wish_key::in_turn && one.text.find(" share ") != std::string::npos)
+        if (auto sharing = teams_named(one.value); sharing && contains(*sharing, *team))
+          return sharing;
+    return std::vector{*team};
+  }
+
   wish made_of(const wish_line& one, wish_kind kind) const {
     wish made;
     made.kind = kind;
@@ -365,13 +381,14 @@ private:
     const auto of_somebody = [&](const std::string& subject, const std::string& days) {
       const auto ground
         = league_too || made.kind == wish_kind::not_at_home ? ground_named(subject) : std::nullopt;
-      const auto teams = ground ? std::nullopt : teams_named(subject);
-      if (!ground && !teams)
+      const auto hosts = league_too ? at_ground_of(subject) : std::nullopt;
+      const auto teams = ground || hosts ? std::nullopt : teams_named(subject);
+      if (!ground && !hosts && !teams)
         return false;
-      if (ground) {
+      if (!teams) {
         // Whoever plays at home there cannot.
         made.kind = wish_kind::not_at_home;
-        made.teams = teams_at(*ground);
+        made.teams = ground ? teams_at(*ground) : *hosts;
       } else {
         made.teams = *teams;
       }

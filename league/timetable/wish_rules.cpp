@@ -139,8 +139,30 @@ private:
   void write_closing(const wish& one) {
     // The calendar has no slots on which the whole league is closed, but for matches that are there
     // already; a league that would rather not play is a wish like others.
-    if (!one.teams.empty() || !one.must)
-      forbid(one, one.teams.empty() ? everybody_ : one.teams, venue::either, slots_closed_by(one));
+    if (one.teams.empty() && one.must)
+      return;
+    const auto closed = slots_closed_by(one);
+    std::vector<team_number> others;
+    for (const auto team : one.teams.empty() ? everybody_ : one.teams) {
+      auto own = closed;
+      if (std::erase_if(own, [&](slot_number x) { return plays_beside(one, team, slots_[x]); }) > 0)
+        forbid(one, {team}, venue::either, std::move(own));
+      else
+        others.push_back(team);
+    }
+    forbid(one, others, venue::either, closed);
+  }
+
+  /// Whether a match of the team is fixed for a day of the slot that the wish leaves open.
+  bool plays_beside(const wish& closing, team_number team, const season_slot& slot) const {
+    return std::ranges::any_of(wishes_.wishes, [&](const wish& one) {
+      return one.kind == wish_kind::match_on && one.must && one.days.size() == 1
+             && (one.match.home == team || one.match.away == team)
+             && std::ranges::any_of(slot.times, [&](const playing_time& time) {
+                  return one.days[0].first == time.day && one.days[0].last == time.day
+                         && !within(closing, time.day);
+                });
+    });
   }
 
   /// A team with a weekday of its own has days that the others have not.
@@ -154,11 +176,13 @@ private:
     forbid(one, others, venue::home, slots_closed_by(one));
   }
 
-  /// On a single day there is a match at this venue; over many days there is none at the other.
+  /// On a single day or weekend there is a match at this venue; over many days there is none at the
+  /// other.
   void write_venue(const wish& one, venue where) {
     for (const auto& range : one.days) {
       auto slots = slots_with(range);
-      if (range.first != range.last) {
+      constexpr std::chrono::days weekend{3};
+      if (range.first != range.last && (slots.size() != 1 || range.last - range.first > weekend)) {
         forbid(one, one.teams, where == venue::home ? venue::away : venue::home, std::move(slots));
         continue;
       }
@@ -178,7 +202,7 @@ private:
     auto made = started(one, rule_kind::matches_together);
     made.pairings = {one.match};
     if (one.kind == wish_kind::match_not_on) {
-      made.slots = slots_closed_by(one);
+      made.slots = slots_closed_by(one, one.match.home);
       if (!made.slots.empty())
         add(std::move(made));
       return;

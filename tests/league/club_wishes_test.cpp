@@ -65,6 +65,10 @@ BOOST_AUTO_TEST_CASE(a_sentence_means_what_its_line_means) {
         std::pair{"Ashby away on 12 September if possible", "away: Ashby on 12/9 (weight 10)"},
         std::pair{"Ashby and Barton share Moor Lane", "ground: Moor Lane = Ashby, Barton"},
         std::pair{"Ashby and Barton share a ground", "in turn: Ashby, Barton"},
+        std::pair{"Ashby and Barton share the same ground if possible",
+                  "in turn: Ashby, Barton (if possible)"},
+        std::pair{"Ashby's ground is closed in October\nAshby and Barton share a ground",
+                  "not at home: Ashby, Barton in October"},
         std::pair{"Ashby v Barton on Boxing Day", "match: Ashby - Barton on 26 December"},
         std::pair{"closed: Ashby on the last Saturday in October", "closed: Ashby on 31 October"},
         std::pair{"closed: Sundays in November", "closed: 1, 8, 15, 22, 29 November"}}) {
@@ -77,7 +81,10 @@ BOOST_AUTO_TEST_CASE(words_that_change_a_wish_are_never_passed_over) {
   for (const auto* line :
        {"Ashby must not be away on 12 September", "No matches in December (except Boxing Day)",
         "match: Ashby v Barton on Saturdays", "derby: Ashby v Barton not in the first 3 rounds",
-        "at home: Ashby in round 15", "home day: Ashby on Tuesday", "kick-off: early"})
+        "at home: Ashby in round 15", "home day: Ashby on Tuesday", "kick-off: early",
+        "Ashby cannot play at home more than once a month",
+        "Ashby and Barton share a ground with Calder",
+        "Ashby and Barton share Moor Lane from January", "no more than two teams"})
     BOOST_TEST(meaning_of(line).starts_with("line 3: "), line);
   BOOST_TEST(meaning_of("closed: Ashby in September (cricket)").ends_with("remark behind a #"));
 }
@@ -137,4 +144,29 @@ BOOST_AUTO_TEST_CASE(a_day_of_each_month_is_closed_all_season) {
   for (const auto& x : list_of("closed: Ashby on the first Saturday of each month"))
     if (x.home == ashby || x.away == ashby)
       BOOST_TEST((year_month_day{x.day}.day() > 7d), date_text(x.day));
+}
+
+BOOST_AUTO_TEST_CASE(a_kick_off_holds_on_a_home_day_and_for_a_list_that_is_kept) {
+  for (const auto& x : list_of(
+         "home day: Ashby on Sunday\nkick-off: Ashby 11:00\nkick-off: 14:00\n"
+         "ground: Moor Lane = Calder, Denholme\nlisted: Barton - Calder on 12 September 15:00"))
+    BOOST_TEST(time_text(x.kick_off) == (x.home == ashby ? "11:00" : "14:00"));
+}
+
+BOOST_AUTO_TEST_CASE(a_closed_saturday_leaves_the_sunday_to_a_fixed_match) {
+  const auto list = list_of("home day: Barton on Sunday\nAshby cannot play on 10 October\n"
+                            "match: Barton - Ashby on 11 October");
+  BOOST_TEST(std::ranges::any_of(list, [](auto& x) {
+    return x.home == barton && x.away == ashby && date_text(x.day) == "2026-10-11";
+  }));
+}
+
+BOOST_AUTO_TEST_CASE(what_cannot_be_had_of_rounds_and_times_is_reported) {
+  for (const auto* lines :
+       {"home day: Barton on Sunday\nAshby at home in round 6\nAshby cannot play on 10 October",
+        "ground: Moor Lane = Ashby, Barton (2 a day)\ntogether: Ashby, Barton\n"
+        "kick-off: Ashby 14:00\nkick-off: Barton 15:00"}) {
+    const auto wishes = *read(lines);
+    BOOST_TEST(!is_playable(wishes, *draft_season(wishes, {1, 100'000, {}})), lines);
+  }
 }
