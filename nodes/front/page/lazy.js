@@ -33,8 +33,12 @@ export function later(load) {
             page = found;
             const wasRead = document.activeElement?.id === 'heading';
             redraw();
-            // Whoever was told that the page comes is told what it is.
-            if (wasRead) setTimeout(() => document.getElementById('heading')?.focus(), 50);
+            // Whoever was told that the page comes is told what it is, unless he has gone on.
+            const tell = () => {
+              if (document.activeElement === document.body)
+                document.getElementById('heading')?.focus();
+            };
+            if (wasRead) setTimeout(tell, 50);
           },
           () => again(asked)
         );
