@@ -2,6 +2,7 @@
 
 #include "league/file_text.hpp"
 #include "league/files/match_lines.hpp"
+#include "league/listed_words.hpp"
 
 #include <algorithm>
 #include <map>
@@ -17,9 +18,7 @@ std::string take_unfolded(std::string_view& text, std::size_t& lines) {
   for (auto is_first = true; !text.empty(); is_first = false, ++lines) {
     if (!is_first && text.front() != ' ' && text.front() != '\t')
       break;
-    const auto line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
-    out += line.substr(is_first ? 0 : 1);
+    out += take_line(text).substr(is_first ? 0 : 1);
   }
   return out;
 }

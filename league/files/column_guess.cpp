@@ -1,8 +1,8 @@
 #include "league/files/column_guess.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/listed_words.hpp"
 #include "league/files/written_score.hpp"
+#include "league/listed_words.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>

@@ -2,6 +2,7 @@
 
 #include "league/file_text.hpp"
 #include "league/files/written_score.hpp"
+#include "league/listed_words.hpp"
 #include "league/season_label.hpp"
 #include "league/team_names.hpp"
 
@@ -15,12 +16,6 @@
 namespace touchline::league {
 
 namespace {
-
-std::string_view take_line(std::string_view& text) {
-  const auto line = text.substr(0, text.find('\n'));
-  text.remove_prefix(std::min(text.size(), line.size() + 1));
-  return line;
-}
 
 // A comment begins with a hash, at the start or after a space.
 std::string_view without_comment(std::string_view line) {

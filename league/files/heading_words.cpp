@@ -1,5 +1,6 @@
 #include "league/files/heading_words.hpp"
 
+#include "league/listed_words.hpp"
 #include "league/team_names.hpp"
 
 #include <array>
@@ -33,9 +34,8 @@ constexpr auto senses = std::to_array<std::pair<sense, std::string_view>>(
                    "ottelu "}});
 
 std::optional<sense> sense_of(std::string_view word) {
-  const auto spaced = ' ' + std::string{word} + ' ';
   for (const auto& [meant, words] : senses)
-    if (words.find(spaced) != std::string_view::npos)
+    if (has_entry(words, word))
       return meant;
   return std::nullopt;
 }

@@ -2,10 +2,10 @@
 
 #include "league/file_text.hpp"
 #include "league/files/column_guess.hpp"
-#include "league/files/listed_words.hpp"
 #include "league/files/match_table.hpp"
 #include "league/files/section_heading.hpp"
 #include "league/files/written_score.hpp"
+#include "league/listed_words.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
@@ -194,8 +194,7 @@ bool is_heading(const section_heading& heading, const std::optional<typed_match>
 std::vector<typed_line> typed_lines(std::string_view text) {
   std::vector<typed_line> lines;
   for (std::size_t number = 1; !text.empty(); ++number) {
-    const auto line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
+    const auto line = take_line(text);
     if (const auto plain = without_marks(line); !plain.empty())
       lines.push_back({number, plain, read_typed_match(plain)});
   }

@@ -1,7 +1,7 @@
 #include "league/files/section_heading.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/listed_words.hpp"
+#include "league/listed_words.hpp"
 
 #include <algorithm>
 #include <span>

@@ -3,8 +3,8 @@
 #include "league/file_text.hpp"
 #include "league/files/column_guess.hpp"
 #include "league/files/column_names.hpp"
-#include "league/files/listed_words.hpp"
 #include "league/files/written_score.hpp"
+#include "league/listed_words.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>

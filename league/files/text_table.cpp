@@ -1,5 +1,6 @@
 #include "league/files/text_table.hpp"
 
+#include "league/listed_words.hpp"
 #include "league/match_reader.hpp"
 
 #include <algorithm>
@@ -99,8 +100,7 @@ std::size_t fit_of(const std::vector<table_row>& rows) {
 std::vector<table_row> aligned_columns(std::string_view text) {
   std::vector<table_row> rows;
   for (std::size_t number = 1; !text.empty(); ++number) {
-    auto line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
+    auto line = take_line(text);
     table_row row{number, {}};
     for (line = trimmed(line); !line.empty();) {
       const auto end = line.find("  ");

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <utility>
 
+#include "league/file_text.hpp"
 #include "league/timetable/holidays.hpp"
 
 namespace touchline::timetable {
@@ -65,15 +66,8 @@ std::optional<unsigned> digits(std::string_view text) {
 }
 
 std::vector<std::string> split(std::string_view text, std::string_view separators) {
-  std::vector<std::string> parts(1);
-  for (const auto letter : text)
-    if (separators.find(letter) == std::string_view::npos)
-      parts.back() += letter;
-    else if (!parts.back().empty())
-      parts.emplace_back();
-  if (parts.back().empty())
-    parts.pop_back();
-  return parts;
+  const auto pieces = league::pieces_of(text, separators);
+  return {pieces.begin(), pieces.end()};
 }
 
 void replace_all(std::string& text, std::string_view from, std::string_view to) {

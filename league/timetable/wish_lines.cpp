@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "league/file_text.hpp"
+#include "league/listed_words.hpp"
 #include "league/timetable/spoken_dates.hpp"
 
 namespace touchline::timetable {
@@ -101,9 +102,11 @@ bool drop_ending(std::string& text, std::initializer_list<std::string_view> endi
   return found != endings.end();
 }
 
+/// What "if possible" weighs.
+constexpr std::uint32_t weight_if_possible = 10;
+
 /// "(must)", "(if possible)" or "(weight 5)" at the end.
 tl::expected<wish_line, std::string> with_strength(wish_line made) {
-  constexpr std::uint32_t usual = 10;
   constexpr std::uint32_t heaviest = 1000;
   const auto open = made.value.rfind('(');
   if (open == std::string::npos || !made.value.ends_with(')'))
@@ -111,7 +114,7 @@ tl::expected<wish_line, std::string> with_strength(wish_line made) {
   const auto inside
     = plain(std::string_view{made.value}.substr(open + 1, made.value.size() - open - 2));
   if (inside == "if possible" || inside == "preferably") {
-    made.weight = usual;
+    made.weight = weight_if_possible;
   } else if (inside.starts_with("weight")) {
     made.weight = read_number(stripped(std::string_view{inside}.substr("weight"sv.size())));
     if (!made.weight || *made.weight < 1 || *made.weight > heaviest)
@@ -136,17 +139,13 @@ bool take_key(wish_line& made) {
   return true;
 }
 
-bool is_among_words(std::string_view word, std::string_view list) {
-  return list.find(' ' + std::string{word} + ' ') != std::string_view::npos;
-}
-
 /// "Ashby and Barton share a ground", "Ashby and Barton share Moor Lane"; not "with Calder" or
 /// "from January".
 bool take_sharing(wish_line& made, const std::string& teams, const std::string& what) {
   const auto spoken = plain(what);
   const auto words = league::pieces_of(spoken, " ,");
   const auto is_one_of = [](std::string_view list) {
-    return [list](std::string_view word) { return is_among_words(word, list); };
+    return [list](std::string_view word) { return league::has_entry(list, word); };
   };
   const auto is_unnamed
     = std::ranges::all_of(words, is_one_of(" a one the same their ground pitch "));
@@ -161,14 +160,15 @@ bool take_sharing(wish_line& made, const std::string& teams, const std::string& 
 bool tells_meetings(const std::string& spoken) {
   const auto words = league::pieces_of(spoken, " ");
   const auto has = [&words](std::string_view list) {
-    return std::ranges::any_of(words, [list](auto x) { return is_among_words(x, list); });
+    return std::ranges::any_of(words, [list](auto x) { return league::has_entry(list, x); });
   };
   return spoken == "home and away"
          || (has(" once twice times ") && std::ranges::all_of(words, [](std::string_view x) {
                return read_number(x)
-                      || is_among_words(x,
-                                        " times they teams clubs all everybody everyone who that "
-                                        "meet meets meeting play plays playing each other ");
+                      || league::has_entry(
+                        " times they teams clubs all everybody everyone who that "
+                        "meet meets meeting play plays playing each other ",
+                        x);
              }));
 }
 
@@ -177,8 +177,10 @@ bool tells_meetings(const std::string& spoken) {
 bool take_sentence(wish_line& made) {
   auto sentence = made.value;
   drop_ending(sentence, {"."});
-  if (drop_ending(sentence, {", if possible", " if possible"}))
-    made = *with_strength({made.line, made.text, {}, "(if possible)", true, {}});
+  if (drop_ending(sentence, {", if possible", " if possible"})) {
+    made.must = false;
+    made.weight = weight_if_possible;
+  }
   constexpr auto share = " share "sv;
   if (const auto at = sentence.find(share); at != std::string::npos)
     return take_sharing(made, sentence.substr(0, at), sentence.substr(at + share.size()));
