@@ -41,6 +41,13 @@ private:
   std::map<uint32_t, std::deque<content_mark>> marks_;
 };
 
+/// Whether content that was copied while entries were applied, the last piece at `copied_at`, is
+/// that of entry `applied` and may be marked. A source is ahead of what it has applied by no more
+/// than the way to the next position at which everybody stops.
+constexpr bool is_comparable(uint64_t applied, uint64_t copied_at) noexcept {
+  return applied > copied_at || (applied == copied_at && applied % content_marks::distance != 0);
+}
+
 /// A partition of which this node holds something else than others.
 struct content_difference {
   uint32_t partition = 0;

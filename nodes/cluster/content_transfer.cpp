@@ -90,7 +90,8 @@ tl::expected<transfer_step, std::string> content_transfer::take(const std::strin
   if (!piece.at_end())
     return out;
   // With this the fetched content counts, and the log does not.
-  pending_install what{fetch_->offer.point, fetch_->applied, fetch_->pieces, false};
+  pending_install what{fetch_->offer.point, fetch_->applied, fetch_->pieces, false,
+                       piece.applied()};
   out.batch.put_replica(group_, install_field, encode_install(what));
   out.batch.put_replica(group_, snapshot_field, encode_snapshot(what.point));
   out.next = transfer_next::unpack;

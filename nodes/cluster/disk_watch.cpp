@@ -24,8 +24,10 @@ bool disk_watch::gives_way(int64_t now_ms, const std::vector<uint32_t>& others_m
   auto is_slower = [this](uint32_t other_ms) {
     return write_ms_ >= slow_write_ratio * std::max(other_ms, uint32_t{1});
   };
-  if (write_ms_ >= slow_write_ms && std::ranges::any_of(others_ms, is_slower))
+  if (write_ms_ >= slow_write_ms && std::ranges::any_of(others_ms, is_slower)) {
     gives_way_until_ms_ = now_ms + rest_ms;
+    slow_ms_ = write_ms_;
+  }
   return now_ms < gives_way_until_ms_;
 }
 

@@ -30,12 +30,16 @@ public:
   /// the disk is quick again, so that leadership does not come and go.
   bool gives_way(int64_t now_ms, const std::vector<uint32_t>& others_ms);
 
+  /// What a write took when it was last found slow.
+  uint32_t slow_ms() const { return slow_ms_; }
+
 private:
   int64_t measured_ms_ = 0;
   uint64_t calls_ = 0;
   uint64_t busy_us_ = 0;
   uint32_t mean_ms_ = 0;
   uint32_t write_ms_ = 0;
+  uint32_t slow_ms_ = 0;
   int64_t gives_way_until_ms_ = 0;
 };
 

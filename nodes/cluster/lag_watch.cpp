@@ -15,6 +15,8 @@ bool lag_watch::look(int64_t now_ms, uint64_t committed, const members& all) {
     if (match < due_)
       found.push_back(consensus::node_of(id));
   std::ranges::sort(found);
+  // A node that came back empty is a new member beside its old one.
+  found.erase(std::ranges::unique(found).begin(), found.end());
   return std::exchange(behind_, std::move(found)) != behind_;
 }
 

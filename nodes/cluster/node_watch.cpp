@@ -35,7 +35,7 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   if (yields_)
     found.push_back(make_trouble(disk_trouble, x.self,
                                  "a write on the disk of " + node_text(x.self) + " takes "
-                                   + std::to_string(write_ms())
+                                   + std::to_string(disk_.slow_ms())
                                    + " ms, much more than on others: they lead what it led"));
   for (auto& node : x.others)
     if (node.ahead_ms > tolerable_clock_ms)

@@ -599,7 +599,8 @@ uint64_t replica_actor::apply_up_to() const {
 
 void replica_actor::mark_content() const {
   if (environment_->content_sum && core_ && applied_ > 0 && applied_ == applying_
-      && !core_->installing() && !transfer_.is_fetching() && !transfer_.is_unpacking())
+      && is_comparable(applied_, ahead_to_) && !core_->installing() && !transfer_.is_fetching()
+      && !transfer_.is_unpacking())
     environment_->marks->note(partition_, {applied_, environment_->content_sum(partition_)});
 }
 
@@ -753,6 +754,7 @@ void replica_actor::unpacked() {
   auto what = transfer_.finish();
   environment_->marks->forget(partition_);
   applied_ = applying_ = what.applied;
+  ahead_to_ = what.ahead_to;
   spdlog::info("partition {}: has the content up to entry {}", partition_, applied_);
   if (core_) {
     perform(core_->snapshot_installed(what.point, now()));

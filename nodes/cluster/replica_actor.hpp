@@ -242,6 +242,8 @@ private:
 
   /// What is in the content, durably, and what is on its way there.
   uint64_t applied_ = 0;
+  /// See pending_install::ahead_to.
+  uint64_t ahead_to_ = 0;
   uint64_t applying_ = 0;
   size_t applying_bytes_ = 0;
   /// Somebody waits for the content up to here.

@@ -37,6 +37,9 @@ struct pending_install {
   /// What was there before is gone. Pieces that are not staged any more are in its place: it must
   /// not be erased again.
   bool erased = false;
+  /// What the source had applied when it gave the last piece: until the log has come so far, the
+  /// content is that of no entry. Not stored.
+  uint64_t ahead_to = 0;
 };
 
 std::string encode_vote(const consensus::hard_state& x);

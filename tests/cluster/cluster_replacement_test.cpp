@@ -114,4 +114,6 @@ BOOST_AUTO_TEST_CASE(members_are_replaced_ten_times_under_full_load) {
     }
   }
   writer.ends_sound(some_commands);
+  for (uint32_t node = 1; node <= cluster.nodes(); ++node)
+    BOOST_TEST(!cluster.has_said(node, "holds something else"), last_words(cluster, 3));
 }

@@ -1,4 +1,5 @@
 // Content on its way from one store to another, without a replica.
+#include "nodes/cluster/content_marks.hpp"
 #include "nodes/cluster/content_transfer.hpp"
 #include "nodes/cluster/failed_reply.hpp"
 #include "storage/memory_store.hpp"
@@ -106,6 +107,26 @@ BOOST_AUTO_TEST_CASE(it_takes_the_place_of_what_was_there_before) {
   BOOST_TEST(transfer.finish().applied == applied);
   BOOST_TEST(!transfer.is_unpacking());
   check_copy(follower);
+}
+
+BOOST_AUTO_TEST_CASE(a_copy_of_what_goes_on_is_compared_with_nobody_before_the_log_has_caught_up) {
+  const disk leader{{"ash", "oak"}};
+  disk follower{{}};
+  const auto source = leader.transfer();
+  auto transfer = follower.transfer();
+  transfer.fetch(offer(), 2);
+  // The leader passes a position at which everybody compares.
+  auto reached = content_marks::distance - 1;
+  for (; transfer.is_fetching(); ++reached) {
+    const auto query = transfer.next_query(0);
+    follower.write(transfer.take(query.cursor(), source.give(query, reached)).value().batch);
+  }
+  BOOST_TEST(unpack(follower, transfer));
+  const auto copy = transfer.finish();
+  BOOST_TEST(copy.applied == content_marks::distance - 1);
+  BOOST_TEST(!is_comparable(content_marks::distance, copy.ahead_to));
+  BOOST_TEST(is_comparable(reached - 1, copy.ahead_to));
+  BOOST_TEST(is_comparable(2 * content_marks::distance, copy.ahead_to));
 }
 
 BOOST_AUTO_TEST_CASE(after_a_crash_at_any_step_the_next_life_goes_on) {

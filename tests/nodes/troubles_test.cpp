@@ -44,6 +44,14 @@ BOOST_AUTO_TEST_CASE(a_member_that_lacks_what_was_committed_seconds_ago_is_behin
   BOOST_TEST(watch.behind().empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_node_is_named_once_however_many_of_its_lives_are_members) {
+  using touchline::consensus::server_id_of;
+  lag_watch watch;
+  for (int64_t now = 1'000; now < 10'000; now += 200)
+    watch.look(now, 7, {{server_id_of(3, 1), 2}, {server_id_of(3, 2), 0}});
+  BOOST_TEST(watch.behind() == std::vector<uint32_t>{3}, boost::test_tools::per_element());
+}
+
 BOOST_AUTO_TEST_CASE(nobody_is_behind_while_nothing_is_committed) {
   lag_watch watch;
   for (int64_t now = 1'000; now < 60'000; now += 200)
@@ -63,6 +71,7 @@ BOOST_AUTO_TEST_CASE(a_disk_is_slow_beside_quicker_ones_and_not_alone) {
   watch.look(now += 3'000, written(110, 4'100));
   BOOST_TEST(watch.write_ms() == 1u);
   BOOST_TEST(watch.gives_way(now, {1}));
+  BOOST_TEST(watch.slow_ms() == 400U);
   BOOST_TEST(!watch.gives_way(now + 10'000, {1}));
 }
 
