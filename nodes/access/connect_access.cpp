@@ -389,15 +389,18 @@ private:
     question.set_map(true);
     for (auto deadline = time.steady_ms() + moment_ms; time.steady_ms() < deadline;) {
       caf::scoped_actor self{*system_};
-      int known = 0;
-      int connected = 0;
+      cluster::ClusterMap map;
+      std::vector<uint32_t> connected;
       self->request(client_, std::chrono::seconds{1}, cluster::ask_node{0, question})
-        .receive([&](const Reply& x) { known = x.map().node_size(); }, [](const caf::error&) {});
+        .receive([&](const Reply& x) { map = x.map(); }, [](const caf::error&) {});
       self->request(client_, std::chrono::seconds{1}, cluster::connected_query{})
-        .receive(
-          [&](const cluster::connected_nodes& x) { connected = static_cast<int>(x.nodes.size()); },
-          [](const caf::error&) {});
-      if (known > 0 && connected >= known)
+        .receive([&](const cluster::connected_nodes& x) { connected = x.nodes; },
+                 [](const caf::error&) {});
+      const auto is_settled = [&](const cluster::Node& x) {
+        return std::ranges::find(connected, x.id()) != connected.end()
+               || connector_->has_failed({x.id(), x.host(), static_cast<uint16_t>(x.port())});
+      };
+      if (map.node_size() > 0 && std::ranges::all_of(map.node(), is_settled))
         return;
       std::this_thread::sleep_for(std::chrono::milliseconds{5});
     }
@@ -424,8 +427,23 @@ tl::expected<cluster::wire_welcome, refusal> meet(caf::actor_system& system,
   std::string why;
   cluster::wire_hello hello;
   hello.version = program_version();
-  for (auto& node : where.nodes) {
-    auto gateway = cluster::reach(system, {0, node.host, node.port}, options);
+  // One that hangs is left behind after a moment, and waited for when nobody else answers.
+  constexpr int64_t moment_ms = 500;
+  auto nodes = where.nodes;
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    const auto node = nodes[i];
+    const auto& time = actors::system_clock();
+    const auto can_wait = i < where.nodes.size() && i + 1 < nodes.size();
+    auto is_slow = false;
+    auto gateway = cluster::reach(system, {0, node.host, node.port}, options, {},
+                                  [&, until_ms = time.steady_ms() + moment_ms] {
+                                    is_slow = can_wait && time.steady_ms() > until_ms;
+                                    return is_slow;
+                                  });
+    if (is_slow) {
+      nodes.push_back(node);
+      continue;
+    }
     if (!gateway) {
       why += (why.empty() ? "" : "; ") + to_string(node) + ": " + gateway.error();
       continue;

@@ -65,7 +65,8 @@ std::string probe(const node_address& where, int timeout_ms) {
 
 tl::expected<caf::actor, std::string> reach(caf::actor_system& system, const node_address& where,
                                             const connector_options& options,
-                                            caf::io::middleman_actor caller) {
+                                            caf::io::middleman_actor caller,
+                                            const std::function<bool()>& gives_up) {
   if (auto why = probe(where, static_cast<int>(options.connect_ms)); !why.empty())
     return tl::unexpected{why};
   if (!caller)
@@ -73,28 +74,35 @@ tl::expected<caf::actor, std::string> reach(caf::actor_system& system, const nod
       = options.tls ? system.openssl_manager().actor_handle() : system.middleman().actor_handle();
   static_cast<void>(take_tls_failure());
   caf::scoped_actor self{system};
-  tl::expected<caf::actor, std::string> result = tl::unexpected{std::string{}};
-  self
-    ->request(caller, std::chrono::milliseconds{options.handshake_ms}, caf::connect_atom_v,
-              where.host, where.port)
-    .receive(
+  self->send(caller, caf::connect_atom_v, where.host, where.port);
+  std::optional<tl::expected<caf::actor, std::string>> result;
+  const auto fail = [&](const caf::error& why) {
+    auto reason = take_tls_failure();
+    result = tl::unexpected{
+      !reason.empty() ? "no connection with TLS, one of the certificates does not fit: " + reason
+      : options.tls
+        ? "no connection with TLS, perhaps one of the certificates does not fit (" + to_string(why)
+            + ")"
+        : "it does not answer as a node does; perhaps it wants TLS (" + to_string(why) + ")"};
+  };
+  constexpr std::chrono::milliseconds step{20};
+  const auto deadline
+    = std::chrono::steady_clock::now() + std::chrono::milliseconds{options.handshake_ms};
+  while (!result)
+    self->receive(
       [&](const caf::node_id&, const caf::strong_actor_ptr& there, const std::set<std::string>&) {
         if (there)
           result = caf::actor_cast<caf::actor>(there);
         else
           result = tl::unexpected{std::string{"it is no node of Touchline"}};
       },
-      [&](const caf::error& why) {
-        auto reason = take_tls_failure();
-        result = tl::unexpected{
-          !reason.empty()
-            ? "no connection with TLS, one of the certificates does not fit: " + reason
-          : options.tls
-            ? "no connection with TLS, perhaps one of the certificates does not fit ("
-                + to_string(why) + ")"
-            : "it does not answer as a node does; perhaps it wants TLS (" + to_string(why) + ")"};
-      });
-  return result;
+      [&](const caf::error& why) { fail(why); },
+      caf::after(step) >>
+        [&] {
+          if (std::chrono::steady_clock::now() > deadline || (gives_up && gives_up()))
+            fail(caf::sec::request_timeout);
+        });
+  return std::move(*result);
 }
 
 connector::connector(caf::actor_system& system, std::shared_ptr<const peer_environment> environment,
@@ -144,6 +152,11 @@ void connector::add(const node_address& address) {
   x.thread = std::thread{[this, &x] { hold(x); }};
 }
 
+bool connector::has_failed(const node_address& address) const {
+  const std::scoped_lock guard{mutex_};
+  return std::ranges::any_of(targets_, [&](auto& x) { return x->where == address && x->failed; });
+}
+
 /// True when it is time to go on, false when the target is not wanted any more.
 bool connector::pause(const target& x, int64_t ms) {
   std::unique_lock guard{mutex_};
@@ -186,6 +199,10 @@ void connector::hold(target& x) {
     }
     auto began = environment_->time->steady_ms();
     auto connected = try_once(x, caller);
+    {
+      const std::scoped_lock guard{mutex_};
+      x.failed = !connected;
+    }
     if (connected && environment_->time->steady_ms() - began > lived_ms)
       backoff = options_.backoff_min_ms;
     pause(x, backoff);
@@ -198,7 +215,11 @@ void connector::hold(target& x) {
 
 /// Connects and stays until the connection has ended; false when there was none.
 bool connector::try_once(const target& x, const caf::io::middleman_actor& caller) {
-  auto gateway = reach(system_, x.where, options_, caller);
+  // A process that hangs takes connections and says nothing: nobody's end waits for that.
+  auto gateway = reach(system_, x.where, options_, caller, [this] {
+    const std::scoped_lock guard{mutex_};
+    return stopping_;
+  });
   if (!gateway) {
     note(x.where, gateway.error());
     return false;

@@ -10,6 +10,7 @@
 #include <caf/io/middleman_actor.hpp>
 
 #include <condition_variable>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -33,10 +34,12 @@ struct connector_options {
 
 /// Asks for the actor that a process has published at an address. One sentence when nobody answers
 /// in time. Looks first whether the address answers at all, which does not block CAF. `caller` is
-/// that of the system unless it is given.
+/// that of the system unless it is given. `gives_up` is asked while the other end says nothing, and
+/// ends the wait.
 tl::expected<caf::actor, std::string> reach(caf::actor_system& system, const node_address& where,
                                             const connector_options& options,
-                                            caf::io::middleman_actor caller = {});
+                                            caf::io::middleman_actor caller = {},
+                                            const std::function<bool()>& gives_up = {});
 
 /// Connections to a list of addresses, and the watch over all connections of the process. Thread
 /// safe.
@@ -60,10 +63,14 @@ public:
   /// The same, besides those that there are.
   void add(const node_address& address);
 
+  /// Whether the last attempt to reach this address has failed.
+  bool has_failed(const node_address& address) const;
+
 private:
   struct target {
     node_address where;
     bool wanted = true;
+    bool failed = false;
     std::thread thread;
   };
 

@@ -69,7 +69,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_that_lost_everything_under_load_is_as_it_was_when
     BOOST_TEST_REQUIRE(writer.gets(some_commands));
     for (uint32_t node = 1; node <= cluster.nodes(); ++node)
       cluster.kill(node);
-    writer.stop();
+    writer.abandon();
   }
   for (uint32_t node = 1; node <= cluster.nodes(); ++node)
     cluster.wipe(node);

@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(a_slow_disk_hands_leadership_away_and_is_said) {
   real_cluster cluster;
   cluster.start(1);
   cluster.start(2);
-  start_on_odd_machine(cluster, 3, "TOUCHLINE_SYNC_MS", "800");
+  start_on_odd_machine(cluster, 3, "TOUCHLINE_SYNC_MS", "400");
   cluster.require_healthy();
   recording_client writer{cluster, "probe"};
   BOOST_TEST(writer.gets(some_commands), last_words(cluster, 3));

@@ -93,9 +93,11 @@ void real_cluster::write_configuration() {
                   : std::string{})
              + ",\n      data-directory = \"" + data_directory(i).string() + "\"\n    }";
   }
-  write_file(config_file(), "cluster {\n  name = \"" + shape_.name + "\"\n  replicas = "
-                              + std::to_string(shape_.replicas) + "\n  nodes = [\n" + nodes
-                              + "\n  ]\n" + shape_.cluster_lines + "}\ntouchline {\n  partitions = "
+  // A node that comes back is called again soon: tests bring back hundreds.
+  write_file(config_file(), "cluster {\n  reconnect-max = 250ms\n  name = \"" + shape_.name
+                              + "\"\n  replicas = " + std::to_string(shape_.replicas)
+                              + "\n  nodes = [\n" + nodes + "\n  ]\n" + shape_.cluster_lines
+                              + "}\ntouchline {\n  partitions = "
                               + std::to_string(shape_.partitions) + "\n  data-directory = \""
                               + folder_ / "embedded" + "\"\n" + shape_.node_lines + "}\n");
 }

@@ -39,6 +39,11 @@ void recording_client::stop() {
     thread_.join();
 }
 
+void recording_client::abandon() {
+  abandoning_ = true;
+  stop();
+}
+
 bool recording_client::gets(size_t more, std::chrono::milliseconds patience) const {
   auto wanted = count_ + more;
   return eventually([&] { return count_ >= wanted; }, patience);
@@ -66,14 +71,19 @@ void recording_client::run() {
     update.set_stadium("Ground " + std::to_string(i));
     auto id = name_ + '-' + std::to_string(i);
     auto began = std::chrono::steady_clock::now();
-    auto reply = client.ask(id, update);
+    std::optional<answer> reply;
+    client.post(id, update, [&reply](const answer& x) { reply = x; });
+    while (!reply && !abandoning_)
+      client.wait();
+    if (!reply)
+      return client.abandon();
     auto took = std::chrono::steady_clock::now() - began;
     longest_ = std::max(longest_, std::chrono::duration_cast<std::chrono::milliseconds>(took));
-    if (reply.ok()) {
+    if (reply->ok()) {
       acknowledged_.insert(std::move(id));
       ++count_;
     } else {
-      refusals_.insert(reply.text);
+      refusals_.insert(reply->text);
     }
     std::this_thread::sleep_for(between_commands);
   }

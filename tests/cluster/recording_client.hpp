@@ -31,6 +31,9 @@ public:
   /// Sends nothing more; the command under way is waited for.
   void stop();
 
+  /// The same without waiting: for a cluster that answers no more.
+  void abandon();
+
   size_t acknowledged_so_far() const { return count_; }
   /// Waits until so many more commands were acknowledged.
   bool gets(size_t more, std::chrono::milliseconds patience = test_patience) const;
@@ -55,6 +58,7 @@ private:
   const real_cluster& cluster_;
   std::string name_;
   std::atomic<bool> stopping_ = false;
+  std::atomic<bool> abandoning_ = false;
   std::atomic<size_t> count_ = 0;
   std::set<std::string> acknowledged_;
   std::set<std::string> refusals_;

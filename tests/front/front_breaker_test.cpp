@@ -21,8 +21,8 @@ using nlohmann::json;
 namespace {
 
 constexpr uint32_t failures = 3;
-constexpr int64_t answer_ms = 4'000;
-constexpr int64_t open_ms = 15'000;
+constexpr int64_t answer_ms = 2'000;
+constexpr int64_t open_ms = 5'000;
 
 front::front_configuration quick() {
   front::front_configuration out;

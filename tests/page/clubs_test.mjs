@@ -41,6 +41,13 @@ async function enter(account) {
   return page;
 }
 
+/** What no event tells of is there when somebody comes back to the page. */
+const comesBackAndSees = (page, text) =>
+  eventually(async () => {
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    return page.isVisible(`text=${text}`);
+  }, text);
+
 async function asBoss(...hash) {
   const page = await browser.open({ viewport: sizes.phone });
   await page.goto(front.base + '/#/account');
@@ -162,6 +169,7 @@ test('a club asks for another day, the other one agrees, and the league moves th
       location.hash = x;
     }, `#/league/${league}/${season}/club`);
   };
+  await elm.clock.install();
   await signIn(elm, 'sunday/elm');
   await elm.locator('button', { hasText: 'Another day' }).first().click();
   await elm.fill('.move-form input[name=date]', dayFromNow(16));
@@ -172,7 +180,11 @@ test('a club asks for another day, the other one agrees, and the league moves th
   const oak = await browser.open({ viewport: sizes.phone });
   await signIn(oak, 'sunday/oak');
   await oak.click('text=We agree');
-  await elm.waitForSelector('text=Oak United agrees.');
+  // No event tells of it: the page asks again by itself.
+  await eventually(async () => {
+    await elm.clock.fastForward('00:21');
+    return elm.isVisible('text=Oak United agrees.');
+  }, 'the page knows the answer');
   const page = await asBoss('weekend');
   await page.waitForSelector('text=Oak United agrees.');
   await page.locator('.task button', { hasText: 'Move it' }).click();
@@ -244,7 +256,7 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   await sheet.locator('label.check', { hasText: 'Ada of Elm Town' }).click();
   await checkPage(elm, 'club-line-up-phone', { whole: true });
   await sheet.locator('text=Save the line-up (1)').click();
-  await page.waitForSelector('text=Elm Town has Ada of Elm Town in its line-up');
+  await comesBackAndSees(page, 'Elm Town has Ada of Elm Town in its line-up');
   await checkPage(page, 'weekend-barred-phone', { whole: true });
   await Promise.all([page, rita, rosa, elm].map(x => x.context().close()));
 });
