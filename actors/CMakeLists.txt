@@ -8,7 +8,7 @@ foreach(context team_manager fixture_manager line_ups match_desk stats_manager s
   target_link_libraries(touchline_context_protos INTERFACE touchline_${context}_protos)
 endforeach()
 
-touchline_room(actors HEADERS actor
+touchline_room(actors HEADERS actor OPTIMIZED some BATCH 24
   SOURCES
     calendar.cpp
     scorers.cpp
@@ -21,6 +21,7 @@ touchline_room(actors HEADERS actor
     runtime/entity_actor.cpp
     runtime/failure_history.cpp
     runtime/message_sender.cpp
+    runtime/message_types.cpp
     runtime/node_failure.cpp
     runtime/outbox.cpp
     runtime/overdue_flows.cpp
@@ -32,14 +33,12 @@ touchline_room(actors HEADERS actor
     runtime/span.cpp
     runtime/storage_refusal.cpp
     runtime/supervisor_actor.cpp
-  ALONE
-    contexts.cpp
-    runtime/message_types.cpp
   LINKS touchline_storage touchline_messages touchline_league touchline_context_protos CAF::core
     PkgConfig::sodium spdlog::spdlog)
 
 # Contexts know no actors, and each calls its own types `state` and `event`: the sources of one folder are compiled as one.
 add_library(touchline_contexts OBJECT
+  contexts.cpp
   fixture_manager/desk_news.cpp
   fixture_manager/fixture_changes.cpp
   fixture_manager/fixture_manager.cpp
@@ -84,12 +83,13 @@ add_library(touchline_contexts OBJECT
 target_link_libraries(touchline_contexts PRIVATE touchline_messages touchline_league touchline_context_protos PkgConfig::sodium
   touchline_warnings)
 touchline_precompiled(touchline_contexts protobuf)
+touchline_optimized(touchline_contexts some)
 target_sources(touchline_actors PRIVATE $<TARGET_OBJECTS:touchline_contexts>)
 set_target_properties(touchline_contexts PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 get_target_property(context_sources touchline_contexts SOURCES)
 foreach(source IN LISTS context_sources)
   cmake_path(GET source PARENT_PATH context)
-  set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${context})
+  set_source_files_properties(${source} PROPERTIES UNITY_GROUP "${context}")
 endforeach()
 # Two folders have a second kind of entity.
 set_source_files_properties(fixture_manager/pyramid.cpp fixture_manager/pyramid_plan.cpp PROPERTIES UNITY_GROUP pyramid)

@@ -6,14 +6,12 @@
 # saves nothing. With ESBUILD the page loads packed files; its sources are there to be read.
 cmake_minimum_required(VERSION 3.25)
 
-# The bytes of a file as the elements of an array, in lines.
+# The bytes of a file as a string literal, which compiles far faster than a list of numbers.
 function(read_bytes file out_bytes out_size)
   file(SIZE ${file} size)
   file(READ ${file} bytes HEX)
-  string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${bytes}")
-  string(REPEAT "....." 20 line)
-  string(REGEX REPLACE "(${line})" "\\1\n" bytes "${bytes}")
-  set(${out_bytes} "${bytes}" PARENT_SCOPE)
+  string(REGEX REPLACE "(..)" "\\\\x\\1" bytes "${bytes}")
+  set(${out_bytes} "\"${bytes}\"" PARENT_SCOPE)
   set(${out_size} ${size} PARENT_SCOPE)
 endfunction()
 
@@ -36,7 +34,7 @@ foreach(name IN LISTS FILES)
   file(SHA256 ${file} hash)
   string(SUBSTRING ${hash} 0 16 etag)
   read_bytes(${file} bytes size)
-  string(APPEND arrays "const unsigned char plain_${number}[] = {\n${bytes}};\n")
+  string(APPEND arrays "const char plain_${number}[] = ${bytes};\n")
   set(compressed "{}")
   if(GZIP)
     # -n: neither name nor time, so that the same file gives the same bytes.
@@ -44,28 +42,26 @@ foreach(name IN LISTS FILES)
     read_bytes(${OUTPUT}.gz packed packed_size)
     file(REMOVE ${OUTPUT}.gz)
     if(packed_size LESS size)
-      string(APPEND arrays "const unsigned char packed_${number}[] = {\n${packed}};\n")
-      set(compressed "text_of(packed_${number}, sizeof packed_${number})")
+      string(APPEND arrays "const char packed_${number}[] = ${packed};\n")
+      set(compressed "{packed_${number}, ${packed_size}}")
     endif()
   endif()
   set(path "/page/${name}")
   if(name STREQUAL "index.html")
     set(path "/")
   endif()
-  string(APPEND table "  {\"${path}\", text_of(plain_${number}, sizeof plain_${number}), ${compressed}, \"${etag}\"},\n")
+  string(APPEND table "  {\"${path}\", {plain_${number}, ${size}}, ${compressed}, \"${etag}\"},\n")
   math(EXPR number "${number} + 1")
 endforeach()
 
 file(WRITE ${OUTPUT} "// Made of nodes/front/page by cmake/embed_page.cmake.
 #include \"nodes/front/page_files.hpp\"
 
+#pragma GCC diagnostic ignored \"-Woverlength-strings\"
+
 namespace touchline::front {
 
 namespace {
-
-std::string_view text_of(const unsigned char* bytes, std::size_t size) {
-  return {reinterpret_cast<const char*>(bytes), size};
-}
 
 ${arrays}
 } // namespace

@@ -2,9 +2,8 @@
 #
 #   standard   the standard library and JSON
 #   protobuf   the standard library and Protobuf
-#   actor      all of these, CAF and the log
-#   cold       the same and CLI11, for rooms that no command passes on its way to the disk: optimised for size, which compiles faster
-#   test       those of actor and Boost.Test, not optimised
+#   actor      all of these, CAF, the log and CLI11
+#   test       those of actor with Boost.Test for CLI11, not optimised
 set(touchline_library_headers ${PROJECT_SOURCE_DIR}/cmake/precompiled_algorithm.hpp
   <tl/expected.hpp> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
   <functional> <iostream> <map> <memory> <mutex> <numeric> <optional> <set> <span> <sstream> <string> <thread> <unordered_map>
@@ -17,10 +16,9 @@ set(touchline_protobuf_headers ${touchline_library_headers}
 set(touchline_actor_headers ${touchline_standard_headers} ${touchline_protobuf_headers}
   <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp> <caf/send.hpp>
   <spdlog/spdlog.h> ${PROJECT_SOURCE_DIR}/cmake/precompiled_log.hpp <future> <random> <caf/io/middleman.hpp>)
-set(touchline_cold_headers ${touchline_actor_headers} <CLI/CLI.hpp>)
 set(touchline_test_headers ${touchline_actor_headers} <boost/test/unit_test.hpp> <regex>)
+list(APPEND touchline_actor_headers <CLI/CLI.hpp>)
 
-set(touchline_cold_options $<$<CONFIG:Release>:-Os>)
 set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK=)
 
 # GCC 12 warns about strings of its own library once their headers are precompiled, because it forgets that they are system

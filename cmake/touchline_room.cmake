@@ -1,17 +1,11 @@
 # What every room has in common: warnings, sanitizers, ccache.
 
-# ccache goes by the compiler's list of headers, so that a source it does not know costs no run of the preprocessor. Results
-# belong to a build folder's path, as precompiled headers do.
-find_program(TOUCHLINE_CCACHE ccache)
-if(TOUCHLINE_CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${TOUCHLINE_CCACHE})
-  # Precompiled headers that ccache can look into.
-  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-    add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
-  else()
-    add_compile_options(-fpch-preprocess)
-  endif()
+set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_SOURCE_DIR}/setup/compile)
+# Precompiled headers that ccache can look into.
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+else()
+  add_compile_options(-fpch-preprocess)
 endif()
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 
@@ -41,6 +35,22 @@ if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
   target_compile_options(touchline_warnings INTERFACE -Werror)
 endif()
 
+# touchline_optimized(TARGET EFFORT): how much Clang inlines at -O2, which is where a third of its time goes. Unlike -Os, this
+# needs no precompiled headers of its own.
+#
+#   most     as it likes: for loops over numbers and bytes
+#   some     small functions, and those that are declared inline: for what handles messages
+#   little   the smallest: for what no command passes on its way to the disk
+set(touchline_optimized_most)
+set(touchline_optimized_some "SHELL:-mllvm -inline-threshold=25")
+set(touchline_optimized_little "SHELL:-mllvm -inline-threshold=5" "SHELL:-mllvm -inlinehint-threshold=25"
+  -fno-vectorize -fno-slp-vectorize -fno-unroll-loops)
+function(touchline_optimized target effort)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    target_compile_options(${target} PRIVATE ${touchline_optimized_${effort}})
+  endif()
+endfunction()
+
 # touchline_protos(NAME FOLDER PROTO...): the static library touchline_NAME of protoc's classes for files of FOLDER. A file is
 # compiled again when it or one that it imports has changed, so that a change costs what depends on it.
 function(touchline_protos name folder)
@@ -69,22 +79,33 @@ function(touchline_protos name folder)
     target_compile_options(touchline_${name} PRIVATE -fno-sanitize=all)
   else()
     touchline_precompiled(touchline_${name} protobuf)
+    touchline_optimized(touchline_${name} some)
   endif()
 endfunction()
 
-# touchline_room(NAME HEADERS SET [BATCH N] SOURCES ... [ALONE ...] LINKS ...): the static library touchline_NAME of the folder
-# NAME. Headers are included by their path from the project's root: "league/table.hpp". SET is one of cmake/precompiled.cmake.
-# N sources are compiled as one, 12 unless it is said, because most of a source's time goes to headers and templates that its
+# touchline_room(NAME HEADERS SET OPTIMIZED EFFORT [BATCH N] SOURCES ... [HOT ...] [ALONE ...] LINKS ...): the static library
+# touchline_NAME of the folder NAME. Headers are included by their path from the project's root: "league/table.hpp". SET is one of
+# cmake/precompiled.cmake, EFFORT one of touchline_optimized; sources under HOT are optimized most.
+# N sources are compiled as one, 16 unless it is said, because much of a source's time goes to headers and templates that its
 # neighbours need too. Under ALONE stand sources whose private names are those of others, and those that change with the catalogue.
 function(touchline_room name)
-  cmake_parse_arguments(room "" "HEADERS;BATCH" "SOURCES;ALONE;LINKS" ${ARGN})
-  add_library(touchline_${name} STATIC ${room_SOURCES} ${room_ALONE})
-  target_include_directories(touchline_${name} PUBLIC ${PROJECT_SOURCE_DIR})
-  target_link_libraries(touchline_${name} PUBLIC ${room_LINKS} PRIVATE touchline_warnings)
-  touchline_precompiled(touchline_${name} ${room_HEADERS})
+  cmake_parse_arguments(room "" "HEADERS;OPTIMIZED;BATCH" "SOURCES;HOT;ALONE;LINKS" ${ARGN})
   if(NOT room_BATCH)
-    set(room_BATCH 12)
+    set(room_BATCH 16)
   endif()
-  set_target_properties(touchline_${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${room_BATCH})
+  add_library(touchline_${name} STATIC ${room_SOURCES} ${room_ALONE})
+  touchline_optimized(touchline_${name} ${room_OPTIMIZED})
+  set(parts touchline_${name})
+  if(room_HOT)
+    add_library(touchline_${name}_hot OBJECT ${room_HOT})
+    target_sources(touchline_${name} PRIVATE $<TARGET_OBJECTS:touchline_${name}_hot>)
+    list(APPEND parts touchline_${name}_hot)
+  endif()
+  foreach(part IN LISTS parts)
+    target_include_directories(${part} PUBLIC ${PROJECT_SOURCE_DIR})
+    target_link_libraries(${part} PUBLIC ${room_LINKS} PRIVATE touchline_warnings)
+    touchline_precompiled(${part} ${room_HEADERS})
+    set_target_properties(${part} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${room_BATCH})
+  endforeach()
   set_source_files_properties(${room_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()

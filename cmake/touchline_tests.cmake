@@ -3,6 +3,7 @@
 # touchline_only_tests(TARGET): sources of tests. What is tested is optimized, they are not: they compile in half the time.
 function(touchline_only_tests target)
   touchline_precompiled(${target} test)
+  target_link_libraries(${target} PRIVATE Boost::unit_test_framework)
 endfunction()
 
 # touchline_program_of_tests(NAME SOURCES ... LINKS ...): a Boost.Test executable.
@@ -37,6 +38,10 @@ function(touchline_test_properties name timeout labels)
   set_tests_properties(${name} PROPERTIES TIMEOUT ${timeout})
   if(labels)
     set_tests_properties(${name} PROPERTIES LABELS "${labels}")
+  endif()
+  # The long ones begin first, so that none of them runs alone at the end.
+  if(cluster IN_LIST labels OR page IN_LIST labels)
+    set_tests_properties(${name} PROPERTIES COST 60)
   endif()
 endfunction()
 
@@ -87,6 +92,6 @@ function(touchline_node_test name file)
   endif()
   cmake_parse_arguments(test "" "" "NEEDS;LABELS" ${ARGN})
   add_test(NAME ${name} COMMAND ${TOUCHLINE_NODE_JS} ${PROJECT_SOURCE_DIR}/tests/run_node_test.mjs ${file} ${test_NEEDS})
-  set_tests_properties(${name} PROPERTIES LABELS "${test_LABELS}" TIMEOUT 600 SKIP_RETURN_CODE 77
-    ENVIRONMENT "TOUCHLINE_BINARY_DIR=${CMAKE_BINARY_DIR}")
+  touchline_test_properties(${name} 600 "${test_LABELS}")
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "TOUCHLINE_BINARY_DIR=${CMAKE_BINARY_DIR}")
 endfunction()

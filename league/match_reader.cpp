@@ -1,6 +1,7 @@
 #include "league/match_reader.hpp"
 
 #include "league/files/written_day.hpp"
+#include "league/season_label.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
@@ -15,8 +16,6 @@ using kind = located_json::kind;
 
 constexpr int last_minute = 120;
 constexpr int longest_stoppage = 30;
-constexpr int first_year = 1850;
-constexpr int last_year = 2200;
 
 int days_in(int year, int month) noexcept {
   constexpr std::array days{31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
@@ -30,7 +29,7 @@ std::optional<calendar_date> parse_date(std::string_view text) noexcept {
   const auto year = whole_number(text.substr(0, 4));
   const auto month = whole_number(text.substr(5, 2));
   const auto day = whole_number(text.substr(8, 2));
-  if (!year || !month || !day || *year < first_year || *year > last_year || *month < 1
+  if (!year || !month || !day || *year < earliest_year || *year > latest_year || *month < 1
       || *month > 12)
     return std::nullopt;
   if (*day < 1 || *day > days_in(*year, *month))

@@ -10,8 +10,6 @@ namespace touchline::league {
 
 namespace {
 
-constexpr int first_year = 1850;
-constexpr int last_year = 2200;
 constexpr std::size_t longest_base = 100;
 
 bool is_letter(char c) noexcept {
@@ -59,7 +57,7 @@ std::string_view take_until(std::string_view& rest, char end) {
 
 std::optional<season_label> parse_season_label(std::string_view text) {
   const auto start = digits(text.substr(0, 4), 4);
-  if (!start || *start < first_year || *start > last_year)
+  if (!start || *start < earliest_year || *start > latest_year)
     return std::nullopt;
   if (text.size() == 4)
     return season_label{std::string{text}, *start};

@@ -10,6 +10,10 @@
 
 namespace touchline::league {
 
+/// The years in which a season of a file may be played.
+inline constexpr int earliest_year = 1850;
+inline constexpr int latest_year = 2200;
+
 /// A season's label and the year in which it starts.
 struct season_label {
   std::string text; ///< `2022-23`, or `2023` for a season within one calendar year

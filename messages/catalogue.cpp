@@ -1,6 +1,7 @@
 #include "messages/catalogue.hpp"
 
-#include "messages/catalogue.pb.h"
+#include "messages/catalogue_options.pb.h"
+#include "messages/message_table.hpp"
 
 #include <algorithm>
 #include <unordered_map>
@@ -31,6 +32,7 @@ message_info info_of(const google::protobuf::Descriptor* type) {
   info.aliases.assign(entry.alias().begin(), entry.alias().end());
   info.http = entry.http();
   info.reply = entry.reply();
+  info.aside = entry.aside();
   info.descriptor = type;
   if (!info.reply.empty())
     info.reply_descriptor
@@ -53,13 +55,8 @@ struct loaded_catalogue {
   std::vector<const message_info*> by_number;
 
   loaded_catalogue() {
-    const auto* file = Catalogue::descriptor()->file();
-    for (int f = 0; f < file->dependency_count(); ++f)
-      for (int i = 0; i < file->dependency(f)->message_type_count(); ++i)
-        if (const auto* type = file->dependency(f)->message_type(i);
-            type->options().HasExtension(catalogue))
-          messages.push_back(info_of(type));
-    std::ranges::sort(messages, {}, &message_info::number);
+    for (const auto& type : message_types())
+      messages.push_back(info_of(type.prototype->GetDescriptor()));
     by_number.resize(messages.empty() ? 0 : messages.back().number + 1);
     for (auto& info : messages) {
       by_number[info.number] = &info;
@@ -67,7 +64,7 @@ struct loaded_catalogue {
       for (auto& alias : info.aliases)
         by_name.emplace(alias, &info);
     }
-    const auto& options = file->options();
+    const auto& options = catalogue_file().options();
     for (int i = 0; i < options.ExtensionSize(flow); ++i) {
       const auto& x = options.GetExtension(flow, i);
       flows.push_back({x.name(), {x.step().begin(), x.step().end()}});

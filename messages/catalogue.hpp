@@ -47,6 +47,8 @@ struct message_info {
   std::string reply;
   /// Which accounts may send it from outside; no other may.
   std::vector<message_permission> allowed;
+  /// A read whose answer is made beside the actors.
+  bool aside = false;
   const google::protobuf::Descriptor* descriptor = nullptr;
   /// Of `reply`; null for none.
   const google::protobuf::Descriptor* reply_descriptor = nullptr;

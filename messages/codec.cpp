@@ -1,9 +1,20 @@
 #include "messages/codec.hpp"
 
-#include "messages/catalogue.hpp"
-#include "messages/catalogue_types.hpp"
+#include "messages/inspect_protobuf.hpp"
+#include "messages/message_table.hpp"
+#include "messages/message_type.hpp"
 
-#include <array>
+#include <caf/binary_deserializer.hpp>
+#include <caf/binary_serializer.hpp>
+#include <caf/deserializer.hpp>
+#include <caf/detail/meta_object.hpp>
+#include <caf/detail/stringification_inspector.hpp>
+#include <caf/serializer.hpp>
+
+#include <cassert>
+#include <new>
+#include <ranges>
+#include <vector>
 
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
@@ -13,54 +24,78 @@ namespace touchline {
 
 namespace {
 
-/// What has to be known of a message type at run time, one line of a table per number; null for a
-/// number that no message has.
-struct message_type {
-  std::unique_ptr<google::protobuf::Message> (*create)() = nullptr;
-  caf::message (*wrap)(header, const google::protobuf::Message&) = nullptr;
-  const google::protobuf::Message* (*view)(const caf::message&) = nullptr;
-};
-
-template <class Message>
-constexpr message_type type_of() {
-  return {
-    []() -> std::unique_ptr<google::protobuf::Message> { return std::make_unique<Message>(); },
-    [](header head, const google::protobuf::Message& body) {
-      return caf::make_message(std::move(head), static_cast<const Message&>(body));
-    },
-    [](const caf::message& x) -> const google::protobuf::Message* {
-      return &x.get_as<Message>(1);
-    }};
-}
-
-template <class... Messages>
-constexpr std::array<message_type, last_message_number> types_of(message_list<Messages...>) {
-  std::array<message_type, last_message_number> out{};
-  ((out[number_of<Messages> - 1] = type_of<Messages>()), ...);
-  return out;
-}
-
-constexpr auto types = types_of(catalogue_messages{});
-
+/// Null for a number that no message has.
 const message_type* find_type(uint32_t number) {
-  auto is_there = number >= 1 && number <= types.size() && types[number - 1].create;
-  return is_there ? &types[number - 1] : nullptr;
+  static const auto by_number = [] {
+    std::vector<const message_type*> out(message_types().back().number + 1);
+    for (const auto& type : message_types())
+      out[type.number] = &type;
+    return out;
+  }();
+  return number < by_number.size() ? by_number[number] : nullptr;
+}
+
+/// A message of any type begins with Protobuf's base class, so that one function serves all.
+google::protobuf::Message& body_at(void* place) {
+  return *std::launder(static_cast<google::protobuf::Message*>(place));
+}
+
+const google::protobuf::Message& body_at(const void* place) {
+  return *std::launder(static_cast<const google::protobuf::Message*>(place));
+}
+
+template <class Inspector, class Place>
+bool inspect_at(Inspector& f, Place* place) {
+  return inspect_bytes(f, body_at(place));
+}
+
+void destroy_at_place(void* place) noexcept {
+  std::destroy_at(&body_at(place));
+}
+
+void stringify_at(std::string& out, const void* place) {
+  caf::detail::stringification_inspector f{out};
+  static_cast<void>(inspect_at(f, place));
 }
 
 } // namespace
+
+void register_catalogue_types() {
+  // The last one first, so that CAF's table grows once.
+  for (const auto& type : message_types() | std::views::reverse) {
+    assert(dynamic_cast<const void*>(type.prototype) == type.prototype);
+    const caf::detail::meta_object meta{{type.name.data(), type.name.size()},
+                                        type.padded_size,
+                                        destroy_at_place,
+                                        type.construct,
+                                        type.copy,
+                                        inspect_at<caf::binary_serializer, const void>,
+                                        inspect_at<caf::binary_deserializer, void>,
+                                        inspect_at<caf::serializer, const void>,
+                                        inspect_at<caf::deserializer, void>,
+                                        stringify_at};
+    caf::detail::set_global_meta_objects(type.with_header.back(), {&meta, 1});
+  }
+}
 
 std::unique_ptr<google::protobuf::Message> parse_message(uint32_t number, std::string_view bytes) {
   const auto* type = find_type(number);
   if (!type)
     return nullptr;
-  auto result = type->create();
+  std::unique_ptr<google::protobuf::Message> result{type->prototype->New()};
   if (!result->ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
     return nullptr;
   return result;
 }
 
 caf::message to_caf_message(header head, uint32_t number, const google::protobuf::Message& body) {
-  return find_type(number)->wrap(std::move(head), body);
+  const auto& type = *find_type(number);
+  assert(typeid(body) == typeid(*type.prototype));
+  auto data
+    = caf::detail::message_data::make_uninitialized(caf::type_id_list{type.with_header.data()});
+  type.copy(data->stepwise_init(data->storage(), std::move(head)), &body);
+  data->inc_constructed_elements();
+  return caf::message{caf::message::data_ptr{data.release(), false}};
 }
 
 std::string stable_bytes(const google::protobuf::Message& x) {
@@ -89,8 +124,7 @@ uint32_t number_of_message(const caf::message& x) {
 }
 
 const google::protobuf::Message* body_of_message(const caf::message& x) {
-  const auto* type = find_type(number_of_message(x));
-  return type ? type->view(x) : nullptr;
+  return number_of_message(x) == 0 ? nullptr : &body_at(x.cdata().at(1));
 }
 
 } // namespace touchline

@@ -11,6 +11,9 @@
 
 namespace touchline {
 
+/// Tells CAF how the catalogue's messages are made, copied and sent; see register_message_types.
+void register_catalogue_types();
+
 /// Parses the bytes of message `number`; nullptr when there is no such message or the bytes are not
 /// one.
 std::unique_ptr<google::protobuf::Message> parse_message(uint32_t number, std::string_view bytes);

@@ -12,10 +12,10 @@
 
 namespace touchline {
 
-/// Saves and loads any Protobuf message of this namespace as its serialized bytes. Loading fails on
-/// bytes that are not such a message.
-template <class Inspector, std::derived_from<google::protobuf::MessageLite> Message>
-bool inspect(Inspector& f, Message& x) {
+/// Saves and loads a Protobuf message as its serialized bytes. Loading fails on bytes that are not
+/// such a message.
+template <class Inspector, class Message>
+bool inspect_bytes(Inspector& f, Message& x) {
   if constexpr (Inspector::is_loading) {
     std::string bytes;
     if (!f.apply(bytes))
@@ -28,6 +28,12 @@ bool inspect(Inspector& f, Message& x) {
     auto bytes = x.SerializeAsString();
     return f.apply(bytes);
   }
+}
+
+/// What CAF finds for any Protobuf message of this namespace.
+template <class Inspector, std::derived_from<google::protobuf::MessageLite> Message>
+bool inspect(Inspector& f, Message& x) {
+  return inspect_bytes(f, x);
 }
 
 } // namespace touchline

@@ -1,7 +1,7 @@
 // Writes the headers by which C++ knows the catalogue, from its compiled form: one for each of its
 // files, messages/teams.hpp and its like, and catalogue_types.hpp with the list of all messages.
 // Run by the build.
-#include "messages/catalogue.pb.h"
+#include "messages/catalogue_options.pb.h"
 
 #include <filesystem>
 #include <fstream>
@@ -59,23 +59,6 @@ std::string header_of(const FileDescriptor& file) {
   return out.str();
 }
 
-/// Type ids of a block follow one another: there is one block for each run of numbers.
-std::string blocks_of(const numbered_messages& messages) {
-  std::ostringstream out;
-  out << "/// The CAF type ids of all messages.\nusing catalogue_blocks = message_list<";
-  auto begin = messages.begin();
-  for (auto at = begin; at != messages.end();) {
-    auto last = at->first;
-    if (++at != messages.end() && at->first == last + 1)
-      continue;
-    out << (begin == messages.begin() ? "\n  " : ",\n  ") << "message_block<" << begin->first
-        << ", " << last << '>';
-    begin = at;
-  }
-  out << ">;\n";
-  return out.str();
-}
-
 std::string list_of(const FileDescriptor& root, const numbered_messages& messages) {
   std::ostringstream out;
   out << "// Made from the catalogue by message_headers_generator.\n#pragma once\n\n";
@@ -85,10 +68,7 @@ std::string list_of(const FileDescriptor& root, const numbered_messages& message
          "numbers.\nusing catalogue_messages = message_list<";
   for (auto& [number, type] : messages)
     out << (number == 1 ? "\n  " : ",\n  ") << type->name();
-  out << ">;\n\n"
-      << blocks_of(messages) << "\n/// The largest number.\n"
-      << "inline constexpr uint32_t last_message_number = " << messages.rbegin()->first
-      << ";\n\n} // namespace touchline\n";
+  out << ">;\n\n} // namespace touchline\n";
   return out.str();
 }
 
@@ -112,7 +92,8 @@ int main(int argc, char** argv) {
     return 2;
   }
   const std::filesystem::path folder{argv[1]};
-  const auto* root = touchline::Catalogue::descriptor()->file();
+  const auto* root = google::protobuf::DescriptorPool::generated_pool()->FindFileByName(
+    "messages/catalogue.proto");
   auto messages = all_messages(*root);
   auto done
     = !messages.empty() && write(folder / "messages/catalogue_types.hpp", list_of(*root, messages));

@@ -25,13 +25,6 @@ inline constexpr uint32_t number_of = message_number<Message>::value;
 /// The CAF type id of a message is this plus its number.
 inline constexpr caf::type_id_t before_first_message_id = caf::first_custom_type_id + 99;
 
-/// The CAF type ids of messages whose numbers follow one another, as CAF wants to have a block.
-template <uint32_t First, uint32_t Last>
-struct message_block {
-  static constexpr caf::type_id_t begin = before_first_message_id + First;
-  static constexpr caf::type_id_t end = before_first_message_id + Last + 1;
-};
-
 } // namespace touchline
 
 /// Gives a message its number and its CAF type id, which CAF's own macros could only count out.
@@ -45,13 +38,6 @@ struct message_block {
     static constexpr type_id_t value = touchline::before_first_message_id + number;                \
   };                                                                                               \
   template <>                                                                                      \
-  struct caf::type_by_id<touchline::before_first_message_id + number> {                            \
-    using type = touchline::name;                                                                  \
-  };                                                                                               \
-  template <>                                                                                      \
   struct caf::type_name<touchline::name> {                                                         \
     static constexpr string_view value = "touchline::" #name;                                      \
-  };                                                                                               \
-  template <>                                                                                      \
-  struct caf::type_name_by_id<touchline::before_first_message_id + number>                         \
-    : type_name<touchline::name> {};
+  };

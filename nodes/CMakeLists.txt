@@ -4,6 +4,7 @@ add_subdirectory(configuration)   # what a file or an option can set
 add_subdirectory(security)        # accounts, passwords, tokens, certificates
 add_subdirectory(telemetry)       # metrics, traces
 add_subdirectory(records)         # what is stored, read back
+add_subdirectory(forecasts)       # how seasons will end
 add_subdirectory(cluster)         # one node among others
 add_subdirectory(access)          # the way from a program to a league
 add_subdirectory(backup)          # backups, and leagues made of them

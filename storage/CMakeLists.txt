@@ -1,6 +1,6 @@
 # The storage room: LMDB, streams, snapshots, one group-committing writer. It knows opaque bytes only.
 # lmdb.h stays inside the lmdb_*.cpp files.
-touchline_room(storage HEADERS standard BATCH 16
+touchline_room(storage HEADERS standard OPTIMIZED most
   SOURCES
     batch_sequence.cpp
     content_sums.cpp

@@ -19,7 +19,7 @@
 #include "messages/codec.hpp"
 #include "messages/message_type.hpp"
 
-#include <caf/message_handler.hpp>
+#include <array>
 
 namespace touchline::actors {
 
@@ -72,18 +72,28 @@ public:
   }
 
 private:
+  struct handler {
+    uint32_t number;
+    decided<event> (*decide)(const state&, const google::protobuf::Message&, const header&);
+  };
+
+  template <class Message>
+  static decided<event> decide_about(const state& now, const google::protobuf::Message& body,
+                                     const header& head) {
+    return Context::decide(now, static_cast<const Message&>(body), head);
+  }
+
   template <class... Messages>
   tl::expected<encoded_decision, refusal> dispatch(message_list<Messages...>, const header& head,
                                                    uint32_t number,
                                                    const google::protobuf::Message& body) {
     decided_.clear();
-    tl::expected<encoded_decision, refusal> result
-      = refuse(UNSUPPORTED, "This entity does not handle the message.");
-    (void)((number
-              == number_of<
-                Messages> && (result = encode(Context::decide(state_, static_cast<const Messages&>(body), head)), true))
-           || ...);
-    return result;
+    static constexpr std::array<handler, sizeof...(Messages)> handlers{
+      {{number_of<Messages>, decide_about<Messages>}...}};
+    for (const auto& x : handlers)
+      if (x.number == number)
+        return encode(x.decide(state_, body, head));
+    return refuse(UNSUPPORTED, "This entity does not handle the message.");
   }
 
   tl::expected<encoded_decision, refusal> encode(decided<event> x) {
@@ -108,13 +118,6 @@ private:
 namespace detail {
 
 template <class... Messages>
-caf::behavior behavior_for(message_list<Messages...>, const message_callback& handle) {
-  return caf::behavior{[handle](const header& head, const Messages& body) {
-    handle(head, number_of<Messages>, body);
-  }...};
-}
-
-template <class... Messages>
 std::vector<uint32_t> numbers_of(message_list<Messages...>) {
   return {number_of<Messages>...};
 }
@@ -126,8 +129,7 @@ template <class Context>
 entity_kind kind_of_context() {
   using messages = typename Context::messages;
   return {std::string{Context::kind}, detail::numbers_of(messages{}),
-          []() -> std::unique_ptr<entity> { return std::make_unique<context_entity<Context>>(); },
-          [](message_callback handle) { return detail::behavior_for(messages{}, handle); }};
+          []() -> std::unique_ptr<entity> { return std::make_unique<context_entity<Context>>(); }};
 }
 
 } // namespace touchline::actors

@@ -4,9 +4,6 @@
 
 #include "actors/runtime/decision.hpp"
 
-#include <caf/behavior.hpp>
-
-#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -61,10 +58,6 @@ public:
   virtual bool load(std::string_view bytes) = 0;
 };
 
-/// Called with each message that an entity's actor receives.
-using message_callback
-  = std::function<void(const header&, uint32_t number, const google::protobuf::Message&)>;
-
 /// A kind of entity: how to make one, and what it handles.
 struct entity_kind {
   /// The first part of an address: "team-manager".
@@ -72,8 +65,6 @@ struct entity_kind {
   /// Numbers of the messages that it handles.
   std::vector<uint32_t> handles;
   std::unique_ptr<entity> (*create)() = nullptr;
-  /// A behavior with one typed handler `(const header&, const M&)` per message.
-  caf::behavior (*make_behavior)(message_callback) = nullptr;
 
   bool can_handle(uint32_t number) const;
 };

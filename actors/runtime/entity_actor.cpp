@@ -121,14 +121,14 @@ caf::behavior entity_actor::make_behavior() {
     fail(activated.error().code, activated.error().text, true);
     return {};
   }
-  caf::message_handler local{[this](passivate_request) { passivate(); },
-                             [this](snapshot_request) { write_snapshot(); },
-                             [this](const set_aside_request& request) { set_aside(request); }};
-  auto typed = kind_.make_behavior(
-    [this](const header& head, uint32_t number, const google::protobuf::Message& body) {
-      handle(head, number, body);
-    });
-  return local.or_else(typed.as_behavior_impl());
+  // Its partition passes on nothing but `(header, M)` for an M that its kind handles.
+  set_default_handler([this](caf::message& content) -> caf::skippable_result {
+    handle(content.get_as<header>(0), number_of_message(content), *body_of_message(content));
+    return caf::delegated<caf::message>{};
+  });
+  return {[this](passivate_request) { passivate(); },
+          [this](snapshot_request) { write_snapshot(); },
+          [this](const set_aside_request& request) { set_aside(request); }};
 }
 
 void entity_actor::on_exit() {

@@ -5,6 +5,7 @@
 #include "actors/runtime/commit_log.hpp"
 #include "actors/runtime/inspection.hpp"
 #include "actors/runtime/outbox.hpp"
+#include "actors/runtime/side_reads.hpp"
 #include "messages/error.hpp"
 #include "messages/header.hpp"
 #include "storage/write_batch.hpp"
@@ -114,6 +115,12 @@ struct acknowledgements {
 
 struct partition_tick {};
 
+/// What was made of a read beside the actors.
+struct side_answer {
+  uint64_t read = 0;
+  side_result result;
+};
+
 /// From the supervisor, when notices of its log find the partition: it may begin to recover.
 struct open_partition {};
 
@@ -215,6 +222,7 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_local, first_custom_type_id + 20)
   CAF_ADD_TYPE_ID(touchline_local, (touchline::actors::snapshot_all))
   CAF_ADD_TYPE_ID(touchline_local, (touchline::actors::snapshot_request))
   CAF_ADD_TYPE_ID(touchline_local, (touchline::actors::entity_snapshot))
+  CAF_ADD_TYPE_ID(touchline_local, (touchline::actors::side_answer))
 CAF_END_TYPE_ID_BLOCK(touchline_local)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::entity_outcome)
@@ -246,3 +254,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::passivate_entity)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::snapshot_all)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::snapshot_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::entity_snapshot)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::side_answer)

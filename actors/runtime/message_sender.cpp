@@ -12,8 +12,11 @@ namespace touchline::actors {
 namespace {
 
 /// Worth trying again at once.
-bool may_try_again(ErrorCode code, bool waits_for_room) {
-  return code == UNAVAILABLE || code == OVERLOADED || (code == DISK_FULL && waits_for_room);
+bool may_try_again(ErrorCode code, const sent_message& message) {
+  // What is made beside the actors has room again in seconds, not at once.
+  if (code == OVERLOADED)
+    return !catalogue_data::find(message.number)->aside;
+  return code == UNAVAILABLE || (code == DISK_FULL && message.waits_for_room);
 }
 
 } // namespace
@@ -51,7 +54,7 @@ std::optional<sent_message> message_sender::take(const answer& x) {
     return std::nullopt;
   auto& message = at->second;
   auto again_ms = time_.steady_ms() + retry_ms_;
-  if (may_try_again(x.code, message.waits_for_room) && again_ms < message.deadline_ms()) {
+  if (may_try_again(x.code, message) && again_ms < message.deadline_ms()) {
     message.send_again_ms = again_ms;
     message.refusal = x.text;
     due_at(again_ms);

@@ -70,6 +70,7 @@ caf::behavior partition_actor::make_behavior() {
           [this](entity_passivated& x) { passivated(x); },
           [this](restart_entity x) { restarted(x.slot); },
           [this](partition_tick) { tick(); },
+          [this](side_answer& x) { take_side_answer(x); },
           [this](const resign& x) { fail_upward(x.why.code, x.why.text); },
           [this](const drop_request& x) { return drop_dead_letter(x.dead_letter); },
           [this](activity_query x) { return current_activity(x.begun_until_ms); },
@@ -176,6 +177,8 @@ void partition_actor::fail_upward(ErrorCode code, const std::string& text) {
     for (auto& message : x.waiting)
       if (message.from_outside)
         message.from.refuse(message.content.get_as<header>(0).id, why);
+  for (auto& [read, x] : aside_)
+    x.from.refuse(x.reply.id, why);
   for (auto& x : early_)
     x.from.refuse(x.content.get_as<header>(0).id, why);
   for (auto& [id, from] : deferred_.take_all())
@@ -308,6 +311,8 @@ void partition_actor::finish(entity_outcome& outcome) {
   if (!entry.from_outside)
     entry.acknowledge = acknowledgement{head.from, x->address, head.sequence};
   entry.arrived = message.arrived;
+  if (entry.reply.ok() && catalogue_data::find(entry.number)->aside)
+    entry.side_read = message.content;
   if (environment_.entities->spans && is_sampled(head.traceparent) && !entry.reply.repeated)
     entry.traced = begin_span(head, entry);
   note_letters(head, outcome, entry);
@@ -498,6 +503,8 @@ void partition_actor::measure(in_flight& entry) const {
 }
 
 void partition_actor::release(in_flight entry, std::vector<acknowledgement>& entries) {
+  if (entry.side_read)
+    return ask_aside(std::move(entry));
   measure(entry);
   if (entry.is_record) {
     environment_.metrics->records->inc();
@@ -573,6 +580,38 @@ void partition_actor::give_up_waiting() {
                       {},
                       0,
                       false});
+}
+
+void partition_actor::ask_aside(in_flight entry) {
+  const auto read = ++side_reads_;
+  auto content = std::exchange(entry.side_read, {});
+  aside_.emplace(read, std::move(entry));
+  auto done = [self = caf::actor{this}, read](side_result result) {
+    caf::anon_send(self, side_answer{read, std::move(result)});
+  };
+  if (!environment_.aside) {
+    done(refuse(UNSUPPORTED, "This node makes no answers beside its actors."));
+  } else if (aside_.size() > max_side_reads) {
+    environment_.metrics->overloaded->inc();
+    done(tl::unexpected{too_many_side_reads()});
+  } else {
+    environment_.aside->take({std::move(content), environment_.routes, std::move(done)});
+  }
+}
+
+void partition_actor::take_side_answer(side_answer& x) {
+  auto found = aside_.extract(x.read);
+  if (!found || failed_)
+    return;
+  auto& reply = found.mapped().reply;
+  if (x.result) {
+    reply.body = std::move(*x.result);
+  } else {
+    reply.code = x.result.error().code;
+    reply.text = std::move(x.result.error().text);
+  }
+  std::vector<acknowledgement> none;
+  release(std::move(found.mapped()), none);
 }
 
 /// Under the same id each time, until the entity has moved its deadline.

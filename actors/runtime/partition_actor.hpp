@@ -44,6 +44,8 @@ struct partition_environment {
   caf::actor supervisor;
   std::shared_ptr<reported_flows> reported = std::make_shared<reported_flows>();
   std::shared_ptr<failure_history> failures = std::make_shared<failure_history>();
+  /// Null when nobody makes such answers.
+  side_reads* aside = nullptr;
 };
 
 /// The actor of one partition. See the head of this file.
@@ -142,6 +144,8 @@ private:
     std::chrono::steady_clock::time_point arrived;
     /// Ends when this is released.
     std::optional<span> traced;
+    /// A read whose answer is still to be made beside the actors.
+    caf::message side_read;
   };
 
   /// A record that is committed and cannot be read from the store yet.
@@ -195,6 +199,8 @@ private:
   void keep_waiting(const std::string& address, const std::string& id, caller from);
   void answer_late(const std::string& address, answer reply);
   void give_up_waiting();
+  void ask_aside(in_flight entry);
+  void take_side_answer(side_answer& x);
   void tell_deadlines();
   void report_overdue();
   caf::response_promise drop_dead_letter(const std::string& id);
@@ -263,6 +269,9 @@ private:
   letter_deadlines letters_;
   deferred_callers<caller> deferred_;
   deferred_callers<held_answer> held_;
+  /// Reads whose answers are being made beside the actors. They count as commands under way.
+  std::unordered_map<uint64_t, in_flight> aside_;
+  uint64_t side_reads_ = 0;
   deadline_table deadlines_;
   restart_tracker restarts_;
   awaited_flows awaited_;

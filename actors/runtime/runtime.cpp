@@ -37,6 +37,7 @@ void runtime::host(runtime_setup setup, replicated_storage storage) {
   partition_environment environment{std::move(entities), storage.log, routes_.get(), metrics_.get(),
                                     nullptr};
   environment.failures = failures_;
+  environment.aside = setup.aside;
   supervisor_ = system_.spawn<supervisor_actor>(std::move(environment), failure_,
                                                 std::move(storage.step_down));
   watch(supervisor_, "supervisor of the partitions", failure_);

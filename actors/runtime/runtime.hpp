@@ -24,6 +24,8 @@ struct runtime_setup {
   const clock* time = &system_clock();
   /// See entity_environment; outlives the runtime.
   span_sink* spans = nullptr;
+  /// Makes the answers that take long; outlives the runtime. Without it they are refused.
+  side_reads* aside = nullptr;
   /// See entity_environment: the seam through which a test makes handlers fail.
   std::function<void(const header&, uint32_t number)> before_decision;
 };

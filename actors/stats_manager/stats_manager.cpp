@@ -353,6 +353,28 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableGet& mes
   return decision<event>{}.answer_with(reply);
 }
 
+decided<event> stats_manager::decide(const state& now, const ForecastGet& message, const header&) {
+  if (auto wrong = check_season(now, message.league(), message.season()))
+    return tl::unexpected{*wrong};
+  if (message.has_runs() && (message.runs() == 0 || message.runs() > max_forecast_runs))
+    return refuse(INVALID_ARGUMENT,
+                  "runs is a number from 1 to " + std::to_string(max_forecast_runs) + '.');
+  if (message.has_days() && (message.days() == 0 || message.days() > max_forecast_days))
+    return refuse(INVALID_ARGUMENT,
+                  "days is a number from 1 to " + std::to_string(max_forecast_days) + '.');
+  if (message.if__size() > max_assumed_results)
+    return refuse(INVALID_ARGUMENT, "A forecast assumes at most "
+                                      + std::to_string(max_assumed_results) + " results.");
+  return decision<event>{};
+}
+
+decided<event> stats_manager::decide(const state& now, const ForecastQualityGet& message,
+                                     const header&) {
+  if (auto wrong = check_season(now, message.league(), message.season()))
+    return tl::unexpected{*wrong};
+  return decision<event>{};
+}
+
 decided<event> stats_manager::decide(const state& now, const StatsGet& message, const header&) {
   if (auto wrong = check_season(now, message.league(), message.season()))
     return tl::unexpected{*wrong};

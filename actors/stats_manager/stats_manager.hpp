@@ -5,6 +5,7 @@
 #include "actors/runtime/decision.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
 #include "messages/fixtures.hpp"
+#include "messages/forecasts.hpp"
 #include "messages/site.hpp"
 #include "messages/tables.hpp"
 #include "messages/transfers.hpp"
@@ -17,6 +18,12 @@ inline constexpr size_t form_length = 5;
 inline constexpr size_t max_top_scorers = 100;
 /// Earlier lists of scorers that are kept of each match: as many as decisions can be taken back.
 inline constexpr int max_earlier_scorers = 16;
+/// How often a node plays the rest of a season for one forecast, at most.
+inline constexpr uint32_t max_forecast_runs = 10'000;
+/// Days whose matches one forecast has.
+inline constexpr uint32_t max_forecast_days = 400;
+/// Results that one forecast assumes.
+inline constexpr int max_assumed_results = 500;
 
 /// The context "stats-manager".
 struct stats_manager {
@@ -26,7 +33,7 @@ struct stats_manager {
   using messages = message_list<InfoFixtureListGenerated, InfoFixtureCompleted, InfoFixtureChanged,
                                 InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
                                 InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet,
-                                StatsGet, GoalList>;
+                                StatsGet, GoalList, ForecastGet, ForecastQualityGet>;
 
   /// A team has its fixtures: gives it a row.
   static decided<event> decide(const state&, const InfoFixtureListGenerated&, const header&);
@@ -60,6 +67,10 @@ struct stats_manager {
 
   /// The scorers of each match that has some.
   static decided<event> decide(const state&, const GoalList&, const header&);
+
+  /// Whether the season has such a forecast. It is made beside the actors, by nodes/forecasts/.
+  static decided<event> decide(const state&, const ForecastGet&, const header&);
+  static decided<event> decide(const state&, const ForecastQualityGet&, const header&);
 
   static void apply(state&, const event&);
 };

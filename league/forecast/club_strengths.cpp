@@ -33,10 +33,10 @@ constexpr prior first_division_entry{-0.2, 0.05};
 constexpr prior lower_division_entry{0, 0.05};
 constexpr double entry_spread = 0.13;
 
-/// Clubs that come from another tier: what that tier is worth, and how much of the distance from
-/// its average they keep.
-constexpr double promotion_step = -0.27;
-constexpr double relegation_step = 0.32;
+/// Clubs that come from another tier: what that tier is worth, which differs between countries and
+/// is learned from them, and how much of the distance from its average they keep.
+constexpr prior promotion_step{-0.27, 0.08};
+constexpr prior relegation_step{0.32, 0.08};
 constexpr double kept_between_tiers = 0.65;
 constexpr double tier_change_spread = 0.1;
 
@@ -98,10 +98,14 @@ void club_strengths::begin_league() {
   const auto entry = tier_ == 1 ? first_division_entry : lower_division_entry;
   mean_[goals_level] = first_goals_level.mean;
   mean_[home_advantage] = first_home_advantage.mean;
-  mean_[entry_level] = entry.mean * spread_;
   covariance(goals_level, goals_level) = square(first_goals_level.spread * spread_);
   covariance(home_advantage, home_advantage) = square(first_home_advantage.spread);
-  covariance(entry_level, entry_level) = square(entry.spread * spread_);
+  for (const auto& [number, known] :
+       {std::pair{entry_level, entry}, std::pair{step_up, promotion_step},
+        std::pair{step_down, relegation_step}}) {
+    mean_[number] = known.mean * spread_;
+    covariance(number, number) = square(known.spread * spread_);
+  }
 }
 
 /// Gives the clubs the places that they have in the new season, and what was known of them.
@@ -160,20 +164,23 @@ void club_strengths::enter(std::size_t place, const entrant& club) {
     covariance(place, place) = square(first_strength.spread * spread_);
     return;
   }
-  if (club.known) {
-    const auto step = club.tiers_up > 0 ? promotion_step : -relegation_step;
-    mean_[place] = club.tiers_up * step * spread_ + kept_between_tiers * club.known->strength;
-    mean_[place + openness] = kept_between_tiers * club.known->openness;
-    covariance(place, place)
-      = square(kept_between_tiers) * club.known->variance + square(tier_change_spread * spread_);
-    return;
-  }
-  // As good as those that came before it turned out to be.
-  mean_[place] = mean_[entry_level];
+  // As good as those turned out to be that came the same way before it.
+  const auto from_tier = club.tiers_up > 0 ? step_up : step_down;
+  const auto way = club.known ? from_tier : entry_level;
+  const auto steps = club.known ? std::abs(club.tiers_up) : 1;
+  mean_[place] = steps * mean_[way];
   for (std::size_t other = 0; other < size_; ++other)
     if (other != place)
-      covariance(place, other) = covariance(other, place) = covariance(entry_level, other);
-  covariance(place, place) = covariance(entry_level, entry_level) + square(entry_spread * spread_);
+      covariance(place, other) = covariance(other, place) = steps * covariance(way, other);
+  covariance(place, place) = square(steps) * covariance(way, way);
+  if (!club.known) {
+    covariance(place, place) += square(entry_spread * spread_);
+    return;
+  }
+  mean_[place] += kept_between_tiers * club.known->strength;
+  mean_[place + openness] = kept_between_tiers * club.known->openness;
+  covariance(place, place)
+    += square(kept_between_tiers) * club.known->variance + square(tier_change_spread * spread_);
 }
 
 void club_strengths::move_to(day_number day) {

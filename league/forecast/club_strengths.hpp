@@ -83,7 +83,14 @@ private:
   friend class strength_sampler;
 
   /// Where the numbers stand that belong to the league, and how many each club has.
-  enum league_number : std::size_t { goals_level, home_advantage, entry_level, of_league };
+  enum league_number : std::size_t {
+    goals_level,
+    home_advantage,
+    entry_level,
+    step_up,
+    step_down,
+    of_league
+  };
   enum club_number : std::size_t { strength, openness, own_ground, of_club };
 
   struct term {

@@ -60,8 +60,7 @@ struct evaluation {
 /// Goes through the seasons day by day.
 evaluation evaluate(std::span<const dated_season> seasons);
 
-/// The evaluation as a page of text, and as JSON.
+/// The evaluation as a page of text.
 std::string evaluation_text(const evaluation& found);
-std::string evaluation_json(const evaluation& found);
 
 } // namespace touchline::forecast

@@ -6,23 +6,11 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 namespace touchline::forecast {
 
 namespace {
 
 constexpr int score_digits = 4;
-
-std::string key_of(method who) {
-  constexpr std::array<const char*, method_count> keys{"forecast", "plain_fit", "table",
-                                                       "same_odds"};
-  return keys[static_cast<std::size_t>(who)];
-}
-
-nlohmann::ordered_json json_of(const forecast_score& score) {
-  return {{"rps", score.rps}, {"log_loss", score.log_loss}};
-}
 
 std::string percent(double share) {
   return league::fixed(100 * share, 0) + " %";
@@ -68,27 +56,6 @@ std::string evaluation_text(const evaluation& found) {
            + aligned_right(league::fixed(season.scores[0].rps, score_digits), width)
            + aligned_right(league::fixed(season.scores[1].rps, score_digits), width) + '\n';
   return out;
-}
-
-std::string evaluation_json(const evaluation& found) {
-  using json = nlohmann::ordered_json;
-  const auto& own = found.scores[static_cast<std::size_t>(method::learned)];
-  json out{{"matches", found.matches}, {"rps", own.rps}, {"log_loss", own.log_loss}};
-  auto& baselines = out["baselines"] = json::object();
-  for (std::size_t who = 1; who < method_count; ++who)
-    baselines[key_of(static_cast<method>(who))] = json_of(found.scores[who]);
-  auto& calibration = out["calibration"] = json::array();
-  for (const auto& row : found.calibration)
-    calibration.push_back({{"said", row.said}, {"happened", row.happened}, {"cases", row.cases}});
-  auto& seasons = out["seasons"] = json::array();
-  for (const auto& season : found.seasons) {
-    json entry{{"league", season.league}, {"season", season.season}, {"matches", season.matches}};
-    for (std::size_t who = 0; who < method_count; ++who)
-      entry[key_of(static_cast<method>(who))] = json_of(season.scores[who]);
-    seasons.push_back(std::move(entry));
-  }
-  constexpr auto indent = 2;
-  return out.dump(indent) + '\n';
 }
 
 } // namespace touchline::forecast

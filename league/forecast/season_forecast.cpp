@@ -113,7 +113,8 @@ private:
       found_.upcoming[i].stakes = found_.outlook.stakes[i];
   }
 
-  void forecast_matches(std::size_t placed, forecaster& learned) {
+  /// With a copy, whose time passes: the chances are the same however many days are asked for.
+  void forecast_matches(std::size_t placed, forecaster learned) {
     if (question_.match_days == 0 || open_.empty())
       return;
     // Matches without a day come last. If no other is left they are all told.

@@ -11,7 +11,7 @@ namespace {
 
 using amount = std::int64_t;
 
-amount excess(amount count, amount least, amount most) {
+amount beyond_bounds(amount count, amount least, amount most) {
   return std::max<amount>(0, count - most) + std::max<amount>(0, least - count);
 }
 
@@ -67,7 +67,7 @@ public:
 
 private:
   void add(const placed_matches& counted, amount least, amount most) {
-    const auto broken = excess(static_cast<amount>(counted.size()), least, most);
+    const auto broken = beyond_bounds(static_cast<amount>(counted.size()), least, most);
     found_.amount += broken;
     if (broken > 0)
       found_.matches.insert(found_.matches.end(), counted.begin(), counted.end());

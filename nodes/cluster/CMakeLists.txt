@@ -4,7 +4,7 @@
 touchline_protos(node_protos nodes/cluster cluster replica store_query)
 target_link_libraries(touchline_node_protos PUBLIC touchline_catalogue)
 
-touchline_room(cluster HEADERS actor
+touchline_room(cluster HEADERS actor OPTIMIZED some
   SOURCES
     client_actor.cpp
     cluster_map.cpp
@@ -49,5 +49,4 @@ touchline_room(cluster HEADERS actor
     troubles.cpp
     wire_origin.cpp
     far_ends.cpp
-  LINKS touchline_consensus touchline_security touchline_telemetry touchline_records touchline_node_protos CAF::io
-    CAF::openssl)
+  LINKS touchline_consensus touchline_security touchline_forecasts touchline_node_protos CAF::io CAF::openssl)

@@ -241,6 +241,16 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   return commit(*store_, std::move(batch));
 }
 
+whole_store_opener cluster_node::whole_store(const cluster_node_setup& setup) {
+  return [this, open = setup.open_whole_store](
+           std::function<bool()> stop) -> whole_store_opener::result_type {
+    if (open)
+      return open(*this, std::move(stop));
+    // It stays the node's.
+    return std::shared_ptr<const storage::store>{std::shared_ptr<void>{}, store_.get()};
+  };
+}
+
 tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   const auto& config = setup.config;
   caf_config_ = setup.id == 0 && setup.has_door ? make_client_caf_config(config, {}, {}, {})
@@ -277,6 +287,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   if (!config.tracing.endpoint.empty())
     spans_ = std::make_unique<span_exporter>(*system_, config.tracing, inside.node);
   inside.spans = spans_.get();
+  forecasts_ = std::make_unique<forecast_desk>(*system_, whole_store(setup));
+  inside.aside = forecasts_.get();
   runtime_ = actors::runtime::start(
     *system_, std::move(inside),
     {store_.get(), log_.get(), [replicas = replicas_, alone = setup.id == 0](uint32_t partition) {
@@ -447,6 +459,8 @@ void cluster_node::open_door() {
 cluster_node::~cluster_node() {
   if (has_door_)
     remove_node_door(data_directory_);
+  if (forecasts_)
+    forecasts_->close();
   if (node_) {
     caf::scoped_actor self{*system_};
     self->send_exit(node_, caf::exit_reason::user_shutdown);

@@ -9,6 +9,7 @@
 #include "nodes/cluster/node_actor.hpp"
 #include "nodes/cluster/stall_watch.hpp"
 #include "nodes/configuration/configuration.hpp"
+#include "nodes/forecasts/forecast_desk.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/telemetry/processor_load.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
@@ -35,6 +36,8 @@ struct node_seams {
   storage::verification verify = storage::verification::automatic;
 };
 
+class cluster_node;
+
 /// What a node of this process is.
 struct cluster_node_setup {
   configuration config;
@@ -47,6 +50,9 @@ struct cluster_node_setup {
   node_seams seams = {};
   /// One that is alone lets programs in that can read its data directory; see node_door.hpp.
   bool has_door = false;
+  /// Of one of a cluster, which need not have all partitions itself: see whole_store_opener.
+  std::function<whole_store_opener::result_type(cluster_node&, std::function<bool()> stop)>
+    open_whole_store = {};
 };
 
 /// A node that runs as long as this object lives.
@@ -96,6 +102,7 @@ private:
   tl::expected<void, refusal> identify(const cluster_node_setup& setup);
   tl::expected<void, refusal> adopt(const cluster_node_setup& setup);
   tl::expected<void, refusal> run(const cluster_node_setup& setup);
+  whole_store_opener whole_store(const cluster_node_setup& setup);
   void start_node();
   tl::expected<void, refusal> listen(const cluster_node_setup& setup);
   tl::expected<void, refusal> wait_until_leading();
@@ -115,6 +122,7 @@ private:
   std::unique_ptr<storage::writer> writer_;
   std::unique_ptr<cluster::stall_watch> stall_watch_;
   std::unique_ptr<cluster::replicated_log> log_;
+  std::unique_ptr<forecast_desk> forecasts_;
   std::unique_ptr<actors::runtime> runtime_;
   std::unique_ptr<cluster::connector> connector_;
   caf::actor node_;

@@ -153,6 +153,9 @@ bool inspect(Inspector& f, wire_piece& x) {
 
 } // namespace touchline::cluster
 
+static_assert(caf::id_block::touchline_local::end <= caf::first_custom_type_id + 50,
+              "These ids are on the wire and stay: give local messages another block.");
+
 CAF_BEGIN_TYPE_ID_BLOCK(touchline_cluster, first_custom_type_id + 50)
   CAF_ADD_TYPE_ID(touchline_cluster, (touchline::cluster::wire_hello))
   CAF_ADD_TYPE_ID(touchline_cluster, (touchline::cluster::wire_welcome))

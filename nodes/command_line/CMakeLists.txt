@@ -1,5 +1,5 @@
 # nodes/command_line/: the program: its options, and one file for each family of commands.
-touchline_room(command_line HEADERS cold BATCH 16
+touchline_room(command_line HEADERS actor OPTIMIZED little BATCH 18
   SOURCES
     account_command_line.cpp
     account_commands.cpp
@@ -18,6 +18,7 @@ touchline_room(command_line HEADERS cold BATCH 16
     membership_command_line.cpp
     membership_commands.cpp
     message_commands.cpp
+    program.cpp
     pyramid_commands.cpp
     run_node.cpp
     season_command_line.cpp
@@ -37,7 +38,6 @@ touchline_room(command_line HEADERS cold BATCH 16
   LINKS touchline_backup touchline_front touchline_shell touchline_simulation CLI11::CLI11)
 
 add_executable(touchline main.cpp)
-touchline_precompiled(touchline cold)
 target_link_libraries(touchline PRIVATE touchline_command_line touchline_allocator touchline_warnings)
 # Its symbols are two thirds of it, and nothing reads them: whoever needs them builds the debug preset.
 target_link_options(touchline PRIVATE $<$<CONFIG:Release>:-s>)

@@ -5,8 +5,9 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/reading_options.hpp"
 #include "nodes/command_line/standard_output.hpp"
-#include "nodes/seasons/forecast_format.hpp"
-#include "nodes/seasons/league_material.hpp"
+#include "nodes/forecasts/forecast_answer.hpp"
+#include "nodes/forecasts/forecast_format.hpp"
+#include "nodes/forecasts/league_material.hpp"
 #include "nodes/seasons/season_messages.hpp"
 
 #include <algorithm>
@@ -75,7 +76,10 @@ tl::expected<forecast_material, std::string> read_league(const common_options& o
   auto access = open_access(options);
   if (!access)
     return tl::unexpected{access.error().text};
-  return read_forecast_material(**access, league, season).map_error([](const refusal& why) {
+  auto& reached = **access;
+  actors::client client{reached.system(), reached.routes(), actors::system_clock()};
+  const league_source from{client, reached.store(), [&] { return reached.failure().has_value(); }};
+  return read_forecast_material(from, league, season).map_error([](const refusal& why) {
     return why.text;
   });
 }
@@ -92,31 +96,19 @@ int print_outlook(const outlook_request& request, const arguments& args) {
                             : read_files(request, args.choice);
   if (!material)
     return fail(material.error());
-  const auto& season = material->seasons[material->season];
-  forecast::forecast_question question{material->seasons,
-                                       material->season,
-                                       material->by,
-                                       material->play_offs,
-                                       {},
-                                       {},
-                                       request.options,
-                                       request.each_match ? request.days : 0};
-  if (!request.after.empty()) {
-    auto until = read_known_until(request.after, season);
-    if (!until)
-      return fail(until.error());
-    question.until = *until;
-  }
-  for (auto& text : request.assumed) {
-    auto assumed = read_assumed_result(text, season);
-    if (!assumed)
-      return fail(assumed.error());
-    question.assumed.push_back(*assumed);
-  }
-  auto found = forecast::forecast_season(question);
+  ForecastGet asked;
+  asked.set_after(request.after);
+  asked.mutable_if_()->Assign(request.assumed.begin(), request.assumed.end());
+  asked.set_days(request.each_match ? static_cast<uint32_t>(request.days) : 0);
+  asked.set_runs(request.options.runs);
+  asked.set_seed(request.options.seed);
+  auto question = read_question(asked, *material, "--");
+  if (!question)
+    return fail(question.error());
+  auto found = forecast::forecast_season(*question);
   if (!found)
     return fail(found.error());
-  const forecast_heading about{season, material->by.outcome, request.options};
+  const forecast_heading about{*question};
   return print_result(request.each_match ? format_matches(about, *found, options->format)
                                          : format_forecast(about, *found, options->format));
 }
@@ -177,7 +169,8 @@ int evaluate_files(const std::vector<std::string>& files, const arguments& args)
                 "played.");
   for (auto& note : found.notes)
     std::cerr << note << '\n';
-  return print_result(args.format == "json" ? evaluation_json(found) : evaluation_text(found));
+  return print_result(
+    format_evaluation(found, args.format == "json" ? output_format::json : output_format::text));
 }
 
 void add_evaluate(CLI::App& forecast, arguments& args, chosen_command& chosen) {

@@ -1,6 +1,7 @@
 #include "nodes/command_line/run_node.hpp"
 
 #include "actors/runtime/clock.hpp"
+#include "nodes/access/beside_access.hpp"
 #include "nodes/backup/backup_schedule.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "nodes/command_line/commands.hpp"
@@ -42,6 +43,20 @@ void read_anew(const cluster_configuration& cluster, uint32_t id,
   if (beside)
     beside->reload();
   spdlog::info("opened its log and read its certificates anew");
+}
+
+/// What the whole cluster has stored, through a connection that lives as long as it is read.
+whole_store_opener::result_type connect_to_store(const cluster_node_options& options,
+                                                 cluster_node& node, std::function<bool()> stop) {
+  const auto key = node.key();
+  if (!key)
+    return tl::unexpected{refusal{UNAVAILABLE, "The node does not know its cluster yet."}};
+  auto opened = connect_beside(options.config, options.id, *key,
+                               "forecasts-of-node-" + std::to_string(options.id), std::move(stop));
+  if (!opened)
+    return tl::unexpected{opened.error()};
+  const std::shared_ptr<league_access> access = std::move(*opened);
+  return std::shared_ptr<const storage::store>{access, &access->store()};
 }
 
 /// A service is ready when its front serves, or after this time: without a majority of its cluster
@@ -101,6 +116,7 @@ int run_node(const cluster_node_options& options) {
   }
   cluster_node_setup setup{options.config, options.id, std::nullopt};
   setup.certificates = options.certificates;
+  setup.open_whole_store = std::bind_front(connect_to_store, std::cref(options));
   if (options.join) {
     auto seed = parse_host_port(*options.join);
     if (!seed) {

@@ -1,5 +1,5 @@
 # nodes/consensus/: agreement on a log. A library of its own, which knows neither actors nor disk; only it knows C-Raft.
-touchline_room(consensus HEADERS standard
+touchline_room(consensus HEADERS standard OPTIMIZED most
   SOURCES
     core.cpp
     effects.cpp

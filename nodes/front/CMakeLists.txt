@@ -16,8 +16,7 @@ add_custom_command(
   COMMENT "The front's page" VERBATIM)
 
 # What the catalogue's fields are, in the words of its .proto files.
-set(subjects accounts fixtures imports mail match_desk match_sheets operations seasons site sponsors tables teams transfers values)
-list(TRANSFORM subjects REPLACE "(.+)" "messages/\\1.proto" OUTPUT_VARIABLE protos)
+list(TRANSFORM touchline_subjects REPLACE "(.+)" "messages/\\1.proto" OUTPUT_VARIABLE protos)
 list(TRANSFORM protos PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE proto_files)
 set(field_texts ${CMAKE_CURRENT_BINARY_DIR}/written_texts.cpp)
 add_executable(field_texts_generator field_texts_generator.cpp)
@@ -32,7 +31,7 @@ add_custom_command(
   DEPENDS field_texts_generator ${proto_files}
   COMMENT "The catalogue's fields in words" VERBATIM)
 
-touchline_room(front HEADERS actor
+touchline_room(front HEADERS actor OPTIMIZED some
   SOURCES
     account_list.cpp
     answer_schemas.cpp
@@ -73,7 +72,6 @@ touchline_room(front HEADERS actor
     event_request.cpp
     first_account.cpp
     fixture_draft.cpp
-    forecast_resource.cpp
     front_service.cpp
     mail_links.cpp
     minutes_resource.cpp

@@ -245,77 +245,6 @@ json positions_schema() {
                     {"teams", list_of(std::move(team))}});
 }
 
-// -- forecasts ------------------------------------------------------------------------------------
-
-json share(const char* description = nullptr) {
-  json out{{"type", "number"}, {"minimum", 0}, {"maximum", 1}};
-  if (description)
-    out["description"] = description;
-  return out;
-}
-
-json chance_schema() {
-  json proved{{"enum", json::array({"certain", "impossible", nullptr})},
-              {"description", "What arithmetic says, whoever is good."}};
-  return object_of({{"probability", share()}, {"proved", std::move(proved)}});
-}
-
-json forecast_schema() {
-  const json real{{"type", "number"}};
-  json chances{{"type", "object"},
-               {"description", "Of what the league's rules decide: champion, promoted ..."},
-               {"additionalProperties", chance_schema()}};
-  auto team = object_of({{"position", number("As the table stands.")},
-                         {"team", text("Its name.")},
-                         {"played", number()},
-                         {"points", number()},
-                         {"expected_points", real},
-                         {"low_points", number("8 of 10 ends lie between this and high_points.")},
-                         {"high_points", number()},
-                         {"chances", std::move(chances)},
-                         {"places", list_of(share("Of this place, the first is the champion's."))}},
-                        {"expected_points", "low_points", "high_points", "chances", "places"});
-  auto stake = object_of({{"what", text()}, {"after_win", share()}, {"after_defeat", share()}});
-  auto score = object_of({{"score", text("2-1")}, {"probability", share()}});
-  auto match = object_of({{"date", or_null("string", "Null without a day.")},
-                          {"round", number()},
-                          {"home", text()},
-                          {"away", text()},
-                          {"home_win", share()},
-                          {"draw", share()},
-                          {"away_win", share()},
-                          {"home_goals", real},
-                          {"away_goals", real},
-                          {"likeliest", list_of(std::move(score))},
-                          {"home_stake", stake},
-                          {"away_stake", stake}});
-  return object_of({{"league", text()},
-                    {"season", text()},
-                    {"played", number("Results that are known.")},
-                    {"matches", number()},
-                    {"until", or_null("string", "The day of the newest result.")},
-                    {"runs", number("How often the rest was played.")},
-                    {"seed", number()},
-                    {"too_few_results", flag()},
-                    {"teams", list_of(std::move(team))},
-                    {"upcoming", list_of(std::move(match))}});
-}
-
-json quality_schema() {
-  const json real{{"type", "number"}};
-  const auto score = object_of({{"rps", real}, {"log_loss", real}});
-  json others{{"type", "object"}, {"additionalProperties", score}};
-  auto row
-    = object_of({{"said", share("Mean chance.")}, {"happened", share()}, {"cases", number()}});
-  json season{{"type", "object"}, {"description", "The same of one season."}};
-  return object_of({{"matches", number("Each forecast from earlier days alone.")},
-                    {"rps", json{{"type", "number"}, {"description", "0 would be a prophet."}}},
-                    {"log_loss", real},
-                    {"baselines", std::move(others)},
-                    {"calibration", list_of(std::move(row))},
-                    {"seasons", list_of(std::move(season))}});
-}
-
 json minutes_schema() {
   auto entry = object_of({{"position", number("Of the record; for `before`.")},
                           {"time_ms", number("Milliseconds since 1970.")},
@@ -511,8 +440,6 @@ json answer_schemas() {
     {"LeagueChanges", changes_schema()},
     {"History", history_schema()},
     {"Positions", positions_schema()},
-    {"Forecast", forecast_schema()},
-    {"ForecastQuality", quality_schema()},
     {"Flow", flow_schema()},
     {"Link", object_of(link_fields())},
     {"Links", object_of({{"links", list_of({{"$ref", "#/components/schemas/Link"}})}})},

@@ -1,12 +1,12 @@
 // What operators see of the cluster, for /v1/cluster/…: what the shell shows, from the same places.
 #pragma once
 
+#include "actors/runtime/recent_table.hpp"
 #include "messages/accounts.hpp"
 #include "nodes/access/cluster_questions.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/front/http_message.hpp"
 #include "nodes/front/problem.hpp"
-#include "nodes/front/recent_table.hpp"
 #include "nodes/records/flow_json.hpp"
 
 #include <cstdint>
@@ -66,7 +66,7 @@ private:
   int64_t statuses_until_ms_ = 0;
   nodes::flows_by_id flows_;
   int64_t flows_until_ms_ = 0;
-  recent_table<remembered> known_{64};
+  actors::recent_table<remembered> known_{64};
 };
 
 } // namespace touchline::front

@@ -1,8 +1,8 @@
 // What became of a flow, for /v1/flows/ID.
 #pragma once
 
+#include "actors/runtime/recent_table.hpp"
 #include "nodes/front/http_message.hpp"
-#include "nodes/front/recent_table.hpp"
 #include "nodes/records/stored_flows.hpp"
 #include "storage/store.hpp"
 
@@ -42,7 +42,7 @@ private:
   };
 
   const storage::store& store_;
-  recent_table<remembered> known_{max_remembered_flows};
+  actors::recent_table<remembered> known_{max_remembered_flows};
 };
 
 } // namespace touchline::front

@@ -296,8 +296,6 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
     flow_reader_{std::make_unique<worker>()},
     password_worker_{std::make_unique<worker>()},
     importer_{std::make_unique<worker>()},
-    forecasts_{league},
-    forecaster_{std::make_unique<worker>()},
     planner_{std::make_unique<worker>()} {}
 
 front_service::~front_service() {
@@ -311,7 +309,6 @@ front_service::~front_service() {
   flow_reader_.reset();
   password_worker_.reset();
   importer_.reset();
-  forecaster_.reset();
   planner_.reset();
 }
 
@@ -381,9 +378,6 @@ std::vector<front_service::own_route> front_service::own_routes(bool has_mail) {
     {"POST", path_pattern{"/v1/links"}, "link.create", &service::serve_links},
     {"DELETE", path_pattern{"/v1/links/{link}"}, "link.revoke", &service::serve_links},
     {"POST", path_pattern{"/v1/imports"}, "season.import", &service::serve_import},
-    get("/v1/leagues/{league}/seasons/{season}/forecast", "forecast.get", &service::serve_forecast),
-    get("/v1/leagues/{league}/seasons/{season}/forecast/quality", "forecast.quality",
-        &service::serve_forecast),
     {"POST", path_pattern{"/v1/leagues/{league}/seasons/{season}/fixtures/draft"},
      "fixturelist.draft", &service::serve_draft}};
   if (has_mail) {
@@ -964,22 +958,6 @@ void front_service::begin_import(const shared_exchange& x) {
         return response_of(problem_of(*forbidden));
     }
     return run_import(league_, *file, origin_of(*x));
-  });
-}
-
-/// For whoever may read the fixture list.
-void front_service::serve_forecast(const shared_exchange& x) {
-  x->is_reading = true;
-  authorize(x, [this, x] {
-    when_shown(x, std::string{pyramid_of(x->path.field("league"))}, [this, x] {
-      run_on(*forecaster_, x, [this, x] {
-        const auto league = x->path.field("league");
-        const auto season = x->path.field("season");
-        return x->request.path.ends_with("/quality")
-                 ? forecasts_.quality(x->request, league, season)
-                 : forecasts_.outlook(x->request, league, season);
-      });
-    });
   });
 }
 

@@ -7,7 +7,6 @@
 #include "nodes/front/event_hub.hpp"
 #include "nodes/front/first_account.hpp"
 #include "nodes/front/flow_resource.hpp"
-#include "nodes/front/forecast_resource.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/front/front_metrics.hpp"
 #include "nodes/front/gatekeeper.hpp"
@@ -141,7 +140,6 @@ private:
   void serve_import(const shared_exchange& x);
   void begin_import(const shared_exchange& x);
   void serve_draft(const shared_exchange& x);
-  void serve_forecast(const shared_exchange& x);
   void begin_draft(const shared_exchange& x);
   void handle_message(const shared_exchange& x);
   std::string caller_of(const exchange& x, const std::optional<std::string>& token);
@@ -198,8 +196,6 @@ private:
   std::unique_ptr<worker> flow_reader_;
   std::unique_ptr<worker> password_worker_;
   std::unique_ptr<worker> importer_;
-  forecast_resource forecasts_;
-  std::unique_ptr<worker> forecaster_;
   /// Makes fixture lists from wishes.
   std::unique_ptr<worker> planner_;
 };

@@ -1,11 +1,11 @@
 // Who sends a request: bearer tokens (RFC 6750) of the identity context.
 #pragma once
 
+#include "actors/runtime/recent_table.hpp"
 #include "messages/accounts.hpp"
 #include "nodes/front/guarded_client.hpp"
 #include "nodes/front/http_message.hpp"
 #include "nodes/front/problem.hpp"
-#include "nodes/front/recent_table.hpp"
 #include "nodes/security/authentication.hpp"
 
 #include <functional>
@@ -60,9 +60,9 @@ private:
   const int64_t remember_ms_;
   std::mutex mutex_;
   /// By the token's text.
-  recent_table<remembered> grants_{max_remembered_grants};
+  actors::recent_table<remembered> grants_{max_remembered_grants};
   /// Tokens whose signatures are good.
-  recent_table<Grant> read_{max_remembered_grants};
+  actors::recent_table<Grant> read_{max_remembered_grants};
 };
 
 } // namespace touchline::front

@@ -1,5 +1,7 @@
 #include "nodes/front/guarded_client.hpp"
 
+#include "actors/runtime/side_reads.hpp"
+
 namespace touchline::front {
 
 guarded_client::guarded_client(async_client& reads, async_client& commands,
@@ -15,6 +17,19 @@ guarded_client::guarded_client(async_client& reads, async_client& commands,
 void guarded_client::ask(std::string id, const message_info& info,
                          std::shared_ptr<const google::protobuf::Message> body,
                          guarded_callback done, std::string traceparent, origin by) {
+  // That such an answer is late says nothing of its context: tables go on while forecasts wait.
+  if (info.aside) {
+    auto tell = [waiting = side_reads_, done = std::move(done)](const answer& x) {
+      constexpr int64_t second_ms = 1'000;
+      --*waiting;
+      done(x, x.code == OVERLOADED ? second_ms : 0);
+    };
+    if (++*side_reads_ <= actors::max_side_reads)
+      return reads_.ask(std::move(id), info, std::move(body), std::move(tell),
+                        std::move(traceparent), std::move(by));
+    const auto why = actors::too_many_side_reads();
+    return tell({id, why.code, why.text, {}, 0, false});
+  }
   const auto& context = info.receivers.front().context;
   auto breaker = breakers_.at(context);
   auto now = time_.steady_ms();

@@ -5,6 +5,7 @@
 #include "nodes/front/async_client.hpp"
 #include "nodes/front/circuit_breaker.hpp"
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -35,6 +36,8 @@ private:
   async_client& reads_;
   async_client& commands_;
   const actors::clock& time_;
+  /// Reads under way that are answered beside the actors.
+  std::shared_ptr<std::atomic<size_t>> side_reads_ = std::make_shared<std::atomic<size_t>>(0);
   /// By context; does not change.
   std::map<std::string, std::shared_ptr<circuit_breaker>> breakers_;
 };

@@ -2,8 +2,8 @@
 // table, and few change it.
 #pragma once
 
+#include "actors/runtime/recent_table.hpp"
 #include "nodes/front/packed_text.hpp"
-#include "nodes/front/recent_table.hpp"
 
 #include <cstddef>
 #include <memory>
@@ -33,7 +33,7 @@ private:
   };
 
   std::mutex mutex_;
-  recent_table<kept> texts_{max_texts};
+  actors::recent_table<kept> texts_{max_texts};
 };
 
 } // namespace touchline::front

@@ -231,8 +231,12 @@ std::string text_of(const Message& message, const FieldDescriptor& field) {
 tl::expected<void, problem> take_parameter(Message& message, const std::string& name,
                                            const std::string& value, const char* where) {
   const auto* field = message.GetDescriptor()->FindFieldByName(name);
-  if (!field || field->is_repeated())
+  if (!field || !may_be_parameter(*field))
     return wrong(0, "There is no parameter " + excerpt(name) + " here.", excerpt(name));
+  if (field->is_repeated()) {
+    message.GetReflection()->AddString(&message, field, value);
+    return {};
+  }
   if (message.GetReflection()->HasField(message, field) && text_of(message, *field) != value)
     return wrong(
       0, "The field " + excerpt(name) + " is another one in the " + where + " than in the body.",
@@ -244,6 +248,10 @@ tl::expected<void, problem> take_parameter(Message& message, const std::string& 
 }
 
 } // namespace
+
+bool may_be_parameter(const FieldDescriptor& field) {
+  return !field.is_repeated() || field.type() == FieldDescriptor::TYPE_STRING;
+}
 
 tl::expected<void, problem> check_content_type(const http_request& request) {
   auto said = request.header("content-type");

@@ -7,6 +7,7 @@
 #include "nodes/front/answer_schemas.hpp"
 #include "nodes/front/credentials.hpp"
 #include "nodes/front/field_texts.hpp"
+#include "nodes/front/message_body.hpp"
 #include "nodes/front/operation_response.hpp"
 #include "nodes/records/needed_fields.hpp"
 
@@ -134,7 +135,7 @@ json parameters_of(const route& x, schema_set& schemas) {
   for (int i = 0; i < type.field_count(); ++i) {
     const auto& field = *type.field(i);
     auto is_path = in_path.contains(field.name());
-    if (is_path || (x.method == "GET" && !field.is_repeated()))
+    if (is_path || (x.method == "GET" && may_be_parameter(field)))
       out.push_back({{"name", field.name()},
                      {"in", is_path ? "path" : "query"},
                      {"required", is_path},
@@ -437,24 +438,6 @@ std::vector<own_operation> season_operations() {
            "The place and the points of every team after every round",
            "application/json",
            "Positions",
-           {league, season, match}},
-          {"forecast.get",
-           "/v1/leagues/{league}/seasons/{season}/forecast",
-           "How the season will end: the chance of every place, and what hangs on the next matches",
-           "application/json",
-           "Forecast",
-           {league,
-            season,
-            {"after", "query", "Only what was known after this round, or day"},
-            {"if", "query", "What if a match to come ended so: HOME-AWAY=2-1; may be repeated"},
-            {"days", "query", "How many days of matches from the next one on (7)", "integer"},
-            {"runs", "query", "How often the rest is played, 1 to 10000 (10000)", "integer"},
-            match}},
-          {"forecast.quality",
-           "/v1/leagues/{league}/seasons/{season}/forecast/quality",
-           "How good forecasts of the league's matches were",
-           "application/json",
-           "ForecastQuality",
            {league, season, match}},
           {"minutes.get",
            "/v1/leagues/{league}/seasons/{season}/minutes",

@@ -1,7 +1,7 @@
 // How many requests a caller may send: a token bucket for each.
 #pragma once
 
-#include "nodes/front/recent_table.hpp"
+#include "actors/runtime/recent_table.hpp"
 
 #include <cstdint>
 #include <mutex>
@@ -38,7 +38,7 @@ private:
 
   const rate_options options_;
   std::mutex mutex_;
-  recent_table<bucket> callers_;
+  actors::recent_table<bucket> callers_;
 };
 
 } // namespace touchline::front

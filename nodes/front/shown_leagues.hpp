@@ -1,11 +1,11 @@
 // What each pyramid shows to whom, as its rules say: asked for once, and again after a while.
 #pragma once
 
+#include "actors/runtime/recent_table.hpp"
 #include "messages/site.hpp"
 #include "messages/values.hpp"
 #include "nodes/front/guarded_client.hpp"
 #include "nodes/front/problem.hpp"
-#include "nodes/front/recent_table.hpp"
 
 #include <tl/expected.hpp>
 
@@ -64,7 +64,7 @@ private:
   guarded_client& client_;
   const actors::clock& time_;
   std::mutex mutex_;
-  recent_table<remembered> known_{max_shown_leagues};
+  actors::recent_table<remembered> known_{max_shown_leagues};
 };
 
 } // namespace touchline::front

@@ -1,5 +1,5 @@
 # nodes/seasons/: plays seasons and pyramids, and shows their tables.
-touchline_room(seasons HEADERS cold
+touchline_room(seasons HEADERS actor OPTIMIZED little
   SOURCES
     drawn_result.cpp
     outcome_check.cpp
@@ -20,11 +20,8 @@ touchline_room(seasons HEADERS cold
     table_format.cpp
     update_text.cpp
     fixture_matching.cpp
-    forecast_format.cpp
-    forecast_material.cpp
     import_rules.cpp
     league_grounds.cpp
-    league_material.cpp
     local_times.cpp
     rules_update.cpp
     season_split.cpp

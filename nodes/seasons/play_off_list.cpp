@@ -10,7 +10,7 @@ namespace {
 
 using results = std::vector<std::optional<league::play_off_result>>;
 
-league::play_off_result to_result(const Score& score) {
+league::play_off_result play_off_result_of(const Score& score) {
   league::play_off_result result{score.home(), score.away(), std::nullopt};
   if (score.shootout_home() != score.shootout_away())
     result.shoot_out_home_won = score.shootout_home() > score.shootout_away();
@@ -21,7 +21,7 @@ results results_of(const FixtureList& list) {
   results all;
   for (auto& x : list.fixtures())
     if (x.play_off())
-      all.push_back(x.has_score() ? std::optional{to_result(x.score())} : std::nullopt);
+      all.push_back(x.has_score() ? std::optional{play_off_result_of(x.score())} : std::nullopt);
   return all;
 }
 
@@ -60,7 +60,7 @@ std::optional<size_t> play_off_winner(uint32_t qualifiers, const FixtureList& li
 bool needs_shoot_out(uint32_t qualifiers, const FixtureList& list, const Fixture& fixture,
                      const Score& score) {
   auto x = find(qualifiers, list, fixture);
-  return x && league::needs_shoot_out(x->match, x->first_leg, to_result(score));
+  return x && league::needs_shoot_out(x->match, x->first_leg, play_off_result_of(score));
 }
 
 bool waits_for_first_leg(uint32_t qualifiers, const FixtureList& list, const Fixture& fixture) {

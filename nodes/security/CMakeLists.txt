@@ -1,5 +1,5 @@
 # nodes/security/: accounts, passwords, tokens, certificates.
-touchline_room(security HEADERS actor
+touchline_room(security HEADERS actor OPTIMIZED some
   SOURCES
     account_roles.cpp
     authentication.cpp

@@ -40,7 +40,7 @@ bool write_private(const std::filesystem::path& path, int flags, const std::stri
   return done;
 }
 
-std::string variable(const char* name) {
+std::string variable_or_empty(const char* name) {
   // NOLINTNEXTLINE(concurrency-mt-unsafe): nothing changes the environment.
   const auto* value = std::getenv(name);
   return value ? value : "";
@@ -79,10 +79,10 @@ void history_file::add(const std::string& line) const {
 }
 
 std::filesystem::path default_history_path() {
-  std::filesystem::path folder = variable("XDG_STATE_HOME");
+  std::filesystem::path folder = variable_or_empty("XDG_STATE_HOME");
   // A relative path there is to be ignored (XDG Base Directory Specification).
   if (!folder.is_absolute()) {
-    folder = variable("HOME");
+    folder = variable_or_empty("HOME");
     if (!folder.is_absolute())
       return {};
     folder = folder / ".local" / "state";

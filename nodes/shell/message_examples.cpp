@@ -35,6 +35,8 @@ std::string_view example_of(std::string_view message) {
             "end=2027-05-30 teams='[{\"team\":\"ash\",\"name\":\"Ash\"},{\"team\":\"elm\","
             "\"name\":\"Elm\"}]' rules.relegated=0"},
     example{"fixturelist.get", "league=sunday season=2026-27"},
+    example{"forecast.get", "league=sunday season=2026-27 after=10"},
+    example{"forecast.quality", "league=sunday season=2026-27"},
     example{"goal.list", "league=sunday season=2026-27"},
     example{"ground.close", "league=sunday season=2026-27 team=ash "
                             "days='[{\"from\":\"2026-12-20\",\"reason\":\"fair\"}]'"},

@@ -191,6 +191,8 @@ std::vector<example> commands() {
 std::vector<example> reads() {
   return {{"leaguetable.get", season_text},
           {"stats.get", season_text},
+          {"forecast.get", season_text},
+          {"forecast.quality", season_text},
           {"fixturelist.get", season_text},
           {"team.get", "league: 'de.1' team: 'cedar'"},
           {"team.list", "league: 'de.1'"},

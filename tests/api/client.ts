@@ -482,10 +482,10 @@ async function lookAhead(client: League) {
   const season = '/v1/leagues/{league}/seasons/{season}';
   const path = { path: cup };
   const now = await done(client.GET(`${season}/forecast`, { params: path }));
-  const query = { runs: 100, days: 30 };
+  const query = { runs: 100, days: 30, if: [] };
   await done(client.GET(`${season}/forecast`, { params: { ...path, query } }));
   const { matches } = await done(client.GET(`${season}/forecast/quality`, { params: path }));
-  return { tooFew: now.too_few_results, teams: now.teams.length, judged: matches };
+  return { tooFew: now.too_few_results, teams: now.teams?.length, judged: matches };
 }
 
 async function readForms(client: League) {

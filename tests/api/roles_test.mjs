@@ -39,6 +39,8 @@ const rights = rowsOf(`
   fixture.update       pyramid  -        -         -        all
   fixturelist.generate pyramid  -        -         -        all
   fixturelist.get      all      all      all       all      all
+  forecast.get         all      all      all       all      all
+  forecast.quality     all      all      all       all      all
   goal.list            all      all      all       all      all
   ground.close         pyramid  teams    -         -        all
   import.list          pyramid  -        -         -        all
@@ -124,8 +126,6 @@ const ownRights = rowsOf(`
   fixtures.ics         all      all      all       all      all
   fixtures.xlsx        all      all      all       all      all
   flow.get             all      all      all       all      all
-  forecast.get         all      all      all       all      all
-  forecast.quality     all      all      all       all      all
   changes.get          pyramid  -        -         -        all
   history.get          pyramid  -        -         -        all
   league.list          all      all      all       all      all

@@ -30,6 +30,7 @@ set_tests_properties(bucket_test PROPERTIES SKIP_REGULAR_EXPRESSION "this suite 
 add_executable(touchline_next next_version.cpp)
 target_link_libraries(touchline_next PRIVATE touchline_command_line touchline_allocator touchline_warnings)
 target_include_directories(touchline_next PRIVATE ${PROJECT_SOURCE_DIR})
+touchline_only_tests(touchline_next)
 
 # Without the right to make networks and mounts these suites do nothing, and say so.
 set_tests_properties(cluster_partition_test cluster_disk_test PROPERTIES

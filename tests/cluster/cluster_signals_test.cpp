@@ -6,6 +6,9 @@
 
 #include <csignal>
 
+#include <netinet/in.h>
+#include <sys/socket.h>
+
 using namespace touchline::testing;
 
 namespace {
@@ -55,4 +58,23 @@ BOOST_AUTO_TEST_CASE(a_node_whose_terminal_is_closed_ends_in_order) {
   BOOST_TEST(terminal.close() == 0);
   BOOST_TEST(read_file(logs / "log-3").find("hands over what it leads and ends")
              != std::string::npos);
+}
+
+/// The node's first words on such a connection meet an error of the socket; see setup/caf.
+BOOST_AUTO_TEST_CASE(a_node_outlives_connections_that_are_reset) {
+  real_cluster cluster{{.nodes = 1, .replicas = 1}};
+  cluster.start_all();
+  sockaddr_in where{};
+  where.sin_family = AF_INET;
+  where.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  where.sin_port = htons(cluster.port(1));
+  const linger at_once{1, 0};
+  for (int i = 0; i < 1'000; ++i) {
+    const auto caller = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    BOOST_TEST_REQUIRE(::connect(caller, reinterpret_cast<sockaddr*>(&where), sizeof where) == 0);
+    ::setsockopt(caller, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+    ::close(caller);
+  }
+  cluster.require_healthy();
+  BOOST_TEST(cluster.stop(1) == 0);
 }

@@ -2,6 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/runtime/recent_table.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/tables.hpp"
 #include "nodes/front/circuit_breaker.hpp"
@@ -18,7 +19,6 @@
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/front/problem.hpp"
 #include "nodes/front/rate_limiter.hpp"
-#include "nodes/front/recent_table.hpp"
 #include "nodes/front/route_table.hpp"
 
 #include <google/protobuf/util/json_util.h>
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(a_caller_may_send_a_burst_and_then_its_rate) {
 }
 
 BOOST_AUTO_TEST_CASE(what_was_used_longest_ago_is_forgotten_first) {
-  recent_table<int> x{2};
+  actors::recent_table<int> x{2};
   x.put("a", 1);
   x.put("b", 2);
   BOOST_TEST(*x.find("a") == 1);

@@ -85,6 +85,17 @@ std::vector<dated_season> drawn_seasons(std::size_t teams, int seasons, double s
   return drawn;
 }
 
+/// Every score of an evaluation, to be compared exactly.
+std::vector<double> figures_of(const evaluation& found) {
+  std::vector<double> out;
+  for (const auto& season : found.seasons)
+    for (const auto& score : season.scores)
+      out.insert(out.end(), {score.rps, score.log_loss});
+  for (const auto& row : found.calibration)
+    out.insert(out.end(), {row.said, row.happened});
+  return out;
+}
+
 } // namespace
 
 BOOST_AUTO_TEST_SUITE(the_forecast)
@@ -128,10 +139,9 @@ BOOST_AUTO_TEST_CASE(is_better_than_the_plain_fit_the_table_and_the_same_odds) {
 }
 
 BOOST_AUTO_TEST_CASE(gives_the_same_bytes_on_every_machine) {
-  const std::string line{"\"rps\": 0.20946382193702062,"};
-  const auto json = evaluation_json(evaluate(german_seasons()));
-  BOOST_TEST(json == evaluation_json(evaluate(german_seasons())));
-  BOOST_TEST(json.find(line) != std::string::npos, json.substr(0, 100));
+  const auto found = evaluate(german_seasons());
+  BOOST_TEST(figures_of(found) == figures_of(evaluate(german_seasons())));
+  BOOST_TEST(found.scores[0].rps == 0.20946382193702062);
 }
 
 BOOST_AUTO_TEST_CASE(looks_at_earlier_days_alone) {
@@ -162,9 +172,9 @@ BOOST_AUTO_TEST_CASE(looks_at_earlier_days_alone) {
 
 BOOST_AUTO_TEST_CASE(takes_files_in_any_order_and_each_season_once) {
   auto seasons = german_seasons();
-  const auto json = evaluation_json(evaluate(seasons));
+  const auto figures = figures_of(evaluate(seasons));
   std::reverse(seasons.begin(), seasons.end());
-  BOOST_TEST(evaluation_json(evaluate(seasons)) == json);
+  BOOST_TEST(figures_of(evaluate(seasons)) == figures);
   seasons.push_back(seasons.front());
   const auto found = evaluate(seasons);
   BOOST_TEST(found.matches == 6U * 306);
@@ -214,6 +224,25 @@ BOOST_AUTO_TEST_CASE(knows_clubs_that_come_from_the_tier_below) {
   const auto unknown = expected_of({above, next}, "Leeds");
   const auto known = expected_of({above, below, next}, "Leeds");
   BOOST_TEST(known > unknown);
+}
+
+BOOST_AUTO_TEST_CASE(learns_from_promoted_clubs_how_far_the_tiers_are_apart) {
+  // Each year a club comes up that was as good below as the ones before, and loses all its matches.
+  club_strengths above{1, 1};
+  std::vector<entrant> clubs{{0, {}, 0}, {1, {}, 0}, {2, {}, 0}, {3, {}, 0}};
+  above.begin_season(clubs, 2000);
+  for (auto year = 2001; year <= 2005; ++year) {
+    clubs.back() = {static_cast<std::size_t>(year), club_level{0.3, 0.01, 0}, 1};
+    above.begin_season(clubs, year);
+    for (league::team_index other = 0; other < 3; ++other) {
+      above.learn({other, 3, 4, 0});
+      above.learn({3, other, 0, 4});
+    }
+  }
+  clubs.back().club = 2006;
+  above.begin_season(clubs, 2006);
+  // The next one begins well below where a step that is the same everywhere would put it.
+  BOOST_TEST(above.level_of(2006, 2006).value().strength < -0.27 + 0.65 * 0.3 - 0.1);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -128,6 +128,8 @@ const std::vector<expected_row> table{
   {"import.record", {league, nobody, nobody, nobody}},
   {"import.list", {league, nobody, nobody, nobody}},
   {"stats.get", {any, any, any, any}},
+  {"forecast.get", {any, any, any, any}},
+  {"forecast.quality", {any, any, any, any}},
   {"goal.list", {any, any, any, any}},
   {"site.update", {league, nobody, nobody, nobody}},
   {"site.get", {any, any, any, any}},

@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_rooms) {
 
 BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_folders_of_nodes) {
   auto folders = folders_of_nodes();
-  BOOST_TEST(folders.size() == 14);
+  BOOST_TEST(folders.size() == 15);
   auto place = [&](const std::string& file) {
     auto end = file.find('/', std::string_view{"nodes/"}.size());
     return std::find(folders.begin(), folders.end(), file.substr(0, end)) - folders.begin();

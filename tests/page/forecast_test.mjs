@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { checkPage, RealBrowser, sizes } from './real_browser.mjs';
+import { eventually } from './real_cluster.mjs';
 import { RealFront } from './real_front.mjs';
 
 const front = new RealFront();
@@ -61,12 +62,26 @@ test('the chances of a season in March, and what if', async () => {
   const isAtHome = (await next.locator('strong').innerText()).startsWith('Arsenal');
   await next.locator('button').nth(isAtHome ? 2 : 0).click();
   await page.waitForSelector('text=With 1 result that you chose.');
-  await page.waitForFunction(
-    x => !document.querySelector('.chances').innerText.includes(x),
-    `\t${before}\t`
-  );
+  await eventually(async () => (await chanceOf(page, 'Arsenal')) !== before, 'other chances');
   assert.ok(parseInt(await chanceOf(page, 'Arsenal')) < parseInt(before));
   await page.click('text=Back to what is known');
+  await page.context().close();
+});
+
+test('a "what if" that is put off leaves the chances in sight, and is asked again', async () => {
+  const page = await browser.open({});
+  page.expectsRefusals = true;
+  await page.goto(front.base + '/#/league/en.1/2022-23/forecast');
+  const whatIf = /\/forecast\?if=/;
+  const busy = { status: 429, headers: { 'Retry-After': '1' }, json: { code: 'overloaded' } };
+  await page.route(whatIf, route => route.fulfill(busy), { times: 1 });
+  const refused = page.waitForResponse(x => whatIf.test(x.url()) && x.status() === 429);
+  const answered = page.waitForResponse(x => whatIf.test(x.url()) && x.ok());
+  await page.locator('.what-if button').first().click();
+  const chances = await page.$('.chances');
+  await refused;
+  await answered;
+  assert.ok(await chances.evaluate(x => x.isConnected));
   await page.context().close();
 });
 

@@ -19,7 +19,7 @@ function entry(source, file) {
 }
 /^ *"command":/ {
   command = $0
-  gsub(/( -Xclang)? -include(-pch)?( -Xclang)? [^ ]*cmake_pch[^ ]*| -W[^ ]*| -fpch-preprocess| --param=[^ ]*/, "", command)
+  gsub(/( -Xclang)? -include(-pch)?( -Xclang)? [^ ]*cmake_pch[^ ]*| -W[^ ]*| -fpch-preprocess| --param=[^ ]*| -mllvm [^ ]*/, "", command)
 }
 /^ *"file":/ && command ~ / -I/ {
   source = $0

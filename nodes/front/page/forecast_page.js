@@ -27,7 +27,7 @@ import {
   ul
 } from './elements.js';
 import { Chart, colourOf } from './chart.js';
-import { read } from './data.js';
+import { read, refresh } from './data.js';
 import { texts } from './language.js';
 import { crest, empty, heading, instead, scroller } from './pieces.js';
 import { leaguePath, toLeague } from './route.js';
@@ -319,6 +319,8 @@ export class ForecastPage extends Component {
     /** @type {{chosen: Record<string, string>}} How matches to come are to end. */
     this.state = { chosen: {} };
     this.last = null;
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    this.timer = undefined;
   }
 
   choose(match, outcome) {
@@ -335,7 +337,14 @@ export class ForecastPage extends Component {
     ).toString();
     const found = read(leaguePath(where) + 'forecast' + (query && '?' + query));
     if (found.data) this.last = found;
-    return found.data || found.problem || !this.last ? found : this.last;
+    // A node that makes too many forecasts says when to come back.
+    const isPutOff = Boolean(!found.data && found.problem?.retryMs);
+    if (isPutOff)
+      this.timer ??= setTimeout(() => {
+        this.timer = undefined;
+        refresh(url => url === found.url);
+      }, found.problem.retryMs);
+    return found.data || (found.problem && !isPutOff) || !this.last ? found : this.last;
   }
 
   render({ where }, { chosen }) {

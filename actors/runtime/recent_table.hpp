@@ -7,7 +7,7 @@
 #include <unordered_map>
 #include <utility>
 
-namespace touchline::front {
+namespace touchline::actors {
 
 /// Values by key, at most `capacity` of them. Not thread safe.
 template <class Value>
@@ -59,4 +59,4 @@ private:
   std::unordered_map<std::string, typename std::list<entry>::iterator> index_;
 };
 
-} // namespace touchline::front
+} // namespace touchline::actors

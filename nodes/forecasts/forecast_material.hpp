@@ -34,12 +34,12 @@ tl::expected<forecast_material, std::string> to_forecast_material(const FixtureL
 forecast::dated_season to_dated_season(const FixtureList& list);
 
 /// The result that `text` assumes of a match to come: "Arsenal-Chelsea=2-1". Names may be
-/// shortened.
+/// shortened. `field` is what a refusal calls the place of the text.
 tl::expected<forecast::assumed_result, std::string> read_assumed_result(
-  std::string_view text, const forecast::dated_season& season);
+  const std::string& field, std::string_view text, const forecast::dated_season& season);
 
 /// The day up to which results are known when somebody says "after 20", a round, or a day.
 tl::expected<forecast::day_number, std::string> read_known_until(
-  const std::string& text, const forecast::dated_season& season);
+  const std::string& field, const std::string& text, const forecast::dated_season& season);
 
 } // namespace touchline::nodes

@@ -1,11 +1,13 @@
-#include "nodes/seasons/forecast_format.hpp"
+#include "nodes/forecasts/forecast_format.hpp"
 
 #include "league/text_columns.hpp"
+#include "nodes/forecasts/forecast_answer.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <vector>
 
+#include <google/protobuf/util/json_util.h>
 #include <nlohmann/json.hpp>
 
 namespace touchline::nodes {
@@ -17,27 +19,6 @@ using forecast::prize;
 using json = nlohmann::ordered_json;
 using league::aligned_left;
 using league::aligned_right;
-
-/// The prizes that the league's rules have.
-std::vector<prize> prizes_of(const league::places& by) {
-  std::vector<prize> out{prize::champion};
-  if (by.promoted + by.promotion_play_off > 0)
-    out.push_back(prize::promoted);
-  if (by.promotion_play_off > 0)
-    out.push_back(prize::promotion_play_off);
-  if (by.relegation_play_off > 0)
-    out.push_back(prize::relegation_play_off);
-  if (by.relegated > 0)
-    out.push_back(prize::relegated);
-  return out;
-}
-
-std::string key_of(prize what) {
-  std::string key{forecast::name_of(what)};
-  std::ranges::replace(key, ' ', '_');
-  std::ranges::replace(key, '-', '_');
-  return key;
-}
 
 std::string percent(double probability) {
   constexpr auto hardly = 0.001;
@@ -71,17 +52,25 @@ std::string too_few_text(const forecast::season_forecast& found) {
          + ". Those of earlier seasons count.\n";
 }
 
-json head_of(const forecast_heading& about, const forecast::season_forecast& found) {
-  json out{{"league", about.season.league},
-           {"season", about.season.season},
-           {"played", found.played},
-           {"matches", found.matches}};
-  out["until"]
-    = found.until == forecast::unknown_day ? json() : json(forecast::day_text(found.until));
-  out["runs"] = about.options.runs;
-  out["seed"] = about.options.seed;
-  out["too_few_results"] = !found.has_enough_results;
-  return out;
+/// Protobuf's JSON, with the fields in their order.
+json json_of(const google::protobuf::Message& message) {
+  google::protobuf::util::JsonPrintOptions options;
+  options.preserve_proto_field_names = true;
+  options.always_print_primitive_fields = true;
+  std::string text;
+  const auto done = google::protobuf::util::MessageToJsonString(message, &text, options);
+  return done.ok() ? json::parse(text) : json::object();
+}
+
+constexpr auto json_indent = 2;
+
+/// Without the list that the command was not asked for.
+std::string forecast_json(const forecast_heading& about, const forecast::season_forecast& found,
+                          const char* other_list) {
+  auto out = json_of(to_message(about.question, found));
+  out["seed"] = about.question.options.seed;
+  out.erase(other_list);
+  return out.dump(json_indent) + '\n';
 }
 
 // -- the table ------------------------------------------------------------------------------------
@@ -125,7 +114,7 @@ std::string forecast_text(const forecast_heading& about, const forecast::season_
   size_t name_width = std::string_view{"Chance of each place, in %"}.size();
   for (auto& team : about.season.teams)
     name_width = std::max(name_width, league::width_of(team.name));
-  const auto prizes = prizes_of(about.outcome);
+  const auto prizes = prizes_of(about.question.by.outcome);
   out += "\nPos  " + aligned_left("Team", name_width) + "  Pts  Expected      Range";
   const auto width_of = [](prize what) {
     constexpr size_t shortest_column = 10;
@@ -145,44 +134,14 @@ std::string forecast_text(const forecast_heading& about, const forecast::season_
       out += aligned_right(chance_text(team.prizes[static_cast<size_t>(what)]), width_of(what));
     out += '\n';
   }
-  return out + places_text(about, found, name_width) + "\nFrom " + count_text(about.options.runs)
+  return out + places_text(about, found, name_width) + "\nFrom "
+         + count_text(about.question.options.runs)
          + " ways in which the season may end; 8 of 10 are within the range.\n";
-}
-
-json chance_json(const forecast::chance& x) {
-  return {{"probability", x.probability},
-          {"proved", x.proved == certainty::certain      ? json("certain")
-                     : x.proved == certainty::impossible ? json("impossible")
-                                                         : json()}};
-}
-
-json forecast_json(const forecast_heading& about, const forecast::season_forecast& found) {
-  auto out = head_of(about, found);
-  auto& teams = out["teams"] = json::array();
-  for (auto& row : found.table) {
-    json entry{{"position", row.position},
-               {"team", about.season.teams[row.team].name},
-               {"played", row.played},
-               {"points", row.points}};
-    if (found.has_enough_results) {
-      const auto& team = found.outlook.teams[row.team];
-      entry["expected_points"] = team.expected_points;
-      entry["low_points"] = team.low_points;
-      entry["high_points"] = team.high_points;
-      for (auto what : prizes_of(about.outcome))
-        entry["chances"][key_of(what)] = chance_json(team.prizes[static_cast<size_t>(what)]);
-      auto& places = entry["places"] = json::array();
-      for (auto& x : team.places)
-        places.push_back(x.probability);
-    }
-    teams.push_back(std::move(entry));
-  }
-  return out;
 }
 
 std::string forecast_csv(const forecast_heading& about, const forecast::season_forecast& found) {
   std::string out = "position,team,played,points";
-  const auto prizes = prizes_of(about.outcome);
+  const auto prizes = prizes_of(about.question.by.outcome);
   if (found.has_enough_results) {
     out += ",expected_points,low_points,high_points";
     for (auto what : prizes)
@@ -210,10 +169,6 @@ std::string forecast_csv(const forecast_heading& about, const forecast::season_f
 }
 
 // -- matches --------------------------------------------------------------------------------------
-
-std::string score_text(const league::scoreline& x) {
-  return std::to_string(x.home_goals) + '-' + std::to_string(x.away_goals);
-}
 
 std::string date_text(const forecast::match_forecast& match) {
   return match.day == forecast::unknown_day ? "no day yet" : forecast::day_text(match.day);
@@ -259,34 +214,6 @@ std::string matches_text(const forecast_heading& about, const forecast::season_f
   return out;
 }
 
-json stake_json(const forecast::stake& x) {
-  return {{"what", key_of(x.what)}, {"after_win", x.after_win}, {"after_defeat", x.after_defeat}};
-}
-
-json matches_json(const forecast_heading& about, const forecast::season_forecast& found) {
-  auto out = head_of(about, found);
-  auto& matches = out["upcoming"] = json::array();
-  for (auto& match : found.upcoming) {
-    json scores = json::array();
-    for (auto& likely : match.likeliest)
-      scores.push_back({{"score", score_text(likely.goals)}, {"probability", likely.probability}});
-    matches.push_back(
-      {{"date", match.day == forecast::unknown_day ? json() : json(forecast::day_text(match.day))},
-       {"round", match.round},
-       {"home", about.season.teams[match.home].name},
-       {"away", about.season.teams[match.away].name},
-       {"home_win", match.odds.home},
-       {"draw", match.odds.draw},
-       {"away_win", match.odds.away},
-       {"home_goals", match.goals.home},
-       {"away_goals", match.goals.away},
-       {"likeliest", std::move(scores)},
-       {"home_stake", stake_json(match.stakes[0])},
-       {"away_stake", stake_json(match.stakes[1])}});
-  }
-  return out;
-}
-
 std::string matches_csv(const forecast_heading& about, const forecast::season_forecast& found) {
   std::string out = "date,home,away,home_win,draw,away_win,home_goals,away_goals,likeliest\n";
   constexpr auto digits = 4;
@@ -312,18 +239,21 @@ std::string chance_text(const forecast::chance& x) {
 
 std::string format_forecast(const forecast_heading& about, const forecast::season_forecast& found,
                             output_format format) {
-  constexpr auto indent = 2;
-  return format == output_format::json  ? forecast_json(about, found).dump(indent) + '\n'
+  return format == output_format::json  ? forecast_json(about, found, "upcoming")
          : format == output_format::csv ? forecast_csv(about, found)
                                         : forecast_text(about, found);
 }
 
 std::string format_matches(const forecast_heading& about, const forecast::season_forecast& found,
                            output_format format) {
-  constexpr auto indent = 2;
-  return format == output_format::json  ? matches_json(about, found).dump(indent) + '\n'
+  return format == output_format::json  ? forecast_json(about, found, "teams")
          : format == output_format::csv ? matches_csv(about, found)
                                         : matches_text(about, found);
+}
+
+std::string format_evaluation(const forecast::evaluation& found, output_format format) {
+  return format == output_format::json ? json_of(to_message(found)).dump(json_indent) + '\n'
+                                       : evaluation_text(found);
 }
 
 } // namespace touchline::nodes

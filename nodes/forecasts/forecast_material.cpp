@@ -1,8 +1,10 @@
-#include "nodes/seasons/forecast_material.hpp"
+#include "nodes/forecasts/forecast_material.hpp"
 
 #include "actors/season_rules.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
+#include "messages/catalogue.hpp"
+#include "messages/text.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -73,11 +75,11 @@ tl::expected<forecast_material, std::string> to_forecast_material(
 
 forecast::dated_season to_dated_season(const FixtureList& list) {
   const auto& league = list.league();
-  const auto point = league.rfind('.');
-  const auto tier = point == std::string::npos ? std::nullopt : last_number_of(league);
+  const std::string pyramid{pyramid_of(league)};
+  const auto tier = pyramid == league ? std::nullopt : last_number_of(league);
   forecast::dated_season season{list.league_name().empty() ? league : list.league_name(),
                                 list.season(),
-                                tier ? league.substr(0, point) : league,
+                                pyramid,
                                 std::max(tier.value_or(1), 1),
                                 list.rules().start_year(),
                                 {},
@@ -125,12 +127,15 @@ tl::expected<forecast_material, std::string> to_forecast_material(const FixtureL
 }
 
 tl::expected<forecast::assumed_result, std::string> read_assumed_result(
-  std::string_view text, const forecast::dated_season& season) {
+  const std::string& field, std::string_view text, const forecast::dated_season& season) {
   const auto wrong = [&](const std::string& why) {
-    return tl::unexpected{"--if takes a match to come and its result, as in \""
+    return tl::unexpected{field + " takes a match to come and its result, as in \""
                           + season.teams.front().name + '-' + season.teams.back().name
-                          + "=2-1\", not \"" + std::string{text} + "\": " + why + '.'};
+                          + "=2-1\", not \"" + excerpt(text) + "\": " + why + '.'};
   };
+  constexpr size_t longest_bytes = 500;
+  if (text.size() > longest_bytes)
+    return wrong("it is too long");
   const auto equals = text.rfind('=');
   if (equals == std::string_view::npos)
     return wrong("there is no = before a result");
@@ -152,7 +157,7 @@ tl::expected<forecast::assumed_result, std::string> read_assumed_result(
 }
 
 tl::expected<forecast::day_number, std::string> read_known_until(
-  const std::string& text, const forecast::dated_season& season) {
+  const std::string& field, const std::string& text, const forecast::dated_season& season) {
   int round = 0;
   const auto* end = text.data() + text.size();
   if (auto [stop, error] = std::from_chars(text.data(), end, round);
@@ -170,8 +175,8 @@ tl::expected<forecast::day_number, std::string> read_known_until(
   auto written = league::read_written_day(text, season.start_year);
   if (auto day = written ? written->certain() : std::nullopt)
     return forecast::number_of(std::chrono::year{day->year} / day->month / day->day);
-  return tl::unexpected{"--after takes a round, as 20, or a day, as 2026-03-01; not \"" + text
-                        + "\"."};
+  return tl::unexpected{field + " takes a round, as 20, or a day, as 2026-03-01; not \""
+                        + excerpt(text) + "\"."};
 }
 
 } // namespace touchline::nodes

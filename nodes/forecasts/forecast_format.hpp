@@ -1,6 +1,7 @@
 // A forecast for people and for programs.
 #pragma once
 
+#include "league/forecast/evaluation.hpp"
 #include "league/forecast/season_forecast.hpp"
 #include "nodes/configuration/output_format.hpp"
 
@@ -10,9 +11,8 @@ namespace touchline::nodes {
 
 /// What is forecast, and how.
 struct forecast_heading {
-  const forecast::dated_season& season;
-  const league::places& outcome; ///< of the rules
-  forecast::outlook_options options;
+  const forecast::forecast_question& question;
+  const forecast::dated_season& season = question.seasons[question.season];
 };
 
 /// The table of chances.
@@ -22,6 +22,9 @@ std::string format_forecast(const forecast_heading& about, const forecast::seaso
 /// The matches to come, one by one.
 std::string format_matches(const forecast_heading& about, const forecast::season_forecast& found,
                            output_format format);
+
+/// How good forecasts were, as text or JSON.
+std::string format_evaluation(const forecast::evaluation& found, output_format format);
 
 /// "34 %", "0.4 %", "<0.1 %", and "certain" or "impossible" where it is proved.
 std::string chance_text(const forecast::chance& x);

@@ -1,0 +1,52 @@
+#include "nodes/command_line/program.hpp"
+
+#include "nodes/command_line/backup_commands.hpp"
+#include "nodes/command_line/cluster_commands.hpp"
+#include "nodes/command_line/command_line.hpp"
+#include "nodes/command_line/fixtures_command.hpp"
+#include "nodes/command_line/forecast_command.hpp"
+#include "nodes/command_line/front_command.hpp"
+#include "nodes/command_line/setup_command.hpp"
+#include "nodes/command_line/simulation_command.hpp"
+#include "nodes/command_line/upgrade_command.hpp"
+#include "nodes/telemetry/program_version.hpp"
+
+#include <spdlog/sinks/stdout_color_sinks.h>
+#include <spdlog/spdlog.h>
+
+#include <iostream>
+
+namespace touchline::nodes {
+
+int run_program(int argc, char** argv) {
+  spdlog::set_default_logger(spdlog::stderr_color_mt("touchline"));
+  CLI::App app{"Touchline runs football leagues on actors that keep their state.", "touchline"};
+  app.set_version_flag("--version", program_version());
+  app.require_subcommand(1);
+  arguments args;
+  chosen_command chosen;
+  add_season_commands(app, args, chosen);
+  add_fixtures_command(app, chosen);
+  add_forecast_commands(app, args, chosen);
+  add_account_commands(app, args, chosen);
+  add_inspection_commands(app, args, chosen);
+  add_membership_commands(app, args, chosen);
+  add_shell_command(app, args, chosen);
+  add_setup_command(app, chosen);
+  add_backup_commands(app, args, chosen);
+  add_upgrade_command(app, args, chosen);
+  add_cluster_commands(app, chosen);
+  front::add_front_command(app, args, chosen);
+  simulated::add_simulate_cluster(app, chosen);
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& wrong) {
+    if (wrong.get_exit_code() == 0)
+      return app.exit(wrong);
+    std::cerr << "touchline: " << wrong.what() << "\nRun with --help for the usage.\n";
+    return 2;
+  }
+  return chosen();
+}
+
+} // namespace touchline::nodes
