@@ -8,7 +8,7 @@ foreach(context team_manager fixture_manager line_ups match_desk stats_manager s
   target_link_libraries(touchline_context_protos INTERFACE touchline_${context}_protos)
 endforeach()
 
-touchline_room(actors HEADERS actor OPTIMIZED some BATCH 24
+touchline_room(actors HEADERS actor OPTIMIZED most BATCH 24
   SOURCES
     calendar.cpp
     scorers.cpp

@@ -38,16 +38,13 @@ endif()
 # touchline_optimized(TARGET EFFORT): how much Clang inlines at -O2, which is where a third of its time goes. Unlike -Os, this
 # needs no precompiled headers of its own.
 #
-#   most     as it likes: for loops over numbers and bytes
-#   some     small functions, and those that are declared inline: for what handles messages
-#   little   the smallest: for what no command passes on its way to the disk
-set(touchline_optimized_most)
-set(touchline_optimized_some "SHELL:-mllvm -inline-threshold=25")
-set(touchline_optimized_little "SHELL:-mllvm -inline-threshold=5" "SHELL:-mllvm -inlinehint-threshold=25"
-  -fno-vectorize -fno-slp-vectorize -fno-unroll-loops)
+#   most   as it likes: for loops over numbers and bytes, and for what every command passes
+#   some   as much as at -Os
+#
+# Less than that slows everything: of a template that many sources have, the linker takes the first.
 function(touchline_optimized target effort)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-    target_compile_options(${target} PRIVATE ${touchline_optimized_${effort}})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND effort STREQUAL some)
+    target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=50")
   endif()
 endfunction()
 

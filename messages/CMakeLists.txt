@@ -18,7 +18,7 @@ add_custom_command(
   COMMENT "The catalogue's messages, with their numbers and CAF type ids" VERBATIM)
 add_custom_target(message_headers DEPENDS ${headers} ${generated}/messages/catalogue_types.hpp)
 
-touchline_room(messages HEADERS protobuf OPTIMIZED some
+touchline_room(messages HEADERS protobuf OPTIMIZED most
   SOURCES
     account_name.cpp
     address_pattern.cpp

@@ -1,5 +1,5 @@
 # nodes/mail/: letters to people, written and handed to a mail server.
-touchline_room(mail HEADERS actor OPTIMIZED little
+touchline_room(mail HEADERS actor OPTIMIZED some
   SOURCES
     header_text.cpp
     letter.cpp
