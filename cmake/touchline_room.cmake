@@ -35,7 +35,7 @@ if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
   target_compile_options(touchline_warnings INTERFACE -Werror)
 endif()
 
-# touchline_optimized(TARGET EFFORT): how much Clang inlines at -O2, which is where a third of its time goes. Unlike -Os, this
+# touchline_optimized(TARGET EFFORT): how much Clang inlines at -O2, which is where much of its time goes. Unlike -Os, this
 # needs no precompiled headers of its own.
 #
 #   most   as it likes: for loops over numbers and bytes, and for what every command passes

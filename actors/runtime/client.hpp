@@ -58,14 +58,18 @@ public:
   /// Sends a message and waits for its answer, and for nothing else.
   template <class Message>
   answer ask(std::string id, Message body) {
-    answer result;
-    bool answered = false;
-    post(std::move(id), std::move(body), [&](const answer& x) {
-      result = x;
-      answered = true;
-    });
-    while (!answered)
+    return *ask_until(std::move(id), std::move(body), [] { return false; });
+  }
+
+  /// The same until `gives_up` says so: then there is no answer, and everything is abandoned.
+  template <class Message, class Predicate>
+  std::optional<answer> ask_until(std::string id, Message body, const Predicate& gives_up) {
+    std::optional<answer> result;
+    post(std::move(id), std::move(body), [&result](const answer& x) { result = x; });
+    while (!result && !gives_up())
       receive_one();
+    if (!result)
+      abandon();
     return result;
   }
 

@@ -242,10 +242,10 @@ private:
 
   /// What is in the content, durably, and what is on its way there.
   uint64_t applied_ = 0;
-  /// See pending_install::ahead_to.
-  uint64_t ahead_to_ = 0;
   uint64_t applying_ = 0;
   size_t applying_bytes_ = 0;
+  /// See pending_install::ahead_to.
+  uint64_t ahead_to_ = 0;
   /// Somebody waits for the content up to here.
   uint64_t awaited_ = 0;
   /// Since when something that is committed waits to be put into the content; 0 for never.

@@ -49,7 +49,7 @@ struct outlook_request {
   std::vector<std::string> assumed;
   forecast::outlook_options options;
   bool each_match = false;
-  int days = 7;
+  int days = usual_forecast_days;
 };
 
 /// The newest season of the files; of several the first one that is named. The others are what was

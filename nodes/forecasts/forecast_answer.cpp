@@ -6,9 +6,6 @@ namespace touchline::nodes {
 
 namespace {
 
-/// Matches of so many days are forecast one by one, unless somebody says otherwise.
-constexpr int usual_forecast_days = 7;
-
 Forecast::Chance& chance_of(Forecast::Chances& all, forecast::prize what) {
   switch (what) {
     case forecast::prize::champion:

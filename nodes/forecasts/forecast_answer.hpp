@@ -13,6 +13,9 @@
 
 namespace touchline::nodes {
 
+/// Matches of so many days are forecast one by one, unless somebody says otherwise.
+inline constexpr int usual_forecast_days = 7;
+
 /// What `asked` means for a season, or a sentence that says what is wrong with it. The question
 /// looks into `from`. `dashes` stands before the names of fields in the sentence: "--" for options.
 tl::expected<forecast::forecast_question, std::string> read_question(const ForecastGet& asked,

@@ -27,6 +27,14 @@ const ForecastGet* as_forecast_get(const actors::side_read& read) {
   return dynamic_cast<const ForecastGet*>(body_of_message(read.content));
 }
 
+/// The keys of the league and of the season that a read is about.
+std::pair<std::string, std::string> season_of(const actors::side_read& read) {
+  if (const auto* get = as_forecast_get(read))
+    return {get->league(), get->season()};
+  const auto& quality = read.content.get_as<ForecastQualityGet>(1);
+  return {quality.league(), quality.season()};
+}
+
 actors::side_result make_answer(const actors::side_read& read, const forecast_material& from) {
   const auto* asked = as_forecast_get(read);
   if (!asked)
@@ -119,26 +127,28 @@ actors::side_result forecast_desk::answer_to(const turn& asked, std::uint64_t ar
     show_metrics();
     return tl::unexpected{actors::too_many_side_reads()};
   }
-  const auto& address = first.content.get_as<header>(0).to;
+  const auto keys = season_of(first);
   // Who asks after a result was acknowledged must find it: nothing read before that will do.
-  if (!last_ || last_->address != address || last_->arrivals < asked.newest || !last_->material)
-    last_ = {address, arrivals, read_season(first)};
+  if (!last_ || last_->keys != keys || last_->arrivals < asked.newest) {
+    auto read = read_season(keys, *first.routes);
+    if (!read)
+      return tl::unexpected{read.error()};
+    last_ = {keys, arrivals, std::move(*read)};
+  }
   const auto& material = last_->material;
-  if (!material)
-    return tl::unexpected{material.error()};
-  if (const auto* known = kept_.find(asked.question); known && known->content == material->content)
+  if (const auto* known = kept_.find(asked.question); known && known->content == material.content)
     return known->bytes;
-  auto made = make_answer(first, *material);
+  auto made = make_answer(first, material);
   if (made && asked.question.size() + made->size() <= max_kept_forecast_bytes)
-    kept_.put(asked.question, {material->content, *made});
+    kept_.put(asked.question, {material.content, *made});
   const std::scoped_lock guard{mutex_};
   made_ += made ? 1U : 0U;
   show_metrics();
   return made;
 }
 
-tl::expected<forecast_material, refusal> forecast_desk::read_season(
-  const actors::side_read& asked) {
+tl::expected<forecast_material, refusal> forecast_desk::read_season(const season_keys& keys,
+                                                                    const actors::router& routes) {
   const auto stop
     = [this] { return ending_ || std::chrono::steady_clock::now() > give_up_at_.load(); };
   if (!store_) {
@@ -147,12 +157,8 @@ tl::expected<forecast_material, refusal> forecast_desk::read_season(
       return tl::unexpected{refusal{UNAVAILABLE, opened.error().text}};
     store_ = std::move(*opened);
   }
-  actors::client client{system_, *asked.routes, actors::system_clock()};
-  const auto read = [&](const auto& about) {
-    return read_forecast_material({client, *store_, stop}, about.league(), about.season());
-  };
-  const auto* get = as_forecast_get(asked);
-  return get ? read(*get) : read(asked.content.get_as<ForecastQualityGet>(1));
+  actors::client client{system_, routes, actors::system_clock()};
+  return read_forecast_material({client, *store_, stop}, keys.first, keys.second);
 }
 
 /// With the lock held.

@@ -19,6 +19,7 @@
 #include <optional>
 #include <string>
 #include <thread>
+#include <utility>
 
 namespace touchline::nodes {
 
@@ -54,12 +55,15 @@ public:
 private:
   using turn = forecast_queue<actors::side_read>::turn;
 
+  /// Of a league and of its season.
+  using season_keys = std::pair<std::string, std::string>;
+
   /// What a season was last read as.
   struct season_read {
-    std::string address;
+    season_keys keys;
     /// It is new enough for who had come by then.
     std::uint64_t arrivals = 0;
-    tl::expected<forecast_material, refusal> material;
+    forecast_material material;
   };
 
   struct kept_answer {
@@ -69,7 +73,8 @@ private:
 
   void run();
   actors::side_result answer_to(const turn& asked, std::uint64_t arrivals);
-  tl::expected<forecast_material, refusal> read_season(const actors::side_read& asked);
+  tl::expected<forecast_material, refusal> read_season(const season_keys& keys,
+                                                       const actors::router& routes);
   void show_metrics() const;
 
   caf::actor_system& system_;

@@ -2,12 +2,12 @@
 
 #include "league/text_columns.hpp"
 #include "nodes/forecasts/forecast_answer.hpp"
+#include "nodes/records/message_json.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <vector>
 
-#include <google/protobuf/util/json_util.h>
 #include <nlohmann/json.hpp>
 
 namespace touchline::nodes {
@@ -52,22 +52,12 @@ std::string too_few_text(const forecast::season_forecast& found) {
          + ". Those of earlier seasons count.\n";
 }
 
-/// Protobuf's JSON, with the fields in their order.
-json json_of(const google::protobuf::Message& message) {
-  google::protobuf::util::JsonPrintOptions options;
-  options.preserve_proto_field_names = true;
-  options.always_print_primitive_fields = true;
-  std::string text;
-  const auto done = google::protobuf::util::MessageToJsonString(message, &text, options);
-  return done.ok() ? json::parse(text) : json::object();
-}
-
 constexpr auto json_indent = 2;
 
 /// Without the list that the command was not asked for.
 std::string forecast_json(const forecast_heading& about, const forecast::season_forecast& found,
                           const char* other_list) {
-  auto out = json_of(to_message(about.question, found));
+  auto out = json::parse(message_json(to_message(about.question, found)));
   out["seed"] = about.question.options.seed;
   out.erase(other_list);
   return out.dump(json_indent) + '\n';
@@ -252,8 +242,9 @@ std::string format_matches(const forecast_heading& about, const forecast::season
 }
 
 std::string format_evaluation(const forecast::evaluation& found, output_format format) {
-  return format == output_format::json ? json_of(to_message(found)).dump(json_indent) + '\n'
-                                       : evaluation_text(found);
+  return format == output_format::json
+           ? json::parse(message_json(to_message(found))).dump(json_indent) + '\n'
+           : evaluation_text(found);
 }
 
 } // namespace touchline::nodes

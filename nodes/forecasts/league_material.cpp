@@ -21,12 +21,12 @@ namespace {
 constexpr size_t earlier_seasons = 4;
 
 /// The keys of seasons by the key of their league, the oldest first.
-using season_keys = std::map<std::string, std::vector<std::string>>;
+using keys_by_league = std::map<std::string, std::vector<std::string>>;
 
 /// Of the league itself and of the tiers 1 to 9 of its pyramid, which whoever may read the league
 /// may read too. Some may have been removed.
-tl::expected<season_keys, refusal> list_seasons(const storage::store& store,
-                                                const std::string& league) {
+tl::expected<keys_by_league, refusal> list_seasons(const storage::store& store,
+                                                   const std::string& league) {
   constexpr std::string_view kind = "fixture-manager/";
   constexpr size_t most_seasons = 10'000;
   const std::string pyramid{pyramid_of(league)};
@@ -39,7 +39,7 @@ tl::expected<season_keys, refusal> list_seasons(const storage::store& store,
       why.code = UNAVAILABLE;
     return tl::unexpected{why};
   }
-  season_keys out;
+  keys_by_league out;
   for (const auto& address : *addresses) {
     const auto slash = address.find('/', kind.size());
     const auto other = address.substr(kind.size(), slash - kind.size());
@@ -100,13 +100,8 @@ public:
 private:
   template <class Message>
   answer ask(Message question) {
-    std::optional<answer> reply;
-    from_.client.post("forecast", std::move(question), [&reply](const answer& x) { reply = x; });
-    while (!reply && !from_.stop())
-      from_.client.wait();
-    if (reply)
+    if (auto reply = from_.client.ask_until("forecast", std::move(question), from_.stop))
       return std::move(*reply);
-    from_.client.abandon();
     return {{}, UNAVAILABLE, "A season that the forecast is made of does not answer; ask again.",
             {}, 0,           false};
   }

@@ -4,8 +4,8 @@
 #include "messages/disclosure.hpp"
 #include "messages/text.hpp"
 #include "nodes/front/json_response.hpp"
-#include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
+#include "nodes/records/message_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -125,7 +125,7 @@ http_response list_accounts(const http_request& request, const Grant& holder,
       // Whence others came is not for their colleagues.
       if (sees_own)
         details.clear_locks();
-      out["accounts"].push_back(json::parse(message_json(details)));
+      out["accounts"].push_back(json::parse(nodes::message_json(details)));
     }
     out["next"] = nullptr;
     if (addresses->size() < wanted)

@@ -4,11 +4,11 @@
 #include "messages/disclosure.hpp"
 #include "messages/text.hpp"
 #include "nodes/front/json_response.hpp"
-#include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/front/problem.hpp"
 #include "nodes/front/written_records.hpp"
 #include "nodes/records/league_changes.hpp"
+#include "nodes/records/message_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -19,7 +19,8 @@ namespace {
 using nlohmann::json;
 
 json change_json(const nodes::league_change& x) {
-  const auto value = [](const auto& of) { return of ? json::parse(message_json(*of)) : json{}; };
+  const auto value
+    = [](const auto& of) { return of ? json::parse(nodes::message_json(*of)) : json{}; };
   return {{"id", x.id},
           {"at_ms", x.handled_ms},
           {"account", x.by.account()},

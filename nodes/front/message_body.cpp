@@ -2,7 +2,6 @@
 
 #include "league/match_reader.hpp"
 #include "messages/header.hpp"
-#include "messages/redact.hpp"
 #include "messages/text.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/records/kick_off.hpp"
@@ -321,19 +320,6 @@ tl::expected<std::string, problem> command_id(const http_request& request) {
     return wrong(0, "An Idempotency-Key has 1 to 128 visible characters of ASCII.",
                  "Idempotency-Key");
   return std::string{id};
-}
-
-std::string message_json(const Message& message) {
-  google::protobuf::util::JsonPrintOptions options;
-  options.preserve_proto_field_names = true;
-  options.always_print_primitive_fields = true;
-  std::string out;
-  auto print = [&](const Message& x) {
-    return google::protobuf::util::MessageToJsonString(x, &out, options).ok();
-  };
-  auto done = may_hold_secrets(*message.GetDescriptor()) ? print(*redacted(message).message)
-                                                         : print(message);
-  return done ? out : "{}";
 }
 
 } // namespace touchline::front

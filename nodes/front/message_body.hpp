@@ -30,9 +30,6 @@ tl::expected<void, problem> check_content_type(const http_request& request);
 /// structured field, or a drawn one. The problem names the header.
 tl::expected<std::string, problem> command_id(const http_request& request);
 
-/// All fields of a message, those with their default values as well, but no secrets.
-std::string message_json(const google::protobuf::Message& message);
-
 /// Whether a query may have this field of a read. A list of texts is a parameter that is repeated.
 bool may_be_parameter(const google::protobuf::FieldDescriptor& field);
 

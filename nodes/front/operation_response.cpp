@@ -1,8 +1,8 @@
 #include "nodes/front/operation_response.hpp"
 
-#include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/front/problem.hpp"
+#include "nodes/records/message_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -92,7 +92,7 @@ http_response read_response(const packed_text& text, const http_request& request
 tl::expected<std::string, problem> text_of_read(const answered_operation& x) {
   auto body = body_of_answer(*x.what.info, x.reply);
   if (!x.shown)
-    return body ? message_json(*body) : "{}";
+    return body ? nodes::message_json(*body) : "{}";
   if (!body)
     return tl::unexpected{problem_of({DAMAGED, "The answer is unreadable."})};
   return x.shown->text(*body, x.stamp_ms);
@@ -111,14 +111,14 @@ http_response response_of(const answered_operation& x, const route_table& routes
     out.set("Location", flow_url(x.reply.id));
     nlohmann::json said{{"id", x.reply.id}, {"flow", flow_url(x.reply.id)}};
     if (body)
-      said.update(nlohmann::json::parse(message_json(*body)));
+      said.update(nlohmann::json::parse(nodes::message_json(*body)));
     out.body = said.dump();
   } else {
     if (const auto* made = find_made(x.what, routes)) {
       out.status = created;
       out.set("Location", filled(*made, body.get(), x.message));
     }
-    out.body = body ? message_json(*body) : nlohmann::json{{"id", x.reply.id}}.dump();
+    out.body = body ? nodes::message_json(*body) : nlohmann::json{{"id", x.reply.id}}.dump();
   }
   out.set("Content-Type", "application/json");
   return out;

@@ -3,8 +3,8 @@
 #include "messages/disclosure.hpp"
 #include "messages/teams.hpp"
 #include "messages/text.hpp"
-#include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
+#include "nodes/records/message_json.hpp"
 
 #include <algorithm>
 #include <map>
@@ -244,7 +244,7 @@ std::string with_head(std::string_view html, const page_head& head, const page_p
   if (!head.is_listed)
     tags += tag("name", "robots", "noindex");
   // The page takes the colours of the league from here, before it has asked for anything.
-  tags += tag("name", "league", head.league) + tag("name", "site", message_json(head.site));
+  tags += tag("name", "league", head.league) + tag("name", "site", nodes::message_json(head.site));
   return std::string{html.substr(0, begin)} + tags + std::string{html.substr(end + last.size())};
 }
 

@@ -7,9 +7,9 @@
 #include "messages/record.pb.h"
 #include "messages/text.hpp"
 #include "nodes/front/json_response.hpp"
-#include "nodes/front/message_body.hpp"
 #include "nodes/front/percent_encoding.hpp"
 #include "nodes/front/problem.hpp"
+#include "nodes/records/message_json.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 #include <nlohmann/json.hpp>
@@ -161,7 +161,7 @@ private:
 };
 
 json json_of(const google::protobuf::Message& x) {
-  return json::parse(message_json(x));
+  return json::parse(nodes::message_json(x));
 }
 
 json fixture_of(Fixture x) {

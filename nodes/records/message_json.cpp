@@ -17,6 +17,19 @@ json to_json(const google::protobuf::Message& message) {
   return done.ok() ? json::parse(out) : json::object();
 }
 
+std::string message_json(const google::protobuf::Message& message) {
+  google::protobuf::util::JsonPrintOptions options;
+  options.preserve_proto_field_names = true;
+  options.always_print_primitive_fields = true;
+  std::string out;
+  auto print = [&](const google::protobuf::Message& x) {
+    return google::protobuf::util::MessageToJsonString(x, &out, options).ok();
+  };
+  auto done = may_hold_secrets(*message.GetDescriptor()) ? print(*redacted(message).message)
+                                                         : print(message);
+  return done ? out : "{}";
+}
+
 json body_of(const answer& reply, const message_info& info) {
   const auto* type = info.reply_descriptor;
   if (!type || reply.body.empty())

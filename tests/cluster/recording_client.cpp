@@ -71,12 +71,9 @@ void recording_client::run() {
     update.set_stadium("Ground " + std::to_string(i));
     auto id = name_ + '-' + std::to_string(i);
     auto began = std::chrono::steady_clock::now();
-    std::optional<answer> reply;
-    client.post(id, update, [&reply](const answer& x) { reply = x; });
-    while (!reply && !abandoning_)
-      client.wait();
+    const auto reply = client.ask_until(id, update, [this] { return abandoning_.load(); });
     if (!reply)
-      return client.abandon();
+      return;
     auto took = std::chrono::steady_clock::now() - began;
     longest_ = std::max(longest_, std::chrono::duration_cast<std::chrono::milliseconds>(took));
     if (reply->ok()) {

@@ -13,6 +13,7 @@
 #include "nodes/front/message_body.hpp"
 #include "nodes/front/network_list.hpp"
 #include "nodes/front/season_import.hpp"
+#include "nodes/records/message_json.hpp"
 #include "nodes/security/authentication.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
 #include "tests/fuzz/small_league.hpp"
@@ -126,7 +127,7 @@ void take_message(const front::route_match& where, const front::http_request& re
   bool allowed = false;
   for (auto role : {VIEWER, TEAM_OWNER, LEAGUE_ADMINISTRATOR, OPERATOR})
     allowed |= !check_permission(grant_of(role), info, **message);
-  front::message_json(**message);
+  nodes::message_json(**message);
   catalogue_data::addresses_of(info, **message);
   // What an entity is told has been looked at by its partition.
   must(!check_text_fields(**message), "a message that was read has text in UTF-8");
@@ -240,7 +241,7 @@ std::string request_for(const front::route& x) {
                                           : "ash");
   }
   auto is_read = x.info->mode == message_mode::read;
-  return sent(x.method, target, is_read ? "" : front::message_json(*message),
+  return sent(x.method, target, is_read ? "" : nodes::message_json(*message),
               "Idempotency-Key: \"k-1\"\r\n");
 }
 
