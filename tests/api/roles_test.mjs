@@ -471,7 +471,7 @@ before(
       const read = async () => (await ask('GET', at, { token: callers[0].token })).body.fixtures;
       const all = await eventually(read, `the fixtures of ${pyramid}`);
       matches[pyramid] = all[0];
-      for (const x of all.toReversed()) matchOf[x.home] = x.number;
+      for (const x of [...all].reverse()) matchOf[x.home] = x.number;
     }
     const running = async () => (await asBoss('GET', '/v1/cluster/flows?state=running')).flows;
     await eventually(
