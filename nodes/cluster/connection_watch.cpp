@@ -49,7 +49,9 @@ public:
       if (x.last_seen == time_point{})
         x.last_seen = now;
       x.last_seen = std::min(now, x.last_seen + late);
-      auto patience = milliseconds{x.id ? options_.silence_ms : options_.handshake_ms};
+      // The context has the other end's id only where this process has called.
+      const auto is_known = static_cast<bool>(all.instance.tbl().lookup_direct(handle));
+      auto patience = milliseconds{is_known ? options_.silence_ms : options_.handshake_ms};
       if (now - x.last_seen > patience)
         silent.push_back(handle);
     }

@@ -109,6 +109,8 @@ private:
   void begin() {
     auto options = nodes::connector_options_of({});
     options.tls = !files_.empty();
+    // So that nothing but silence ends a connection that was made.
+    options.watch.handshake_ms = 10 * std::chrono::milliseconds{test_patience}.count();
     wire_hello hello;
     hello.cluster = "trial";
     hello.node = node_;
@@ -194,9 +196,11 @@ BOOST_AUTO_TEST_CASE(an_end_that_nothing_reaches_any_more_is_given_up_and_found_
   endpoint caller{2, {}};
   caller.call(link.port());
   for (int round = 1; round <= 3; ++round) {
-    BOOST_TEST_REQUIRE(eventually([&] { return caller.saw.up == round; }));
+    BOOST_TEST_REQUIRE(
+      eventually([&] { return caller.saw.up == round && called.saw.up == round; }));
     link.swallow(true);
-    BOOST_TEST_REQUIRE(eventually([&] { return caller.saw.down == round; }));
+    BOOST_TEST_REQUIRE(
+      eventually([&] { return caller.saw.down == round && called.saw.down == round; }));
     link.swallow(false);
   }
   BOOST_TEST(eventually([&] { return called.saw.up > 3; }));
