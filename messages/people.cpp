@@ -170,6 +170,19 @@ private:
   std::multimap<std::string, const HiddenPerson*> hidden_;
 };
 
+/// The record of a wish to be hidden has the name, and says something of whoever has it, also when
+/// they are shown again.
+bool forget_wish_to_hide(Message& message) {
+  std::vector<const FieldDescriptor*> fields;
+  message.GetReflection()->ListFields(message, &fields);
+  const auto wish
+    = std::ranges::find(fields, HiddenPerson::descriptor(), &FieldDescriptor::message_type);
+  if (wish == fields.end())
+    return false;
+  message.GetReflection()->ClearField(&message, *wish);
+  return true;
+}
+
 bool any_naming(const Descriptor& type, std::set<const Descriptor*>& seen) {
   if (!seen.insert(&type).second)
     return false;
@@ -251,7 +264,8 @@ bool conceal_people(const Grant& who, std::string_view pyramid, const PeopleRule
   if (sees_all(who, pyramid))
     return false;
   const people_view look{who, pyramid, rules};
-  return !look.hides_nobody() && look.conceal(message, team);
+  const bool had_wish = forget_wish_to_hide(message);
+  return (!look.hides_nobody() && look.conceal(message, team)) || had_wish;
 }
 
 void conceal_people_in_answer(const Grant& who, const message_info& info, std::string_view pyramid,

@@ -125,6 +125,10 @@ http_response list_accounts(const http_request& request, const Grant& holder,
       // Whence others came is not for their colleagues.
       if (sees_own)
         details.clear_locks();
+      if (sees_own && details.account() != holder.account()) {
+        details.clear_mail();
+        details.clear_without_mail();
+      }
       out["accounts"].push_back(json::parse(nodes::message_json(details)));
     }
     out["next"] = nullptr;

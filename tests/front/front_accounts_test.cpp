@@ -256,6 +256,20 @@ BOOST_AUTO_TEST_CASE(an_administrator_lists_the_accounts_of_his_pyramid) {
   BOOST_TEST(names("", "") == "401");
 }
 
+BOOST_AUTO_TEST_CASE(owners_of_one_club_do_not_see_where_the_other_gets_mail) {
+  federation all;
+  all.add("en/alma", TEAM_OWNER, {"alpha"});
+  const auto set
+    = all.ask("en/boss", "PATCH", "/v1/accounts/en%2Falma", R"({"mail": "alma@example.org"})");
+  BOOST_TEST_REQUIRE(set.status == 200, set.body);
+  for (const std::string reader : {"en/boss", "en/alma", "en/anna"}) {
+    const auto list = all.ask(reader, "GET", "/v1/accounts").body;
+    BOOST_TEST(list.find("en/alma") != std::string::npos, list);
+    BOOST_TEST((list.find("alma@example.org") != std::string::npos) == (reader != "en/anna"),
+               reader << ": " << list);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_record_says_who_did_it) {
   federation all;
   all.make_alpha();

@@ -255,7 +255,13 @@ BOOST_AUTO_TEST_CASE(an_export_for_everybody_is_without_people_who_are_hidden) {
   BOOST_TEST(whole.find("Anna Berg") != std::string::npos);
   auto open = played.export_to("-", {"--league", "girls", "--public"}).out;
   BOOST_TEST(open.find("Anna Berg") == std::string::npos);
+  BOOST_TEST(open.find("anna berg") == std::string::npos, "the record that hides her names her");
   BOOST_TEST(open.find("2012-03-04") == std::string::npos);
   BOOST_TEST(open.find("Kim Roth") != std::string::npos);
   BOOST_TEST(lines_of(open).size() == lines_of(whole).size());
+  // That she once wanted to be hidden stays her own affair.
+  send({"person.show", "league=girls", "person=1"});
+  open = played.export_to("-", {"--league", "girls", "--public"}).out;
+  BOOST_TEST(open.find("Anna Berg") != std::string::npos);
+  BOOST_TEST(open.find("anna berg") == std::string::npos);
 }
