@@ -27,7 +27,7 @@ std::optional<refusal> check_address(const std::string& to, const entity_kinds& 
   auto kind = kind_of(to);
   if (to.size() > max_address_bytes || kind.size() + 1 >= to.size() || has_control_characters(to))
     return refusal{INVALID_ARGUMENT,
-                   "An address is kind/key, as in team/en.1/arsenal-fc, with at most 200 bytes and "
+                   "An address is kind/key, as in team/en/arsenal-fc, with at most 200 bytes and "
                    "no control characters."};
   if (kinds.find(kind))
     return std::nullopt;

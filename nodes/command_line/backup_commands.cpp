@@ -215,7 +215,7 @@ int print_problems(const std::vector<std::string>& problems, bool accepted) {
 void print_next_steps(const directory_request& where, bool has_new_key) {
   std::cout << "It is node " << where.node
             << " of a new cluster. Start it with touchline.partitions = " << where.partitions
-            << "; other nodes join with empty data directories.\n";
+            << "; other nodes join with empty data directories. Its backups need a new folder.\n";
   if (has_new_key)
     std::cout << "It signs with a new key: everybody logs in again, and invitations and calendar "
                  "links are to be sent anew.\n";

@@ -124,6 +124,9 @@ void add_front_command(CLI::App& app, nodes::arguments& args, std::function<int(
     auto config = read_for(*own, args.config_file);
     return config ? serve(options, *config) : nodes::fail(config.error());
   });
+  // Not offered, and still read: the refusal says what to do instead.
+  for (const auto* name : {"--connect", "--tls-ca", "--tls-certificate", "--tls-key"})
+    command->get_option(name)->group("");
 }
 
 } // namespace touchline::front
