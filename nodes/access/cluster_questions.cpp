@@ -41,7 +41,8 @@ cluster_questions::cluster_questions(cluster_access& access, std::string claimed
 
 tl::expected<Grant, refusal> cluster_questions::log_in(const std::string& account,
                                                        std::string_view password) {
-  actors::client client{access_.system(), access_.routes(), actors::system_clock()};
+  actors::client client{access_.system(), access_.routes(), actors::system_clock(),
+                        access_.sending()};
   auto signer = access_.signer(client);
   if (!signer)
     return tl::unexpected{signer.error()};

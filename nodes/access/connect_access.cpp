@@ -31,8 +31,6 @@ namespace {
 using cluster::Reply;
 using cluster::Request;
 
-/// How long a question is asked again while partitions have no leader.
-constexpr int64_t question_ms = 30'000;
 constexpr int64_t pause_ms = 50;
 
 refusal unreadable() {
@@ -47,15 +45,17 @@ refusal not_wanted() {
 /// other. A wait ends early when the program does not want to wait any more.
 class question_desk {
 public:
-  question_desk(caf::actor_system& system, caf::actor client)
+  /// `deadline_ms`: how long a question is asked again while partitions have no leader.
+  question_desk(caf::actor_system& system, caf::actor client, int64_t deadline_ms)
     : system_{system},
-      client_{std::move(client)} {}
+      client_{std::move(client)},
+      deadline_ms_{deadline_ms} {}
 
   void stop_waiting_when(std::function<bool()> stop) { stop_ = std::move(stop); }
 
   bool stopped() const { return stop_ && stop_(); }
 
-  /// The answer of the leader of a partition; asked again until it comes, for `question_ms`.
+  /// The answer of the leader of a partition; asked again until it comes, or the deadline.
   tl::expected<Reply, refusal> ask_partition(uint32_t partition, Request question) const {
     question.mutable_partition()->set_partition(partition);
     return ask(cluster::ask_leader{partition, std::move(question)});
@@ -118,8 +118,8 @@ private:
   template <class Question>
   tl::expected<Reply, refusal> ask(const Question& question) const {
     const auto& time = actors::system_clock();
-    for (auto deadline = time.steady_ms() + question_ms;;) {
-      auto asked = request<Reply>(question, std::chrono::milliseconds{question_ms});
+    for (auto deadline = time.steady_ms() + deadline_ms_;;) {
+      auto asked = request<Reply>(question, std::chrono::milliseconds{deadline_ms_});
       auto reply = wait_for(asked);
       auto code = reply ? static_cast<ErrorCode>(reply->code()) : UNAVAILABLE;
       if (code == OK)
@@ -135,6 +135,7 @@ private:
 
   caf::actor_system& system_;
   caf::actor client_;
+  int64_t deadline_ms_;
   std::function<bool()> stop_;
 };
 
@@ -206,8 +207,10 @@ private:
 class connected_access final : public cluster_access {
 public:
   connected_access(std::unique_ptr<caf::actor_system_config> config,
-                   std::unique_ptr<caf::actor_system> system, uint32_t partitions)
-    : config_{std::move(config)},
+                   std::unique_ptr<caf::actor_system> system, uint32_t partitions,
+                   int64_t deadline_ms)
+    : deadline_ms_{deadline_ms},
+      config_{std::move(config)},
       system_{std::move(system)},
       routes_{partitions},
       leaders_{std::make_shared<cluster::leader_watch>(partitions)} {}
@@ -247,7 +250,7 @@ public:
             connector_->add(node);
       });
     environment_->owner = client_;
-    desk_ = std::make_unique<question_desk>(*system_, client_);
+    desk_ = std::make_unique<question_desk>(*system_, client_, deadline_ms_);
     channel_ = std::make_unique<leader_channel>(*desk_);
     store_ = std::make_unique<remote_store>(*channel_, routes_.partitions());
     for (auto& node : where.nodes)
@@ -258,6 +261,8 @@ public:
   caf::actor_system& system() noexcept override { return *system_; }
   const actors::router& routes() const noexcept override { return routes_; }
   const storage::store& store() const noexcept override { return *store_; }
+
+  actors::client_options sending() const override { return {.deadline_ms = deadline_ms_}; }
 
   std::optional<uint32_t> partition_without_leader() const override {
     return leaders_->first_lost(actors::system_clock().steady_ms());
@@ -406,6 +411,7 @@ private:
     }
   }
 
+  int64_t deadline_ms_;
   std::unique_ptr<caf::actor_system_config> config_;
   std::unique_ptr<caf::actor_system> system_;
   actors::router routes_;
@@ -478,8 +484,9 @@ tl::expected<std::unique_ptr<cluster_access>, refusal> connect_access(const conn
   auto met = meet(*system, where, options);
   if (!met)
     return tl::unexpected{met.error()};
-  auto access
-    = std::make_unique<connected_access>(std::move(caf_config), std::move(system), met->partitions);
+  auto access = std::make_unique<connected_access>(
+    std::move(caf_config), std::move(system), met->partitions,
+    config.cluster.value_or(cluster_configuration{}).request_deadline_ms);
   access->connect(where, options);
   return std::unique_ptr<cluster_access>{std::move(access)};
 }

@@ -2,6 +2,7 @@
 // command does not know which.
 #pragma once
 
+#include "actors/runtime/client.hpp"
 #include "actors/runtime/router.hpp"
 #include "messages/error.hpp"
 #include "messages/header.hpp"
@@ -39,6 +40,9 @@ public:
   /// The way to each partition. Of a cluster the handles are proxies, which come, go and change as
   /// leaders do.
   virtual const actors::router& routes() const noexcept = 0;
+
+  /// Of the clients that send to it.
+  virtual actors::client_options sending() const { return {}; }
 
   /// A partition that nobody has led for longer than an election takes, as far as is known; nothing
   /// while all are led. Thread safe.

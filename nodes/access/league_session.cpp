@@ -7,7 +7,7 @@ namespace touchline::nodes {
 
 league_session::league_session(std::unique_ptr<league_access> access)
   : access_{std::move(access)},
-    client_{access_->system(), access_->routes(), actors::system_clock()} {}
+    client_{access_->system(), access_->routes(), actors::system_clock(), access_->sending()} {}
 
 tl::expected<std::unique_ptr<league_session>, refusal> league_session::start(
   const common_options& options, const std::string& token) {

@@ -86,7 +86,8 @@ int retry_dead_letter(const common_options& options, const std::string& id) {
   auto letter = find_letter((*access)->store(), id);
   if (!letter)
     return fail(letter.error());
-  actors::client client{(*access)->system(), (*access)->routes(), actors::system_clock()};
+  actors::client client{(*access)->system(), (*access)->routes(), actors::system_clock(),
+                        (*access)->sending()};
   answer reply;
   client.retry(*letter, [&reply](const answer& x) { reply = x; });
   client.finish();

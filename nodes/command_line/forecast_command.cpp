@@ -77,7 +77,8 @@ tl::expected<forecast_material, std::string> read_league(const common_options& o
   if (!access)
     return tl::unexpected{access.error().text};
   auto& reached = **access;
-  actors::client client{reached.system(), reached.routes(), actors::system_clock()};
+  actors::client client{reached.system(), reached.routes(), actors::system_clock(),
+                        reached.sending()};
   const league_source from{client, reached.store(), [&] { return reached.failure().has_value(); }};
   return read_forecast_material(from, league, season).map_error([](const refusal& why) {
     return why.text;

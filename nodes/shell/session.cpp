@@ -101,7 +101,7 @@ session::session(const nodes::common_options& common, const session_options& opt
     access_{std::move(access)},
     questions_{std::make_unique<nodes::cluster_questions>(*access_, user_and_host())},
     client_{std::make_unique<actors::client>(access_->system(), access_->routes(),
-                                             actors::system_clock())} {
+                                             actors::system_clock(), access_->sending())} {
   client_->speak_for({{}, 0, "shell"});
   access_->stop_waiting_when([this] { return stopped(); });
 }

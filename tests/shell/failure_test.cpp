@@ -59,17 +59,17 @@ void play_season_of_unknown_teams(const real_cluster& cluster, const std::string
 } // namespace
 
 BOOST_AUTO_TEST_CASE(without_a_majority_a_command_is_refused_and_who_is_there_is_still_shown) {
-  real_cluster cluster;
+  real_cluster cluster{{.cluster_lines = "  request-deadline = 5s\n"}};
   cluster.start_all();
   const std::string create = "send team.create league=en.1 team=ash name=Ash --id once";
   cluster.kill(1);
   cluster.kill(2);
   // Names are looked up in the store, which is another way.
-  auto arguments = cluster.connected({"shell", "-c", "leagues"});
+  auto arguments = cluster.connected({"shell", "--config", cluster.config_file(), "-c", "leagues"});
   arguments.insert(arguments.begin(), program);
   work_folder folder;
   process leagues{folder, arguments};
-  auto refused = shell(cluster, {create});
+  auto refused = shell(cluster, {create}, {"--config", cluster.config_file()});
   is_refused(refused, "majority");
   is_refused(leagues.wait(), "majority");
   BOOST_TEST(refused.err.find("once") != std::string::npos, refused.err);
