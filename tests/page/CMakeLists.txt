@@ -1,19 +1,19 @@
 # The front's page in a real Chromium, before a real cluster.
 touchline_node_test(page_test page/page_test.mjs
-  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS cluster page)
 touchline_node_test(office_test page/office_test.mjs
-  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
 touchline_node_test(forecast_page_test page/forecast_test.mjs
-  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
 touchline_node_test(clubs_page_test page/clubs_test.mjs
-  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
 touchline_node_test(public_site_test page/site_test.mjs
-  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
 touchline_node_test(office_year_test page/office_year_test.mjs
-  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS cluster page)

@@ -223,7 +223,7 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   await page.evaluate(x => {
     location.hash = x;
   }, `#/league/${league}/${season}/weekend`);
-  await page.waitForSelector('text=Rita cannot referee.');
+  await comesBackAndSees(page, 'Rita cannot referee.');
   await page.selectOption('select[name=referee-3]', 'sunday/rosa');
   await eventually(
     async () =>

@@ -219,6 +219,7 @@ test('clubs get links, and a secretary who follows his is in', async () => {
   await other.waitForSelector('.squad >> text=Anna Berg');
   await other.context().close();
   // He has moved away; the next one gets the club.
+  await page.reload();
   const row = page.locator('.account', { hasText: 'Jan Esche' });
   await row.locator('text=Hand on').first().click();
   await row.locator('input[name=next]').fill('Mia Linde');

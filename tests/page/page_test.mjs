@@ -1,10 +1,9 @@
 // The page as a person meets it: in Chromium, before a cluster of three, while a season is played.
-// Screenshots of every page are left in the build folder, for people to look at.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { checkPage, pictures, RealBrowser, sizes } from './real_browser.mjs';
-import { eventually, pause, RealCluster } from './real_cluster.mjs';
+import { checkInBothColours, leavePicture, RealBrowser, sizes } from './real_browser.mjs';
+import { eventually, RealCluster } from './real_cluster.mjs';
 
 const binary = process.env.TOUCHLINE_BINARY_DIR;
 const source = process.env.TOUCHLINE_SOURCE_DIR ?? path.join(binary, '..');
@@ -138,12 +137,11 @@ before(
     await cluster.start(3);
     await cluster.account('operator', 'operator', password);
     await cluster.actAs('operator', password);
+    await Promise.all([makePeopledLeague(), browser.start()]);
     const file = path.join(source, 'data', season, 'en.1.json');
-    replay = cluster.begin('season', 'replay', file, '--pace', '6');
+    replay = cluster.begin('season', 'replay', file, '--pace', '12');
     const table = `${cluster.base(1)}/v1/leagues/${league}/seasons/${season}/table`;
     await eventually(async () => (await fetch(table)).ok, 'the season begins');
-    await makePeopledLeague();
-    await browser.start();
   },
   { timeout: 180000 }
 );
@@ -154,7 +152,7 @@ after(async () => {
 });
 
 test('the table changes while a season is played, without being loaded again', async () => {
-  const page = await open();
+  const page = await open({ reducedMotion: 'no-preference' });
   await page.goto(cluster.base(1) + '/');
   await page.waitForSelector('.league-table tbody tr');
   await eventually(async () => (await resultsOf(page)) > 0, 'the first result');
@@ -424,24 +422,22 @@ const everyPage = {
   flow: null
 };
 
-// They wait more than they work.
+// They wait for their answers at the same time.
 describe('every page', { concurrency: true }, () => {
   for (const [size, viewport] of Object.entries(sizes))
-    for (const colorScheme of ['light', 'dark'])
-      test(`fits a ${size} in ${colorScheme} colours and is accessible`, async () => {
-        const page = await open({ viewport, colorScheme, reducedMotion: 'reduce' });
-        await page.goto(cluster.base(1) + '/');
-        await signIn(page);
-        for (const [name, hash] of Object.entries(everyPage)) {
-          if (hash) await go(page, hash);
-          else await page.click('.flows tbody a:text("Result Added")');
-          if (name === 'flow') await page.waitForSelector('.sequence .arrow');
-          if (name === 'cluster') await pause(4500);
-          await pause(250);
-          await checkPage(page, `${name}-${size}-${colorScheme}`);
-        }
-        await page.context().close();
-      });
+    test(`fits a ${size} and is accessible, in light and dark colours`, async () => {
+      const page = await open({ viewport });
+      await page.goto(cluster.base(1) + '/');
+      await signIn(page);
+      for (const [name, hash] of Object.entries(everyPage)) {
+        if (hash) await go(page, hash);
+        else await page.click('.flows tbody a:text("Result Added")');
+        if (name === 'flow') await page.waitForSelector('.sequence .arrow');
+        if (name === 'cluster' || name === 'positions') await page.waitForSelector('.u-over');
+        await checkInBothColours(page, `${name}-${size}`);
+      }
+      await page.context().close();
+    });
 });
 
 test('the season ends with the real table', async () => {
@@ -486,7 +482,7 @@ test('a node that dies is seen to be gone, and the page goes on', async () => {
     'every partition has a leader again',
     60000
   );
-  await page.screenshot({ path: path.join(pictures, 'cluster-node-gone-desktop-light.png') });
+  await leavePicture(page, 'cluster-node-gone-desktop-light');
   await page.context().close();
 });
 

@@ -14,6 +14,9 @@ const axe = readFileSync(fetched.resolve('axe-core/axe.min.js'), 'utf8');
 /** Screenshots are left there for people to look at. */
 export const pictures = path.join(binary, 'page-screenshots');
 
+/** They take as long as the checks, so that only a page that fails has one unless all are wanted. */
+const wantsPictures = Boolean(process.env.TOUCHLINE_SCREENSHOTS);
+
 export const sizes = { phone: { width: 360, height: 740 }, desktop: { width: 1280, height: 800 } };
 
 const patienceMs = 90000;
@@ -27,7 +30,7 @@ export class RealBrowser {
     this.profile = mkdtempSync(path.join(os.tmpdir(), 'touchline-chromium-'));
     const home = this.profile;
     this.chromium = await chromium.launch({
-      executablePath: process.env.TOUCHLINE_CHROMIUM ?? '/usr/bin/chromium',
+      executablePath: process.env.TOUCHLINE_CHROMIUM ?? '/usr/bin/chromium-headless-shell',
       args: [
         '--headless',
         '--no-sandbox',
@@ -49,7 +52,12 @@ export class RealBrowser {
 
   /** A page of somebody new. With `expectsRefusals` its failed requests are no complaints. */
   async open(options = {}) {
-    const context = await this.chromium.newContext({ viewport: sizes.desktop, ...options });
+    const context = await this.chromium.newContext({
+      viewport: sizes.desktop,
+      // Without a graphics card every frame of an animation is drawn by a processor.
+      reducedMotion: 'reduce',
+      ...options
+    });
     const page = await context.newPage();
     // On a busy machine everything takes its time.
     page.setDefaultTimeout(patienceMs);
@@ -63,17 +71,60 @@ export class RealBrowser {
   }
 }
 
-/** Nothing is wider than the screen, and axe finds nothing. Leaves a screenshot. */
-export async function checkPage(page, name, { whole = false } = {}) {
-  const wider = await page.evaluate(
-    () => document.documentElement.scrollWidth - document.documentElement.clientWidth
+const shoot = (page, name, whole) =>
+  page.screenshot({ path: path.join(pictures, `${name}.png`), fullPage: whole });
+
+/** Leaves a screenshot, when they are wanted. */
+export async function leavePicture(page, name, { whole = false } = {}) {
+  if (wantsPictures) await shoot(page, name, whole);
+}
+
+const everyRule = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'];
+
+/** The rules that other colours can break on a page that has passed. */
+const colourRules = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
+
+/** What is wrong with a page, a sentence each. */
+async function faultsOf(page, runOnly) {
+  if (await page.evaluate(() => !window.axe)) await page.evaluate(axe);
+  return page.evaluate(async rules => {
+    const { scrollWidth, clientWidth } = document.documentElement;
+    const found = await window.axe.run(document, { runOnly: rules, resultTypes: ['violations'] });
+    return [
+      ...(scrollWidth > clientWidth ? [`${scrollWidth - clientWidth} pixels too wide`] : []),
+      ...found.violations.map(x => `${x.id}: ${x.nodes[0].html}`)
+    ];
+  }, runOnly);
+}
+
+/**
+ * Nothing is wider than the screen, and axe finds nothing. `recoloured`: the same page has passed
+ * in other colours.
+ */
+export async function checkPage(page, name, { whole = false, recoloured = false } = {}) {
+  const faults = await faultsOf(page, recoloured ? colourRules : everyRule);
+  if (wantsPictures || faults.length > 0) await shoot(page, name, whole);
+  assert.deepEqual(
+    faults.map(x => `${name}: ${x}`),
+    []
   );
-  await page.screenshot({ path: path.join(pictures, `${name}.png`), fullPage: whole });
-  assert.equal(wider, 0, `${name} is ${wider} pixels too wide`);
-  await page.evaluate(axe);
-  const found = await page.evaluate(() =>
-    window.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'] })
+}
+
+/** The page hears of it with the next frame, and is drawn again in the one after. */
+async function recolour(page, colorScheme) {
+  await page.emulateMedia({ colorScheme });
+  await page.evaluate(
+    () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))
   );
-  const broken = found.violations.map(x => `${name}: ${x.id}: ${x.nodes[0].html}`);
-  assert.deepEqual(broken, []);
+}
+
+/** A page in light colours passes, and passes in dark ones. */
+export async function checkInBothColours(page, name, options = {}) {
+  const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  await checkPage(page, `${name}-light`, options);
+  const light = await background();
+  await recolour(page, 'dark');
+  assert.notEqual(await background(), light, `${name} has dark colours`);
+  await checkPage(page, `${name}-dark`, { ...options, recoloured: true });
+  await recolour(page, 'light');
 }

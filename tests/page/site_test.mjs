@@ -5,7 +5,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { checkPage, pictures, RealBrowser, sizes } from './real_browser.mjs';
+import {
+  checkInBothColours,
+  checkPage,
+  leavePicture,
+  pictures,
+  RealBrowser,
+  sizes
+} from './real_browser.mjs';
 import { eventually } from './real_cluster.mjs';
 import { RealFront } from './real_front.mjs';
 
@@ -174,7 +181,7 @@ test('every public page fits a phone and a desktop, in light and dark, and is ac
   const pages = {
     table: `${real}/table`,
     round: `${real}/fixtures`,
-    all: `${real}/fixtures?all=1`,
+    all: `${girls}/fixtures?all=1`,
     match: `${girls}/match/${match}`,
     'match-to-come': `${real}/match/380`,
     team: `${real}/team/arsenal-fc`,
@@ -187,17 +194,13 @@ test('every public page fits a phone and a desktop, in light and dark, and is ac
     ['phone', 'light'],
     ['desktop', 'dark']
   ]) {
-    const page = await browser.open({
-      viewport: sizes[size],
-      colorScheme,
-      reducedMotion: 'reduce'
-    });
+    const page = await browser.open({ viewport: sizes[size], colorScheme });
     await at(page, `${real}/table`);
     for (const [name, where] of Object.entries(pages)) {
       // The same elements in other colours.
       if (size === 'desktop' && ['all', 'match-to-come', 'seasons', 'scorers'].includes(name)) continue;
       await go(page, where);
-      await checkPage(page, `site-${name}-${size}-${colorScheme}`, { whole: name !== 'all' });
+      await checkPage(page, `site-${name}-${size}-${colorScheme}`, { whole: true });
     }
     await page.context().close();
   }
@@ -252,13 +255,11 @@ test('a league wears its colours and its crest, and can be read whatever they ar
   // Light, dark, and what is neither.
   for (const colour of ['#ffdd00', '#e8112d', '#000000']) {
     await send('PATCH', 'leagues/girls-north/site', { colour, second_colour: '#1d6fb8' });
-    for (const colorScheme of ['light', 'dark']) {
-      const visitor = await browser.open({ viewport: sizes.desktop, colorScheme });
-      await at(visitor, girls);
-      await visitor.waitForSelector('.league-table');
-      await checkPage(visitor, `site-colour-${colour.slice(1)}-${colorScheme}`);
-      await visitor.context().close();
-    }
+    const visitor = await browser.open();
+    await at(visitor, girls);
+    await visitor.waitForSelector('.league-table');
+    await checkInBothColours(visitor, `site-colour-${colour.slice(1)}`, { recoloured: true });
+    await visitor.context().close();
   }
   await page.context().close();
 });
@@ -334,11 +335,11 @@ test('a club has the table on its own site by one line, when the league wants th
   await page.goto(base);
   await frame.locator('.league-table').waitFor();
   assert.equal(await frame.locator('.league-table tbody tr').count(), 4);
-  await page.screenshot({ path: path.join(pictures, 'site-embedded-table-phone.png') });
+  await leavePicture(page, 'site-embedded-table-phone');
   await page.goto(`${base}/show/${encodeURIComponent('fixtures?team=ash&language=de')}`);
   await frame.locator('text=Nächste Spiele').waitFor();
   assert.equal(await frame.locator('.match', { hasNotText: 'Ash' }).count(), 0);
-  await page.screenshot({ path: path.join(pictures, 'site-embedded-fixtures-phone.png') });
+  await leavePicture(page, 'site-embedded-fixtures-phone');
   // The line stands below the table.
   await at(page, girls);
   await page.click('text=Show this table on your own site');
