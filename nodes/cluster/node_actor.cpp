@@ -638,11 +638,13 @@ void node_actor::act_by_map() {
 /// Asks to be in the map as it is now: new, emptied, moved, or of another version.
 void node_actor::join() {
   constexpr int64_t interval_ms = 1'000;
+  // The map takes one change at a time, and nodes that start together ask together.
+  constexpr int64_t after_refusal_ms = 50;
   if (!directory_.why_apart().empty()
       || same_node(find_node(map_, environment_->self.id()), environment_->self)
-      || is_removed(map_, environment_->self) || now_ms() - joined_ms_ < interval_ms)
+      || is_removed(map_, environment_->self) || now_ms() < next_join_ms_)
     return;
-  joined_ms_ = now_ms();
+  next_join_ms_ = now_ms() + interval_ms;
   Request wish;
   *wish.mutable_join()->mutable_node() = environment_->self;
   if (is_controller()) {
@@ -653,8 +655,10 @@ void node_actor::join() {
     if (peer.who.node != 0 && peer.in_cluster) {
       request(peer.connection, std::chrono::milliseconds{wish_patience_ms}, peer_request{wish})
         .then(
-          [](const Reply& x) {
-            if (x.code() != 0 && x.code() != static_cast<uint32_t>(UNAVAILABLE))
+          [this](const Reply& x) {
+            if (x.code() == static_cast<uint32_t>(UNAVAILABLE))
+              next_join_ms_ = now_ms() + after_refusal_ms;
+            else if (x.code() != 0)
               spdlog::error("this node cannot join: {}", x.text());
           },
           [](const caf::error&) {});

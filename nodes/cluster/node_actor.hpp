@@ -149,7 +149,7 @@ private:
   std::vector<waiting_wish> wishes_;
   uint8_t generation_ = 0;
   bool leaders_changed_ = false;
-  int64_t joined_ms_ = 0;
+  int64_t next_join_ms_ = 0;
   int64_t asked_members_ms_ = 0;
   int64_t told_waiting_ms_ = 0;
   node_watch watch_;

@@ -98,7 +98,7 @@ void node_watch::find_stalled(const seen_cluster& x, std::vector<Trouble>& out) 
 
 /// They may have been replaced.
 void node_watch::find_old_certificates(const seen_cluster& x) {
-  constexpr int64_t interval_ms = 10'000;
+  constexpr int64_t interval_ms = 2'000;
   constexpr int64_t day_ms = 24 * 3'600 * 1'000;
   if (read_files_ms_ != 0 && x.steady_ms - read_files_ms_ < interval_ms)
     return;

@@ -42,7 +42,7 @@ private:
 };
 
 std::string trouble_of(const real_cluster& cluster, uint32_t node) {
-  auto found = cluster.ask_json({"nodes"});
+  auto found = cluster.nodes_now();
   for (auto& x : found["nodes"])
     if (x["node"] == node)
       return x.value("unhealthy", "");
@@ -72,7 +72,7 @@ BOOST_FIXTURE_TEST_CASE(an_old_image_of_a_disk_votes_for_nobody_and_gets_everyth
   for (uint32_t partition = 0; partition < 4; ++partition)
     BOOST_TEST(cluster.leader(partition) == 0u);
   cluster.start(3);
-  cluster.require_healthy();
+  cluster.require_applied();
   BOOST_TEST(fs::exists(cluster.data_directory(2) / "aside" / "data.mdb"));
   writer.ends_sound(2 * some_commands);
 }
@@ -83,9 +83,9 @@ BOOST_FIXTURE_TEST_CASE(an_image_of_a_node_at_work_is_recognised_as_well, used_c
   const disk_image old{cluster, 2};
   cluster.resume(2);
   cluster.require_healthy();
-  // They take longer than a second, in which the others hear how far the node has come.
-  constexpr size_t many_commands = 500;
-  BOOST_TEST_REQUIRE(writer.gets(many_commands), last_words(cluster, 3));
+  BOOST_TEST_REQUIRE(writer.gets(some_commands), last_words(cluster, 3));
+  // Once a second the others hear how far the node has come, and nothing shows that they have.
+  std::this_thread::sleep_for(std::chrono::milliseconds{2'500});
   cluster.kill(2);
   old.restore();
   cluster.start(2);

@@ -16,7 +16,7 @@ constexpr size_t some_commands = 20;
 
 /// What a node says that it suffers from; nothing when it is healthy.
 std::string ailment(const real_cluster& cluster, uint32_t node) {
-  auto found = cluster.ask_json({"nodes"});
+  auto found = cluster.nodes_now();
   if (found.is_object())
     for (auto& x : found["nodes"])
       if (x["node"] == node && x.contains("unhealthy"))

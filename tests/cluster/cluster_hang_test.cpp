@@ -17,12 +17,7 @@ BOOST_FIXTURE_TEST_CASE(a_leader_that_hangs_is_replaced_and_follows_when_it_goes
     auto victim = cluster.leader(0);
     BOOST_TEST_REQUIRE(victim != 0u);
     cluster.pause(victim);
-    auto others_lead = eventually([&] {
-      auto partitions = cluster.ask_json({"partitions"});
-      return partitions.size() == 4 && std::ranges::all_of(partitions, [&](auto& x) {
-               return x["leader"].is_number() && x["leader"] != victim;
-             });
-    });
+    auto others_lead = eventually([&] { return cluster.is_led_without(victim); });
     BOOST_TEST(others_lead, last_words(cluster, cluster.nodes()));
     BOOST_TEST(writer.gets(some_commands), last_words(cluster, cluster.nodes()));
     cluster.resume(victim);

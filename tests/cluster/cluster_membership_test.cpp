@@ -17,7 +17,7 @@ constexpr size_t some_commands = 20;
 /// Replicas of partitions that a node has.
 size_t replicas_on(const real_cluster& cluster, uint32_t node) {
   size_t out = 0;
-  auto found = cluster.ask_json({"nodes"});
+  auto found = cluster.nodes_now();
   for (auto& x : found["nodes"])
     if (x["node"] == node)
       out += x["replicas"].size();
@@ -32,7 +32,7 @@ bool leads_nothing(const real_cluster& cluster, uint32_t node) {
 }
 
 bool is_known(const real_cluster& cluster, uint32_t node) {
-  auto known = cluster.ask_json({"nodes"})["known"];
+  auto known = cluster.nodes_now()["known"];
   return std::ranges::find(known, json(node)) != known.end();
 }
 
@@ -96,7 +96,7 @@ BOOST_FIXTURE_TEST_CASE(a_node_that_lost_its_disk_comes_back_empty_under_the_sam
     cluster.wipe(node);
     BOOST_TEST(writer.gets(some_commands), last_words(cluster, 3));
     cluster.start(node);
-    cluster.require_healthy();
+    cluster.require_applied();
   }
   writer.ends_sound(some_commands);
 }
@@ -116,7 +116,7 @@ BOOST_FIXTURE_TEST_CASE(a_node_that_is_dead_for_good_is_replaced_by_another, use
 BOOST_FIXTURE_TEST_CASE(a_rolling_upgrade_by_drain_loses_no_request, used_cluster) {
   auto versions = [&] {
     std::multiset<std::string> out;
-    auto found = cluster.ask_json({"nodes"});
+    auto found = cluster.nodes_now();
     for (auto& x : found["nodes"])
       out.insert(x["version"].get<std::string>());
     return out;

@@ -74,13 +74,7 @@ struct three_hosts {
 
   /// All commands go on, and those that lead are others than this node.
   void goes_on_without(uint32_t node) {
-    BOOST_TEST(eventually([&] {
-                 auto partitions = cluster.ask_json({"partitions"});
-                 return partitions.size() == 4 && std::ranges::all_of(partitions, [&](auto& x) {
-                          return x["leader"].is_number() && x["leader"] != node;
-                        });
-               }),
-               last_words(cluster, 3));
+    BOOST_TEST(eventually([&] { return cluster.is_led_without(node); }), last_words(cluster, 3));
     goes_on();
   }
 

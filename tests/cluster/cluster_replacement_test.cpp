@@ -113,6 +113,7 @@ BOOST_AUTO_TEST_CASE(members_are_replaced_ten_times_under_full_load) {
                                   << " partitions so far");
     }
   }
+  cluster.require_applied();
   writer.ends_sound(some_commands);
   for (uint32_t node = 1; node <= cluster.nodes(); ++node)
     BOOST_TEST(!cluster.has_said(node, "holds something else"), last_words(cluster, 3));

@@ -13,17 +13,19 @@ namespace {
 constexpr size_t some_commands = 20;
 
 /// A node of this cluster on a machine that is not like the others.
-void start_on_odd_machine(real_cluster& cluster, uint32_t node, const char* variable,
-                          const char* value) {
-  ::setenv(variable, value, 1);
+void start_on_odd_machine(real_cluster& cluster, uint32_t node,
+                          const std::map<std::string, std::string>& variables) {
+  for (const auto& [variable, value] : variables)
+    ::setenv(variable.c_str(), value.c_str(), 1);
   cluster.start(node, {}, std::string{TOUCHLINE_BINARY_DIR} + "/touchline_next");
-  ::unsetenv(variable);
+  for (const auto& [variable, value] : variables)
+    ::unsetenv(variable.c_str());
 }
 
 /// What `nodes` says of a node, by kind.
 std::set<std::string> troubles(const real_cluster& cluster, uint32_t node) {
   std::set<std::string> out;
-  auto found = json::parse(cluster.ask_at(1, {"nodes", "--format", "json"}).out, nullptr, false);
+  auto found = cluster.nodes_now();
   if (found.is_object())
     for (auto& x : found["nodes"])
       if (x["node"] == node)
@@ -57,7 +59,7 @@ BOOST_AUTO_TEST_CASE(clocks_that_differ_are_said) {
   real_cluster cluster;
   cluster.start(1);
   cluster.start(2);
-  start_on_odd_machine(cluster, 3, "TOUCHLINE_CLOCK_AHEAD_S", "60");
+  start_on_odd_machine(cluster, 3, {{"TOUCHLINE_CLOCK_AHEAD_S", "60"}});
   cluster.require_healthy();
   for (uint32_t node : {1U, 2U})
     BOOST_TEST(eventually([&] {
@@ -73,20 +75,19 @@ BOOST_AUTO_TEST_CASE(a_slow_disk_hands_leadership_away_and_is_said) {
   real_cluster cluster;
   cluster.start(1);
   cluster.start(2);
-  start_on_odd_machine(cluster, 3, "TOUCHLINE_SYNC_MS", "400");
+  const auto slow = cluster.folder() / "slow";
+  start_on_odd_machine(cluster, 3, {{"TOUCHLINE_SYNC_MS", "400"}, {"TOUCHLINE_SLOW_WITH", slow}});
   cluster.require_healthy();
   recording_client writer{cluster, "probe"};
+  BOOST_TEST_REQUIRE(eventually([&] {
+    return std::ranges::any_of(cluster.partitions_now(), [](auto& x) { return x["leader"] == 3; });
+  }));
+  write_file(slow, "");
   BOOST_TEST(writer.gets(some_commands), last_words(cluster, 3));
   BOOST_TEST(
     eventually([&] { return cluster.has_said(3, "a write on the disk of node 3 takes "); }),
     last_words(cluster, 3));
-  BOOST_TEST(eventually([&] {
-               auto partitions = cluster.ask_json({"partitions"});
-               return partitions.size() == 4 && std::ranges::all_of(partitions, [](auto& x) {
-                        return x["leader"].is_number() && x["leader"] != 3;
-                      });
-             }),
-             last_words(cluster, 3));
+  BOOST_TEST(eventually([&] { return cluster.is_led_without(3); }), last_words(cluster, 3));
   BOOST_TEST(eventually([&] { return troubles(cluster, 3).contains("slow-disk"); }));
   writer.ends_sound(some_commands);
 }

@@ -5,6 +5,7 @@
 //
 //   TOUCHLINE_CLOCK_AHEAD_S   seconds that its clock is ahead
 //   TOUCHLINE_SYNC_MS         milliseconds that each sync of its disk takes
+//   TOUCHLINE_SLOW_WITH       a file: the disk is that slow only once it is there
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/run_node.hpp"
 #include "nodes/telemetry/program_version.hpp"
@@ -21,6 +22,7 @@ namespace {
 
 std::atomic<long> ahead_s = 0;
 std::atomic<long> sync_ms = 0;
+std::atomic<const char*> slow_with = nullptr;
 
 long number_in(const char* variable) {
   const auto* text = std::getenv(variable); // NOLINT(concurrency-mt-unsafe): there is one thread
@@ -29,7 +31,7 @@ long number_in(const char* variable) {
 
 int sync_slowly(long which, int file) {
   constexpr long us = 1'000;
-  if (sync_ms > 0)
+  if (sync_ms > 0 && (slow_with == nullptr || ::access(slow_with, F_OK) == 0))
     ::usleep(static_cast<useconds_t>(sync_ms * us));
   return static_cast<int>(::syscall(which, file));
 }
@@ -63,6 +65,7 @@ int main(int argc, char** argv) {
   using namespace touchline::nodes;
   ahead_s = number_in("TOUCHLINE_CLOCK_AHEAD_S");
   sync_ms = number_in("TOUCHLINE_SYNC_MS");
+  slow_with = std::getenv("TOUCHLINE_SLOW_WITH"); // NOLINT(concurrency-mt-unsafe): one thread
   std::span arguments{argv, static_cast<size_t>(argc)};
   if (arguments.size() != 6)
     return fail("touchline_next node --config FILE --id N");

@@ -410,7 +410,7 @@ BOOST_AUTO_TEST_CASE(a_tail_sees_every_record_once_also_when_leaders_change) {
   }));
   auto partition = who.access().routes().index_of("team/tail/team-0");
   auto term = [&] {
-    auto x = cluster.ask_json({"partitions"})[partition]["replicas"]["1"]["term"];
+    auto x = cluster.partitions_now()[partition]["replicas"]["1"]["term"];
     return x.is_number() ? x.get<uint64_t>() : 0;
   };
   const auto before = term();

@@ -3,6 +3,7 @@
 
 #include "tests/cluster/real_cluster.hpp"
 
+#include "nodes/access/membership_report.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "tests/free_port.hpp"
 
@@ -224,17 +225,34 @@ json real_cluster::ask_json(std::vector<std::string> arguments) const {
   return x.status == 0 ? json::parse(x.out, nullptr, false) : json{};
 }
 
+real_cluster::sight real_cluster::look() const {
+  nodes::common_options options;
+  options.connect = connection();
+  // Not by the ways that a test has put between the nodes.
+  for (uint32_t i = 1; shape_.listens_on && i <= shape_.nodes; ++i)
+    options.connect->nodes[i - 1] = {"127.0.0.1", shape_.listens_on(i)};
+  auto access = nodes::connect_for_command(options);
+  if (!access)
+    return {};
+  const auto found = nodes::read_statuses(**access);
+  return {nodes::nodes_json(found, nodes::read_known_nodes(**access)),
+          nodes::partitions_json(nodes::replicas_of(found))};
+}
+
 namespace {
 
-bool has_caught_up(const json& replica, uint64_t commit) {
+/// By partition.
+using commit_indexes = std::map<uint32_t, uint64_t>;
+
+bool has_caught_up(const json& replica, const char* index, uint64_t commit) {
   return !replica.contains("failure") && replica["installing"] == false
-         && replica["applied_index"].get<uint64_t>() >= commit;
+         && replica[index].get<uint64_t>() >= commit;
 }
 
 /// Of one partition, as `partitions` tells it. `commits` has what was committed at the first look:
 /// under load nobody has everything at any moment, but everybody has that a moment later.
 bool is_whole(const json& partition, const std::vector<uint32_t>& nodes, size_t replicas,
-              real_cluster::commit_indexes& commits) {
+              const char* index, commit_indexes& commits) {
   if (!partition["leader"].is_number())
     return false;
   const auto& all = partition["replicas"];
@@ -249,49 +267,65 @@ bool is_whole(const json& partition, const std::vector<uint32_t>& nodes, size_t 
               auto key = std::to_string(voter);
               // One that does not run is a voter still, but need not answer.
               return std::ranges::find(nodes, voter) == nodes.end()
-                     || (all.contains(key) && has_caught_up(all[key], commit));
+                     || (all.contains(key) && has_caught_up(all[key], index, commit));
             });
+}
+
+/// These nodes, as `nodes` tells it, have joined, are well and are connected to one another.
+bool are_together(const json& found, const std::vector<uint32_t>& wanted) {
+  const auto has = [](const json& list, uint32_t node) {
+    return std::ranges::find(list, json(node)) != list.end();
+  };
+  return found.is_object() && std::ranges::all_of(wanted, [&](uint32_t node) {
+           const auto& all = found["nodes"];
+           const auto at = std::ranges::find_if(all, [&](auto& x) { return x["node"] == node; });
+           // One that has not joined yet has no replicas: the others do not wait for it to serve.
+           return at != all.end() && !at->contains("unhealthy") && has(found["known"], node)
+                  && std::ranges::all_of(wanted, [&](uint32_t other) {
+                       return other == node || has((*at)["connected"], other);
+                     });
+         });
 }
 
 } // namespace
 
-bool real_cluster::is_healthy(const std::vector<uint32_t>& nodes, commit_indexes& commits) const {
-  auto wanted = nodes.empty() ? running() : nodes;
-  auto found = ask_json({"nodes"});
-  if (!found.is_object())
-    return false;
-  for (auto node : wanted) {
-    auto at = std::ranges::find_if(found["nodes"], [&](auto& x) { return x["node"] == node; });
-    // One that has not joined yet has no replicas: the others do not wait for it to serve.
-    if (at == found["nodes"].end() || at->contains("unhealthy")
-        || std::ranges::find(found["known"], json(node)) == found["known"].end())
-      return false;
-    for (auto other : wanted)
-      if (other != node
-          && std::ranges::find((*at)["connected"], json(other)) == (*at)["connected"].end())
-        return false;
-  }
-  auto partitions = ask_json({"partitions"});
-  auto replicas = std::min<size_t>(shape_.replicas, found["known"].size());
-  return partitions.is_array() && partitions.size() == shape_.partitions
-         && std::ranges::all_of(partitions,
-                                [&](auto& x) { return is_whole(x, wanted, replicas, commits); });
-}
-
-void real_cluster::require_healthy(const std::vector<uint32_t>& nodes) const {
+void real_cluster::require_caught_up(const std::vector<uint32_t>& nodes, const char* index) const {
   commit_indexes commits;
-  if (eventually([&] { return is_healthy(nodes, commits); }))
+  const auto is_healthy = [&] {
+    const auto now = look();
+    if (!are_together(now.nodes, nodes) || now.partitions.size() != shape_.partitions)
+      return false;
+    const auto replicas = std::min<size_t>(shape_.replicas, now.nodes["known"].size());
+    return std::ranges::all_of(
+      now.partitions, [&](auto& x) { return is_whole(x, nodes, replicas, index, commits); });
+  };
+  if (eventually(is_healthy))
     return;
   BOOST_TEST_MESSAGE(ask({"nodes"}).out << ask({"partitions"}).out
                                         << last_words(*this, shape_.nodes));
   BOOST_FAIL("the cluster does not become healthy");
 }
 
+void real_cluster::require_healthy(const std::vector<uint32_t>& nodes) const {
+  require_caught_up(nodes.empty() ? running() : nodes, "commit_index");
+}
+
+void real_cluster::require_applied() const {
+  require_caught_up(running(), "applied_index");
+}
+
 uint32_t real_cluster::leader(uint32_t partition) const {
-  for (auto& x : ask_json({"partitions"}))
+  for (auto& x : partitions_now())
     if (x["partition"] == partition && x["leader"].is_number())
       return x["leader"].get<uint32_t>();
   return 0;
+}
+
+bool real_cluster::is_led_without(uint32_t node) const {
+  const auto partitions = partitions_now();
+  return partitions.size() == shape_.partitions && std::ranges::all_of(partitions, [&](auto& x) {
+           return x["leader"].is_number() && x["leader"] != node;
+         });
 }
 
 std::vector<json> real_cluster::history(const std::string& address) const {

@@ -103,22 +103,37 @@ public:
   /// The arguments with what they need to reach the cluster.
   std::vector<std::string> connected(std::vector<std::string> arguments) const;
 
-  /// By partition.
-  using commit_indexes = std::map<uint32_t, uint64_t>;
+  // -- looks from within this process, which cost a fifth of a command
+  // -----------------------------
 
-  /// Waits until the nodes named, or all that run, are there and have caught up with what was
-  /// committed before, every partition has a leader among its voters, as many voters as it should,
-  /// and nobody is ill. On failure the test ends with what the nodes and partitions looked like.
+  /// What `nodes --format json` and `partitions --format json` print; null when no node answers.
+  nlohmann::json nodes_now() const { return look().nodes; }
+  nlohmann::json partitions_now() const { return look().partitions; }
+
+  /// Waits until the nodes named, or all that run, are there and have what was committed before in
+  /// their logs, every partition has a leader among its voters, as many voters as it should, and
+  /// nobody is ill. On failure the test ends with what the nodes and partitions looked like.
   void require_healthy(const std::vector<uint32_t>& nodes = {}) const;
+  /// The same, and they have it in their content too, which takes up to a second longer.
+  void require_applied() const;
   /// The node that leads a partition; 0 when nobody does.
   uint32_t leader(uint32_t partition) const;
+  /// Whether every partition has a leader, and this node is none of them.
+  bool is_led_without(uint32_t node) const;
   /// Records of an entity, one JSON value each.
   std::vector<nlohmann::json> history(const std::string& address) const;
 
 private:
   std::vector<std::string> connected_to(const std::string& where,
                                         std::vector<std::string> arguments) const;
-  bool is_healthy(const std::vector<uint32_t>& nodes, commit_indexes& commits) const;
+  struct sight {
+    nlohmann::json nodes;
+    nlohmann::json partitions;
+  };
+
+  sight look() const;
+  /// `index` is the field of a replica that has to reach what was committed.
+  void require_caught_up(const std::vector<uint32_t>& nodes, const char* index) const;
   std::vector<uint32_t> running() const;
   void write_configuration();
 

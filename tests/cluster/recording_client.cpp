@@ -13,8 +13,8 @@ namespace touchline::testing {
 
 namespace {
 
-/// So that a machine with few processors has some left for the cluster.
-constexpr std::chrono::milliseconds between_commands{3};
+/// While nobody waits for them, so that a machine with few processors has some for the cluster.
+constexpr std::chrono::milliseconds between_commands{15};
 
 const real_cluster& started(real_cluster& cluster) {
   cluster.start_all();
@@ -45,7 +45,8 @@ void recording_client::abandon() {
 }
 
 bool recording_client::gets(size_t more, std::chrono::milliseconds patience) const {
-  auto wanted = count_ + more;
+  const auto wanted = count_ + more;
+  awaited_ = wanted;
   return eventually([&] { return count_ >= wanted; }, patience);
 }
 
@@ -82,7 +83,8 @@ void recording_client::run() {
     } else {
       refusals_.insert(reply->text);
     }
-    std::this_thread::sleep_for(between_commands);
+    if (count_ >= awaited_)
+      std::this_thread::sleep_for(between_commands);
   }
 }
 

@@ -60,6 +60,8 @@ private:
   std::atomic<bool> stopping_ = false;
   std::atomic<bool> abandoning_ = false;
   std::atomic<size_t> count_ = 0;
+  /// The count that `gets` waits for.
+  mutable std::atomic<size_t> awaited_ = 0;
   std::set<std::string> acknowledged_;
   std::set<std::string> refusals_;
   std::chrono::milliseconds longest_{0};

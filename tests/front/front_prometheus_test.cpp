@@ -198,7 +198,7 @@ BOOST_AUTO_TEST_CASE(prometheus_has_the_records_leaders_and_terms_of_every_node)
     auto leaders = x.agreed_leaders(node_count);
     if (leaders.empty())
       return false;
-    for (const auto& partition : x.served.cluster.ask_json({"partitions"}))
+    for (const auto& partition : x.served.cluster.partitions_now())
       if (leaders[std::to_string(partition["partition"].get<uint32_t>())] != partition["leader"])
         return false;
     return true;

@@ -183,7 +183,9 @@ BOOST_AUTO_TEST_CASE(a_transfer_that_hangs_shows_the_step_that_it_waits_for) {
   send_until_stumbling(node, "move", buy("elm", "ash", "ann"), block);
   flow_summary move;
   // The side that can pays, and says so.
-  for (int i = 0; i < 1'500 && move.open.size() != 1; ++i) {
+  const auto waits_to_pay
+    = [&move] { return move.open.size() == 1 && move.open[0].message == "transfer.pay"; };
+  for (int i = 0; i < 1'500 && !waits_to_pay(); ++i) {
     node.client().wait();
     auto flows = read_flows(node.runtime().store());
     BOOST_TEST_REQUIRE(flows.has_value());
