@@ -1,6 +1,7 @@
 // A node for benchmarks, on a folder of its own that is removed at the end.
 #pragma once
 
+#include "bench/scratch_folder.hpp"
 #include "nodes/access/embedded_access.hpp"
 
 #include <chrono>
@@ -10,21 +11,6 @@
 #include <string>
 
 namespace touchline::bench {
-
-class scratch_folder {
-public:
-  scratch_folder() {
-    auto name = (std::filesystem::current_path() / "touchline-bench-XXXXXX").string();
-    path_ = mkdtemp(name.data());
-  }
-  scratch_folder(const scratch_folder&) = delete;
-  scratch_folder& operator=(const scratch_folder&) = delete;
-  ~scratch_folder() { std::filesystem::remove_all(path_); }
-  const std::filesystem::path& path() const { return path_; }
-
-private:
-  std::filesystem::path path_;
-};
 
 template <class Node>
 std::unique_ptr<Node> start(const std::filesystem::path& folder, nodes::configuration config) {

@@ -16,7 +16,7 @@ set(touchline_protobuf_headers ${touchline_library_headers}
 set(touchline_actor_headers ${touchline_standard_headers} ${touchline_protobuf_headers}
   <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp> <caf/send.hpp>
   <spdlog/spdlog.h> ${PROJECT_SOURCE_DIR}/cmake/precompiled_log.hpp <future> <random> <caf/io/middleman.hpp>)
-set(touchline_test_headers ${touchline_actor_headers} <boost/test/unit_test.hpp> <regex>)
+set(touchline_test_headers ${touchline_actor_headers} ${PROJECT_SOURCE_DIR}/cmake/precompiled_test.hpp)
 list(APPEND touchline_actor_headers <CLI/CLI.hpp>)
 
 set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK=)

@@ -40,9 +40,17 @@ function(touchline_test_properties name timeout labels)
     set_tests_properties(${name} PROPERTIES LABELS "${labels}")
   endif()
   # The long ones begin first, so that none of them runs alone at the end.
-  if(cluster IN_LIST labels OR page IN_LIST labels)
+  if(cluster IN_LIST labels)
     set_tests_properties(${name} PROPERTIES COST 60)
   endif()
+  if(page IN_LIST labels)
+    touchline_busy_tests(${name})
+  endif()
+endfunction()
+
+# touchline_busy_tests(NAME...): tests that want more than one processor. They take turns, each beside one of those that mostly wait.
+function(touchline_busy_tests)
+  set_tests_properties(${ARGN} PROPERTIES RESOURCE_LOCK processors COST 90)
 endfunction()
 
 # touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [NEEDS target...] [LABELS ...] [TIMEOUT SECONDS]):

@@ -2,8 +2,8 @@
 // load is meanwhile, how long it takes, and how much memory, log and disk it costs.
 //
 //   bench_cluster_catch_up [COMMANDS]    100,000
-#include "bench/bench_node.hpp"
 #include "bench/cluster/trial_cluster.hpp"
+#include "bench/scratch_folder.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -4,10 +4,10 @@
 //
 //   bench_cluster_failover [KILLS] [HANGS] [touchline|etcd]    20 and 5; else one side only
 #include "actors/runtime/client.hpp"
-#include "bench/bench_node.hpp"
 #include "bench/cluster/etcd_cluster.hpp"
 #include "bench/cluster/service_gap.hpp"
 #include "bench/cluster/trial_cluster.hpp"
+#include "bench/scratch_folder.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -2,8 +2,8 @@
 // is inspected while it works, and a tail under full load.
 //
 //   bench_cluster_operator [TEAMS] [SECONDS]    100,000 teams, 2 s for each measurement
-#include "bench/bench_node.hpp"
 #include "bench/cluster/trial_cluster.hpp"
+#include "bench/scratch_folder.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
 

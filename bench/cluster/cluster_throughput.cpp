@@ -3,9 +3,9 @@
 //
 //   bench_cluster_throughput [SECONDS] [touchline|etcd]    each measurement takes 8 s; else one
 //   side only
-#include "bench/bench_node.hpp"
 #include "bench/cluster/etcd_cluster.hpp"
 #include "bench/cluster/trial_cluster.hpp"
+#include "bench/scratch_folder.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -5,15 +5,20 @@
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/catalogue.hpp"
 #include "nodes/cluster/backup_age.hpp"
+#include "nodes/cluster/connector.hpp"
 #include "nodes/cluster/directory_rows.hpp"
 #include "nodes/cluster/network.hpp"
+#include "nodes/cluster/node_actor.hpp"
+#include "nodes/cluster/stall_watch.hpp"
 #include "nodes/configuration/host_port.hpp"
+#include "nodes/forecasts/forecast_desk.hpp"
 #include "nodes/records/copy_advice.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/node_door.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
+#include "nodes/telemetry/span_exporter.hpp"
 #include "storage/data_directory.hpp"
 
 #include <caf/io/middleman.hpp>
@@ -137,15 +142,15 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   store_ = std::move(*store);
   // Of a process that was killed.
   remove_node_door(data_directory_);
-  self_.set_id(known ? known->id : lone_id);
-  self_.set_version(program_version());
-  self_.set_messages(catalogue_data::messages().back().number);
-  self_.set_hosts(!known || known->hosts_partitions);
-  if (self_.hosts())
+  self_->set_id(known ? known->id : lone_id);
+  self_->set_version(program_version());
+  self_->set_messages(catalogue_data::messages().back().number);
+  self_->set_hosts(!known || known->hosts_partitions);
+  if (self_->hosts())
     roles_.emplace_back("league");
   if (known) {
-    self_.set_host(known->host);
-    self_.set_port(known->port);
+    self_->set_host(known->host);
+    self_->set_port(known->port);
     if (known->front)
       roles_.emplace_back("front");
   }
@@ -168,19 +173,19 @@ tl::expected<void, refusal> cluster_node::identify(const cluster_node_setup& set
   if (!*partitions)
     batch.put_meta(partitions_row, wanted);
   if (!*node) {
-    self_.set_incarnation(draw_incarnation());
+    self_->set_incarnation(draw_incarnation());
     batch.put_meta(node_row,
-                   std::to_string(self_.id()) + '/' + std::to_string(self_.incarnation()));
+                   std::to_string(self_->id()) + '/' + std::to_string(self_->incarnation()));
   } else {
     auto slash = (*node)->find('/');
     auto id = (*node)->substr(0, slash);
-    if (slash == std::string::npos || id != std::to_string(self_.id()))
+    if (slash == std::string::npos || id != std::to_string(self_->id()))
       return tl::unexpected<refusal>{
         {CONFLICT, "The data directory " + data_directory_.string() + " belongs to node " + id
                      + (setup.id == 0 ? " of a cluster; work with it through --connect."
-                                      : ", not to node " + std::to_string(self_.id())
+                                      : ", not to node " + std::to_string(self_->id())
                                           + "; give every node a directory of its own.")}};
-    self_.set_incarnation(static_cast<uint32_t>(std::stoul((*node)->substr(slash + 1))));
+    self_->set_incarnation(static_cast<uint32_t>(std::stoul((*node)->substr(slash + 1))));
   }
   if (!batch.empty())
     if (auto done = commit(*store_, std::move(batch)); !done)
@@ -205,11 +210,11 @@ tl::expected<void, refusal> cluster_node::look_for_loss(const cluster_node_setup
   if (setup.id == 0)
     return {};
   auto life
-    = cluster::begin_life(*store_, self_, draw_mark(),
+    = cluster::begin_life(*store_, *self_, draw_mark(),
                           accepts ? static_cast<uint64_t>(actors::system_clock().now_ms()) : 0);
   if (!life)
     return tl::unexpected{life.error()};
-  life_ = std::move(*life);
+  *life_ = std::move(*life);
   return {};
 }
 
@@ -234,8 +239,8 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   map.set_replicas(setup.config.cluster->replicas);
   map.set_version(map.version() + 1);
   // Alone, it has used all that it knows.
-  map.set_messages(self_.messages());
-  *map.mutable_node(0) = self_;
+  map.set_messages(self_->messages());
+  *map.mutable_node(0) = *self_;
   storage::write_batch batch;
   batch.put_snapshot(cluster::map_address, map.version(), map.SerializeAsString());
   return commit(*store_, std::move(batch));
@@ -309,8 +314,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   x.network = std::make_shared<cluster::peer_network>(peers_, replicas_);
   x.queues = queues_;
   x.partitions = config.runtime.partitions;
-  x.self = consensus::server_id_of(self_.id(), self_.incarnation());
-  x.seed = self_.id() * 7'919U + self_.incarnation();
+  x.self = consensus::server_id_of(self_->id(), self_->incarnation());
+  x.seed = self_->id() * 7'919U + self_->incarnation();
   peer_environment_ = std::make_shared<cluster::peer_environment>();
   peer_environment_->routes = &runtime_->routes();
   peer_environment_->replicas = replicas_;
@@ -326,10 +331,10 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.store = store_.get();
   env.time = x.time;
   env.partitions = config.runtime.partitions;
-  env.self = self_;
+  env.self = *self_;
   // Whoever set data aside does not begin a cluster without them.
   env.joins = setup.join.has_value() || std::filesystem::exists(storage::aside(data_directory_));
-  env.life = life_;
+  env.life = *life_;
   env.loss = loss_;
   env.alone = setup.id == 0;
   env.failure = failure_;
@@ -394,10 +399,10 @@ tl::expected<void, refusal> cluster_node::listen(const cluster_node_setup& setup
   auto options = connector_options_of(setup.config);
   options.tls = tls_;
   cluster::wire_hello hello;
-  hello.version = self_.version();
+  hello.version = self_->version();
   hello.cluster = config.name;
-  hello.node = self_.id();
-  hello.incarnation = self_.incarnation();
+  hello.node = self_->id();
+  hello.incarnation = self_->incarnation();
   connector_
     = std::make_unique<cluster::connector>(*system_, peer_environment_, peers_, hello, options);
   environment_->connect_to
@@ -454,6 +459,21 @@ void cluster_node::open_door() {
   if (auto written = write_node_door(data_directory_, port_); !written)
     spdlog::warn("other programs cannot find this one: {}", written.error().text);
   has_door_ = true;
+}
+
+cluster_node::cluster_node()
+  : replicas_{std::make_shared<cluster::replica_table>()},
+    queues_{std::make_shared<cluster::proposal_queues>()},
+    peers_{std::make_shared<cluster::peer_table>()},
+    self_{std::make_unique<cluster::Node>()},
+    life_{std::make_unique<cluster::Life>()} {}
+
+bool cluster_node::wants_renewal() const {
+  return environment_->wants_renewal->load();
+}
+
+bool cluster_node::is_stalled() const {
+  return stall_watch_ && stall_watch_->is_stalled();
 }
 
 cluster_node::~cluster_node() {

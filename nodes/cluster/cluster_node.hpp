@@ -5,14 +5,11 @@
 
 #include "actors/contexts.hpp"
 #include "actors/runtime/runtime.hpp"
-#include "nodes/cluster/connector.hpp"
-#include "nodes/cluster/node_actor.hpp"
-#include "nodes/cluster/stall_watch.hpp"
+#include "nodes/cluster/node_address.hpp"
 #include "nodes/configuration/configuration.hpp"
-#include "nodes/forecasts/forecast_desk.hpp"
+#include "nodes/forecasts/whole_store_opener.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/telemetry/processor_load.hpp"
-#include "nodes/telemetry/span_exporter.hpp"
 #include "storage/lmdb_store.hpp"
 #include "storage/writer.hpp"
 
@@ -24,7 +21,26 @@
 #include <string>
 #include <vector>
 
+// Its parts are named only: their headers would cost everybody who starts a node seconds.
+namespace touchline::cluster {
+class connector;
+class Life;
+class Node;
+class NodeStatus;
+class peer_table;
+class replica_table;
+class replicated_log;
+class stall_watch;
+struct node_environment;
+struct peer_environment;
+struct proposal_queues;
+struct replica_environment;
+} // namespace touchline::cluster
+
 namespace touchline::nodes {
+
+class forecast_desk;
+class span_exporter;
 
 /// What tests change in a node.
 struct node_seams {
@@ -82,10 +98,10 @@ public:
 
   /// Its data directory lacks what was acknowledged, and the others have it: it is to be set aside
   /// (`storage::set_aside`) and the node started again.
-  bool wants_renewal() const { return environment_->wants_renewal->load(); }
+  bool wants_renewal() const;
 
   /// Whether nothing moves in it: its disk hangs, as a rule. Of one of a cluster. Thread safe.
-  bool is_stalled() const { return stall_watch_ && stall_watch_->is_stalled(); }
+  bool is_stalled() const;
 
   /// What the nodes of its cluster sign with; nothing before it knows its cluster, or when it does
   /// not answer.
@@ -95,7 +111,7 @@ public:
   bool drain(int64_t timeout_ms);
 
 private:
-  cluster_node() = default;
+  cluster_node();
 
   tl::expected<void, refusal> open(const cluster_node_setup& setup);
   tl::expected<void, refusal> look_for_loss(const cluster_node_setup& setup);
@@ -113,9 +129,9 @@ private:
   std::unique_ptr<caf::actor_system> system_;
   std::unique_ptr<span_exporter> spans_;
   std::unique_ptr<storage::lmdb_store> store_;
-  std::shared_ptr<cluster::replica_table> replicas_ = std::make_shared<cluster::replica_table>();
-  std::shared_ptr<cluster::proposal_queues> queues_ = std::make_shared<cluster::proposal_queues>();
-  std::shared_ptr<cluster::peer_table> peers_ = std::make_shared<cluster::peer_table>();
+  std::shared_ptr<cluster::replica_table> replicas_;
+  std::shared_ptr<cluster::proposal_queues> queues_;
+  std::shared_ptr<cluster::peer_table> peers_;
   std::shared_ptr<cluster::replica_environment> replica_environment_;
   std::shared_ptr<cluster::peer_environment> peer_environment_;
   std::shared_ptr<cluster::node_environment> environment_;
@@ -126,8 +142,8 @@ private:
   std::unique_ptr<actors::runtime> runtime_;
   std::unique_ptr<cluster::connector> connector_;
   caf::actor node_;
-  cluster::Node self_;
-  cluster::Life life_;
+  std::unique_ptr<cluster::Node> self_;
+  std::unique_ptr<cluster::Life> life_;
   std::string loss_;
   std::vector<std::string> roles_;
   /// The node's actor alone uses it.

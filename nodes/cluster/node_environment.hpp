@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodes/cluster/leader_watch.hpp"
+#include "nodes/cluster/node_address.hpp"
 #include "nodes/cluster/peer_actor.hpp"
 #include "nodes/cluster/replica_actor.hpp"
 
@@ -51,16 +52,6 @@ private:
   mutable std::mutex mutex_;
   std::map<uint32_t, caf::actor> peers_;
   std::set<uint32_t> leaving_;
-};
-
-/// Where a node is to be found.
-struct node_address {
-  /// 0 when it is not known who is there.
-  uint32_t node = 0;
-  std::string host;
-  uint16_t port = 0;
-
-  friend auto operator<=>(const node_address&, const node_address&) = default;
 };
 
 /// What a node's actor is given.

@@ -6,6 +6,7 @@
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
 #include "nodes/mail/mail_sender.hpp"
+#include "nodes/telemetry/span_exporter.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -6,6 +6,7 @@
 #include "actors/runtime/side_reads.hpp"
 #include "nodes/forecasts/forecast_material.hpp"
 #include "nodes/forecasts/forecast_queue.hpp"
+#include "nodes/forecasts/whole_store_opener.hpp"
 #include "storage/store.hpp"
 
 #include <caf/fwd.hpp>
@@ -31,12 +32,6 @@ inline constexpr std::size_t max_kept_forecast_bytes = 131'072;
 /// How long a question waits for its turn and for its seasons, in milliseconds: less than a front
 /// waits for the answer.
 inline constexpr std::int64_t forecast_patience_ms = 4'000;
-
-/// Opens what all partitions have stored. Whatever waits, then and later, ends while `stop` says
-/// so.
-using whole_store_opener
-  = std::function<tl::expected<std::shared_ptr<const storage::store>, refusal>(
-    std::function<bool()> stop)>;
 
 /// See the head of this file. It has no thread and no connection before the first question.
 class forecast_desk final : public actors::side_reads {

@@ -3,6 +3,7 @@
 #include "nodes/access/beside_access.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "nodes/front/front.hpp"
+#include "nodes/telemetry/span_exporter.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -35,3 +35,5 @@ touchline_only_tests(touchline_next)
 # Without the right to make networks and mounts these suites do nothing, and say so.
 set_tests_properties(cluster_partition_test cluster_disk_test PROPERTIES
   SKIP_REGULAR_EXPRESSION "this suite needs root")
+
+touchline_busy_tests(cluster_replacement_test)

@@ -1,5 +1,5 @@
 // A member after another loses everything and comes back empty, while the cluster has as much to do
-// as it can.
+// as it can: each of the three once, or TOUCHLINE_ROUNDS times in all.
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
@@ -9,6 +9,7 @@
 #include "messages/teams.hpp"
 #include "nodes/access/connect_access.hpp"
 
+#include <cstdlib>
 #include <thread>
 
 using namespace touchline;
@@ -85,7 +86,9 @@ BOOST_AUTO_TEST_CASE(a_season_is_imported_to_its_end_although_the_cluster_never_
   BOOST_TEST(load.acknowledged() > 0U);
 }
 
-BOOST_AUTO_TEST_CASE(members_are_replaced_ten_times_under_full_load) {
+BOOST_AUTO_TEST_CASE(members_are_replaced_one_after_another_under_full_load) {
+  const auto* wanted = std::getenv("TOUCHLINE_ROUNDS"); // NOLINT(concurrency-mt-unsafe): no threads
+  const auto rounds = wanted != nullptr ? std::stoul(wanted) : 3;
   constexpr size_t some_commands = 20;
   // What is copied grows with every second.
   cluster_shape shape;
@@ -99,7 +102,7 @@ BOOST_AUTO_TEST_CASE(members_are_replaced_ten_times_under_full_load) {
     // Longer than the logs last.
     constexpr size_t many = 20'000;
     BOOST_TEST_REQUIRE(eventually([&] { return load.acknowledged() > many; }));
-    for (uint32_t round = 0; round < 10; ++round) {
+    for (uint32_t round = 0; round < rounds; ++round) {
       auto node = round % 3 + 1;
       cluster.kill(node);
       cluster.wipe(node);

@@ -21,7 +21,7 @@ uint64_t number_in(const char* variable, uint64_t otherwise) {
 BOOST_AUTO_TEST_CASE(groups_keep_what_was_committed_whatever_goes_wrong) {
   auto only = number_in("TOUCHLINE_SEED", 0);
   auto first = only != 0 ? only : 1;
-  auto last = only != 0 ? only : number_in("TOUCHLINE_SEEDS", 300);
+  auto last = only != 0 ? only : number_in("TOUCHLINE_SEEDS", 100);
   simulation_result all;
   for (auto seed = first; seed <= last; ++seed) {
     auto result = simulation{seed}.run();

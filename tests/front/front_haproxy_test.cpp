@@ -132,11 +132,8 @@ public:
       thread_.join();
   }
 
-  /// Waits until so many more commands were acknowledged.
-  bool gets(size_t more) const {
-    auto wanted = count_ + more;
-    return eventually([&] { return count_ >= wanted; });
-  }
+  /// Commands that were acknowledged so far.
+  size_t count() const { return count_; }
 
   std::string entity() const { return "team-manager/" + league_; }
   std::string teams() const { return "/v1/leagues/" + league_ + ".1/teams"; }
@@ -162,7 +159,7 @@ private:
       auto key = league_ + "-update-" + std::to_string(i);
       send(key, "PATCH", teams_rovers(), {{"stadium", "Ground " + std::to_string(i)}});
       // So that a machine with few processors has some left for the cluster.
-      std::this_thread::sleep_for(std::chrono::milliseconds{10});
+      std::this_thread::sleep_for(std::chrono::milliseconds{25});
     }
   }
 
@@ -239,8 +236,11 @@ struct loaded_cluster {
   /// Every client gets more acknowledgements.
   void require_more() {
     constexpr size_t commands = 20;
-    for (auto& client : clients)
-      if (!client.gets(commands))
+    std::vector<size_t> wanted;
+    for (const auto& client : clients)
+      wanted.push_back(client.count() + commands);
+    for (size_t i = 0; i < clients.size(); ++i)
+      if (!eventually([&] { return clients[i].count() >= wanted[i]; }))
         BOOST_FAIL("a client gets nothing: " << proxy->log()
                                              << last_words(served.cluster, node_count));
   }

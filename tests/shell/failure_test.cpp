@@ -59,7 +59,7 @@ void play_season_of_unknown_teams(const real_cluster& cluster, const std::string
 } // namespace
 
 BOOST_AUTO_TEST_CASE(without_a_majority_a_command_is_refused_and_who_is_there_is_still_shown) {
-  real_cluster cluster{{.cluster_lines = "  request-deadline = 5s\n"}};
+  real_cluster cluster{{.cluster_lines = "  request-deadline = 3s\n"}};
   cluster.start_all();
   const std::string create = "send team.create league=en.1 team=ash name=Ash --id once";
   cluster.kill(1);
