@@ -39,7 +39,8 @@ public:
       last_{now},
       moved_{now} {}
 
-  void look(caf::io::basp_broker& all, caf::execution_unit* host, time_point now, bool is_stalled) {
+  void look(caf::io::basp_broker& all, caf::execution_unit* host, time_point now,
+            const far_ends& ends) {
     all.instance.handle_heartbeat(host);
     // A process that stood still has heard nobody, which says nothing about the others.
     const auto late = std::max(time_point::duration::zero(), now - last_ - interval());
@@ -49,16 +50,19 @@ public:
       if (x.last_seen == time_point{})
         x.last_seen = now;
       x.last_seen = std::min(now, x.last_seen + late);
-      // The context has the other end's id only where this process has called.
-      const auto is_known = static_cast<bool>(all.instance.tbl().lookup_direct(handle));
-      auto patience = milliseconds{is_known ? options_.silence_ms : options_.handshake_ms};
-      if (now - x.last_seen > patience)
+      const auto silence = now - x.last_seen;
+      if (silence <= milliseconds{options_.silence_ms})
+        continue;
+      // The context has an id only where this process has called. A program that calls does not
+      // know how often this cluster wants a sign of life, and nobody waits for it.
+      if (x.id || ends.is_node(all.instance.tbl().lookup_direct(handle))
+          || silence > milliseconds{options_.handshake_ms})
         silent.push_back(handle);
     }
     add_speechless(all, now, silent);
     // The word that tells the other ends why goes first.
     constexpr milliseconds last_word{500};
-    if (!is_stalled)
+    if (!ends.is_stalled())
       moved_ = now;
     else if (now - moved_ > last_word)
       silent = all.connections();
@@ -102,7 +106,7 @@ caf::behavior watch(caf::io::broker* self, const watch_options& options,
   return {[self, state, ends](caf::tick_atom) {
     self->delayed_send(self, state->interval(), caf::tick_atom_v);
     if (auto* all = connections_of(self->system()))
-      state->look(*all, self->context(), self->clock().now(), ends->is_stalled());
+      state->look(*all, self->context(), self->clock().now(), *ends);
   }};
 }
 

@@ -19,7 +19,7 @@ struct watch_options {
   int64_t heartbeat_ms = 80;
   /// An other end from which nothing comes for so long is gone.
   int64_t silence_ms = 1'000;
-  /// The same until the first word has come.
+  /// The same until the first word has come, and for a program that has called.
   int64_t handshake_ms = 10'000;
 };
 

@@ -18,16 +18,24 @@ inline constexpr auto stalled_exit = caf::exit_reason::out_of_workers;
 class far_ends {
 public:
   /// `near` is the actor of the connection in this process.
-  void add(caf::actor_id near, caf::actor far);
+  void add(caf::actor_id near, caf::actor far, bool is_node);
   void remove(caf::actor_id near);
+
+  /// Whether that process is a node of the cluster, and no mere program.
+  bool is_node(const caf::node_id& process) const;
 
   /// A node that stalls tells all other ends to give their connections up.
   void set_stalled(bool stalled);
   bool is_stalled() const { return stalled_; }
 
 private:
-  std::mutex mutex_;
-  std::map<caf::actor_id, caf::actor> ends_;
+  struct far_end {
+    caf::actor actor;
+    bool is_node = false;
+  };
+
+  mutable std::mutex mutex_;
+  std::map<caf::actor_id, far_end> ends_;
   std::atomic<bool> stalled_ = false;
 };
 

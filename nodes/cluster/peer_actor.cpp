@@ -190,7 +190,7 @@ void peer_actor::begin(caf::actor remote) {
     return;
   }
   monitor(remote_);
-  environment_->ends->add(id(), remote_);
+  environment_->ends->add(id(), remote_, who_.node != 0);
   active_ = true;
   is_called_ = !gateway_;
   gateway_ = nullptr;
