@@ -70,12 +70,12 @@ std::optional<refusal> check_buyer(const TeamDetails& details, const TransferRes
                                + std::to_string(taken_places(details))
                                + " players, those included who are about to come."};
   const auto& fee = message.fee();
-  auto free = fee;
-  free.set_minor_units(
-    std::max<int64_t>(0, balance_of(details, fee.currency()) - held_of(details, fee.currency())));
-  if (fee.minor_units() > free.minor_units())
-    return refusal{CONFLICT, details.name() + " has " + amount_text(free)
-                               + " to spend, less than the " + amount_text(fee) + " of the fee."};
+  const auto free
+    = std::max<int64_t>(0, balance_of(details, fee.currency()) - held_of(details, fee.currency()));
+  // How much it has is not for the other club, which reads this too.
+  if (fee.minor_units() > free)
+    return refusal{CONFLICT, details.name() + " has less to spend than the " + amount_text(fee)
+                               + " of the fee."};
   return std::nullopt;
 }
 

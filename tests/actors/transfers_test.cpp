@@ -150,7 +150,7 @@ BOOST_AUTO_TEST_CASE(a_buyer_without_the_money_refuses_and_nothing_has_changed) 
   *message.mutable_fee() = pounds(1'001);
   auto x = node.ask("t1", message);
   BOOST_TEST(x.code == CONFLICT);
-  BOOST_TEST(x.text.find("to spend, less than the 10.01 GBP of the fee") != std::string::npos,
+  BOOST_TEST(x.text.find("has less to spend than the 10.01 GBP of the fee") != std::string::npos,
              x.text);
   node.settle();
   BOOST_TEST(squads_of(node) == before);

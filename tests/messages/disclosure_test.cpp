@@ -98,6 +98,16 @@ BOOST_AUTO_TEST_CASE(a_player_is_shown_to_the_club_that_he_leaves_and_to_the_nex
   }
 }
 
+BOOST_AUTO_TEST_CASE(why_a_transfer_was_called_off_is_for_its_two_clubs) {
+  const auto off = of<TransferDetails>(
+    "from_team: 'alpha' to_team: 'bravo' reason: 'Kim is in a transfer that is not paid yet.'");
+  for (const std::string team : {"alpha", "bravo", "delta"})
+    BOOST_TEST((seen_by(holder("en/owner", TEAM_OWNER, team), off).find("Kim") != std::string::npos)
+                 == (team != "delta"),
+               team);
+  BOOST_TEST(seen_by(nobody, off).find("Kim") == std::string::npos);
+}
+
 BOOST_AUTO_TEST_CASE(every_answer_with_a_player_in_it_is_known_to_be_confidential) {
   for (auto& message : catalogue_data::messages())
     if (message.reply_descriptor
