@@ -2,8 +2,10 @@
 #
 #   standard   the standard library and JSON
 #   protobuf   the standard library and Protobuf
-#   actor      all of these, CAF, the log and CLI11
-#   test       those of actor with Boost.Test for CLI11, not optimised
+#   actor      all of these, CAF and the log
+#   test       those of actor and Boost.Test, not optimised
+#
+# Not CLI11: its global objects would be compiled with every source, two seconds each, and made again at every start.
 set(touchline_library_headers ${PROJECT_SOURCE_DIR}/cmake/precompiled_algorithm.hpp
   <tl/expected.hpp> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
   <functional> <iostream> <map> <memory> <mutex> <numeric> <optional> <set> <span> <sstream> <string> <thread> <unordered_map>
@@ -17,7 +19,6 @@ set(touchline_actor_headers ${touchline_standard_headers} ${touchline_protobuf_h
   <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp> <caf/send.hpp>
   <spdlog/spdlog.h> ${PROJECT_SOURCE_DIR}/cmake/precompiled_log.hpp <future> <random> <caf/io/middleman.hpp>)
 set(touchline_test_headers ${touchline_actor_headers} ${PROJECT_SOURCE_DIR}/cmake/precompiled_test.hpp)
-list(APPEND touchline_actor_headers <CLI/CLI.hpp>)
 
 set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK=)
 

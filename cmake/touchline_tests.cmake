@@ -6,6 +6,11 @@ function(touchline_only_tests target)
   target_link_libraries(${target} PRIVATE Boost::unit_test_framework)
 endfunction()
 
+# touchline_joined(TARGET...): their sources are compiled as one, and have no private names in common.
+function(touchline_joined)
+  set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+endfunction()
+
 # touchline_program_of_tests(NAME SOURCES ... LINKS ...): a Boost.Test executable.
 function(touchline_program_of_tests name)
   cmake_parse_arguments(test "" "" "SOURCES;LINKS" ${ARGN})
@@ -54,12 +59,12 @@ function(touchline_busy_tests)
 endfunction()
 
 # touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [NEEDS target...] [LABELS ...] [TIMEOUT SECONDS]):
-# one executable of many tests. Each of TESTS is a source NAME.cpp, a CTest test and a target of the name PREFIX + NAME. Six of
+# one executable of many tests. Each of TESTS is a source NAME.cpp, a CTest test and a target of the name PREFIX + NAME. Nine of
 # them are compiled at a time, because most of a test's time goes to the headers that all of them include. What the program needs
 # when it runs stands under NEEDS.
 function(touchline_tests program)
   cmake_parse_arguments(test "" "TIMEOUT;PREFIX" "TESTS;SOURCES;LINKS;LABELS;NEEDS" ${ARGN})
-  set(at_a_time 6)
+  set(at_a_time 9)
   list(LENGTH test_TESTS count)
   set(first 0)
   set(joined)

@@ -4,6 +4,7 @@ target_compile_definitions(touchline_bench_cluster PRIVATE TOUCHLINE_PROGRAM="${
 target_link_libraries(touchline_bench_cluster PUBLIC touchline_access PRIVATE touchline_warnings)
 touchline_precompiled(touchline_bench_cluster actor)
 touchline_optimized(touchline_bench_cluster some)
+touchline_joined(touchline_bench_cluster)
 
 pkg_check_modules(grpc QUIET IMPORTED_TARGET grpc++)
 find_program(TOUCHLINE_GRPC_PLUGIN grpc_cpp_plugin)

@@ -1,6 +1,7 @@
 # Real clusters: processes on ports of this machine. Each suite takes part of a minute, most of it waiting.
 add_library(touchline_real_cluster STATIC real_cluster.cpp recording_client.cpp slow_link.cpp test_network.cpp)
 touchline_only_tests(touchline_real_cluster)
+touchline_joined(touchline_real_cluster)
 target_compile_definitions(touchline_real_cluster PRIVATE
   TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" TOUCHLINE_BINARY_DIR="${CMAKE_BINARY_DIR}" BOOST_TEST_DYN_LINK=)
 target_link_libraries(touchline_real_cluster PUBLIC touchline_access nlohmann_json::nlohmann_json

@@ -92,7 +92,7 @@ BOOST_FIXTURE_TEST_CASE(an_image_of_a_node_at_work_is_recognised_as_well, used_c
   BOOST_TEST(
     eventually([&] { return cluster.has_said(2, "the data directory is older than it was"); }),
     last_words(cluster, 3));
-  cluster.require_healthy();
+  cluster.require_applied();
   BOOST_TEST(fs::exists(cluster.data_directory(2) / "aside" / "data.mdb"));
   writer.ends_sound(some_commands);
 }
@@ -166,7 +166,7 @@ BOOST_FIXTURE_TEST_CASE(a_journal_of_another_moment_or_a_damaged_file_is_replace
   cluster.kill(1);
   fs::remove(cluster.data_directory(1) / "data.mdb");
   cluster.start(1);
-  cluster.require_healthy();
+  cluster.require_applied();
   writer.ends_sound(2 * some_commands);
 }
 
@@ -187,7 +187,7 @@ BOOST_FIXTURE_TEST_CASE(a_replica_that_holds_something_else_than_the_majority_ge
              last_words(cluster, 3));
   BOOST_TEST(eventually([&] { return fs::exists(cluster.data_directory(2) / "aside"); }),
              last_words(cluster, 3));
-  cluster.require_healthy();
+  cluster.require_applied();
   writer.ends_sound(some_commands);
 }
 

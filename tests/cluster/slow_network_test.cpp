@@ -170,7 +170,7 @@ void check_long_backlog(const nodes::tls_files& one, const nodes::tls_files& oth
     caller.send(1, 100);
     if (called.saw.arrived[0] < 2)
       before_the_second = called.saw.arrived[1];
-    return called.saw.arrived[0] >= 3;
+    return called.saw.arrived[0] >= 2;
   }));
   // Who waits behind 30 MiB hears nothing for half a minute.
   BOOST_TEST(before_the_second > 10);

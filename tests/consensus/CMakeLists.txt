@@ -5,3 +5,4 @@ touchline_test(raft_simulation_test
 touchline_test(consensus_test
   SOURCES filters_test.cpp core_test.cpp encoding_test.cpp simulated_disk.cpp
   LINKS touchline_consensus)
+touchline_joined(raft_simulation_test consensus_test)

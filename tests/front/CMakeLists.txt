@@ -13,6 +13,7 @@ touchline_tests(front_tests
 # With the seeds of the fuzz target.
 touchline_test(front_fuzzed_test SOURCES front_fuzzed_test.cpp ${PROJECT_SOURCE_DIR}/tests/fuzz/request_target.cpp
   LINKS touchline_front touchline_http_client touchline_fuzz_parts LABELS front)
+touchline_joined(front_fuzzed_test)
 
 # The real program in real clusters, behind what operators put before it.
 add_library(touchline_served_cluster STATIC served_cluster.cpp)

@@ -18,3 +18,4 @@ touchline_properties(sponsor_property_test 1000 100 SOURCES sponsor_property_tes
 touchline_properties(pyramid_property_test 500 100 SOURCES pyramid_property_test.cpp LINKS touchline_actors)
 touchline_properties(season_property_test 300 60 SOURCES season_model.cpp season_property_test.cpp LINKS touchline_actors)
 touchline_properties(play_offs_property_test 1000 100 SOURCES play_offs_property_test.cpp LINKS touchline_league)
+touchline_joined(league_property_test season_property_test)

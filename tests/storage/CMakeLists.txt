@@ -19,6 +19,7 @@ touchline_test(storage_test
     write_batch_test.cpp
     writer_test.cpp
   LINKS touchline_storage)
+touchline_joined(storage_test)
 
 touchline_test(storage_damage_test SOURCES damage_test.cpp LINKS touchline_storage)
 

@@ -26,7 +26,7 @@ std::unique_ptr<lmdb_store> open_with_journal(const fs::path& path,
   return value_of(lmdb_store::open(options));
 }
 
-storage_error refusal(const fs::path& path) {
+storage_error refusal_to_open(const fs::path& path) {
   auto options = options_for(path);
   options.journal_bytes = journal_bytes;
   auto store = lmdb_store::open(options);
@@ -207,7 +207,7 @@ BOOST_AUTO_TEST_CASE(damage_before_the_last_record_is_refused) {
       continue;
     copy_files(folder.path(), after.path());
     flip_byte(after.path() / "journal", offset);
-    const auto error = refusal(after.path());
+    const auto error = refusal_to_open(after.path());
     BOOST_TEST((error.code == error_code::damaged), error.text);
     BOOST_TEST(error.text.find("lacks a record before record") != std::string::npos, error.text);
   }
@@ -220,11 +220,11 @@ BOOST_AUTO_TEST_CASE(a_journal_that_is_missing_or_of_another_store_is_refused) {
   open_with_journal(other.path());
   fs::copy_file(other.path() / "journal", folder.path() / "journal",
                 fs::copy_options::overwrite_existing);
-  auto error = refusal(folder.path());
+  auto error = refusal_to_open(folder.path());
   BOOST_TEST((error.code == error_code::damaged));
   BOOST_TEST(error.text.find("is not that of this store") != std::string::npos, error.text);
   fs::remove(folder.path() / "journal");
-  error = refusal(folder.path());
+  error = refusal_to_open(folder.path());
   BOOST_TEST((error.code == error_code::damaged));
   BOOST_TEST(error.text.find("is missing") != std::string::npos, error.text);
 }
@@ -238,7 +238,7 @@ BOOST_AUTO_TEST_CASE(a_journal_that_was_cut_short_is_refused) {
   }
   for (const std::uint64_t bytes : {20'000U, 8'192U, 4'096U, 100U, 0U}) {
     fs::resize_file(folder.path() / "journal", bytes);
-    BOOST_TEST((refusal(folder.path()).code == error_code::damaged));
+    BOOST_TEST((refusal_to_open(folder.path()).code == error_code::damaged));
   }
 }
 
@@ -278,7 +278,7 @@ BOOST_AUTO_TEST_CASE(a_journal_that_begins_behind_the_data_file_is_refused) {
   store.reset();
   fs::copy_file(earlier.path() / "data.mdb", folder.path() / "data.mdb",
                 fs::copy_options::overwrite_existing);
-  const auto error = refusal(folder.path());
+  const auto error = refusal_to_open(folder.path());
   BOOST_TEST((error.code == error_code::damaged));
   BOOST_TEST(error.text.find("begins with record 2 and data.mdb ends with record 0")
                != std::string::npos,
@@ -305,7 +305,7 @@ void write_rounds(const fs::path& path, int rounds) {
 
 /// Goes on without what is missing, once, and is whole from then on.
 void check_accepted(const fs::path& path, std::uint64_t last, const std::string& what) {
-  const auto error = refusal(path);
+  const auto error = refusal_to_open(path);
   BOOST_TEST((error.code == error_code::damaged), error.text);
   BOOST_TEST(error.text.find(what) != std::string::npos, error.text);
   auto options = options_for(path);
