@@ -58,13 +58,16 @@ function(touchline_busy_tests)
   set_tests_properties(${ARGN} PROPERTIES RESOURCE_LOCK processors COST 90)
 endfunction()
 
-# touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [NEEDS target...] [LABELS ...] [TIMEOUT SECONDS]):
+# touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [BATCH N] [NEEDS target...] [LABELS ...] [TIMEOUT SECONDS]):
 # one executable of many tests. Each of TESTS is a source NAME.cpp, a CTest test and a target of the name PREFIX + NAME. Nine of
-# them are compiled at a time, because most of a test's time goes to the headers that all of them include. What the program needs
+# them, or N, are compiled at a time, because most of a test's time goes to the headers that all of them include. What the program needs
 # when it runs stands under NEEDS.
 function(touchline_tests program)
-  cmake_parse_arguments(test "" "TIMEOUT;PREFIX" "TESTS;SOURCES;LINKS;LABELS;NEEDS" ${ARGN})
+  cmake_parse_arguments(test "" "TIMEOUT;PREFIX;BATCH" "TESTS;SOURCES;LINKS;LABELS;NEEDS" ${ARGN})
   set(at_a_time 9)
+  if(test_BATCH)
+    set(at_a_time ${test_BATCH})
+  endif()
   list(LENGTH test_TESTS count)
   set(first 0)
   set(joined)

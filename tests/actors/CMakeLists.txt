@@ -1,5 +1,6 @@
 # The contexts and the runtime's parts on their own: decide and apply, without actors.
-touchline_tests(contexts_tests
+# Two halves, one for each core: whoever adds a message waits for them.
+touchline_tests(contexts_tests BATCH 12
   TESTS calendar_test command_check_test deadline_table_test decided_seasons_test deferred_callers_test fixture_manager_test ledger_test mail_manager_test message_sender_test operations_test outbox_test pyramid_test
     restart_policy_test season_course_test season_decisions_test season_play_offs_test season_rules_test site_test sponsor_manager_test squad_test stats_manager_test
     team_manager_test team_transfers_test transfer_manager_test
