@@ -24,13 +24,6 @@ size_t replicas_on(const real_cluster& cluster, uint32_t node) {
   return out;
 }
 
-bool leads_nothing(const real_cluster& cluster, uint32_t node) {
-  for (uint32_t partition = 0; partition < 4; ++partition)
-    if (cluster.leader(partition) == node)
-      return false;
-  return true;
-}
-
 bool is_known(const real_cluster& cluster, uint32_t node) {
   auto known = cluster.nodes_now()["known"];
   return std::ranges::find(known, json(node)) != known.end();
@@ -126,7 +119,7 @@ BOOST_FIXTURE_TEST_CASE(a_rolling_upgrade_by_drain_loses_no_request, used_cluste
   size_t upgraded = 0;
   for (uint32_t node : {3U, 1U, 2U}) {
     change(cluster, "drain", node);
-    BOOST_TEST(eventually([&] { return leads_nothing(cluster, node); }), last_words(cluster, 3));
+    BOOST_TEST(eventually([&] { return cluster.is_led_without(node); }), last_words(cluster, 3));
     BOOST_TEST(cluster.stop(node) == 0, last_words(cluster, 3));
     cluster.start(node, {}, std::string{TOUCHLINE_BINARY_DIR} + "/touchline_next");
     change(cluster, "undrain", node);

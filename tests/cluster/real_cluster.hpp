@@ -103,8 +103,8 @@ public:
   /// The arguments with what they need to reach the cluster.
   std::vector<std::string> connected(std::vector<std::string> arguments) const;
 
-  // -- looks from within this process, which cost a fifth of a command
-  // -----------------------------
+  // -- looks from within this process
+  // ---------------------------------------------------------------
 
   /// What `nodes --format json` and `partitions --format json` print; null when no node answers.
   nlohmann::json nodes_now() const { return look().nodes; }

@@ -181,7 +181,7 @@ test('every public page fits a phone and a desktop, in light and dark, and is ac
   const pages = {
     table: `${real}/table`,
     round: `${real}/fixtures`,
-    // axe takes ten seconds for a season of 380 matches, whose lines are those of a round.
+    // axe takes seconds for a season of 380 matches, whose lines are those of a round.
     all: `${girls}/fixtures?all=1`,
     match: `${girls}/match/${match}`,
     'match-to-come': `${real}/match/380`,
