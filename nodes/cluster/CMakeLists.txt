@@ -31,6 +31,7 @@ touchline_room(cluster HEADERS actor OPTIMIZED some
     operator_desk.cpp
     operator_gate.cpp
     operator_questions.cpp
+    passed_commands.cpp
     peer_actor.cpp
     peer_outbox.cpp
     program_rights.cpp

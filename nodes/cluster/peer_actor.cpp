@@ -74,7 +74,10 @@ peer_actor::peer_actor(caf::actor_config& config,
 
 caf::behavior peer_actor::make_behavior() {
   set_down_handler([this](const caf::down_msg& down) {
-    end("the connection has ended (" + to_string(down.reason) + ")");
+    if (!passed_.is_receiver(down.source))
+      end("the connection has ended (" + to_string(down.reason) + ")");
+    for (auto& x : passed_.lost_with(down.source))
+      answer_passed(x);
   });
   set_exit_handler([this](caf::exit_msg& exit) {
     if (exit.reason == stalled_exit)
@@ -87,7 +90,7 @@ caf::behavior peer_actor::make_behavior() {
     return caf::delegated<caf::message>{};
   });
   // A partition that ends in the middle of a command leaves its caller an error; the command is
-  // given up in its time, and the connection lives on.
+  // refused for the partition's end, and the connection lives on.
   set_error_handler([](caf::error&) {});
   if (gateway_)
     greet();
@@ -102,10 +105,7 @@ caf::behavior peer_actor::make_behavior() {
               .consensus.push_back({x.partition, x.to, std::move(x.bytes)});
             added();
           },
-          [this](answer& x) {
-            if (who_.node != 0 || view_.take(x, rights_.may_do_all() ? nullptr : &rights_.grant()))
-              answer_out(x);
-          },
+          [this](answer& x) { answer_passed(x); },
           [this](const actors::acknowledgements& x) { acknowledge_out(x); },
           [this](const peer_request& x) { return ask(x); },
           [this](const news_output& x) { tell(x.bytes); },
@@ -213,6 +213,9 @@ void peer_actor::end(const std::string& why, bool is_stalled) {
   gateway_ = nullptr;
   hello_.connection = nullptr;
   remote_ = nullptr;
+  // A partition outlives many programs, and would remember each.
+  for (const auto& receiver : passed_.receivers())
+    demonitor(receiver);
   auto lost = "The connection to " + who_.name() + " was lost: " + why
               + "; whether the command took effect is unknown, send it again under the same id.";
   for (auto& [token, x] : std::exchange(commands_, {}))
@@ -307,6 +310,12 @@ void peer_actor::forward(const caf::message& content) {
 }
 
 /// The answer of a partition of this process to a command of the other end.
+void peer_actor::answer_passed(answer& x) {
+  passed_.answered(x.request);
+  if (who_.node != 0 || view_.take(x, rights_.may_do_all() ? nullptr : &rights_.grant()))
+    answer_out(x);
+}
+
 void peer_actor::answer_out(answer& x) {
   if (!active_)
     return;
@@ -481,6 +490,8 @@ void peer_actor::take_message(wire_message& x) {
                      {OVERLOADED, "Too much waits for this node; send it again a little later."});
     return;
   }
+  if (x.head.from_outside() && passed_.note(x.head, to.address(), now_ms()))
+    monitor(to);
   // Entities are answered with acknowledgements, to their partition.
   auto answer_to = x.head.from_outside() ? caf::actor_cast<caf::strong_actor_ptr>(ctrl()) : nullptr;
   pass_on(to, answer_to, to_caf_message(std::move(x.head), x.number, *body), context());
@@ -580,6 +591,7 @@ void peer_actor::expire() {
     ask_for_rights();
   }
   view_.expire(now);
+  passed_.expire(now);
   std::erase_if(commands_, [&](auto& entry) {
     auto& x = entry.second;
     if (now < x.until_ms)

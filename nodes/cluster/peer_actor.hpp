@@ -11,6 +11,7 @@
 #include "actors/runtime/router.hpp"
 #include "messages/catalogue.hpp"
 #include "nodes/cluster/far_ends.hpp"
+#include "nodes/cluster/passed_commands.hpp"
 #include "nodes/cluster/peer_messages.hpp"
 #include "nodes/cluster/peer_outbox.hpp"
 #include "nodes/cluster/program_rights.hpp"
@@ -114,6 +115,7 @@ private:
 
   void forward(const caf::message& content);
   void refuse(const caf::strong_actor_ptr& to, const header& head, const refusal& why);
+  void answer_passed(answer& x);
   void answer_out(answer& x);
   void acknowledge_out(const actors::acknowledgements& x);
   caf::result<Reply> ask(const peer_request& x);
@@ -177,6 +179,7 @@ private:
   uint64_t last_token_ = 0;
   std::unordered_map<uint64_t, pending_command> commands_;
   std::unordered_map<uint64_t, pending_request> requests_;
+  passed_commands passed_{2 * options_.request_ms};
 
   /// Of the program at the other end; not used for a node.
   program_rights rights_;

@@ -1,0 +1,125 @@
+// One end of a connection, with the test as the other end.
+#include "nodes/cluster/peer_actor.hpp"
+
+#include "actors/runtime/local_messages.hpp"
+#include "messages/teams.hpp"
+#include "nodes/cluster/network.hpp"
+
+#include <boost/test/unit_test.hpp>
+
+#include <caf/actor_system.hpp>
+#include <caf/actor_system_config.hpp>
+#include <caf/scoped_actor.hpp>
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+
+using namespace touchline;
+using namespace touchline::cluster;
+
+namespace {
+
+constexpr uint32_t a_program = 0;
+constexpr uint32_t a_node = 2;
+
+caf::actor_system_config& with_types(caf::actor_system_config& config) {
+  actors::register_message_types();
+  register_cluster_types();
+  return config;
+}
+
+/// The end that was called, in a process with one partition.
+struct called_end {
+  caf::actor_system_config config;
+  caf::actor_system system{with_types(config)};
+  actors::router routes{1};
+  caf::scoped_actor owner{system};
+  caf::scoped_actor other_end{system};
+  caf::actor connection;
+  uint64_t last = 0;
+
+  explicit called_end(uint32_t caller) {
+    auto environment = std::make_shared<peer_environment>();
+    environment->routes = &routes;
+    environment->time = &actors::system_clock();
+    environment->owner = owner;
+    environment->unguarded_ms = actors::system_clock().steady_ms();
+    peer_identity who;
+    who.node = caller;
+    connection = system.spawn<peer_actor>(environment, who, caf::actor{other_end});
+  }
+
+  called_end(const called_end&) = delete;
+  called_end& operator=(const called_end&) = delete;
+
+  ~called_end() {
+    other_end->send_exit(connection, caf::exit_reason::user_shutdown);
+    other_end->wait_for(connection);
+  }
+
+  /// From now on the partition is an actor that ends with its first command.
+  caf::actor lead_with_one_that_ends() {
+    auto partition = system.spawn([](caf::event_based_actor* self) {
+      return caf::behavior{[self](const header&, const TeamUpdate&) { self->quit(); }};
+    });
+    routes.set(0, partition);
+    return partition;
+  }
+
+  /// The next answer that the other end gets after it has sent a command.
+  std::optional<answer> ask(const std::string& id) {
+    TeamUpdate update;
+    update.set_league("probe");
+    update.set_team("rovers");
+    wire_message command{{}, number_of<TeamUpdate>, update.SerializeAsString()};
+    command.head.to = "team-manager/probe";
+    command.head.id = id;
+    command.head.request = ++last;
+    wire_batch batch;
+    batch.number = last;
+    batch.messages.push_back(command);
+    other_end->send(connection, batch);
+    std::optional<answer> out;
+    for (bool is_silent = false; !out && !is_silent;)
+      other_end->receive(
+        [&](const wire_batch& x) {
+          if (!x.answers.empty())
+            out = x.answers.front();
+        },
+        [](wire_receipt) {}, caf::after(std::chrono::seconds{10}) >> [&] { is_silent = true; });
+    return out;
+  }
+
+  void is_told_to_send_again(const std::string& id) {
+    const auto told = ask(id).value_or(answer{});
+    BOOST_TEST(told.id == id);
+    BOOST_TEST(told.request == last);
+    BOOST_TEST(told.code == UNAVAILABLE);
+  }
+};
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(a_command_whose_receiver_ends_is_refused_and_the_connection_lives_on) {
+  for (auto caller : {a_program, a_node}) {
+    called_end x{caller};
+    for (const auto* id : {"first", "second"}) {
+      x.lead_with_one_that_ends();
+      x.is_told_to_send_again(id);
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_command_for_a_receiver_that_has_ended_is_refused) {
+  for (auto caller : {a_program, a_node}) {
+    called_end x{caller};
+    // The routes learn of an end a moment later.
+    auto partition = x.lead_with_one_that_ends();
+    x.owner->send_exit(partition, caf::exit_reason::kill);
+    x.owner->wait_for(partition);
+    x.is_told_to_send_again("first");
+    x.is_told_to_send_again("second");
+  }
+}
