@@ -4,27 +4,12 @@
 #include "actors/runtime/client.hpp"
 #include "bench/bench_node.hpp"
 #include "messages/teams.hpp"
+#include "nodes/telemetry/resident_memory.hpp"
 
-#include <fstream>
 #include <thread>
-
-#include <malloc.h>
 
 using namespace touchline;
 using namespace touchline::bench;
-
-namespace {
-
-/// A figure of /proc/self/status, in MiB.
-double status_mib(const std::string& name) {
-  std::ifstream in{"/proc/self/status"};
-  for (std::string line; std::getline(in, line);)
-    if (line.starts_with(name + ':'))
-      return std::strtod(line.c_str() + name.size() + 1, nullptr) / 1024;
-  return 0;
-}
-
-} // namespace
 
 int main(int argc, char** argv) {
   auto teams = argc > 1 ? std::atoi(argv[1]) : 100'000;
@@ -44,7 +29,7 @@ int main(int argc, char** argv) {
   client.finish();
   auto settled = node->runtime().settle(120'000);
   auto seconds = seconds_since(begin);
-  auto busy = status_mib("VmRSS");
+  auto busy = nodes::resident_mib();
   for (int i = 0; i < 600 && node->runtime().active_entities() > 0; ++i) {
     node->runtime().passivate_all();
     std::this_thread::sleep_for(std::chrono::milliseconds{50});
@@ -53,11 +38,11 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "%d teams were refused, or the node did not come to rest\n", failed);
     return 1;
   }
-  malloc_trim(0);
-  auto idle = status_mib("VmRSS");
+  nodes::release_free_memory();
+  auto idle = nodes::resident_mib();
   std::printf("%d teams created in %.1f s; resident: %.0f MiB at the end of it, %.0f MiB idle "
               "(%.0f anonymous)\n",
-              teams, seconds, busy, idle, status_mib("RssAnon"));
+              teams, seconds, busy, idle, nodes::anonymous_mib());
   std::printf("{\"teams\":%d,\"seconds\":%.2f,\"busy_mib\":%.1f,\"idle_mib\":%.1f}\n", teams,
               seconds, busy, idle);
 }

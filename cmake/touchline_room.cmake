@@ -35,16 +35,22 @@ if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
   target_compile_options(touchline_warnings INTERFACE -Werror)
 endif()
 
-# touchline_optimized(TARGET EFFORT): how much Clang inlines at -O2, which is where much of its time goes. Unlike -Os, this
-# needs no precompiled headers of its own.
+# touchline_optimized(TARGET EFFORT): how hard Clang optimizes, which is half of its time. Unlike -Os, none of these needs
+# precompiled headers of its own.
 #
-#   most   as it likes: for loops over numbers and bytes, and for what every command passes
-#   some   as much as at -Os
+#   most     -O2: for loops over numbers and bytes, and for what every command passes
+#   some     -O2, but inlining as much as at -Os
+#   little   the same at -O1: for what mostly waits for people, files and sockets
 #
 # Less than that slows everything: of a template that many sources have, the linker takes the first.
 function(touchline_optimized target effort)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND effort STREQUAL some)
-    target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=50")
+  if(NOT CMAKE_CXX_COMPILER_ID STREQUAL Clang OR effort STREQUAL most)
+    return()
+  endif()
+  target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=50")
+  # Later versions refuse headers that were precompiled at another level.
+  if(effort STREQUAL little AND CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
 endfunction()
 

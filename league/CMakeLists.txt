@@ -1,5 +1,5 @@
 # The rules of football, pure: no CAF, no LMDB, no I/O, no clock.
-touchline_room(league HEADERS standard OPTIMIZED some
+touchline_room(league HEADERS standard OPTIMIZED little
   SOURCES
     file_text.cpp
     located_json.cpp

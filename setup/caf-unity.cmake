@@ -6,3 +6,5 @@ cmake_language(DEFER CALL set_source_files_properties
 cmake_language(DEFER CALL set_source_files_properties
   ${CMAKE_SOURCE_DIR}/libcaf_io/src/io/network/native_socket.cpp
   TARGET_DIRECTORY libcaf_io PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# It is built after the core, and would leave a processor idle as one batch.
+cmake_language(DEFER CALL set_target_properties libcaf_io PROPERTIES UNITY_BUILD_BATCH_SIZE 16)

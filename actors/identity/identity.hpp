@@ -7,6 +7,7 @@
 #pragma once
 
 #include "actors/identity/identity.pb.h"
+#include "actors/identity/password_costs.hpp"
 #include "actors/runtime/decision.hpp"
 #include "messages/accounts.hpp"
 #include "messages/mail.hpp"
@@ -14,21 +15,6 @@
 #include "messages/transfers.hpp"
 
 namespace touchline::actors {
-
-/// Bytes of a proof: what Argon2id makes of a password.
-inline constexpr size_t proof_bytes = 32;
-/// Bytes of a salt, as Argon2id takes it.
-inline constexpr size_t salt_bytes = 16;
-/// Bounds of the costs of a password, so that no message makes its reader run out of memory or
-/// time. The smallest ones are libsodium's.
-inline constexpr uint64_t min_password_memory = 8'192;
-inline constexpr uint64_t max_password_memory = uint64_t{256} << 20;
-inline constexpr uint64_t min_password_operations = 1;
-inline constexpr uint64_t max_password_operations = 8;
-/// What a password costs when nobody says anything else: RFC 9106, section 4, second recommended
-/// option, but for the four lanes, of which libsodium has one.
-inline constexpr uint64_t default_password_memory = uint64_t{64} << 20;
-inline constexpr uint64_t default_password_operations = 3;
 
 /// A token's id in hexadecimal digits: 16 random bytes.
 inline constexpr size_t token_id_digits = 32;

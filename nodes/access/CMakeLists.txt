@@ -1,5 +1,5 @@
 # nodes/access/: the way from a program to a league, in this process or in a cluster elsewhere.
-touchline_room(access HEADERS actor OPTIMIZED some
+touchline_room(access HEADERS actor OPTIMIZED little
   SOURCES
     beside_access.cpp
     cluster_questions.cpp

@@ -1,7 +1,7 @@
 # nodes/backup/: backups, and leagues that are made of them, or of what is left of a cluster.
 touchline_protos(backup_protos nodes/backup backup)
 
-touchline_room(backup HEADERS actor OPTIMIZED some BATCH 18
+touchline_room(backup HEADERS actor OPTIMIZED little BATCH 18
   SOURCES
     backup_check.cpp
     backup_configuration.cpp

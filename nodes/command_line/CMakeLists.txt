@@ -1,5 +1,5 @@
 # nodes/command_line/: the program: its options, and one file for each family of commands.
-touchline_room(command_line HEADERS actor OPTIMIZED some BATCH 18
+touchline_room(command_line HEADERS actor OPTIMIZED little BATCH 18
   SOURCES
     account_command_line.cpp
     account_commands.cpp

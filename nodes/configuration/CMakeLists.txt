@@ -1,5 +1,5 @@
 # nodes/configuration/: what a file or an option can set.
-touchline_room(configuration HEADERS actor OPTIMIZED some
+touchline_room(configuration HEADERS actor OPTIMIZED little
   SOURCES
     cluster_configuration.cpp
     configuration.cpp

@@ -1,5 +1,5 @@
 # nodes/forecasts/: how seasons will end: what forecasts are made of, who makes them in a node, and how they are shown.
-touchline_room(forecasts HEADERS actor OPTIMIZED some
+touchline_room(forecasts HEADERS actor OPTIMIZED little
   SOURCES
     forecast_answer.cpp
     forecast_desk.cpp

@@ -31,7 +31,7 @@ add_custom_command(
   DEPENDS field_texts_generator ${proto_files}
   COMMENT "The catalogue's fields in words" VERBATIM)
 
-touchline_room(front HEADERS actor OPTIMIZED some
+touchline_room(front HEADERS actor OPTIMIZED little
   SOURCES
     account_list.cpp
     answer_schemas.cpp

@@ -1,5 +1,6 @@
 #include "nodes/front/credentials.hpp"
 
+#include "actors/identity/identity.hpp"
 #include "messages/accounts.hpp"
 #include "messages/text.hpp"
 #include "nodes/front/message_body.hpp"

@@ -1,5 +1,5 @@
 # nodes/mail/: letters to people, written and handed to a mail server.
-touchline_room(mail HEADERS actor OPTIMIZED some
+touchline_room(mail HEADERS actor OPTIMIZED little
   SOURCES
     header_text.cpp
     letter.cpp

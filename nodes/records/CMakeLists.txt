@@ -1,5 +1,5 @@
 # nodes/records/: what is stored, read back: records, flows, states, and whether it all adds up.
-touchline_room(records HEADERS actor OPTIMIZED some
+touchline_room(records HEADERS actor OPTIMIZED little
   SOURCES
     audit.cpp
     flow_json.cpp

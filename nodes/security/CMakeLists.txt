@@ -1,5 +1,5 @@
 # nodes/security/: accounts, passwords, tokens, certificates.
-touchline_room(security HEADERS actor OPTIMIZED some
+touchline_room(security HEADERS actor OPTIMIZED little
   SOURCES
     account_roles.cpp
     authentication.cpp

@@ -1,5 +1,6 @@
 #include "nodes/security/authentication.hpp"
 
+#include "actors/identity/identity.hpp"
 #include "messages/account_name.hpp"
 #include "nodes/security/base64.hpp"
 

@@ -1,5 +1,6 @@
 #include "nodes/security/password.hpp"
 
+#include "actors/identity/identity.hpp"
 #include "messages/text.hpp"
 
 #include <sodium.h>

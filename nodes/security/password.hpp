@@ -1,12 +1,13 @@
 // What a password may be, and what is sent in its place.
 #pragma once
 
-#include "actors/identity/identity.hpp"
+#include "actors/identity/password_costs.hpp"
 #include "messages/accounts.hpp"
 #include "messages/error.hpp"
 
 #include <tl/expected.hpp>
 
+#include <optional>
 #include <string>
 #include <string_view>
 

@@ -1,5 +1,5 @@
 # nodes/shell/: the terminal program.
-touchline_room(shell HEADERS actor OPTIMIZED some BATCH 20
+touchline_room(shell HEADERS actor OPTIMIZED little BATCH 20
   SOURCES
     action_family.cpp
     actor_family.cpp

@@ -1,5 +1,5 @@
 # nodes/simulation/: whole clusters in one process, with a network, disks and a time that are simulated.
-touchline_room(simulation HEADERS actor OPTIMIZED some
+touchline_room(simulation HEADERS actor OPTIMIZED little
   SOURCES
     cluster_checks.cpp
     league_workload.cpp

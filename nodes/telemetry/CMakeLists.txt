@@ -1,5 +1,5 @@
 # nodes/telemetry/: metrics, traces, and what the process itself costs.
-touchline_room(telemetry HEADERS actor OPTIMIZED some
+touchline_room(telemetry HEADERS actor OPTIMIZED little
   SOURCES
     otlp_json.cpp
     process_limits.cpp

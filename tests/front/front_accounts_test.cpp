@@ -3,6 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/identity/identity.hpp"
 #include "messages/record.pb.h"
 #include "nodes/front/shown_leagues.hpp"
 #include "tests/front/served_node.hpp"
