@@ -611,8 +611,8 @@ void peer_actor::expire() {
     at->second.promise.deliver(failed(UNAVAILABLE, who_.name() + " did not answer in time."));
     at = requests_.erase(at);
   }
-  if (active_)
-    delayed_send(caf::actor{this}, std::chrono::seconds{1}, peer_tick{});
+  // Also before it is active: a handshake may take longer than a tick.
+  delayed_send(caf::actor{this}, std::chrono::seconds{1}, peer_tick{});
 }
 
 // -- what a program may do ------------------------------------------------------------------------

@@ -15,6 +15,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <thread>
 
 using namespace touchline;
 using namespace touchline::cluster;
@@ -122,4 +123,32 @@ BOOST_AUTO_TEST_CASE(a_command_for_a_receiver_that_has_ended_is_refused) {
     x.is_told_to_send_again("first");
     x.is_told_to_send_again("second");
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_question_is_given_up_in_its_time_also_after_a_slow_handshake) {
+  caf::actor_system_config config;
+  caf::actor_system system{with_types(config)};
+  const caf::scoped_actor owner{system};
+  const caf::scoped_actor gateway{system};
+  auto environment = std::make_shared<peer_environment>();
+  environment->time = &actors::system_clock();
+  environment->owner = owner;
+  environment->options.handshake_ms = 60'000;
+  environment->options.request_ms = 1;
+  auto connection = system.spawn<peer_actor>(environment, wire_hello{}, caf::actor{gateway}, "");
+  gateway->receive([&](const wire_hello&) {
+    // Longer than a tick of the connection.
+    std::this_thread::sleep_for(std::chrono::milliseconds{1'200});
+    wire_welcome out;
+    out.node = a_node;
+    out.connection = gateway;
+    return out;
+  });
+  owner->receive([](const peer_up&) {});
+  std::string text;
+  owner->request(connection, std::chrono::seconds{10}, peer_request{})
+    .receive([&](const Reply& x) { text = x.text(); }, [](const caf::error&) {});
+  BOOST_TEST(text == "node 2 did not answer in time.");
+  owner->send_exit(connection, caf::exit_reason::user_shutdown);
+  owner->wait_for(connection);
 }
