@@ -54,7 +54,7 @@ replica_actor::replica_actor(caf::actor_config& config,
 caf::behavior replica_actor::make_behavior() {
   load();
   show_gauges();
-  delayed_send(caf::actor{this}, std::chrono::milliseconds{options_.upkeep_ms}, upkeep_tick{});
+  plan_upkeep();
   return {[this](proposal& x) { take_proposal(x); },
           [this](propose_now) {
             proposes_soon_ = false;
@@ -63,7 +63,10 @@ caf::behavior replica_actor::make_behavior() {
           [this](const consensus_input& x) { receive(x.bytes); },
           [this](const written_notice& x) { written(x); },
           [this](replica_tick x) { tick(x.number); },
-          [this](upkeep_tick) { upkeep(); },
+          [this](upkeep_tick) {
+            upkeep();
+            plan_upkeep();
+          },
           [this](try_again) { restart("the disk may have room again"); },
           [this](const disk_failure& x) {
             if (!disk_failed_)
@@ -114,6 +117,8 @@ void replica_actor::load() {
   awaited_ = 0;
   waits_since_ms_ = 0;
   log_.reset(state->stored.first_index, state->entry_bytes);
+  if (state->stored.hard.term <= 1)
+    new_until_ms_ = environment_->time->steady_ms() + options_.balance_ms;
   clean_up(*state);
   if (state->install) {
     transfer_.resume(*state->install);
@@ -827,8 +832,15 @@ void replica_actor::wait_for_content(caf::response_promise promise) {
 
 // -- members --------------------------------------------------------------------------------------
 
+/// A new member takes three steps, most of which are done after one round trip. One that takes
+/// longer is looked after at the usual pace.
+void replica_actor::plan_upkeep() {
+  const auto is_hurried = environment_->time->steady_ms() < hurried_until_ms_;
+  const auto pause_ms = is_hurried ? options_.step_ms : options_.upkeep_ms;
+  delayed_send(caf::actor{this}, std::chrono::milliseconds{pause_ms}, upkeep_tick{});
+}
+
 void replica_actor::upkeep() {
-  delayed_send(caf::actor{this}, std::chrono::milliseconds{options_.upkeep_ms}, upkeep_tick{});
   show_gauges();
   flush_backlog();
   if (transfer_.is_fetching())
@@ -883,8 +895,10 @@ void replica_actor::reconcile() {
     case member_move::wait:
       break;
     case member_move::change:
-      if (auto changed = core_->change(std::move(step.members), now()))
+      if (auto changed = core_->change(std::move(step.members), now())) {
+        hurried_until_ms_ = environment_->time->steady_ms() + options_.upkeep_ms;
         perform(std::move(*changed));
+      }
       break;
     case member_move::catch_up:
       perform(core_->catch_up(step.server, now()));
@@ -919,7 +933,8 @@ void replica_actor::prefer_leader() {
     preferred_seen_ms_ = time;
     return;
   }
-  if (time - preferred_seen_ms_ < options_.balance_ms)
+  // In a new cluster nobody has come back, and could be gone again in a moment.
+  if (time >= new_until_ms_ && time - preferred_seen_ms_ < options_.balance_ms)
     return;
   preferred_seen_ms_ = time;
   hand_leadership(consensus::node_of(preferred));

@@ -185,6 +185,7 @@ private:
 
   // -- members ------------------------------------------------------------------------------------
 
+  void plan_upkeep();
   void upkeep();
   void show_gauges(bool is_gone = false) const;
   void watch_members();
@@ -259,7 +260,11 @@ private:
   std::vector<waiting_reader> readers_;
 
   std::vector<consensus::server_id> wanted_;
+  /// Until then the next step towards them is expected at any moment.
+  int64_t hurried_until_ms_ = 0;
   int64_t preferred_seen_ms_ = 0;
+  /// Of a replica that began without having seen an election.
+  int64_t new_until_ms_ = 0;
   lag_watch lag_;
 };
 

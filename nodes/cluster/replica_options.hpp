@@ -46,6 +46,8 @@ struct replica_options {
   int64_t lost_source_ms = 5'000;
   /// How often members, leadership and the length of the log are looked after.
   int64_t upkeep_ms = 200;
+  /// The same just after the members have changed.
+  int64_t step_ms = 20;
   /// After a leader's death the voters stand for election one after another, so far apart.
   int64_t stagger_ms = 30;
   /// Between two attempts to write on a full disk.

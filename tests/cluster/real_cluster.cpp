@@ -135,10 +135,11 @@ void real_cluster::start(uint32_t node, std::vector<std::string> more,
 }
 
 void real_cluster::start_all() {
+  const auto is_new = processes_.empty() && !std::filesystem::exists(data_directory(1));
   for (uint32_t i = 1; i <= shape_.nodes; ++i)
     if (!is_running(i))
       start(i);
-  require_healthy();
+  require_caught_up(running(), "commit_index", is_new);
 }
 
 void real_cluster::send(uint32_t node, int signal) const {
@@ -235,8 +236,14 @@ real_cluster::sight real_cluster::look() const {
   if (!access)
     return {};
   const auto found = nodes::read_statuses(**access);
-  return {nodes::nodes_json(found, nodes::read_known_nodes(**access)),
-          nodes::partitions_json(nodes::replicas_of(found))};
+  sight out{nodes::nodes_json(found, nodes::read_known_nodes(**access)),
+            nodes::partitions_json(nodes::replicas_of(found))};
+  const auto map = nodes::read_map(**access);
+  out.is_led_as_placed
+    = map && std::ranges::equal(out.partitions, map->placement(), [](auto& x, auto& placed) {
+        return x["leader"] == placed.node(0);
+      });
+  return out;
 }
 
 namespace {
@@ -289,11 +296,14 @@ bool are_together(const json& found, const std::vector<uint32_t>& wanted) {
 
 } // namespace
 
-void real_cluster::require_caught_up(const std::vector<uint32_t>& nodes, const char* index) const {
+void real_cluster::require_caught_up(const std::vector<uint32_t>& nodes, const char* index,
+                                     bool is_placed) const {
   commit_indexes commits;
   const auto is_healthy = [&] {
     const auto now = look();
     if (!are_together(now.nodes, nodes) || now.partitions.size() != shape_.partitions)
+      return false;
+    if (is_placed && !now.is_led_as_placed)
       return false;
     const auto replicas = std::min<size_t>(shape_.replicas, now.nodes["known"].size());
     return std::ranges::all_of(

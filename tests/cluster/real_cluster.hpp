@@ -70,7 +70,8 @@ public:
 
   void start(uint32_t node, std::vector<std::string> more = {},
              const std::string& executable = program);
-  /// Starts all nodes and waits until they serve.
+  /// Starts all nodes and waits until they serve. In a new cluster no leader changes from then on
+  /// by itself.
   void start_all();
   bool is_running(uint32_t node) const { return processes_.contains(node); }
   void send(uint32_t node, int signal) const;
@@ -129,11 +130,14 @@ private:
   struct sight {
     nlohmann::json nodes;
     nlohmann::json partitions;
+    /// Each partition has the leader that the map prefers.
+    bool is_led_as_placed = false;
   };
 
   sight look() const;
   /// `index` is the field of a replica that has to reach what was committed.
-  void require_caught_up(const std::vector<uint32_t>& nodes, const char* index) const;
+  void require_caught_up(const std::vector<uint32_t>& nodes, const char* index,
+                         bool is_placed = false) const;
   std::vector<uint32_t> running() const;
   void write_configuration();
 

@@ -444,3 +444,21 @@ BOOST_AUTO_TEST_CASE(a_partition_that_begins_anew_on_its_leader_loses_nothing) {
   }
   x.finish();
 }
+
+BOOST_AUTO_TEST_CASE(a_new_member_does_not_wait_for_the_upkeep_at_each_of_its_steps) {
+  const auto virtual_time_to_join = [](int64_t step_ms) {
+    cluster_options options;
+    options.replica.step_ms = step_ms;
+    played_cluster x{options};
+    BOOST_TEST_REQUIRE(x.cluster.run_until([&] { return x.cluster.is_whole(); }, 10 * second));
+    x.cluster.crash(3);
+    x.cluster.run_for(2 * second);
+    const auto began_us = x.cluster.now_us();
+    x.cluster.begin_anew(3);
+    BOOST_TEST_REQUIRE(x.cluster.run_until([&] { return x.cluster.is_whole(); }, 10 * second));
+    return x.cluster.now_us() - began_us;
+  };
+  const cluster::replica_options usual;
+  BOOST_TEST(virtual_time_to_join(usual.step_ms) + usual.upkeep_ms * millisecond
+             < virtual_time_to_join(usual.upkeep_ms));
+}
