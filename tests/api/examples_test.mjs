@@ -10,10 +10,10 @@ import {
   symlinkSync,
   writeFileSync
 } from 'node:fs';
-import { createServer } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
+import { freePorts } from '../free_ports.mjs';
 
 const source = process.env.TOUCHLINE_SOURCE_DIR;
 const mark = '=== example';
@@ -44,21 +44,10 @@ function isAsWritten(output, printed) {
   return new RegExp(`^${escaped.replaceAll('…', '[^]*')}$`).test(printed);
 }
 
-/** Whether nobody listens on a port of loopback. */
-const isFree = port =>
-  new Promise(done => {
-    const server = createServer();
-    server.once('error', () => done(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => done(true)));
-  });
-
-/** The first digits of ports of which the ten that begin with them are free. */
+/** The first digits of ten ports that it takes. They are as long as those that are written. */
 async function freeDecade() {
-  for (;;) {
-    const decade = 200 + Math.floor(Math.random() * 800);
-    const free = await Promise.all([...Array(10).keys()].map(x => isFree(10 * decade + x)));
-    if (free.every(x => x)) return String(decade);
-  }
+  const [first] = await freePorts(10, 0, { from: 2000, to: 10000 });
+  return String(first / 10);
 }
 
 // Ports that are written, by their first digits, and those that stand for them.

@@ -39,7 +39,7 @@ uint16_t free_prefix() {
     auto prefix = first + (::getpid() + i) % range;
     bool all = true;
     for (int digit = 0; all && digit < ports; ++digit)
-      all = is_free(INADDR_LOOPBACK, static_cast<uint16_t>(prefix * ports + digit));
+      all = take_port(static_cast<uint16_t>(prefix * ports + digit));
     if (all)
       return static_cast<uint16_t>(prefix);
   }

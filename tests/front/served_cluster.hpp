@@ -11,7 +11,7 @@
 
 namespace touchline::testing {
 
-/// All digits but the last of ten ports that are free. The id of a node is the last digit of its
+/// All digits but the last of ten ports that it takes. The id of a node is the last digit of its
 /// front's port; the test may have 0 and those behind the last node.
 uint16_t free_prefix();
 

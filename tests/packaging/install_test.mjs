@@ -4,7 +4,8 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
-import { eventually, freePorts } from '../page/real_cluster.mjs';
+import { freePorts } from '../free_ports.mjs';
+import { eventually } from '../page/real_cluster.mjs';
 import { Installed } from './installed.mjs';
 
 const source = process.env.TOUCHLINE_SOURCE_DIR;

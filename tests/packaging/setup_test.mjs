@@ -6,7 +6,8 @@ import https from 'node:https';
 import os from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
-import { eventually, freePorts } from '../page/real_cluster.mjs';
+import { freePorts } from '../free_ports.mjs';
+import { eventually } from '../page/real_cluster.mjs';
 
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
 const season = path.join(process.env.TOUCHLINE_SOURCE_DIR, 'data/2022-23/en.1.json');

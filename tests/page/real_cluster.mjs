@@ -1,28 +1,11 @@
 // A cluster of real processes with fronts, and the program's commands against it.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
+import { freePorts } from '../free_ports.mjs';
 
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
-
-const canListen = port =>
-  new Promise(done => {
-    const server = createServer();
-    server.once('error', () => done(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => done(true)));
-  });
-
-/** Ports in a row that end with `last`, `last` + 1, …, below those of outgoing connections. */
-export async function freePorts(count, last, taken = []) {
-  for (let at = 13000 + (process.pid % 1500) * 10; at < 31000; at += 10) {
-    const ports = Array.from({ length: count }, (_, i) => at + last + i);
-    const free = await Promise.all(ports.map(canListen));
-    if (free.every(Boolean) && !ports.some(x => taken.includes(x))) return ports;
-  }
-  throw new Error('no ports are free');
-}
 
 export const pause = ms => new Promise(done => setTimeout(done, ms));
 
@@ -51,7 +34,7 @@ export class RealCluster {
   async start(count) {
     this.ports = await freePorts(count, 0);
     // A front's port is a prefix and the id of its node.
-    this.fronts = await freePorts(count, 1, this.ports);
+    this.fronts = await freePorts(count, 1);
     const prefix = (this.fronts[0] - 1) / 10;
     const nodes = this.ports.map(
       (port, i) => `    {

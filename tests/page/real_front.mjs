@@ -3,7 +3,8 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { eventually, freePorts, pause } from './real_cluster.mjs';
+import { freePorts } from '../free_ports.mjs';
+import { eventually, pause } from './real_cluster.mjs';
 
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
 
