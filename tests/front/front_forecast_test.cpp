@@ -139,7 +139,7 @@ BOOST_FIXTURE_TEST_CASE(a_question_is_refused_in_a_sentence_when_it_is_wrong_or_
   for (size_t seed = 0; seed < 2 * nodes::max_waiting_forecasts; ++seed) {
     askers.push_back(std::make_unique<http_client>(port(1)));
     BOOST_TEST_REQUIRE(askers.back()->send(
-      std::string{"GET "} + season + "/forecast?seed=" + std::to_string(seed)
+      std::string{"GET "} + season + "/forecast?runs=2000&seed=" + std::to_string(seed)
       + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + token + "\r\n\r\n"));
   }
   BOOST_TEST(eventually([&] { return metric("touchline_refused_forecasts_total") > 0; }));
