@@ -83,7 +83,7 @@ add_library(touchline_contexts OBJECT
 target_link_libraries(touchline_contexts PRIVATE touchline_messages touchline_league touchline_context_protos PkgConfig::sodium
   touchline_warnings)
 touchline_precompiled(touchline_contexts protobuf)
-touchline_optimized(touchline_contexts some)
+touchline_optimized(touchline_contexts little)
 target_sources(touchline_actors PRIVATE $<TARGET_OBJECTS:touchline_contexts>)
 set_target_properties(touchline_contexts PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 get_target_property(context_sources touchline_contexts SOURCES)

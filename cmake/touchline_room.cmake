@@ -40,7 +40,7 @@ endif()
 #
 #   most     -O2: for loops over numbers and bytes, and for what every command passes
 #   some     -O2, but inlining as much as at -Os
-#   little   the same at -O1: for what mostly waits for people, files and sockets
+#   little   the same at -O1: for what has little share in the time of a command
 #
 # Less than that slows everything: of a template that many sources have, the linker takes the first.
 function(touchline_optimized target effort)

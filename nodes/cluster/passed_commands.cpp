@@ -1,5 +1,7 @@
 #include "nodes/cluster/passed_commands.hpp"
 
+#include "nodes/cluster/failed_reply.hpp"
+
 #include <algorithm>
 
 namespace touchline::cluster {

@@ -1,5 +1,5 @@
 # nodes/seasons/: plays seasons and pyramids, and shows their tables.
-touchline_room(seasons HEADERS actor OPTIMIZED little
+touchline_room(seasons HEADERS actor OPTIMIZED little BATCH 25
   SOURCES
     drawn_result.cpp
     outcome_check.cpp
