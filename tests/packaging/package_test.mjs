@@ -13,12 +13,11 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 const missing = ['dpkg-deb', 'dpkg-shlibdeps', 'file'].find(x => spawnSync(x, ['--version']).error);
 
 /** Makes the package, quickly, and returns where it is. */
-function made(name, ...settings) {
+function made(name) {
   const out = path.join(folder, name);
   mkdirSync(out);
   const words = ['--config', path.join(build, 'CPackConfig.cmake'), '-B', out];
-  for (const x of ['CPACK_DEBIAN_COMPRESSION_TYPE=none', ...settings]) words.push('-D', x);
-  execFileSync('cpack', words, {
+  execFileSync('cpack', [...words, '-D', 'CPACK_DEBIAN_COMPRESSION_TYPE=none'], {
     encoding: 'utf8',
     env: { ...process.env, SOURCE_DATE_EPOCH: '1700000000' }
   });
@@ -70,7 +69,5 @@ test('the package has what a Debian package has', { skip: missing && `no ${missi
   });
   assert.doesNotMatch(sections, /\.debug_|\.symtab/);
 
-  // To find what the program needs takes nearly all of the time, and is dpkg's work.
-  const known = ['CPACK_DEBIAN_PACKAGE_SHLIBDEPS=OFF', `CPACK_DEBIAN_PACKAGE_DEPENDS=${needed.trim()}`];
-  assert.ok(readFileSync(file).equals(readFileSync(made('second', ...known))), 'the same bytes again');
+  assert.ok(readFileSync(file).equals(readFileSync(made('second'))), 'the same bytes again');
 });
