@@ -74,8 +74,10 @@ peer_actor::peer_actor(caf::actor_config& config,
 
 caf::behavior peer_actor::make_behavior() {
   set_down_handler([this](const caf::down_msg& down) {
-    if (!passed_.is_receiver(down.source))
+    if (!passed_.is_receiver(down.source)) {
       end("the connection has ended (" + to_string(down.reason) + ")");
+      return;
+    }
     for (auto& x : passed_.lost_with(down.source))
       answer_passed(x);
   });

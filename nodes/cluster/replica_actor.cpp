@@ -933,7 +933,7 @@ void replica_actor::prefer_leader() {
     preferred_seen_ms_ = time;
     return;
   }
-  // In a new cluster nobody has come back, and could be gone again in a moment.
+  // The wait is for a node that has come back and may go again; a new cluster has none.
   if (time >= new_until_ms_ && time - preferred_seen_ms_ < options_.balance_ms)
     return;
   preferred_seen_ms_ = time;
