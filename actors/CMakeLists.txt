@@ -28,6 +28,7 @@ touchline_room(actors HEADERS actor OPTIMIZED most BATCH 24
     runtime/partition_actor.cpp
     runtime/partition_inspection.cpp
     runtime/restart_policy.cpp
+    runtime/revision_gate.cpp
     runtime/runtime.cpp
     runtime/runtime_metrics.cpp
     runtime/span.cpp

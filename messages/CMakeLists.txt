@@ -28,12 +28,12 @@ touchline_room(messages HEADERS protobuf OPTIMIZED most
     codec.cpp
     disclosure.cpp
     error.cpp
-    first_release.cpp
     header.cpp
     mail_address.cpp
     people.cpp
     permissions.cpp
     redact.cpp
+    revision.cpp
     text.cpp
     trace_context.cpp
   ALONE

@@ -70,9 +70,12 @@ struct header {
   /// Who began the flow. Between processes it travels beside the body
   /// (nodes/cluster/wire_origin.hpp): what `inspect` has is the protocol and does not change.
   origin by;
-  /// An upgrade is not finished: the decision has to be one that the previous release can go on
-  /// with. Set by the entity that handles the message; neither sent nor stored.
-  bool is_upgrading = false;
+  /// The revision that the cluster uses while an upgrade is not finished (messages/revision.hpp).
+  /// Set by the entity that handles the message; neither sent nor stored.
+  uint32_t revision = UINT32_MAX;
+
+  /// Whether a decision may record and send what was added in revision `added`.
+  bool allows(uint32_t added) const noexcept { return added <= revision; }
 
   bool from_outside() const noexcept { return from.empty(); }
 

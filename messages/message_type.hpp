@@ -8,6 +8,7 @@
 #include <caf/type_id.hpp>
 
 #include <cstdint>
+#include <limits>
 
 namespace touchline {
 
@@ -22,13 +23,20 @@ struct message_number;
 template <class Message>
 inline constexpr uint32_t number_of = message_number<Message>::value;
 
-/// The CAF type id of a message is this plus its number.
-inline constexpr caf::type_id_t before_first_message_id = caf::first_custom_type_id + 99;
+/// The CAF type id of a message is this plus its number. All other type ids are lower
+/// (type_id_block.hpp). These ids stay within a process: the wire and the store carry the number.
+inline constexpr caf::type_id_t before_first_message_id = caf::first_custom_type_id + 999;
+
+/// The highest number that CAF's 16-bit type ids leave for a message.
+inline constexpr uint32_t max_message_number
+  = std::numeric_limits<caf::type_id_t>::max() - 1 - before_first_message_id;
 
 } // namespace touchline
 
 /// Gives a message its number and its CAF type id, which CAF's own macros could only count out.
 #define TOUCHLINE_MESSAGE(name, number)                                                            \
+  static_assert((number) <= touchline::max_message_number,                                         \
+                "The number of " #name " is too high.");                                           \
   template <>                                                                                      \
   struct touchline::message_number<touchline::name> {                                              \
     static constexpr uint32_t value = number;                                                      \

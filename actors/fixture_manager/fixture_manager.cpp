@@ -7,7 +7,7 @@
 #include "actors/season_rules.hpp"
 #include "league/fixture_list.hpp"
 #include "messages/catalogue.hpp"
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 #include "messages/text.hpp"
 #include "messages/values.hpp"
 
@@ -289,7 +289,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGenera
   auto message = asked;
   if (message.rules().rule_set().empty())
     message.mutable_rules()->set_rule_set("standard");
-  if (head.is_upgrading && message.rules().rule_set() == "standard")
+  if (!head.allows(2) && message.rules().rule_set() == "standard")
     return tl::unexpected{needs_finished_upgrade("the standard rules")};
   number_fixtures(*message.mutable_fixtures());
   if (auto wrong = check_season(message))

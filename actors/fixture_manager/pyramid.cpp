@@ -1,7 +1,7 @@
 #include "actors/fixture_manager/pyramid.hpp"
 
 #include "actors/fixture_manager/pyramid_plan.hpp"
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 #include "messages/values.hpp"
 
 #include <algorithm>
@@ -302,7 +302,7 @@ decided<event> pyramid::decide(const state& now, const PyramidCreate& message, c
   }
   if (auto wrong = check_pyramid(message))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (head.is_upgrading && message.rule_set() == "standard")
+  if (!head.allows(2) && message.rule_set() == "standard")
     return tl::unexpected{needs_finished_upgrade("the standard rules")};
   event fact;
   *fact.mutable_created() = message;
@@ -351,7 +351,7 @@ decided<event> pyramid::decide(const state& now, const SponsorDistribute& messag
   result.record(tier_completed(*tier, message));
   apply(next, result.events.back());
   // The previous release cannot be asked, and no final table changes while it may lead.
-  if (head.is_upgrading && is_completed(next))
+  if (!head.allows(2) && is_completed(next))
     return end_season(std::move(next), std::move(result));
   if (!is_completed(now) && is_completed(next))
     for (int i = 0; i < next.tiers_size(); ++i)

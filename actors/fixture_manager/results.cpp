@@ -6,7 +6,7 @@
 #include "actors/match_name.hpp"
 #include "actors/scorers.hpp"
 #include "actors/season_rules.hpp"
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 #include "messages/text.hpp"
 
 #include <algorithm>
@@ -230,7 +230,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultCorrect& me
     return decision<event>{};
   if (auto changed = check_seen(fixture, message))
     return tl::unexpected{*changed};
-  if (head.is_upgrading && now.completed())
+  if (!head.allows(2) && now.completed())
     return tl::unexpected{needs_finished_upgrade("corrections after the end of a season")};
   return take_result(now, message, fixture, message.goals().empty() && !message.without_goals());
 }

@@ -2,11 +2,12 @@
 
 #include "actors/runtime/command_check.hpp"
 #include "actors/runtime/local_messages.hpp"
+#include "actors/runtime/revision_gate.hpp"
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/catalogue.hpp"
 #include "messages/codec.hpp"
-#include "messages/first_release.hpp"
 #include "messages/redact.hpp"
+#include "messages/revision.hpp"
 
 #include <caf/send.hpp>
 
@@ -68,24 +69,6 @@ std::optional<refusal> check_letter(const storage::store& store, const header& h
       || !google::protobuf::util::MessageDifferencer::Equals(*kept, body))
     return refusal{INVALID_ARGUMENT, "This is not the message of the dead letter " + id + '.'};
   return std::nullopt;
-}
-
-/// Refuses a command that the previous release would misread, or not know what follows from it: a
-/// fixture list that is posted again moves matches.
-tl::expected<encoded_decision, refusal> decide_while_upgrading(
-  entity& x, header head, uint32_t number, const google::protobuf::Message& body) {
-  head.is_upgrading = true;
-  const auto& info = *catalogue_data::find(number);
-  if (!head.from_outside() || info.mode == message_mode::read)
-    return x.decide(head, number, body);
-  if (auto unknown = unknown_to_first_release(number, body); !unknown.empty())
-    return tl::unexpected{needs_finished_upgrade(unknown)};
-  auto decided = x.decide(head, number, body);
-  if (decided)
-    for (auto& message : decided->messages)
-      if (message.number > messages_of_first_release)
-        return tl::unexpected{needs_finished_upgrade("what this " + info.name + " would change")};
-  return decided;
 }
 
 } // namespace
@@ -231,8 +214,9 @@ void entity_actor::handle(const header& head, uint32_t number,
   }
   if (environment_->before_decision)
     environment_->before_decision(head, number);
-  auto decided = environment_->routes->is_upgrading()
-                   ? decide_while_upgrading(*entity_, head, number, body)
+  const auto revision = environment_->routes->revision();
+  auto decided = revision < current_revision
+                   ? decide_at_revision(*entity_, revision, head, number, body)
                    : entity_->decide(head, number, body);
   if (!decided && head.from_outside() && head.dead_letter.empty())
     respond(outcome_kind::answered, refused(decided.error(), position_));

@@ -1,6 +1,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "messages/codec.hpp"
+#include "messages/type_id_block.hpp"
 
 #include <caf/init_global_meta_objects.hpp>
 
@@ -12,8 +13,7 @@ void register_message_types() {
   static std::once_flag once;
   std::call_once(once, [] {
     caf::core::init_global_meta_objects();
-    caf::init_global_meta_objects<caf::id_block::touchline_protocol>();
-    caf::init_global_meta_objects<caf::id_block::touchline_local>();
+    register_type_id_blocks<caf::id_block::touchline_protocol, caf::id_block::touchline_local>();
     register_catalogue_types();
   });
 }

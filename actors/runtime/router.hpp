@@ -8,6 +8,7 @@
 #include <atomic>
 #include <mutex>
 #include <shared_mutex>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -47,9 +48,22 @@ public:
     exchange(elsewhere_, index, std::move(handle));
   }
 
-  /// Whether a node of the previous release may lead a partition, now or after a way back.
-  bool is_upgrading() const noexcept { return is_upgrading_.load(); }
-  void set_upgrading(bool x) noexcept { is_upgrading_.store(x); }
+  /// The revision that the cluster uses; older than this program's until an upgrade is finished.
+  uint32_t revision() const noexcept { return revision_.load(); }
+  void set_revision(uint32_t x) noexcept { revision_.store(x); }
+
+  /// Why this node is not ready and refuses commands, as a sentence; empty when it takes them.
+  std::string suspension() const {
+    if (!is_suspended_.load())
+      return {};
+    const std::shared_lock guard{mutex_};
+    return suspension_;
+  }
+  void set_suspension(std::string why) {
+    const std::unique_lock guard{mutex_};
+    is_suspended_.store(!why.empty());
+    suspension_ = std::move(why);
+  }
 
   /// Grows whenever a handle changes.
   uint64_t version() const noexcept { return version_.load(); }
@@ -70,7 +84,9 @@ private:
   std::vector<caf::actor> handles_;
   std::vector<caf::actor> elsewhere_;
   std::atomic<uint64_t> version_ = 0;
-  std::atomic<bool> is_upgrading_ = false;
+  std::atomic<uint32_t> revision_ = UINT32_MAX;
+  std::atomic<bool> is_suspended_ = false;
+  std::string suspension_;
 };
 
 } // namespace touchline::actors

@@ -89,6 +89,14 @@ std::optional<std::string> check_person(const PersonHide& x) {
   return x.player().empty() ? std::nullopt : check_key("The player's key", x.player());
 }
 
+PeopleRules rules_of(const state& now) {
+  PeopleRules out;
+  out.set_shown(now.look().people());
+  *out.mutable_hidden() = now.hidden();
+  *out.mutable_struck() = now.struck();
+  return out;
+}
+
 } // namespace
 
 decided<event> site::decide(const state& now, const SiteUpdate& message, const header&) {
@@ -147,10 +155,32 @@ decided<event> site::decide(const state& now, const PersonShow& message, const h
 }
 
 decided<event> site::decide(const state& now, const PeopleRulesGet&, const header&) {
-  PeopleRules reply;
-  reply.set_shown(now.look().people());
-  *reply.mutable_hidden() = now.hidden();
-  return decision<event>{}.answer_with(reply);
+  return decision<event>{}.answer_with(rules_of(now));
+}
+
+decided<event> site::decide(const state& now, const TextStrike& message, const header&) {
+  const auto length = count_code_points(message.text());
+  if (!length || *length < min_struck_code_points || *length > max_struck_code_points)
+    return refuse(INVALID_ARGUMENT, "Give the text as it is published, or a part of it: "
+                                      + std::to_string(min_struck_code_points) + " to "
+                                      + std::to_string(max_struck_code_points) + " characters.");
+  const bool is_struck = std::ranges::find(now.struck(), message.text()) != now.struck().end();
+  event fact;
+  if (message.restore()) {
+    if (!is_struck)
+      return refuse(NOT_FOUND, "This text is not struck; person.rules lists those that are.");
+    fact.set_restored(message.text());
+  } else {
+    if (is_struck)
+      return decision<event>{}.answer_with(rules_of(now));
+    if (now.struck_size() >= max_struck_texts)
+      return refuse(CONFLICT, "At most " + std::to_string(max_struck_texts)
+                                + " texts can be struck; restore one of them first.");
+    fact.set_struck(message.text());
+  }
+  auto after = now;
+  apply(after, fact);
+  return std::move(decision<event>{}.answer_with(rules_of(after)).record(std::move(fact)));
 }
 
 void site::apply(state& now, const event& fact) {
@@ -165,6 +195,14 @@ void site::apply(state& now, const event& fact) {
     case event::kShown: {
       auto& all = *now.mutable_hidden();
       all.erase(std::ranges::find(all, fact.shown(), &HiddenPerson::person));
+      break;
+    }
+    case event::kStruck:
+      now.add_struck(fact.struck());
+      break;
+    case event::kRestored: {
+      auto& all = *now.mutable_struck();
+      all.erase(std::remove(all.begin(), all.end(), fact.restored()), all.end());
       break;
     }
     case event::EVENT_NOT_SET:

@@ -12,13 +12,18 @@ namespace touchline::actors {
 /// People of a pyramid who are hidden.
 inline constexpr int max_hidden_people = 1'024;
 
+/// Texts that a pyramid has struck, and the shortest and longest one in Unicode code points.
+inline constexpr int max_struck_texts = 256;
+inline constexpr size_t min_struck_code_points = 3;
+inline constexpr size_t max_struck_code_points = 500;
+
 /// The context "site".
 struct site {
   static constexpr std::string_view kind = "site";
   using state = SiteState;
   using event = SiteEvent;
-  using messages
-    = message_list<SiteUpdate, SiteGet, CrestGet, PersonHide, PersonShow, PeopleRulesGet>;
+  using messages = message_list<SiteUpdate, SiteGet, CrestGet, PersonHide, PersonShow,
+                                PeopleRulesGet, TextStrike>;
 
   /// Changes what the message has. Refuses what is no colour, and pictures that are not small or of
   /// another kind.
@@ -32,6 +37,9 @@ struct site {
 
   static decided<event> decide(const state&, const PersonShow&, const header&);
   static decided<event> decide(const state&, const PeopleRulesGet&, const header&);
+
+  /// Strikes a text, or publishes it again. Striking a text twice changes nothing.
+  static decided<event> decide(const state&, const TextStrike&, const header&);
 
   static void apply(state&, const event&);
 };

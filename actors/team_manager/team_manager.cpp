@@ -372,7 +372,7 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
     event fact;
     fact.mutable_season_opened()->set_league(message.league());
     fact.mutable_season_opened()->set_season(message.season());
-    if (!before.empty() && !head.is_upgrading)
+    if (!before.empty() && head.allows(2))
       result.send(succeeded_by(message.league(), before, message.season()));
     result.record(std::move(fact));
   }
@@ -568,6 +568,7 @@ void team_manager::apply(state& now, const event& fact) {
       entry.set_players(entry.players() + static_cast<uint32_t>(fact.resized().change()));
       break;
     }
+    case event::kReserved:
     case event::EVENT_NOT_SET:
       break;
   }

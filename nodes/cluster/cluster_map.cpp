@@ -1,6 +1,6 @@
 #include "nodes/cluster/cluster_map.hpp"
 
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 
 #include <algorithm>
 #include <map>
@@ -186,7 +186,7 @@ ClusterMap newborn_map(std::string cluster, uint32_t replicas, uint32_t partitio
   map.set_cluster(std::move(cluster));
   map.set_replicas(replicas);
   map.set_identity_key(std::move(identity_key));
-  map.set_messages(first.messages());
+  use_revision_of(map, first);
   *map.add_node() = std::move(first);
   for (uint32_t i = 0; i < partitions; ++i)
     map.add_placement();
@@ -272,22 +272,32 @@ void place(ClusterMap& map) {
   }
 }
 
-uint32_t messages_in_use(const ClusterMap& map) {
-  auto all = map.messages();
-  for (auto& node : map.node())
-    all = std::min(all, node.messages());
-  return std::max(all, messages_of_first_release);
+void use_revision_of(ClusterMap& map, const Node& node) {
+  map.set_revision(revision_of_version(node.version()));
+  map.set_messages(node.messages());
+}
+
+uint32_t required_revision(const ClusterMap& map) {
+  return std::max(map.revision(), map.upgraded() ? 2 : first_revision);
+}
+
+uint32_t revision_in_use(const ClusterMap& map) {
+  auto revision = std::max(map.revision(), map.messages() > 0 ? 2 : first_revision);
+  for (const auto& node : map.node())
+    revision = std::min(revision, revision_of_version(node.version()));
+  return revision;
 }
 
 tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest) {
-  for (auto& node : map.node())
-    if (node.messages() < newest.messages())
+  const auto revision = revision_of_version(newest.version());
+  for (const auto& node : map.node())
+    if (revision_of_version(node.version()) < revision)
       return tl::unexpected<refusal>{
         {CONFLICT, "Node " + std::to_string(node.id()) + " has version " + node.version()
                      + "; upgrade it to " + newest.version() + " first, or remove it."}};
-  if (map.upgraded() && map.messages() >= newest.messages())
+  if (map.revision() >= revision)
     return map;
-  map.set_messages(newest.messages());
+  use_revision_of(map, newest);
   map.set_upgraded(true);
   map.set_version(map.version() + 1);
   return map;

@@ -46,10 +46,16 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
 /// while there are too few others, and lead nothing then.
 void place(ClusterMap& map);
 
-/// The highest number of a message that is switched on and that all nodes know.
-uint32_t messages_in_use(const ClusterMap& map);
+/// Switches the cluster to the revision of a node's version.
+void use_revision_of(ClusterMap& map, const Node& node);
 
-/// The map with everything switched on that `newest` knows. CONFLICT while a node knows less;
+/// The revision below which nodes are rejected.
+uint32_t required_revision(const ClusterMap& map);
+
+/// The revision that is switched on and that all nodes know.
+uint32_t revision_in_use(const ClusterMap& map);
+
+/// The map with the revision of `newest` switched on. CONFLICT while a node has an older one;
 /// unchanged when it was done before.
 tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest);
 

@@ -239,7 +239,7 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   map.set_replicas(setup.config.cluster->replicas);
   map.set_version(map.version() + 1);
   // Alone, it has used all that it knows.
-  map.set_messages(self_->messages());
+  cluster::use_revision_of(map, *self_);
   *map.mutable_node(0) = *self_;
   storage::write_batch batch;
   batch.put_snapshot(cluster::map_address, map.version(), map.SerializeAsString());

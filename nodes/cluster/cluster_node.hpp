@@ -69,6 +69,8 @@ struct cluster_node_setup {
   /// Of one of a cluster, which need not have all partitions itself: see whole_store_opener.
   std::function<whole_store_opener::result_type(cluster_node&, std::function<bool()> stop)>
     open_whole_store = {};
+  /// The file that `config` was read from; empty for none.
+  std::filesystem::path config_file = {};
 };
 
 /// A node that runs as long as this object lives.

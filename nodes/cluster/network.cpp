@@ -1,5 +1,6 @@
 #include "nodes/cluster/network.hpp"
 
+#include "messages/type_id_block.hpp"
 #include "nodes/cluster/client_actor.hpp"
 
 #include "actors/runtime/local_messages.hpp"
@@ -45,13 +46,11 @@ void register_cluster_types() {
   std::call_once(once, [] {
     caf::io::middleman::init_global_meta_objects();
     caf::openssl::manager::init_global_meta_objects();
-    caf::init_global_meta_objects<caf::id_block::touchline_cluster>();
-    caf::init_global_meta_objects<caf::id_block::touchline_replica>();
-    caf::init_global_meta_objects<caf::id_block::touchline_peer>();
-    caf::init_global_meta_objects<caf::id_block::touchline_peer_owner>();
-    caf::init_global_meta_objects<caf::id_block::touchline_node>();
-    caf::init_global_meta_objects<caf::id_block::touchline_store_reader>();
-    caf::init_global_meta_objects<caf::id_block::touchline_client>();
+    namespace block = caf::id_block;
+    register_type_id_blocks<block::touchline_cluster, block::touchline_replica,
+                            block::touchline_peer, block::touchline_peer_owner,
+                            block::touchline_node, block::touchline_store_reader,
+                            block::touchline_client>();
   });
 }
 

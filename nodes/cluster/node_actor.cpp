@@ -2,7 +2,7 @@
 
 #include "actors/runtime/local_messages.hpp"
 #include "messages/codec.hpp"
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 #include "nodes/cluster/directory_rows.hpp"
 #include "nodes/cluster/failed_reply.hpp"
 #include "nodes/cluster/operator_desk.hpp"
@@ -134,7 +134,7 @@ std::string node_actor::why_not(const wire_hello& x) const {
     return "it belongs to another cluster of the same name, founded at another time; one of the "
            "two "
            "has data directories that are not its own";
-  if (x.node != 0 && map_.upgraded() && x.version == first_release)
+  if (x.node != 0 && revision_of_version(x.version) < required_revision(map_))
     return "it has version " + x.version + ", and the upgrade of the cluster is finished; install "
            + environment_->self.version() + " there";
   if (x.partitions != 0 && x.partitions != environment_->partitions)
@@ -606,8 +606,7 @@ void node_actor::take_map(ClusterMap map) {
   environment_->connections->birth = map_.birth();
   environment_->identity_key = map_.identity_key();
   if (!environment_->alone)
-    environment_->runtime->routes().set_upgrading(messages_in_use(map_)
-                                                  == messages_of_first_release);
+    environment_->runtime->routes().set_revision(revision_in_use(map_));
   storage::write_batch batch;
   batch.put_meta(map_row, map_.SerializeAsString());
   environment_->replicas_of->writer->submit(std::move(batch), 0, storage::urgency::later);

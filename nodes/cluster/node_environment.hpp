@@ -74,6 +74,8 @@ struct node_environment {
   std::vector<node_address> founder_addresses;
   /// The node was told to join: it founds nothing.
   bool joins = false;
+  /// Where the node records its peers, outside of its data directory (known_peers.hpp).
+  std::vector<std::filesystem::path> peer_files;
   /// No cluster: a disk that fails ends the node. One of several stays, and says so when asked.
   bool alone = false;
   std::string identity_key;

@@ -3,7 +3,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "messages/catalogue.hpp"
 #include "messages/codec.hpp"
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 #include "nodes/cluster/failed_reply.hpp"
 #include "nodes/cluster/shown_certificate.hpp"
 #include "nodes/cluster/wire_origin.hpp"
@@ -280,10 +280,8 @@ void peer_actor::forward(const caf::message& content) {
     refuse(from, head, {UNAVAILABLE, "There is no connection to " + who_.name() + " yet."});
     return;
   }
-  const auto is_old = who_.version == first_release;
-  if (auto why = is_old
-                   ? unfit_for_first_release(number, *body_of_message(content), head.from_outside())
-                   : "";
+  const auto revision = revision_of_version(who_.version);
+  if (auto why = unfit_for_revision(revision, *body_of_message(content), head.from_outside());
       !why.empty()) {
     refuse(
       from, head,
@@ -292,7 +290,7 @@ void peer_actor::forward(const caf::message& content) {
   }
   wire_message x{head, number, body_of_message(content)->SerializeAsString()};
   // It would take that for a part of the message, and the same command for another one.
-  if (!is_old)
+  if (revision > first_revision)
     add_origin(head.by, x.body);
   auto bytes = x.body.size() + x.head.to.size() + x.head.id.size() + overhead_bytes;
   // What nodes say to each other for their groups shares the buffer, and must find room.

@@ -1,7 +1,7 @@
 #include "nodes/cluster/wire_origin.hpp"
 
 #include "messages/accounts.hpp"
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
@@ -58,13 +58,15 @@ origin take_origin(google::protobuf::Message& body) {
   return out;
 }
 
-std::string unfit_for_first_release(uint32_t number, const google::protobuf::Message& body,
-                                    bool is_command) {
-  // What entities tell each other may say more than it needs: decisions have seen to that.
-  if (number > messages_of_first_release || is_command)
-    if (auto unknown = unknown_to_first_release(number, body); !unknown.empty())
-      return "does not know " + unknown;
-  const auto* update = dynamic_cast<const AccountUpdate*>(&body);
+std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
+                               bool is_command) {
+  if (revision >= current_revision)
+    return {};
+  if (auto unknown = is_command ? unknown_at(revision, body) : unknown_effect_at(revision, body);
+      !unknown.empty())
+    return "does not know " + unknown;
+  const auto* update
+    = revision == first_revision ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
   return update && !update->has_suspended()
            ? "would end the account's suspension unless the message says whether it is suspended"
            : "";

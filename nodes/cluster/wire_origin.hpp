@@ -22,9 +22,9 @@ void add_origin(const origin& by, std::string& body);
 /// so.
 origin take_origin(google::protobuf::Message& body);
 
-/// Why a message is nothing for an entity of the first release, as what follows "an older version,
-/// which "; empty when it is.
-std::string unfit_for_first_release(uint32_t number, const google::protobuf::Message& body,
-                                    bool is_command);
+/// Why a node of `revision` must not get this message, as the words that follow "an older version,
+/// which "; empty when it may.
+std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
+                               bool is_command);
 
 } // namespace touchline::cluster

@@ -1,8 +1,9 @@
 #include "nodes/command_line/membership_commands.hpp"
 
-#include "messages/first_release.hpp"
+#include "messages/revision.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/cluster/cluster_map.hpp"
+#include "nodes/telemetry/program_version.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -32,12 +33,10 @@ int print_json(const json& out) {
   return std::cout ? 0 : fail("Standard output cannot be written.");
 }
 
-bool is_upgrading(cluster_access& access) {
-  cluster::Request question;
-  question.set_map(true);
-  auto reply = access.ask(question);
-  return reply && reply->map().version() > 0
-         && cluster::messages_in_use(reply->map()) == messages_of_first_release;
+/// The revision that the cluster uses; nothing when the node does not answer or has no map yet.
+std::optional<uint32_t> ask_revision(cluster_access& access) {
+  auto map = read_map(access);
+  return map && map->version() > 0 ? std::optional{cluster::revision_in_use(*map)} : std::nullopt;
 }
 
 } // namespace
@@ -64,9 +63,9 @@ int print_nodes(const common_options& options) {
   for (auto id : known)
     if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
       std::cout << std::setw(4) << id << "  not reached" << troubles_text(found, id) << '\n';
-  if (is_upgrading(**access))
+  if (auto revision = ask_revision(**access); revision && *revision < current_revision)
     std::cout
-      << "What is new since " << first_release
+      << "What is new since " << version_of_revision(*revision)
       << " is switched off; when all nodes are upgraded, run \"touchline upgrade finish\".\n";
   std::cout << std::flush;
   return std::cout ? 0 : fail("Standard output cannot be written.");
@@ -107,14 +106,18 @@ int finish_upgrade(const common_options& options) {
   auto access = connect(options);
   if (!access)
     return fail(access.error());
+  // A controller of an older version would finish its own upgrade and report success.
+  auto map = read_map(**access);
+  if (!map)
+    return fail(map.error().text);
+  cluster::Node newest;
+  newest.set_version(program_version());
+  if (auto finished = cluster::with_finished_upgrade(*map, newest); !finished)
+    return fail(finished.error().text);
   cluster::Request wish;
   wish.set_finish_upgrade(true);
-  auto reply = (*access)->ask(wish);
-  if (!reply)
-    return fail(reply.error().code == UNSUPPORTED
-                  ? "A node still has the previous version; upgrade it first. \"touchline nodes\" "
-                    "shows which."
-                  : reply.error().text);
+  if (auto reply = (*access)->ask(wish); !reply)
+    return fail(reply.error().text);
   std::cout << "The upgrade is finished: everything new is switched on, and older nodes are turned "
                "away.\n"
             << std::flush;

@@ -30,6 +30,8 @@ struct cluster_node_options {
   std::optional<backup_configuration> backups = {};
   /// What that shows its clients: the node tells when they expire.
   std::vector<std::filesystem::path> certificates = {};
+  /// The file that `config` was read from.
+  std::filesystem::path config_file = {};
 };
 
 /// Runs the node until SIGINT or SIGTERM. Returns its exit status: 0 after an orderly end, 1 after

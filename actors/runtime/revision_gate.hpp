@@ -1,0 +1,15 @@
+// Keeps what an entity records within the revision that its cluster uses.
+#pragma once
+
+#include "actors/runtime/entity.hpp"
+
+namespace touchline::actors {
+
+/// Lets an entity decide while the cluster uses a revision older than this program's. Refuses a
+/// command that a node of that revision would misread, and a decision with such an event or
+/// message. Reads record nothing and always pass.
+tl::expected<encoded_decision, refusal> decide_at_revision(entity& x, uint32_t revision,
+                                                           header head, uint32_t number,
+                                                           const google::protobuf::Message& body);
+
+} // namespace touchline::actors
