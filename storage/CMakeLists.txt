@@ -14,6 +14,7 @@ touchline_room(storage HEADERS standard OPTIMIZED most
     ordered_operations.cpp
     page_check.cpp
     page_format.cpp
+    private_files.cpp
     reader_table.cpp
     redo_journal.cpp
     writer.cpp

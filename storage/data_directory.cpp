@@ -1,5 +1,7 @@
 #include "storage/data_directory.hpp"
 
+#include "storage/private_files.hpp"
+
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -10,6 +12,7 @@
 #include <charconv>
 #include <string>
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 namespace touchline::storage {
@@ -45,7 +48,7 @@ tl::expected<void, storage_error> make_directory(const fs::path& path) {
       storage_error{error_code::unwritable,
                     "the data directory " + path.string() + " is a file; name a directory"});
   }
-  fs::create_directories(path, error);
+  error = create_private_directory(path);
   if (error) {
     auto failure = system_error(error.value(), "create the data directory", path);
     if (failure.code != error_code::disk_full)
@@ -95,7 +98,7 @@ tl::expected<data_directory, storage_error> data_directory::take(const fs::path&
   if (auto made = make_directory(path); !made)
     return tl::make_unexpected(std::move(made.error()));
   const auto lock_path = path / lock_file_name;
-  file_descriptor lock{::open(lock_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644)};
+  file_descriptor lock{::open(lock_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, private_file_mode)};
   if (!lock)
     return fail(errno, "write to the data directory: cannot create", lock_path);
   if (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
@@ -106,6 +109,9 @@ tl::expected<data_directory, storage_error> data_directory::take(const fs::path&
                             + holder_of(lock.get()) + "; stop it or choose another directory"});
   }
   write_holder(lock.get());
+  std::ignore = give_to_owner_of_parent(lock_path);
+  // Versions up to 0.2.0 left the data readable by everybody.
+  restrict_to_owner(path);
   return data_directory{path, std::move(lock)};
 }
 
@@ -121,7 +127,7 @@ tl::expected<void, storage_error> set_aside(const fs::path& path) {
   std::error_code error;
   fs::remove_all(to, error);
   if (!error)
-    fs::create_directory(to, error);
+    error = create_private_directory(to);
   for (const auto& file : {directory->data_file(), directory->journal_file()})
     if (!error && fs::exists(file))
       fs::rename(file, to / file.filename(), error);
@@ -147,7 +153,8 @@ bool data_directory::has_room_for(std::uint64_t bytes) const noexcept {
   constexpr std::size_t chunk = 65'536;
   static constexpr std::array<char, chunk> zeroes{};
   const auto path = path_ / probe_name;
-  file_descriptor file{::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)};
+  file_descriptor file{
+    ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, private_file_mode)};
   // Only the lack of room counts: a disk that fails in another way is not full.
   bool full = !file && is_full(errno);
   while (file && !full && bytes > 0) {

@@ -1,5 +1,6 @@
 #include "storage/lmdb_environment.hpp"
 
+#include "storage/private_files.hpp"
 #include "storage/reader_table.hpp"
 
 #include <sys/mman.h>
@@ -20,8 +21,6 @@ constexpr std::size_t cache_line_bytes = 64;
 
 // Reader slots of LMDB beyond our own pool, for tools that look at a live store (mdb_stat).
 constexpr unsigned spare_readers = 16;
-
-constexpr auto file_mode = 0644;
 
 } // namespace
 
@@ -220,7 +219,8 @@ result<void> lmdb_environment::open(std::size_t map_bytes) {
   // No MDB_WRITEMAP: a full disk would be a SIGBUS. No MDB_NOSYNC: acknowledged means synced.
   // MDB_NORDAHEAD: entities are read one by one, and what is read ahead counts as resident.
   if (rc == MDB_SUCCESS)
-    rc = mdb_env_open(env_, directory_.path().c_str(), MDB_NOTLS | MDB_NORDAHEAD, file_mode);
+    rc
+      = mdb_env_open(env_, directory_.path().c_str(), MDB_NOTLS | MDB_NORDAHEAD, private_file_mode);
   // What processes read that were killed meanwhile would keep old pages, and take places, as long
   // as a tool has the store open.
   if (rc == MDB_SUCCESS)

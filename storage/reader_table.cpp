@@ -2,6 +2,7 @@
 
 #include "storage/data_directory.hpp"
 #include "storage/file_descriptor.hpp"
+#include "storage/private_files.hpp"
 
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -14,6 +15,7 @@
 #include <cerrno>
 #include <cstdint>
 #include <cstdio>
+#include <tuple>
 
 namespace touchline::storage {
 
@@ -23,7 +25,6 @@ namespace fs = std::filesystem;
 
 constexpr auto table_name = "lock.mdb";
 constexpr auto new_table_name = "lock.mdb.new";
-constexpr auto table_mode = 0644;
 
 /// Whether the file system may write a block that a file has to a new place.
 bool moves_blocks(int file) {
@@ -67,7 +68,8 @@ bool replace(const fs::path& directory, off_t bytes) {
   const auto path = directory / new_table_name;
   ::unlink(path.c_str());
   const file_descriptor file{
-    ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, table_mode)};
+    ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, private_file_mode)};
+  std::ignore = give_to_owner_of_parent(path);
   if (file && reserve(file.get(), bytes) == 0
       && std::rename(path.c_str(), (directory / table_name).c_str()) == 0)
     return true;
@@ -82,9 +84,11 @@ tl::expected<void, storage_error> reserve_reader_table(const fs::path& directory
   // LMDB's header takes less than 4 KiB, each reader one cache line.
   const auto bytes = static_cast<off_t>(4096 + 64 * (std::uint64_t{readers} + 1));
   const auto path = directory / table_name;
-  const file_descriptor file{::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, table_mode)};
+  const file_descriptor file{::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, private_file_mode)};
   if (!file)
     return tl::make_unexpected(system_error(errno, "create", path));
+  // A command that root runs on a service's directory must not lock the service out.
+  std::ignore = give_to_owner_of_parent(path);
   if (!is_empty(file.get()) && moves_blocks(file.get()) && !is_in_use(file.get())
       && replace(directory, bytes))
     return {};

@@ -2,6 +2,7 @@
 
 #include "storage/data_directory.hpp"
 #include "storage/little_endian.hpp"
+#include "storage/private_files.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -182,7 +183,8 @@ result<std::vector<write_batch>> batches_of(std::string_view payload) {
 
 result<void> redo_journal::create(const fs::path& file, std::uint64_t id, std::uint64_t bytes) {
   const auto blocks = std::max<std::uint64_t>(bytes / block_bytes, 2);
-  file_descriptor out{::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)};
+  file_descriptor out{
+    ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, private_file_mode)};
   if (!out)
     return failed(errno, "create", file);
   // Written, because a file system has to note it when reserved blocks are first written.

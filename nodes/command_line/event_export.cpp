@@ -15,6 +15,7 @@
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/seasons/table_format.hpp"
+#include "storage/private_files.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -259,7 +260,7 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
 int export_events(const common_options& options, const export_request& what) {
   // So that a file that is not complete is removed.
   const end_signals signals;
-  auto out = whole_file::create(what.file, what.force);
+  auto out = whole_file::create(what.file, what.force, storage::private_file_mode);
   if (!out)
     return fail(out.error());
   auto store = open_records(options, expected_reads::all_records);

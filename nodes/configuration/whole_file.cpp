@@ -18,7 +18,7 @@ std::string there_already(const std::filesystem::path& path) {
 } // namespace
 
 tl::expected<whole_file, std::string> whole_file::create(const std::filesystem::path& path,
-                                                         bool replace) {
+                                                         bool replace, mode_t mode) {
   whole_file out;
   out.path_ = path;
   out.replace_ = replace;
@@ -33,8 +33,7 @@ tl::expected<whole_file, std::string> whole_file::create(const std::filesystem::
     return tl::unexpected{path.string() + " is a folder; name a file in it."};
   auto partial = path;
   partial += ".part-" + std::to_string(::getpid());
-  constexpr mode_t usual = 0666;
-  auto descriptor = ::open(partial.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, usual);
+  auto descriptor = ::open(partial.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   out.out_ = descriptor < 0 ? nullptr : ::fdopen(descriptor, "wb");
   if (!out.out_)
     return tl::unexpected{out.sentence("be created")};

@@ -3,6 +3,8 @@
 
 #include <tl/expected.hpp>
 
+#include <sys/types.h>
+
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -15,10 +17,13 @@ namespace touchline::nodes {
 /// was not finished is removed. Errors are one sentence.
 class whole_file {
 public:
+  /// Lets the umask decide who can read the file.
+  static constexpr mode_t usual_mode = 0666;
+
   /// "-" is standard output, where nothing can be taken back. A file that is there is refused
   /// unless it may be replaced.
   static tl::expected<whole_file, std::string> create(const std::filesystem::path& path,
-                                                      bool replace);
+                                                      bool replace, mode_t mode = usual_mode);
 
   whole_file(whole_file&& other) noexcept;
   whole_file& operator=(whole_file&&) = delete;

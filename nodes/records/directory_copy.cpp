@@ -1,6 +1,7 @@
 #include "nodes/records/directory_copy.hpp"
 
 #include "storage/data_directory.hpp"
+#include "storage/private_files.hpp"
 
 #include <system_error>
 
@@ -18,7 +19,7 @@ tl::expected<std::unique_ptr<directory_copy>, std::string> directory_copy::make(
   std::error_code failed;
   fs::remove_all(to, failed);
   if (!failed)
-    fs::create_directories(to, failed);
+    failed = storage::create_private_directory(to, storage::new_owner::owner_of_parent);
   for (auto& file : {taken->data_file(), taken->journal_file()})
     if (!failed && fs::exists(file, failed))
       fs::copy_file(file, to / file.filename(), failed);

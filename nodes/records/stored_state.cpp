@@ -9,6 +9,10 @@ tl::expected<void, std::string> check_stored(const configuration& config) {
   std::error_code failed;
   if (std::filesystem::exists(config.data_directory / "data.mdb", failed))
     return {};
+  if (failed == std::errc::permission_denied)
+    return tl::unexpected{"The data directory " + config.data_directory.string()
+                          + " cannot be read: " + failed.message()
+                          + ". Run the command as the directory's owner."};
   return tl::unexpected{"There is no data in " + config.data_directory.string()
                         + "; name a data directory with --data-dir."};
 }
