@@ -1,7 +1,7 @@
 # nodes/backup/: backups, and leagues that are made of them, or of what is left of a cluster.
 touchline_protos(backup_protos nodes/backup backup)
 
-touchline_room(backup HEADERS actor OPTIMIZED little BATCH 18
+touchline_room(backup HEADERS actor OPTIMIZED little BATCH 20
   SOURCES
     backup_check.cpp
     backup_configuration.cpp
@@ -9,7 +9,10 @@ touchline_room(backup HEADERS actor OPTIMIZED little BATCH 18
     backup_folder.cpp
     backup_place.cpp
     backup_schedule.cpp
+    backup_series.cpp
     bucket.cpp
+    bucket_connection.cpp
+    bucket_settings.cpp
     entity_rebuild.cpp
     joined_records.cpp
     league_rebuild.cpp
@@ -21,4 +24,4 @@ touchline_room(backup HEADERS actor OPTIMIZED little BATCH 18
     restored_directory.cpp
     survivors.cpp
   LINKS touchline_access touchline_backup_protos PkgConfig::curl PkgConfig::sodium PkgConfig::xxhash
-    pugixml::pugixml)
+    OpenSSL::Crypto pugixml::pugixml)

@@ -36,6 +36,22 @@ tl::expected<void, std::string> check_entity(merged_backups& from, const std::st
   }
 }
 
+tl::expected<void, std::string> check_section(const stored_backup& backup, backup_section section,
+                                              const optional_key& key,
+                                              const std::function<bool()>& stop) {
+  auto reader = piece_reader::open(backup.file, backup.name, section, key);
+  if (!reader)
+    return tl::unexpected{reader.error()};
+  while (!stop()) {
+    auto piece = reader->next();
+    if (!piece)
+      return tl::unexpected{piece.error()};
+    if (!*piece)
+      return {};
+  }
+  return tl::unexpected{std::string{"The check was stopped."}};
+}
+
 } // namespace
 
 tl::expected<checked_backups, std::string> check_backups(const std::vector<stored_backup>& all,
@@ -61,6 +77,16 @@ tl::expected<checked_backups, std::string> check_backups(const std::vector<store
     if (!*found)
       return out;
   }
+}
+
+tl::expected<void, std::string> check_checksums(const std::vector<stored_backup>& all,
+                                                const optional_key& key,
+                                                const std::function<bool()>& stop) {
+  for (const auto& backup : all)
+    for (const auto section : {backup_section::records, backup_section::index})
+      if (auto sound = check_section(backup, section, key, stop); !sound)
+        return sound;
+  return {};
 }
 
 } // namespace touchline::nodes

@@ -23,4 +23,9 @@ tl::expected<checked_backups, std::string> check_backups(const std::vector<store
                                                          const optional_key& key,
                                                          const std::function<bool()>& stop);
 
+/// Reads every piece of every backup for its checksum, which is much faster than `check_backups`.
+tl::expected<void, std::string> check_checksums(const std::vector<stored_backup>& all,
+                                                const optional_key& key,
+                                                const std::function<bool()>& stop);
+
 } // namespace touchline::nodes

@@ -1,7 +1,7 @@
 #include "nodes/backup/backup_configuration.hpp"
 
 #include "nodes/backup/backup_folder.hpp"
-#include "nodes/backup/bucket.hpp"
+#include "nodes/backup/bucket_settings.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/settings_section.hpp"
 

@@ -1,8 +1,11 @@
 #include "nodes/backup/backup_file.hpp"
 
+#include "storage/private_files.hpp"
+
 #include <xxhash.h>
 
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 namespace touchline::nodes {
@@ -11,27 +14,26 @@ std::uint64_t record_sum(std::string_view record) {
   return XXH3_64bits(record.data(), record.size());
 }
 
-backup_file::backup_file(std::filesystem::path path, std::unique_ptr<whole_file> file,
-                         std::unique_ptr<piece_writer> out, BackupHead head,
-                         const optional_key& key)
-  : path_{std::move(path)},
+backup_file::backup_file(backup_place& place, std::filesystem::path path,
+                         std::unique_ptr<whole_file> file, std::unique_ptr<piece_writer> out,
+                         BackupHead head, const optional_key& key)
+  : place_{place},
+    path_{std::move(path)},
     file_{std::move(file)},
     out_{std::move(out)},
     head_{std::move(head)},
     key_{key} {}
 
 tl::expected<std::unique_ptr<backup_file>, std::string> backup_file::create(
-  const std::filesystem::path& folder, BackupHead head, const optional_key& key, bool replaces) {
-  auto path = folder / backup_file_name(head);
-  auto created = whole_file::create(path, replaces);
+  backup_place& place, BackupHead head, const optional_key& key) {
+  auto path = place.file_for(head);
+  auto created = whole_file::create(path, false, storage::private_file_mode);
   if (!created)
     return tl::unexpected{created.error()};
   auto file = std::make_unique<whole_file>(std::move(*created));
-  // It has what people are paid, and hashes of passwords.
-  std::error_code failed;
+  // Some file systems have no owners; the backup is usable all the same.
   if (auto empty = file->written_so_far())
-    std::filesystem::permissions(
-      *empty, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, failed);
+    std::ignore = storage::give_to_owner_of_parent(*empty);
   auto out = piece_writer::begin(*file, key);
   if (!out)
     return tl::unexpected{out.error()};
@@ -40,7 +42,7 @@ tl::expected<std::unique_ptr<backup_file>, std::string> backup_file::create(
   head.clear_entities();
   head.clear_records();
   return std::unique_ptr<backup_file>{
-    new backup_file{std::move(path), std::move(file),
+    new backup_file{place, std::move(path), std::move(file),
                     std::make_unique<piece_writer>(std::move(*out)), std::move(head), key}};
 }
 
@@ -89,7 +91,7 @@ tl::expected<void, std::string> backup_file::write_index() {
   auto path = file_->written_so_far();
   if (!path)
     return tl::unexpected{path.error()};
-  auto written = piece_reader::open(*path, backup_section::records, key_);
+  auto written = piece_reader::open(*path, path->string(), backup_section::records, key_);
   if (!written)
     return tl::unexpected{written.error()};
   BackupPiece index;
@@ -128,7 +130,7 @@ tl::expected<void, std::string> backup_file::write_index() {
   return out_->add(index.SerializeAsString(), true);
 }
 
-tl::expected<stored_backup, std::string> backup_file::finish() {
+backup_result<stored_backup> backup_file::finish() {
   auto done = write_piece(0)
                 .and_then([this] { return out_->add({}, true); })
                 .and_then([this] { return out_->begin_section(backup_section::index); })
@@ -136,9 +138,13 @@ tl::expected<stored_backup, std::string> backup_file::finish() {
                 .and_then([this] { return out_->end(); })
                 .and_then([this] { return file_->finish(); });
   if (!done)
-    return tl::unexpected{done.error()};
+    return backup_failure(done.error());
   std::error_code ignored;
-  return stored_backup{path_, std::filesystem::file_size(path_, ignored), head_};
+  stored_backup out{path_, place_.name_of(path_.filename().string()),
+                    std::filesystem::file_size(path_, ignored), head_};
+  if (auto published = place_.publish(out); !published)
+    return tl::unexpected{published.error()};
+  return out;
 }
 
 } // namespace touchline::nodes

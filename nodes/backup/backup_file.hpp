@@ -1,7 +1,7 @@
 // One backup while it is written: in its place when it is complete, on disk, and was read back.
 #pragma once
 
-#include "nodes/backup/backup_folder.hpp"
+#include "nodes/backup/backup_place.hpp"
 
 #include <tl/expected.hpp>
 
@@ -20,9 +20,10 @@ std::uint64_t record_sum(std::string_view record);
 /// nothing behind.
 class backup_file {
 public:
-  /// `replaces`: a file of the same name may be there, and stays until this one is finished.
-  static tl::expected<std::unique_ptr<backup_file>, std::string> create(
-    const std::filesystem::path& folder, BackupHead head, const optional_key& key, bool replaces);
+  /// `place` outlives it.
+  static tl::expected<std::unique_ptr<backup_file>, std::string> create(backup_place& place,
+                                                                        BackupHead head,
+                                                                        const optional_key& key);
 
   backup_file(const backup_file&) = delete;
   backup_file& operator=(const backup_file&) = delete;
@@ -35,15 +36,16 @@ public:
                                       const std::string& record);
   tl::expected<void, std::string> add_letter(BackupLetter letter);
 
-  /// One sentence when the disk of the backups did not keep what it was given.
-  tl::expected<stored_backup, std::string> finish();
+  /// Reads the file back and publishes it in its place.
+  backup_result<stored_backup> finish();
 
 private:
-  backup_file(std::filesystem::path path, std::unique_ptr<whole_file> file,
+  backup_file(backup_place& place, std::filesystem::path path, std::unique_ptr<whole_file> file,
               std::unique_ptr<piece_writer> out, BackupHead head, const optional_key& key);
   tl::expected<void, std::string> write_piece(std::size_t at_least);
   tl::expected<void, std::string> write_index();
 
+  backup_place& place_;
   std::filesystem::path path_;
   std::unique_ptr<whole_file> file_;
   std::unique_ptr<piece_writer> out_;

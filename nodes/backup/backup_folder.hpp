@@ -1,4 +1,4 @@
-// The backups in a folder: one series, in which each continues the one before.
+// The files in a folder of backups: what each says of itself, and how it is named.
 #pragma once
 
 #include "nodes/backup/backup.pb.h"
@@ -24,18 +24,24 @@ inline constexpr const char* backup_extension = ".backup";
 
 /// A backup that is complete.
 struct stored_backup {
+  /// On this machine. Of a backup in a bucket it has only the index, until it is downloaded.
   std::filesystem::path file;
+  /// For messages: its path, or its address in the bucket.
+  std::string name;
+  /// Of the whole backup.
   std::uint64_t file_bytes = 0;
-  BackupHead head;
+  BackupHead head = {};
 };
 
-/// The backups of a folder, the oldest first; none for an empty folder or one that is not there.
-/// One sentence when a file cannot be read, belongs to another series, or one is missing.
-tl::expected<std::vector<stored_backup>, std::string> find_backups(
-  const std::filesystem::path& folder, const optional_key& key);
+/// Reads `x.head` from the index in `x.file`.
+tl::expected<void, std::string> read_backup_head(stored_backup& x, const optional_key& key);
 
-/// The name of the file of a backup: by number, and by time for people.
-std::string backup_file_name(const BackupHead& head);
+/// "0002-2026-12-23T143000Z.backup", for a folder that its writer has locked.
+std::string dated_backup_name(const BackupHead& head);
+
+/// "0001-full.backup", "0002-incremental.backup" or "0031-merged.backup". Two writers of the same
+/// backup choose the same name, so a bucket can accept only one of them.
+std::string fixed_backup_name(const BackupHead& head);
 
 /// Of `all` those that are needed for a moment: up to the first that covers it. All of them when
 /// none does.

@@ -1,55 +1,85 @@
-// Where backups are kept: a folder, or a bucket, of which a folder has what is needed for a while.
+// Where backups are kept: a folder or a bucket.
 #pragma once
 
+#include "nodes/backup/backup_error.hpp"
 #include "nodes/backup/backup_folder.hpp"
-#include "nodes/backup/bucket.hpp"
-
-#include <tl/expected.hpp>
+#include "nodes/backup/bucket_connection.hpp"
 
 #include <cstdint>
 #include <filesystem>
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace touchline::nodes {
 
-/// What is to be read of the backups that are there.
-enum class wanted_backups : std::uint8_t { indexes, everything };
+/// A file or object whose name ends with `backup_extension`.
+struct listed_backup {
+  std::string name;
+  std::uint64_t bytes = 0;
+  /// Empty in a folder.
+  std::string etag = {};
 
-/// Errors are one sentence.
+  auto operator<=>(const listed_backup&) const = default;
+};
+
+/// Indexes of backups in a bucket that were downloaded before.
+using index_cache = std::map<listed_backup, std::string>;
+
+/// Indexes beyond this size are downloaded each time.
+inline constexpr std::size_t max_index_cache_bytes = std::size_t{32} << 20;
+
 class backup_place {
 public:
-  /// `name` is a folder, or s3://BUCKET/FOLDER.
-  static tl::expected<std::unique_ptr<backup_place>, std::string> open(const std::string& name,
-                                                                       wanted_backups wanted);
+  /// `name` is a folder, or s3://BUCKET/FOLDER. `cache` may be null, and must outlive the place.
+  static backup_result<std::unique_ptr<backup_place>> open(const std::string& name,
+                                                           bucket_hooks hooks,
+                                                           index_cache* cache = nullptr);
 
   backup_place(const backup_place&) = delete;
   backup_place& operator=(const backup_place&) = delete;
-  ~backup_place();
+  virtual ~backup_place() = default;
 
-  /// The folder to work with.
-  const std::filesystem::path& folder() const noexcept { return folder_; }
+  /// As the user wrote it.
+  const std::string& name() const noexcept { return name_; }
 
-  /// Of the whole file, where it is kept.
-  std::uint64_t bytes_of(const stored_backup& x) const;
+  /// What messages call one of its files.
+  std::string name_of(const std::string& file) const {
+    return (std::filesystem::path{name_} / file).string();
+  }
 
-  /// Puts what has changed in the folder where it is kept.
-  tl::expected<void, std::string> keep();
+  /// Whether records can be read without downloading them.
+  virtual bool is_local() const noexcept = 0;
+
+  /// Comes before any change. Creates a folder, and locks it as long as this object lives; fails
+  /// with `other_writer` if another process has the lock. A bucket has none: see `publish`.
+  virtual backup_result<void> begin_writing() = 0;
+
+  /// In no order; none for a folder that does not exist.
+  virtual backup_result<std::vector<listed_backup>> list() = 0;
+
+  /// A local file that has at least the backup's index.
+  virtual backup_result<std::filesystem::path> index_file(const listed_backup& x) = 0;
+
+  /// Makes the files of these backups complete.
+  virtual backup_result<void> download(const std::vector<stored_backup>& some) = 0;
+
+  /// The local file in which to write a new backup.
+  virtual std::filesystem::path file_for(const BackupHead& head) const = 0;
+
+  /// Stores a finished backup durably. Fails with `other_writer` if another process has stored the
+  /// same backup meanwhile.
+  virtual backup_result<void> publish(const stored_backup& x) = 0;
+
+  virtual backup_result<void> remove(const std::string& file) = 0;
+
+protected:
+  explicit backup_place(std::string name) : name_{std::move(name)} {}
 
 private:
-  backup_place() = default;
-  tl::expected<void, std::string> fetch(const bucket::object& x, wanted_backups wanted);
-
-  std::filesystem::path folder_;
-  /// Null for a folder.
-  std::unique_ptr<bucket> bucket_;
-  /// Bytes of a file as it came, and of the object.
-  struct sizes {
-    std::uint64_t here = 0;
-    std::uint64_t there = 0;
-  };
-  std::map<std::string, sizes> known_;
+  std::string name_;
 };
 
 } // namespace touchline::nodes

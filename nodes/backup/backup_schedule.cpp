@@ -2,7 +2,7 @@
 
 #include "actors/runtime/clock.hpp"
 #include "nodes/access/beside_access.hpp"
-#include "nodes/backup/backup_place.hpp"
+#include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/merge_old.hpp"
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/cluster/backup_age.hpp"
@@ -57,77 +57,116 @@ void backup_schedule::run() {
 
 /// The folder is read when the backup that is known is too old: another node may have made one.
 void backup_schedule::look() {
-  if (now_ms() - newest_ms_ >= what_.every_ms && now_ms() >= patient_until_ms_ && !make_one())
-    patient_until_ms_ = now_ms() + std::min(patience_ms, what_.every_ms);
-  show_age();
+  if (is_due() && now_ms() >= patient_until_ms_) {
+    const auto done = back_up_if_due();
+    // Another writer is no failure: the next look finds its backup.
+    if (!done && done.error().cause != backup_error::kind::other_writer && !ending_) {
+      spdlog::error("there is no new backup in {}: {}", what_.folder, done.error().text);
+      ++failures_;
+      patient_until_ms_ = now_ms() + std::min(patience_ms, what_.every_ms);
+    }
+  }
+  show_metrics();
 }
 
-bool backup_schedule::make_one() {
-  auto failed = [this](const std::string& why) {
-    if (!ending_)
-      spdlog::error("there is no new backup in {}: {}", what_.folder, why);
-    return false;
-  };
+bool backup_schedule::is_due() const {
+  return now_ms() - newest_ms_ >= what_.every_ms;
+}
+
+backup_result<void> backup_schedule::back_up_if_due() {
   optional_key key;
   if (!what_.key.empty()) {
     auto read = backup_key::read(what_.key);
     if (!read)
-      return failed(read.error());
+      return backup_failure(read.error());
     key = *read;
   }
-  auto place = backup_place::open(what_.folder, wanted_backups::indexes);
-  if (!place)
-    return failed(place.error());
-  auto known = find_backups((*place)->folder(), key);
-  if (!known)
-    return failed(known.error());
-  if (!known->empty())
-    newest_ms_ = known->back().head.moment_ms();
-  if (now_ms() - newest_ms_ < what_.every_ms)
-    return true;
   // A node that has no cluster yet is no failure.
-  auto signing = beside_.key();
+  const auto signing = beside_.key();
   if (!signing)
-    return true;
-  const std::function<bool()> stop = [this] { return ending_.load(); };
+    return {};
   auto access
-    = connect_beside(config_, node_, *signing, "backups-of-node-" + std::to_string(node_), stop);
+    = connect_beside(config_, node_, *signing, "backups-of-node-" + std::to_string(node_), stop_);
   if (!access)
-    return failed(access.error().text);
-  auto source = source_of(**access);
+    return backup_failure(access.error().text);
+  const auto source = source_of(**access);
   if (!source)
-    return failed(source.error());
-  auto made = make_backup(*source, (*place)->folder(), key, stop);
+    return backup_failure(source.error());
+  const auto opened = backup_place::open(what_.folder, {stop_, [this] { ++retries_; }}, &indexes_);
+  if (!opened)
+    return tl::unexpected{opened.error()};
+  auto& place = **opened;
+  if (auto begun = place.begin_writing(); !begun)
+    return begun;
+  const auto series = read_complete_series(place, key);
+  if (!series)
+    return tl::unexpected{series.error()};
+  if (auto same = check_same_cluster(place, series->usable, source->birth); !same)
+    return same;
+  if (auto sound = check_now_and_then(place, *series, key); !sound)
+    return sound;
+  if (!series->usable.empty())
+    newest_ms_ = series->usable.back().head.moment_ms();
+  if (!is_due())
+    return {};
+  const auto made = make_backup(*source, place, series->usable, key, stop_);
   if (!made)
-    return failed(made.error());
-  if (auto kept = (*place)->keep(); !kept)
-    return failed(kept.error());
+    return tl::unexpected{made.error()};
   newest_ms_ = made->head.moment_ms();
   spdlog::info("backup {} has {} new records: {}", made->head.number(), made->head.records(),
                made->file.filename().string());
-  if (known->size() + 1 > 2 * std::size_t{what_.keep})
-    merge(key);
-  return true;
+  if (series->usable.size() < 2 * std::size_t{what_.keep} && series->leftovers.empty())
+    return {};
+  if (const auto merged = merge_and_clean(place, key);
+      !merged && merged.error().cause != backup_error::kind::other_writer && !ending_)
+    spdlog::error("the old backups in {} stay as they are: {}", what_.folder, merged.error().text);
+  return {};
 }
 
-void backup_schedule::merge(const optional_key& key) const {
-  auto place = backup_place::open(what_.folder, wanted_backups::everything);
-  auto merged = place ? merge_old_backups((*place)->folder(), what_.keep, key)
-                      : tl::expected<std::size_t, std::string>{tl::unexpected{place.error()}};
-  auto kept = merged ? (*place)->keep() : tl::expected<void, std::string>{};
-  if (!merged || !kept)
-    spdlog::error("the old backups in {} stay as they are: {}", what_.folder,
-                  merged ? kept.error() : merged.error());
-  else if (*merged > 0)
-    spdlog::info("{} old backups became one", *merged);
+/// A new backup is useless after a damaged one. Backups in a bucket would have to be downloaded.
+backup_result<void> backup_schedule::check_now_and_then(const backup_place& place,
+                                                        const backup_series& series,
+                                                        const optional_key& key) {
+  // Leftovers are deleted only while the backup that replaces them is intact.
+  if (!place.is_local() || (now_ms() < next_check_ms_ && series.leftovers.empty()))
+    return {};
+  next_check_ms_ = 0;
+  if (auto sound = check_checksums(series.usable, key, stop_); !sound)
+    return backup_failure(sound.error());
+  if (!series.usable.empty())
+    next_check_ms_ = now_ms() + backup_check_interval_ms;
+  return {};
 }
 
-void backup_schedule::show_age() const {
+backup_result<void> backup_schedule::merge_and_clean(backup_place& place, const optional_key& key) {
+  auto series = read_complete_series(place, key);
+  if (series && series->usable.size() > 2 * std::size_t{what_.keep}) {
+    auto old = series->usable;
+    old.resize(old.size() - what_.keep);
+    auto merged = merge_old_backups(place, old, key, stop_);
+    series = read_complete_series(place, key);
+    if (merged)
+      spdlog::info("{} old backups became one", old.size());
+    // In a shared bucket another node may have merged and deleted them meanwhile.
+    else if (!series || series->usable.empty() || series->usable.front().name == old.front().name)
+      return merged;
+  }
+  if (!series)
+    return tl::unexpected{series.error()};
+  const auto removed = remove_leftovers(place, *series, key);
+  if (!removed && !has_reported_leftovers_ && !ending_)
+    spdlog::warn("replaced backups stay in {}, which affects neither backups nor restores: {}",
+                 what_.folder, removed.error().text);
+  has_reported_leftovers_ = !removed;
+  return {};
+}
+
+void backup_schedule::show_metrics() const {
   constexpr std::int64_t second_ms = 1'000;
   const auto age_ms = now_ms() - (newest_ms_ > 0 ? newest_ms_ : started_ms_);
   cluster::show_backup_age(
     beside_.system(), static_cast<std::uint64_t>(std::max<std::int64_t>(age_ms, 0) / second_ms),
-    static_cast<std::uint64_t>(what_.every_ms / second_ms));
+    static_cast<std::uint64_t>(what_.every_ms / second_ms), failures_, retries_);
 }
 
 } // namespace touchline::nodes

@@ -2,20 +2,24 @@
 #pragma once
 
 #include "nodes/backup/backup_configuration.hpp"
-#include "nodes/backup/piece_file.hpp"
+#include "nodes/backup/backup_series.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 
 #include <atomic>
 #include <condition_variable>
 #include <cstdint>
+#include <functional>
 #include <mutex>
 #include <thread>
 
 namespace touchline::nodes {
 
+/// A schedule reads the checksums of the backups in a folder at most this often.
+inline constexpr std::int64_t backup_check_interval_ms = 3'600'000;
+
 /// Looks at the folder again and again, and makes a backup whenever the newest one is too old: of
 /// several nodes that share a folder, whoever comes first. The age of the newest one is in the
-/// metric `backup-age-seconds`; a failure is logged, and tried again.
+/// metric `backup-age-seconds`; a failure is logged, counted, and tried again.
 class backup_schedule {
 public:
   /// `beside` runs in this process, and outlives it; `config` is that of its cluster.
@@ -30,20 +34,30 @@ public:
 private:
   void run();
   void look();
-  bool make_one();
-  void merge(const optional_key& key) const;
-  void show_age() const;
+  backup_result<void> back_up_if_due();
+  backup_result<void> check_now_and_then(const backup_place& place, const backup_series& series,
+                                         const optional_key& key);
+  backup_result<void> merge_and_clean(backup_place& place, const optional_key& key);
+  bool is_due() const;
+  void show_metrics() const;
 
   cluster_node& beside_;
   const configuration config_;
   const std::uint32_t node_;
   const backup_configuration what_;
-  /// Of the newest backup, and, when there is none, since when there is none.
+  /// Of the newest backup of this cluster; 0 while none is known.
   std::int64_t newest_ms_ = 0;
   const std::int64_t started_ms_;
   /// No other attempt is made before.
   std::int64_t patient_until_ms_ = 0;
+  std::int64_t next_check_ms_ = 0;
+  index_cache indexes_;
+  /// Logged once, because a key that may not delete is refused every time.
+  bool has_reported_leftovers_ = false;
+  std::uint64_t failures_ = 0;
+  std::uint64_t retries_ = 0;
   std::atomic<bool> ending_ = false;
+  const std::function<bool()> stop_ = [this] { return ending_.load(); };
   std::mutex mutex_;
   std::condition_variable woken_;
   std::thread thread_;

@@ -1,63 +1,49 @@
 // A bucket of an S3-compatible object store.
 #pragma once
 
-#include <tl/expected.hpp>
+#include "nodes/backup/bucket_connection.hpp"
 
 #include <cstdint>
 #include <filesystem>
-#include <functional>
-#include <memory>
 #include <string>
-#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace touchline::nodes {
 
-/// Whether a name is one of a bucket: "s3://BUCKET/PREFIX".
-bool is_bucket(std::string_view name);
-
-/// The objects below a prefix. Requests are signed as AWS wants it (version 4), by libcurl. Errors
-/// are one sentence. For one thread at a time.
+/// The objects below a prefix. For one thread at a time.
 class bucket {
 public:
   struct object {
     /// Without the prefix.
     std::string name;
     std::uint64_t bytes = 0;
+    /// Changes with the content.
+    std::string etag;
   };
 
-  /// Who it belongs to and where it is, the environment says, as for other programs:
-  /// AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL.
-  static tl::expected<std::unique_ptr<bucket>, std::string> open(const std::string& name);
+  bucket(bucket_settings settings, bucket_hooks hooks)
+    : connection_{std::move(settings), std::move(hooks)} {}
 
-  bucket(const bucket&) = delete;
-  bucket& operator=(const bucket&) = delete;
-  ~bucket();
+  backup_result<std::vector<object>> list();
 
-  tl::expected<std::vector<object>, std::string> list();
+  /// The bytes of an object from `begin` up to, but not including, `end`.
+  backup_result<std::string> read(const std::string& name, std::uint64_t begin, std::uint64_t end);
 
-  /// A part of an object, as HTTP writes ranges: "0-9", "-16", "1000-".
-  tl::expected<std::string, std::string> read(const std::string& name, const std::string& range);
+  /// Copies an object to a file that only its owner can read.
+  backup_result<void> fetch(const std::string& name, const std::filesystem::path& to);
 
-  /// Copies an object to a file, and a file to an object, which is then read back.
-  tl::expected<void, std::string> fetch(const std::string& name, const std::filesystem::path& to);
-  tl::expected<void, std::string> store(const std::filesystem::path& from, const std::string& name);
+  /// Copies a file to a new object and reads it back. Fails with `other_writer` if an object of
+  /// this name exists, provided that the store supports conditional writes.
+  backup_result<void> store(const std::filesystem::path& from, const std::string& name);
 
-  tl::expected<void, std::string> remove(const std::string& name);
+  backup_result<void> remove(const std::string& name);
 
 private:
-  struct request;
-  struct handle;
+  backup_result<std::string> read_body(bucket_request what);
+  backup_result<bool> has_content_of(const std::string& name, std::FILE* file, std::uint64_t bytes);
 
-  bucket();
-  tl::expected<void, std::string> perform(const request& what);
-
-  std::unique_ptr<handle> curl_;
-  /// "http://host:port/bucket".
-  std::string url_;
-  std::string prefix_;
-  std::string signing_;
-  std::string user_;
+  bucket_connection connection_;
 };
 
 } // namespace touchline::nodes

@@ -2,16 +2,15 @@
 
 #include "nodes/backup/backup_file.hpp"
 #include "nodes/backup/merged_backups.hpp"
-#include "storage/data_directory.hpp"
 
-#include <system_error>
 #include <utility>
 
 namespace touchline::nodes {
 
 namespace {
 
-tl::expected<void, std::string> copy_all(merged_backups& from, backup_file& out) {
+tl::expected<void, std::string> copy_all(merged_backups& from, backup_file& out,
+                                         const std::function<bool()>& stop) {
   for (std::string address;;) {
     auto found = from.next_entity(address);
     if (!found)
@@ -19,6 +18,8 @@ tl::expected<void, std::string> copy_all(merged_backups& from, backup_file& out)
     if (!*found)
       break;
     for (BackupEntity part;;) {
+      if (stop())
+        return tl::unexpected{std::string{"The merge was stopped."}};
       auto more = from.next_records(part);
       if (!more)
         return tl::unexpected{more.error()};
@@ -44,39 +45,24 @@ tl::expected<void, std::string> copy_all(merged_backups& from, backup_file& out)
 
 } // namespace
 
-tl::expected<std::size_t, std::string> merge_old_backups(const std::filesystem::path& folder,
-                                                         std::size_t keep,
-                                                         const optional_key& key) {
-  auto taken = storage::data_directory::take(folder);
-  if (!taken)
-    return tl::unexpected{taken.error().text + '.'};
-  auto old = find_backups(folder, key);
-  if (!old)
-    return tl::unexpected{old.error()};
-  if (old->size() <= 2 * keep)
-    return 0;
-  old->resize(old->size() - keep);
-  auto from = merged_backups::open(*old, backup_section::records, key);
+backup_result<void> merge_old_backups(backup_place& place, const std::vector<stored_backup>& old,
+                                      const optional_key& key, const std::function<bool()>& stop) {
+  if (auto there = place.download(old); !there)
+    return there;
+  auto from = merged_backups::open(old, backup_section::records, key);
   if (!from)
-    return tl::unexpected{from.error()};
-  // It takes the place of the newest of them, under the same name.
-  auto head = old->back().head;
+    return backup_failure(from.error());
+  // It has the number of the newest of them but its own name, so nothing is overwritten.
+  auto head = old.back().head;
   head.set_since(1);
-  auto out = backup_file::create(folder, std::move(head), key, true);
+  auto out = backup_file::create(place, std::move(head), key);
   if (!out)
-    return tl::unexpected{out.error()};
-  if (auto copied = copy_all(**from, **out); !copied)
-    return tl::unexpected{copied.error()};
-  auto made = (*out)->finish();
-  if (!made)
+    return backup_failure(out.error());
+  if (auto copied = copy_all(**from, **out, stop); !copied)
+    return backup_failure(copied.error());
+  if (auto made = (*out)->finish(); !made)
     return tl::unexpected{made.error()};
-  if (auto synced = taken->sync(); !synced)
-    return tl::unexpected{synced.error().text + '.'};
-  std::error_code ignored;
-  for (auto& x : *old)
-    if (x.file != made->file)
-      std::filesystem::remove(x.file, ignored);
-  return old->size();
+  return {};
 }
 
 } // namespace touchline::nodes

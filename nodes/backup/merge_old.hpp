@@ -1,20 +1,17 @@
 // Keeps the number of backups in a folder small: old ones become one, and no moment is lost.
 #pragma once
 
-#include "nodes/backup/backup_folder.hpp"
+#include "nodes/backup/backup_place.hpp"
 
-#include <tl/expected.hpp>
-
-#include <cstddef>
-#include <filesystem>
-#include <string>
+#include <functional>
+#include <vector>
 
 namespace touchline::nodes {
 
-/// When there are more than twice as many backups as are to be kept, makes one of the oldest, so
-/// that `keep` are left beside it. Says how many became one; 0 for none. One sentence why not; then
-/// all are there as before.
-tl::expected<std::size_t, std::string> merge_old_backups(const std::filesystem::path& folder,
-                                                         std::size_t keep, const optional_key& key);
+/// Adds a backup that replaces `old`, the first backups of a series. From then on these are
+/// leftovers, which `remove_leftovers` deletes. After a failure the series is as it was. Comes
+/// after `begin_writing`; `stop` is asked often, and ends it.
+backup_result<void> merge_old_backups(backup_place& place, const std::vector<stored_backup>& old,
+                                      const optional_key& key, const std::function<bool()>& stop);
 
 } // namespace touchline::nodes

@@ -13,7 +13,7 @@ tl::expected<std::unique_ptr<merged_backups>, std::string> merged_backups::open(
   std::unique_ptr<merged_backups> out{
     new merged_backups{backups.empty() ? 1 : backups.front().head.partitions(), letters_of}};
   for (auto& backup : backups) {
-    auto reader = piece_reader::open(backup.file, which, key);
+    auto reader = piece_reader::open(backup.file, backup.name, which, key);
     if (!reader)
       return tl::unexpected{reader.error()};
     out->sources_.push_back({std::move(*reader), {}, 0, 0, false});

@@ -10,7 +10,6 @@
 #include "nodes/cluster/query_answer.hpp"
 #include "nodes/cluster/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
-#include "storage/data_directory.hpp"
 
 #include <sodium.h>
 
@@ -23,8 +22,6 @@
 namespace touchline::nodes {
 
 namespace {
-
-namespace fs = std::filesystem;
 
 /// Entities that a question says it knows, and bytes that it wants.
 constexpr std::size_t known_at_a_time = 1'024;
@@ -178,7 +175,8 @@ public:
 private:
   /// What was acknowledged before has an earlier time: by the clocks of those who gave it.
   tl::expected<void, std::string> begin() {
-    out_.head().set_moment_ms(actors::system_clock().now_ms());
+    out_.head().set_moment_ms(
+      std::max<std::int64_t>(out_.head().moment_ms(), actors::system_clock().now_ms()));
     StoreQuery query;
     query.mutable_entities()->set_after(last_address);
     for (std::uint32_t i = 0; i < from_.partitions && from_.is_in_use; ++i) {
@@ -334,21 +332,8 @@ private:
   const std::function<bool()>& stop_;
 };
 
-/// Of runs that were killed.
-void remove_unfinished(const fs::path& folder) {
-  std::error_code failed;
-  std::vector<fs::path> found;
-  for (fs::directory_iterator at{folder, failed}, end; !failed && at != end; at.increment(failed))
-    if (at->path().filename().string().find(std::string{backup_extension} + ".part-")
-        != std::string::npos)
-      found.push_back(at->path());
-  for (auto& file : found)
-    fs::remove(file, failed);
-}
-
 /// What the next backup of a folder says of itself.
-tl::expected<BackupHead, std::string> next_head(const backup_source& from, const fs::path& folder,
-                                                const std::vector<stored_backup>& earlier) {
+BackupHead next_head(const backup_source& from, const std::vector<stored_backup>& earlier) {
   BackupHead head;
   head.set_format(backup_format);
   head.set_number(earlier.empty() ? 1 : earlier.back().head.number() + 1);
@@ -362,15 +347,7 @@ tl::expected<BackupHead, std::string> next_head(const backup_source& from, const
     head.set_series(series);
     return head;
   }
-  const auto& last = earlier.back().head;
-  head.set_series(last.series());
-  if (last.birth() != from.birth || last.partitions() != from.partitions)
-    return tl::unexpected{"The backups in " + folder.string()
-                          + " are those of another cluster, or of this one before it was restored. "
-                            "They stay as they are: name another folder."};
-  if (earlier.size() >= max_backups)
-    return tl::unexpected{"There are " + std::to_string(earlier.size()) + " backups in "
-                          + folder.string() + ", as many as a folder may have; name another one."};
+  head.set_series(earlier.back().head.series());
   return head;
 }
 
@@ -411,34 +388,41 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
                        map.birth(), map.cluster(), false};
 }
 
-tl::expected<stored_backup, std::string> make_backup(const backup_source& from,
-                                                     const fs::path& folder,
-                                                     const optional_key& key,
-                                                     const std::function<bool()>& stop) {
-  auto taken = storage::data_directory::take(folder);
-  if (!taken)
-    return tl::unexpected{
-      taken.error().code == storage::error_code::in_use
-        ? "Another backup is being written to " + folder.string() + "; wait until it is done."
-        : "There can be no backups in " + folder.string() + ": " + taken.error().text + '.'};
-  remove_unfinished(folder);
-  auto earlier = find_backups(folder, key);
-  if (!earlier)
-    return tl::unexpected{earlier.error()};
-  auto head = next_head(from, folder, *earlier);
-  auto known = known_entities::open(*earlier, key);
-  if (!head || !known)
-    return tl::unexpected{!head ? head.error() : known.error()};
-  head->set_moment_ms(actors::system_clock().now_ms());
-  auto out = backup_file::create(folder, std::move(*head), key, false);
+backup_result<void> check_same_cluster(const backup_place& place,
+                                       const std::vector<stored_backup>& backups,
+                                       std::uint64_t birth) {
+  if (backups.empty() || backups.back().head.birth() == birth)
+    return {};
+  return backup_failure("The backups in " + place.name()
+                        + " are those of another cluster, or of this one before it was restored. "
+                          "Move them elsewhere, or name another folder.");
+}
+
+backup_result<stored_backup> make_backup(const backup_source& from, backup_place& place,
+                                         const std::vector<stored_backup>& earlier,
+                                         const optional_key& key,
+                                         const std::function<bool()>& stop) {
+  if (auto same = check_same_cluster(place, earlier, from.birth); !same)
+    return tl::unexpected{same.error()};
+  if (!earlier.empty() && earlier.back().head.partitions() != from.partitions)
+    return backup_failure("The backups in " + place.name()
+                          + " are those of another cluster. Name another folder.");
+  if (earlier.size() >= max_backups)
+    return backup_failure("There are " + std::to_string(earlier.size()) + " backups in "
+                          + place.name() + ", as many as a folder may have; name another one.");
+  auto known = known_entities::open(earlier, key);
+  if (!known)
+    return backup_failure(known.error());
+  auto head = next_head(from, earlier);
+  // After the last backup, even if the clock was set back: a restore ends at the newest moment.
+  head.set_moment_ms(std::max<std::int64_t>(
+    actors::system_clock().now_ms(), earlier.empty() ? 0 : earlier.back().head.moment_ms() + 1));
+  auto out = backup_file::create(place, std::move(head), key);
   if (!out)
-    return tl::unexpected{out.error()};
+    return backup_failure(out.error());
   if (auto copied = league_copy{from, std::move(*known), **out, stop}.run(); !copied)
-    return tl::unexpected{copied.error()};
-  auto made = (*out)->finish();
-  if (auto synced = taken->sync(); made && !synced)
-    return tl::unexpected{synced.error().text + '.'};
-  return made;
+    return backup_failure(copied.error());
+  return (*out)->finish();
 }
 
 } // namespace touchline::nodes

@@ -3,15 +3,15 @@
 
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/read_channel.hpp"
-#include "nodes/backup/backup_folder.hpp"
+#include "nodes/backup/backup_place.hpp"
 
 #include <tl/expected.hpp>
 
 #include <cstdint>
-#include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace touchline::nodes {
 
@@ -34,13 +34,17 @@ tl::expected<backup_source, std::string> source_of(cluster_access& access);
 /// every partition.
 tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage::store> stored);
 
-/// Adds a backup to a folder, which is made if it is not there. It is in its place when it is
-/// complete, on disk, and was read back. One sentence when it could not be made, when the folder
-/// has those of another league, or when this one has less than them. `stop` is asked often, and
-/// ends it.
-tl::expected<stored_backup, std::string> make_backup(const backup_source& from,
-                                                     const std::filesystem::path& folder,
-                                                     const optional_key& key,
-                                                     const std::function<bool()>& stop);
+/// Fails if the backups are those of another cluster than the one with this `birth`.
+backup_result<void> check_same_cluster(const backup_place& place,
+                                       const std::vector<stored_backup>& backups,
+                                       std::uint64_t birth);
+
+/// Adds a backup to `earlier`, the complete series that was read after `begin_writing`. It is in
+/// its place when it is complete, on disk, and was read back. Fails when the series is that of
+/// another cluster, or has more than this one. `stop` is asked often, and ends it.
+backup_result<stored_backup> make_backup(const backup_source& from, backup_place& place,
+                                         const std::vector<stored_backup>& earlier,
+                                         const optional_key& key,
+                                         const std::function<bool()>& stop);
 
 } // namespace touchline::nodes

@@ -2,6 +2,7 @@
 
 #include "storage/layout.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <fstream>
@@ -167,18 +168,29 @@ tl::expected<void, std::string> piece_writer::end() {
 
 // -- reading --------------------------------------------------------------------------------------
 
-tl::expected<std::string, std::string> index_alone(const part_reader& of) {
-  auto out = of("0-" + std::to_string(head_bytes - 1));
-  auto tail = of('-' + std::to_string(tail_bytes));
-  if (!out || !tail)
-    return out ? tail : out;
-  if (out->size() != head_bytes || tail->size() != tail_bytes || !tail->ends_with(last_bytes))
-    return tl::unexpected{std::string{"A backup is damaged: its end is missing."}};
-  auto index = of(std::to_string(storage::read_big_endian(*tail)) + '-');
-  if (!index || index->size() < tail_bytes)
-    return index;
-  index->resize(index->size() - tail_bytes);
-  out->append(*index).append(view(storage::to_big_endian(head_bytes))).append(last_bytes);
+backup_result<std::string> index_alone(std::uint64_t size, const part_reader& of) {
+  constexpr std::uint64_t first_read_bytes = 256 << 10;
+  const auto begin = size - std::min(size, first_read_bytes);
+  auto end = of(begin, size);
+  if (!end || size < head_bytes + tail_bytes)
+    return end;
+  auto out
+    = begin == 0 ? backup_result<std::string>{end->substr(0, head_bytes)} : of(0, head_bytes);
+  if (!out)
+    return out;
+  const auto tail = end->substr(end->size() - tail_bytes);
+  const auto index_at = storage::read_big_endian(tail);
+  if (!tail.ends_with(last_bytes) || index_at < head_bytes || index_at > size - tail_bytes)
+    return *out + tail;
+  if (index_at < begin) {
+    auto rest = of(index_at, begin);
+    if (!rest)
+      return rest;
+    out->append(*rest);
+  }
+  end->resize(end->size() - tail_bytes);
+  out->append(*end, std::max(index_at, begin) - begin);
+  out->append(view(storage::to_big_endian(head_bytes))).append(last_bytes);
   return out;
 }
 
@@ -187,8 +199,9 @@ piece_reader& piece_reader::operator=(piece_reader&& other) noexcept = default;
 piece_reader::~piece_reader() = default;
 
 tl::unexpected<std::string> piece_reader::damaged(const std::string& what) const {
-  return tl::unexpected{"The backup " + path_.string() + " is damaged: " + what
-                        + ". Take a copy of it from elsewhere, or restore an earlier moment."};
+  return tl::unexpected{"The backup " + name_ + " is damaged: " + what
+                        + ". Replace it with a good copy. Without one, only the backups before it "
+                          "can be restored, and new backups need a new folder."};
 }
 
 tl::expected<std::string, std::string> piece_reader::read(std::size_t bytes) {
@@ -196,36 +209,35 @@ tl::expected<std::string, std::string> piece_reader::read(std::size_t bytes) {
   if (std::fread(out.data(), 1, bytes, file_.get()) == bytes)
     return out;
   if (std::ferror(file_.get()) != 0)
-    return tl::unexpected{"The backup " + path_.string()
-                          + " cannot be read: " + std::strerror(errno) + '.'};
+    return tl::unexpected{"The backup " + name_ + " cannot be read: " + std::strerror(errno) + '.'};
   return damaged("it ends too early");
 }
 
 tl::expected<piece_reader, std::string> piece_reader::open(const std::filesystem::path& file,
+                                                           const std::string& name,
                                                            backup_section which,
                                                            const optional_key& key) {
   piece_reader out;
-  out.path_ = file;
+  out.name_ = name;
   out.file_.reset(std::fopen(file.c_str(), "rbe"));
   if (!out.file_)
-    return tl::unexpected{"The backup " + file.string() + " cannot be read: " + std::strerror(errno)
-                          + '.'};
+    return tl::unexpected{"The backup " + name + " cannot be read: " + std::strerror(errno) + '.'};
   // It is read once, and needs no memory of the system's afterwards.
   auto descriptor = ::fileno(out.file_.get());
   ::posix_fadvise(descriptor, 0, 0, POSIX_FADV_DONTNEED);
   ::posix_fadvise(descriptor, 0, 0, POSIX_FADV_SEQUENTIAL);
   auto head = out.read(head_bytes);
   if (!head || !head->starts_with(first_bytes))
-    return tl::unexpected{"The file " + file.string() + " is no backup of Touchline."};
+    return tl::unexpected{"The file " + name + " is no backup of Touchline."};
   if ((*head)[first_bytes.size()] != layout)
-    return tl::unexpected{"The backup " + file.string()
+    return tl::unexpected{"The backup " + name
                           + " was made by a newer version of Touchline; read it with that."};
   const auto is_encrypted = head->back() == static_cast<char>(encryption::secretstream);
   if (is_encrypted && !key)
-    return tl::unexpected{"The backup " + file.string()
+    return tl::unexpected{"The backup " + name
                           + " is encrypted; name the file with its key with --key."};
   if (!is_encrypted && key)
-    return tl::unexpected{"The backup " + file.string()
+    return tl::unexpected{"The backup " + name
                           + " is not encrypted, and --key names a key; leave that out, or choose "
                             "another folder for encrypted backups."};
   if (which == backup_section::index) {
@@ -272,7 +284,7 @@ tl::expected<std::optional<std::string>, std::string> piece_reader::next() {
     return std::move(*piece);
   auto plain = cipher_->decrypt(*piece, is_last);
   if (!plain)
-    return tl::unexpected{"The backup " + path_.string()
+    return tl::unexpected{"The backup " + name_
                           + " was encrypted with another key than --key names."};
   return std::move(*plain);
 }

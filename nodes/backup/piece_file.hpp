@@ -2,6 +2,7 @@
 // each, encrypted when there is a key. docs/backup.md has the layout.
 #pragma once
 
+#include "nodes/backup/backup_error.hpp"
 #include "nodes/configuration/whole_file.hpp"
 
 #include <tl/expected.hpp>
@@ -77,19 +78,23 @@ private:
   std::uint64_t next_piece_ = 0;
 };
 
-/// Reads a part of a file, which is written as in HTTP: "0-9", "-16", "1000-".
-using part_reader = std::function<tl::expected<std::string, std::string>(const std::string& range)>;
+/// Reads the bytes of a file from `begin` up to, but not including, `end`.
+using part_reader
+  = std::function<backup_result<std::string>(std::uint64_t begin, std::uint64_t end)>;
 
-/// A file that has the index of another one, and none of its records.
-tl::expected<std::string, std::string> index_alone(const part_reader& of);
+/// The content of a file that has the index of another one, of `size` bytes, and none of its
+/// records. It is damaged if the other one is. A small file takes one read, a large one up to
+/// three.
+backup_result<std::string> index_alone(std::uint64_t size, const part_reader& of);
 
 /// Reads a section.
 class piece_reader {
 public:
   /// One sentence when there is no such file, it is no backup, or the key is missing or another
-  /// one. The index of a file that is still being written cannot be read.
+  /// one. The index of a file that is still being written cannot be read. Messages call the file
+  /// `name`.
   static tl::expected<piece_reader, std::string> open(const std::filesystem::path& file,
-                                                      backup_section which,
+                                                      const std::string& name, backup_section which,
                                                       const optional_key& key);
 
   piece_reader(piece_reader&& other) noexcept;
@@ -108,7 +113,7 @@ private:
   tl::expected<std::string, std::string> read(std::size_t bytes);
   tl::unexpected<std::string> damaged(const std::string& what) const;
 
-  std::filesystem::path path_;
+  std::string name_;
   std::unique_ptr<std::FILE, closing> file_;
   std::unique_ptr<piece_cipher> cipher_;
   std::uint64_t next_piece_ = 0;

@@ -2,8 +2,10 @@
 
 #include "nodes/cluster/founded_directory.hpp"
 #include "storage/data_directory.hpp"
+#include "storage/private_files.hpp"
 
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 namespace touchline::nodes {
@@ -76,6 +78,20 @@ tl::expected<std::vector<std::string>, std::string> problems_of(const storage::s
   return out;
 }
 
+/// A service cannot open what root has restored unless it owns it. Returns a warning, or nothing.
+std::string give_to_service_user(const fs::path& directory) {
+  std::error_code failed;
+  const auto real = fs::canonical(directory, failed);
+  if (!failed && storage::is_dedicated_directory(real))
+    failed = storage::give_to_owner_of_parent(real);
+  if (!failed)
+    failed = storage::give_files_to_owner(real);
+  if (!failed)
+    return {};
+  return "The files in " + directory.string() + " still belong to root (" + failed.message()
+         + "). Give them to the user that runs the node, with chown -R.";
+}
+
 } // namespace
 
 tl::expected<void, std::string> check_vacant(const fs::path& directory) {
@@ -92,6 +108,9 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
                                                              const rebuild_request& what,
                                                              const directory_request& where) {
   new_folder folder{where.directory};
+  // If this fails, `take` says why.
+  std::ignore
+    = storage::create_private_directory(where.directory, storage::new_owner::owner_of_parent);
   auto taken = storage::data_directory::take(where.directory);
   if (!taken)
     return tl::unexpected{taken.error().text + '.'};
@@ -110,7 +129,7 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   auto problems = problems_of(**store);
   if (!problems)
     return tl::unexpected{problems.error()};
-  restored_league out{*built, std::move(*problems)};
+  restored_league out{*built, std::move(*problems), {}};
   if (built->records == 0 || (!out.problems.empty() && !where.accept_problems))
     return out;
   if (where.key)
@@ -129,6 +148,7 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
     return tl::unexpected{"The league cannot be put into " + where.directory.string() + ": "
                           + failed.message() + '.'};
   folder.keep();
+  out.warning = give_to_service_user(where.directory);
   if (auto synced = taken->sync(); !synced)
     return tl::unexpected{synced.error().text + '.'};
   return out;

@@ -32,6 +32,8 @@ struct restored_league {
   rebuilt_league league;
   /// What does not add up, one sentence each.
   std::vector<std::string> problems;
+  /// Not empty if root could not give the directory to the owner of its parent.
+  std::string warning;
 };
 
 /// One sentence when a directory cannot become that of a restored league: it has data.

@@ -135,8 +135,8 @@ tl::expected<std::unique_ptr<survivors>, std::string> survivors::open(
 }
 
 tl::expected<void, std::string> survivors::add(const fs::path& directory, const fs::path& copy) {
-  std::error_code ignored;
-  if (!fs::exists(directory / "data.mdb", ignored))
+  // A directory that cannot be read is reported when it is copied.
+  if (std::error_code failed; !fs::exists(directory / "data.mdb", failed) && !failed)
     return tl::unexpected{"There is no data in " + directory.string()
                           + "; name the data directories of the nodes that are left."};
   survivor out;

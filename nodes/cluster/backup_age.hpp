@@ -7,14 +7,18 @@
 
 namespace touchline::cluster {
 
-/// Both 0 for a node that makes none.
+/// All 0 for a node that makes none.
 inline void show_backup_age(caf::actor_system& system, std::uint64_t age_s,
-                            std::uint64_t interval_s) {
+                            std::uint64_t interval_s, std::uint64_t failures = 0,
+                            std::uint64_t retries = 0) {
   nodes::show_gauge(system, "backup-age-seconds",
                     "Seconds since the moment up to which the newest backup has everything.",
                     age_s);
   nodes::show_gauge(system, "backup-interval-seconds",
                     "Seconds after which a backup is to be followed by the next one.", interval_s);
+  nodes::show_total(system, "backup-failures", "Scheduled backups that failed.", failures);
+  nodes::show_total(system, "backup-request-retries", "Requests to the bucket that were retried.",
+                    retries);
 }
 
 } // namespace touchline::cluster

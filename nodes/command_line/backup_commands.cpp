@@ -5,7 +5,7 @@
 #include "messages/text.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/backup/backup_check.hpp"
-#include "nodes/backup/backup_place.hpp"
+#include "nodes/backup/backup_series.hpp"
 #include "nodes/backup/joined_records.hpp"
 #include "nodes/backup/merged_backups.hpp"
 #include "nodes/backup/moment.hpp"
@@ -55,25 +55,25 @@ tl::expected<optional_key, std::string> find_key(const backup_arguments& args) {
 struct some_backups {
   std::unique_ptr<backup_place> place;
   std::vector<stored_backup> all;
+  /// Why later backups cannot be used; empty if there are none.
+  std::string problem;
 };
 
 tl::expected<some_backups, std::string> find_some(const backup_arguments& args,
-                                                  const optional_key& key, wanted_backups wanted) {
-  auto place = backup_place::open(args.folder, wanted);
+                                                  const optional_key& key,
+                                                  const end_signals& signals) {
+  auto place = backup_place::open(args.folder, {.stop = [&signals] { return signals.wait(0); }});
   if (!place)
-    return tl::unexpected{place.error()};
-  auto all = find_backups((*place)->folder(), key);
-  if (!all)
-    return tl::unexpected{all.error()};
-  if (all->empty())
+    return tl::unexpected{place.error().text};
+  auto series = read_series(**place, key);
+  if (!series)
+    return tl::unexpected{series.error().text};
+  if (series->usable.empty() && !series->problem.empty())
+    return tl::unexpected{series->problem};
+  if (series->usable.empty())
     return tl::unexpected{"There are no backups in " + args.folder + "; `touchline backup "
                           + args.folder + "` makes one."};
-  return some_backups{std::move(*place), std::move(*all)};
-}
-
-/// As the user knows it.
-std::string name_of(const backup_arguments& args, const stored_backup& x) {
-  return (fs::path{args.folder} / x.file.filename()).string();
+  return some_backups{std::move(*place), std::move(series->usable), std::move(series->problem)};
 }
 
 std::string counted(std::uint64_t count, const char* what) {
@@ -135,18 +135,25 @@ int back_up(const common_options& options, const backup_arguments& args) {
   auto league = open_league(options, stop);
   if (!league)
     return fail(league.error());
-  auto place = backup_place::open(args.folder, wanted_backups::indexes);
+  auto place = backup_place::open(args.folder, {.stop = stop});
   if (!place)
-    return fail(place.error());
-  auto made = make_backup(league->source, (*place)->folder(), *key, stop);
+    return fail(place.error().text);
+  if (auto begun = (*place)->begin_writing(); !begun)
+    return fail(begun.error().text);
+  auto earlier = read_complete_series(**place, *key);
+  if (!earlier)
+    return fail(earlier.error().text);
+  // A new backup is useless after a damaged one. Backups in a bucket would have to be downloaded.
+  if ((*place)->is_local())
+    if (auto sound = check_checksums(earlier->usable, *key, stop); !sound)
+      return fail(sound.error());
+  auto made = make_backup(league->source, **place, earlier->usable, *key, stop);
   if (!made)
-    return fail(made.error());
-  if (auto kept = (*place)->keep(); !kept)
-    return fail(kept.error());
+    return fail(made.error().text);
   const auto& head = made->head;
   std::cout << "Backup " << head.number() << " has everything up to " << time_text(head.moment_ms())
             << " UTC: " << counted(head.records(), head.number() == 1 ? "record" : "new record")
-            << ", " << (made->file_bytes >> 10U) << " KiB in " << name_of(args, *made) << ".\n";
+            << ", " << (made->file_bytes >> 10U) << " KiB in " << made->name << ".\n";
   if (head.number() == 1)
     std::cout << "The key that signs tokens and invitations is in no backup: docs/backup.md says "
                  "what follows.\n";
@@ -154,10 +161,11 @@ int back_up(const common_options& options, const backup_arguments& args) {
 }
 
 int list_backups(const backup_arguments& args, output_format format) {
+  const end_signals signals;
   auto key = find_key(args);
   if (!key)
     return fail(key.error());
-  auto found = find_some(args, *key, wanted_backups::indexes);
+  auto found = find_some(args, *key, signals);
   if (!found)
     return fail(found.error());
   if (format == output_format::json) {
@@ -168,17 +176,18 @@ int list_backups(const backup_arguments& args, output_format format) {
                      {"cluster", x.head.cluster()},
                      {"entities", x.head.entities()},
                      {"records", x.head.records()},
-                     {"bytes", found->place->bytes_of(x)},
-                     {"file", name_of(args, x)}});
+                     {"bytes", x.file_bytes},
+                     {"file", x.name}});
     std::cout << out.dump(2) << '\n';
-    return done();
+  } else {
+    std::cout << "Backup  Up to (UTC)                 Records        KiB  File\n";
+    for (auto& x : found->all)
+      std::cout << std::setw(6) << x.head.number() << "  " << time_text(x.head.moment_ms())
+                << std::setw(12) << x.head.records() << std::setw(11) << (x.file_bytes >> 10U)
+                << "  " << x.file.filename().string() << '\n';
   }
-  std::cout << "Backup  Up to (UTC)                 Records        KiB  File\n";
-  for (auto& x : found->all)
-    std::cout << std::setw(6) << x.head.number() << "  " << time_text(x.head.moment_ms())
-              << std::setw(12) << x.head.records() << std::setw(11)
-              << (found->place->bytes_of(x) >> 10U) << "  " << x.file.filename().string() << '\n';
-  return done();
+  const auto status = done();
+  return found->problem.empty() ? status : fail(found->problem);
 }
 
 int verify_backups(const backup_arguments& args) {
@@ -186,10 +195,17 @@ int verify_backups(const backup_arguments& args) {
   auto key = find_key(args);
   if (!key)
     return fail(key.error());
-  auto some = find_some(args, *key, wanted_backups::everything);
+  auto some = find_some(args, *key, signals);
   if (!some)
     return fail(some.error());
+  if (!some->problem.empty())
+    return fail(some->problem);
   const auto& all = some->all;
+  if (auto there = some->place->download(all); !there)
+    return fail(there.error().text);
+  // New backups read the indexes, which a restore does not.
+  if (auto sound = check_checksums(all, *key, [&signals] { return signals.wait(0); }); !sound)
+    return fail(sound.error());
   auto found = check_backups(all, *key, [&signals] { return signals.wait(0); });
   if (!found)
     return fail(found.error());
@@ -212,7 +228,10 @@ int print_problems(const std::vector<std::string>& problems, bool accepted) {
 }
 
 /// Says how a league goes on that has a directory of its own now.
-void print_next_steps(const directory_request& where, bool has_new_key) {
+void print_next_steps(const directory_request& where, const restored_league& restored,
+                      bool has_new_key) {
+  if (!restored.warning.empty())
+    std::cout << restored.warning << '\n';
   std::cout << "It is node " << where.node
             << " of a new cluster. Start it with touchline.partitions = " << where.partitions
             << "; other nodes join with empty data directories. Its backups need a new folder.\n";
@@ -223,14 +242,16 @@ void print_next_steps(const directory_request& where, bool has_new_key) {
 
 /// The moment that is asked for, if the backups have it.
 tl::expected<std::int64_t, std::string> find_moment(const backup_arguments& args,
-                                                    const std::vector<stored_backup>& all) {
-  const auto newest = all.back().head.moment_ms();
-  if (args.moment.empty())
-    return newest;
-  auto moment = parse_moment(args.moment);
+                                                    const some_backups& some) {
+  const auto newest = some.all.back().head.moment_ms();
+  const auto moment
+    = args.moment.empty() ? std::optional<std::int64_t>{newest} : parse_moment(args.moment);
   if (!moment)
     return tl::unexpected{"--at takes a moment such as \"2026-12-23 14:30\", in UTC, not \""
                           + excerpt(args.moment) + "\"."};
+  // An older state is never restored in place of the one that was asked for.
+  if (!some.problem.empty() && (args.moment.empty() || *moment > newest))
+    return tl::unexpected{some.problem};
   if (*moment > newest)
     return tl::unexpected{"The backups in " + args.folder + " go to " + time_text(newest)
                           + " UTC, and " + time_text(*moment) + " is later."};
@@ -263,10 +284,10 @@ int restore(const common_options& options, const arguments& common, const backup
   auto key = find_key(args);
   if (!key)
     return fail(key.error());
-  auto some = find_some(args, *key, wanted_backups::everything);
+  auto some = find_some(args, *key, signals);
   if (!some)
     return fail(some.error());
-  auto moment = find_moment(args, some->all);
+  auto moment = find_moment(args, *some);
   if (!moment)
     return fail(moment.error());
   const auto used = backups_until(some->all, *moment);
@@ -281,6 +302,8 @@ int restore(const common_options& options, const arguments& common, const backup
   where.accept_problems = args.accept_problems;
   if (auto vacant = check_vacant(where.directory); !vacant)
     return fail(vacant.error());
+  if (auto there = some->place->download(used); !there)
+    return fail(there.error().text);
   auto records = merged_backups::open(used, backup_section::records, *key,
                                       used.back().head.moment_ms() > *moment ? 2 : 1);
   if (!records)
@@ -323,7 +346,7 @@ int restore(const common_options& options, const arguments& common, const backup
             << restored->league.entities << " entities, as of " << time_text(*moment)
             << " UTC, into " << where.directory.string()
             << (restored->problems.empty() ? ". Everything adds up.\n" : ".\n");
-  print_next_steps(where, !has_key);
+  print_next_steps(where, *restored, !has_key);
   return done();
 }
 
@@ -401,7 +424,7 @@ int recover(const backup_arguments& args) {
   if (restored->league.without_cause > 0)
     std::cout << counted(restored->league.without_cause, "record")
               << " that followed from what is missing had to be left out.\n";
-  print_next_steps(where, !where.key);
+  print_next_steps(where, *restored, !where.key);
   std::cout << "The old nodes cannot join it with the data that they have: empty their data "
                "directories first.\n";
   return done();

@@ -3,10 +3,12 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/clock.hpp"
+#include "nodes/backup/piece_file.hpp"
 #include "nodes/cluster/directory_life.hpp"
 #include "nodes/records/flow_text.hpp"
+#include "storage/layout.hpp"
 #include "storage/lmdb_store.hpp"
-#include "tests/cluster/real_cluster.hpp"
+#include "tests/cluster/scheduled_backups.hpp"
 #include "tests/free_port.hpp"
 
 #include <algorithm>
@@ -350,4 +352,124 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_restored_is_said_in_one_sentence) {
   at("2001-01-01T12:00Z", "nothing that is as old as 2001-01-01 12:00:00.000 UTC");
   league.refuses({"recover", copy, "--into", league.folder / "new", "--yes"},
                  "There is no data in ");
+}
+
+BOOST_AUTO_TEST_CASE(the_backups_before_one_that_is_cut_short_or_missing_can_be_restored) {
+  backed_up league;
+  league.play("5");
+  const auto first = league.events(league.data);
+  league.back_up();
+  league.out(
+    {"send", "team.create", "league=x.1", "name=A", "--id", "a", "--data-dir", league.data});
+  league.back_up();
+  league.back_up();
+  const auto all = league.list();
+  const auto moment = nodes::time_text(all[0]["moment_ms"].get<int64_t>());
+  const auto second = all[1]["file"].get<std::string>();
+  const auto check = [&](const std::string& copy, const std::string& problem) {
+    league.refuses({"restore", league.backups, "--data-dir", copy}, problem);
+    league.refuses({"restore", league.backups, "--data-dir", copy, "--at",
+                    nodes::time_text(all[2]["moment_ms"].get<int64_t>())},
+                   "--at \"" + moment + '"');
+    league.refuses({"backup", league.backups, "--data-dir", league.data}, problem);
+    const auto listed = league.ask({"backup", "list", league.backups});
+    BOOST_TEST(listed.status == 1);
+    BOOST_TEST(listed.out.find(moment) != std::string::npos, listed.out);
+    league.out({"restore", league.backups, "--data-dir", copy, "--at", moment});
+    BOOST_TEST(league.events(copy) == first);
+  };
+  std::filesystem::resize_file(second, std::filesystem::file_size(second) - 20);
+  check(league.folder / "cut", second + " is damaged");
+  std::filesystem::remove(second);
+  check(league.folder / "missing", "Backup 2 is missing");
+}
+
+BOOST_AUTO_TEST_CASE(no_backup_is_added_after_a_damaged_one) {
+  const work_folder folder;
+  const auto backups = folder / "backups";
+  real_cluster cluster{{.nodes = 1, .replicas = 1}};
+  cluster.start_all();
+  BOOST_TEST(cluster.ask({"send", "team.create", "league=x.1", "name=A", "--id", "a"}).status == 0);
+  BOOST_TEST_REQUIRE(cluster.ask({"backup", backups}).status == 0);
+  const auto list = [&] {
+    return json::parse(run(folder, {"backup", "list", backups, "--format", "json"}).out);
+  };
+  const auto file = list()[0]["file"].get<std::string>();
+  const auto whole = read_file(file);
+  auto spoilt = whole;
+  spoilt[60] = static_cast<char>(spoilt[60] ^ 1);
+  write_file(file, spoilt);
+  const auto refused = cluster.ask({"backup", backups});
+  BOOST_TEST(refused.status == 1);
+  BOOST_TEST(refused.err.find(file + " is damaged") != std::string::npos, refused.err);
+
+  cluster.stop(1);
+  schedule_backups(cluster, backups, "every = 1s");
+  cluster.start(1);
+  BOOST_TEST_REQUIRE(eventually([&] { return times_logged(cluster, file + " is damaged") > 1; }));
+  BOOST_TEST(list().size() == 1u);
+  write_file(file, whole);
+  wait_for_backup(cluster, 2);
+}
+
+BOOST_AUTO_TEST_CASE(files_that_an_interrupted_merge_left_are_ignored_and_deleted_later) {
+  namespace fs = std::filesystem;
+  const backed_up other;
+  const auto backups = other.folder / "scheduled";
+  const auto copies = other.folder.path() / "copies";
+  fs::create_directory(copies);
+  real_cluster cluster{{.nodes = 1, .replicas = 1}};
+  schedule_backups(cluster, backups);
+  cluster.start_all();
+  BOOST_TEST(cluster.ask({"season", "simulate", "--teams", "4"}).status == 0);
+  // Keeps every file that was ever there, as if the node had crashed before each deletion.
+  size_t merges = 0;
+  BOOST_TEST_REQUIRE(eventually([&] {
+    std::error_code gone;
+    for (const auto& x : fs::directory_iterator{backups, gone})
+      if (x.path().extension() == ".backup") {
+        fs::create_hard_link(x.path(), copies / x.path().filename(), gone);
+        if (!gone && x.path().stem().string().ends_with("merged"))
+          ++merges;
+      }
+    return merges >= 3;
+  }));
+  cluster.stop(1);
+  fs::copy(copies, backups, fs::copy_options::skip_existing);
+  other.out({"backup", backups, "--data-dir", cluster.data_directory(1).string()});
+  other.out({"restore", backups, "--data-dir", other.folder / "copy"});
+  BOOST_TEST(other.events(other.folder / "copy") == other.events(cluster.data_directory(1)));
+
+  // A file of other backups is not a leftover, whatever its number.
+  other.play("5");
+  other.back_up();
+  const auto foreign = backups + "/0001-foreign.backup";
+  fs::copy_file(other.list()[0]["file"].get<std::string>(), foreign);
+  cluster.start(1);
+  BOOST_TEST(eventually([&] { return cluster.has_said(1, foreign); }), cluster.log(1));
+  BOOST_TEST(fs::exists(foreign));
+  BOOST_TEST(std::distance(fs::directory_iterator{backups}, {}) <= 6);
+}
+
+BOOST_AUTO_TEST_CASE(the_index_of_a_file_of_any_size_is_found_with_three_reads_at_most) {
+  constexpr size_t large = 300'000;
+  const std::string head{"TLBACKUP\1\0", 10};
+  const auto tail = [](uint64_t at) {
+    const auto bytes = storage::to_big_endian(at);
+    return std::string{bytes.data(), bytes.size()} + "TLINDEX.";
+  };
+  for (const auto& [records, index_bytes, most] : {std::tuple<size_t, size_t, int>{9, 9, 1},
+                                                   {large, 9, 2},
+                                                   {9, large, 3},
+                                                   {large, large, 3}}) {
+    const auto index = '<' + std::string(index_bytes, 'i') + '>';
+    const auto file = head + std::string(records, 'r') + index + tail(head.size() + records);
+    int reads = 0;
+    const auto found = nodes::index_alone(file.size(), [&](uint64_t begin, uint64_t end) {
+      ++reads;
+      return file.substr(begin, end - begin);
+    });
+    BOOST_TEST((found.value() == head + index + tail(head.size())));
+    BOOST_TEST(reads == most);
+  }
 }

@@ -47,6 +47,7 @@ public:
     arguments.push_back("-s3.port.iceberg=0");
     process_.emplace(folder_, arguments);
     ::setenv("AWS_ENDPOINT_URL", url().c_str(), 1);
+    ::unsetenv("AWS_SESSION_TOKEN");
     ::setenv("AWS_ACCESS_KEY_ID", "ada", 1);
     ::setenv("AWS_SECRET_ACCESS_KEY", "secret", 1);
     BOOST_TEST_REQUIRE(eventually([&] { return makes_bucket(); }), process_->error_so_far());

@@ -5,7 +5,9 @@
 
 #include "actors/runtime/clock.hpp"
 #include "nodes/records/flow_text.hpp"
+#include "storage/data_directory.hpp"
 #include "tests/cluster/recording_client.hpp"
+#include "tests/cluster/scheduled_backups.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -151,4 +153,36 @@ BOOST_AUTO_TEST_CASE(the_last_node_of_three_becomes_a_new_cluster_that_the_old_o
   cluster.start(1);
   cluster.require_healthy();
   writer.check_records();
+}
+
+BOOST_AUTO_TEST_CASE(nodes_that_share_a_folder_take_turns_without_errors) {
+  const work_folder folder;
+  real_cluster cluster;
+  schedule_backups(cluster, folder / "backups", "every = 1s\nkeep = 2");
+  std::filesystem::create_directory(folder / "backups");
+  {
+    // As a node does that writes a long backup.
+    const auto lock = storage::data_directory::take(folder / "backups");
+    cluster.start_all();
+    done(cluster.ask({"season", "replay", bundled}));
+    BOOST_TEST(times_logged(cluster, " new records: ") == 0u);
+  }
+  wait_for_backup(cluster, 7);
+  check_that_nodes_took_turns(cluster, 6);
+}
+
+BOOST_AUTO_TEST_CASE(a_restored_cluster_does_not_count_the_backups_of_the_old_one_as_its_own) {
+  const work_folder folder;
+  const auto backups = folder / "backups";
+  real_cluster cluster{{.nodes = 1, .replicas = 1}};
+  cluster.start_all();
+  done(cluster.ask({"send", "team.create", "league=x.1", "name=A", "--id", "a"}));
+  done(cluster.ask({"backup", backups}));
+  cluster.stop(1);
+  cluster.wipe(1);
+  offline({"restore", backups, "--config", cluster.config_file()});
+  schedule_backups(cluster, backups, "every = 24h");
+  cluster.start(1);
+  BOOST_TEST(eventually([&] { return cluster.has_said(1, "before it was restored"); }),
+             cluster.log(1));
 }

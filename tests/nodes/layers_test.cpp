@@ -39,7 +39,7 @@ const std::map<std::string, std::set<std::string>> may_know{
   {"libxml/", {"league/files"}},
   {"lmdb.h", {"storage"}},
   {"pugixml.hpp", {"league", "nodes/backup"}},
-  {"openssl/", {"nodes/security", "nodes/cluster"}},
+  {"openssl/", {"nodes/security", "nodes/cluster", "nodes/backup"}},
   {"raft", {"nodes/consensus"}},
   {"sodium.h", {"actors", "nodes"}},
   {"spdlog/", {"actors", "nodes"}},

@@ -1,0 +1,44 @@
+// Nodes that back their cluster up every second.
+#pragma once
+
+#include <boost/test/unit_test.hpp>
+
+#include "tests/cluster/real_cluster.hpp"
+
+#include <string>
+
+namespace touchline::testing {
+
+/// Adds a schedule to the configuration of a cluster whose nodes are stopped.
+inline void schedule_backups(const real_cluster& cluster, const std::string& place,
+                             const std::string& settings = "every = 1s\nkeep = 1") {
+  write_file(cluster.config_file(), read_file(cluster.config_file()) + "backup {\nfolder = \""
+                                      + place + "\"\n" + settings + "\n}\n");
+}
+
+/// How often the nodes together have logged a text.
+inline size_t times_logged(const real_cluster& cluster, const std::string& text) {
+  size_t count = 0;
+  for (uint32_t node = 1; node <= cluster.nodes(); ++node) {
+    const auto log = cluster.log(node);
+    for (auto at = log.find(text); at != std::string::npos; at = log.find(text, at + 1))
+      ++count;
+  }
+  return count;
+}
+
+inline void wait_for_backup(const real_cluster& cluster, int number) {
+  const auto text = "backup " + std::to_string(number) + " has ";
+  BOOST_TEST_REQUIRE(eventually([&] { return times_logged(cluster, text) > 0; }),
+                     last_words(cluster, cluster.nodes()));
+}
+
+/// Each of the first backups was written once, and no node has logged a failure.
+inline void check_that_nodes_took_turns(const real_cluster& cluster, int backups) {
+  for (int number = 1; number <= backups; ++number)
+    BOOST_TEST(times_logged(cluster, "backup " + std::to_string(number) + " has ") == 1u, number);
+  for (const auto* failure : {"there is no new backup", "stay as they are"})
+    BOOST_TEST(times_logged(cluster, failure) == 0u, last_words(cluster, cluster.nodes()));
+}
+
+} // namespace touchline::testing
