@@ -1,17 +1,14 @@
-# Finds CAF, or has setup/caf build it into this machine's cache.
+# Has setup/caf build CAF into this machine's cache, unless CAF_ROOT names another one.
 #
-# A CAF from 0.18 on that CMake already finds is used as it is (CAF_ROOT or CAF_DIR name one in an unusual place). CAF 1.0
-# removed interfaces that Touchline uses. CAF's package only answers to its exact version, so the version is looked up first.
+# A CAF that happens to be installed is not used: it lacks the compiler flags of setup/caf, without which a connection that is reset
+# can end the process. 0.19.5 removed the test scheduler that the simulation uses.
 set(oldest_caf 0.18)
-set(first_incompatible_caf 1.0)
-set(cached_caf "/caf-[0-9.]+-[0-9a-f]+(-[a-z]+)?/lib/cmake/CAF$")
+set(first_incompatible_caf 0.19.5)
 
 # Configuring again asks setup/caf again: its answer changes with its options and with the compiler.
 set_property(DIRECTORY ${CMAKE_SOURCE_DIR} APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
   ${CMAKE_SOURCE_DIR}/setup/caf ${CMAKE_SOURCE_DIR}/setup/library.sh)
-if(CAF_DIR MATCHES "${cached_caf}")
-  unset(CAF_DIR CACHE)
-endif()
+unset(CAF_DIR CACHE)
 
 set(caf_sanitizer)
 if(TOUCHLINE_SANITIZE MATCHES "thread")
@@ -23,19 +20,23 @@ endif()
 # CAF's package names OpenSSL's targets without looking for them.
 find_package(OpenSSL REQUIRED)
 
-# An installed CAF is not instrumented, and half an instrumented program gives the thread sanitizer false alarms.
-if(NOT caf_sanitizer OR CAF_ROOT OR DEFINED ENV{CAF_ROOT} OR CAF_DIR)
-  find_package(CAF 0.18.7 CONFIG QUIET)
-  if(NOT CAF_FOUND)
-    foreach(version IN LISTS CAF_CONSIDERED_VERSIONS)
-      if(NOT CAF_FOUND AND version VERSION_GREATER_EQUAL oldest_caf AND version VERSION_LESS first_incompatible_caf)
-        find_package(CAF ${version} EXACT CONFIG QUIET)
-      endif()
-    endforeach()
-  endif()
+if(NOT CAF_ROOT)
+  set(CAF_ROOT "$ENV{CAF_ROOT}")
 endif()
 
-if(NOT CAF_FOUND)
+if(CAF_ROOT)
+  # CAF's package only answers to its exact version, so the version is looked up first.
+  find_package(CAF 0.18.7 CONFIG QUIET PATHS ${CAF_ROOT} NO_DEFAULT_PATH)
+  foreach(version IN LISTS CAF_CONSIDERED_VERSIONS)
+    if(NOT CAF_FOUND AND version VERSION_GREATER_EQUAL oldest_caf AND version VERSION_LESS first_incompatible_caf)
+      find_package(CAF ${version} EXACT CONFIG QUIET PATHS ${CAF_ROOT} NO_DEFAULT_PATH)
+    endif()
+  endforeach()
+  if(NOT CAF_FOUND)
+    message(FATAL_ERROR "CAF_ROOT is ${CAF_ROOT}, which has no CAF from ${oldest_caf} on and before ${first_incompatible_caf}. "
+      "Unset CAF_ROOT to have CAF built.")
+  endif()
+else()
   set(caf_command ${CMAKE_COMMAND} -E env CXX=${CMAKE_CXX_COMPILER} ${CMAKE_SOURCE_DIR}/setup/caf)
   if(caf_sanitizer)
     list(APPEND caf_command --sanitize ${caf_sanitizer})
