@@ -31,7 +31,7 @@ test('the package has what a Debian package has', { skip: missing && `no ${missi
   assert.match(path.basename(file), /^touchline_[\d.]+_\w+\.deb$/);
 
   const needed = deb('--field', file, 'Depends');
-  for (const library of ['libc6 (>=', 'liblmdb0', 'libprotobuf32', 'adduser', 'procps'])
+  for (const library of ['libc6 (>=', 'liblmdb0', 'libprotobuf32', 'adduser', 'procps', 'ca-certificates'])
     assert.ok(needed.includes(library), `${library} in ${needed}`);
 
   const content = new Map(
@@ -63,6 +63,10 @@ test('the package has what a Debian package has', { skip: missing && `no ${missi
   assert.match(
     read('usr/lib/systemd/system/touchline.service'),
     /^ExecStart=\/usr\/bin\/touchline node --config \/etc\/touchline\/touchline.conf$/m
+  );
+  assert.match(
+    read('usr/lib/systemd/system/touchline.service'),
+    /^EnvironmentFile=-\/etc\/touchline\/environment$/m
   );
   const sections = execFileSync('readelf', ['-SW', path.join(unpacked, 'usr/bin/touchline')], {
     encoding: 'utf8'
