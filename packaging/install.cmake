@@ -37,6 +37,12 @@ set(title "Touchline, football leagues (node %i)")
 string(CONFIGURE "${unit}" text @ONLY)
 write(${prefix}/lib/systemd/system/touchline@.service "${text}")
 
+file(READ ${source}/packaging/certbot-hook text)
+string(CONFIGURE "${text}" text @ONLY)
+write(${prefix}/share/touchline/certbot-hook "${text}")
+file(CHMOD $ENV{DESTDIR}${prefix}/share/touchline/certbot-hook
+  PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
+
 # For "touchline run".
 file(READ ${source}/config/default.conf text)
 string(REPLACE "\"../" "\"" text "${text}")

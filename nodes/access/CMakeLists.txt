@@ -9,6 +9,7 @@ touchline_room(access HEADERS actor OPTIMIZED little
     embedded_node.cpp
     league_event.cpp
     league_session.cpp
+    local_cluster.cpp
     membership_report.cpp
     open_access.cpp
     operator_report.cpp

@@ -504,12 +504,12 @@ tl::expected<std::unique_ptr<cluster_access>, refusal> connect_for_command(
     // What needs no rights, as logging in again, works without it.
     if (auto done = (*access)->use_token(*token); !done)
       std::cerr << "The token in TOUCHLINE_TOKEN is not used: " << done.error().text << '\n';
-  } else if (!tls.certificate.empty()) {
-    // One without a role says nothing: what it may is decided where something is asked for.
-    (void)(*access)->use_certificate(tls.certificate, tls.key);
   } else if (!options.connect->owned.empty()) {
     if (auto done = act_as_owner(**access, options.connect->owned); !done)
       return tl::unexpected{done.error()};
+  } else if (!tls.certificate.empty()) {
+    // One without a role says nothing: what it may is decided where something is asked for.
+    (void)(*access)->use_certificate(tls.certificate, tls.key);
   }
   return access;
 }

@@ -35,6 +35,10 @@ touchline_room(command_line HEADERS actor OPTIMIZED little BATCH 18
     service_notice.cpp
     setup_command.cpp
     upgrade_command.cpp
+    file_check.cpp
+    page_setup.cpp
+    service_user.cpp
+    settings_text.cpp
   LINKS touchline_backup touchline_front touchline_shell touchline_simulation CLI11::CLI11)
 
 add_executable(touchline main.cpp)

@@ -2,8 +2,11 @@
 
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/config_check.hpp"
+#include "nodes/command_line/file_check.hpp"
+#include "nodes/command_line/installed_file.hpp"
 #include "nodes/command_line/launcher.hpp"
 #include "nodes/command_line/run_node.hpp"
+#include "nodes/command_line/service_notice.hpp"
 #include "nodes/front/front_role.hpp"
 #include "nodes/mail/mail_role.hpp"
 #include "nodes/security/certificates.hpp"
@@ -96,6 +99,8 @@ tl::expected<described_cluster, std::string> read_for(const cluster_arguments& a
     find_nodes(*file, config, nodes);
   if (file->refused() == 0)
     check_certificates(*file, *config.cluster, nodes);
+  if (file->refused() == 0)
+    check_front_certificates(*file, *config.cluster, nodes);
   const auto one = nodes.size() == 1 ? nodes.front() : 1;
   auto served = front::read_front(*file, one);
   auto backups = read_backup(*file, one);
@@ -115,6 +120,18 @@ void add_only(CLI::App& command, const shared_arguments& args, const char* descr
 
 // -- node -----------------------------------------------------------------------------------------
 
+/// A front opens its port only once its cluster answers, and the service may be reported as ready
+/// before that. So the port is tried first: a service must not look healthy without its page.
+std::optional<std::string> try_page_port(const front::server_options& options) {
+  auto server = front::http_server::start(
+    options, [](const front::http_request&, const front::reply_function& reply) {
+      front::http_response starting;
+      starting.status = 503;
+      reply(std::move(starting));
+    });
+  return server ? std::nullopt : std::optional{server.error().text};
+}
+
 int start_node(const cluster_arguments& args) {
   auto described = read_for(args, {args.id});
   if (!described) {
@@ -122,6 +139,9 @@ int start_node(const cluster_arguments& args) {
     return exit_refused;
   }
   const auto id = described->nodes.front();
+  if (runs_as_service() && described->served && described->config.cluster->find(id)->front)
+    if (auto wrong = try_page_port(described->served->server))
+      return fail("The page cannot be served. " + *wrong);
   auto log = described->config.log;
   log.file = with_node_id(log.file.string(), id);
   if (auto wrong = use_log(log, node_name(id)); !wrong.empty()) {
@@ -212,14 +232,16 @@ void add_config_check(CLI::App& app, std::function<int()>& chosen) {
   config->require_subcommand(1);
   auto* check = config->add_subcommand(
     "check", "Explain every mistake in a configuration with its line, or say what it describes");
-  check->add_option("FILE", args->config_file, "As config/default.conf or config/cluster-3.conf")
-    ->required();
+  check->add_option("FILE", args->config_file,
+                    "As config/default.conf or config/cluster-3.conf (default: the service's)");
   add_only(*check, args,
            "Look for the certificates of this node alone, as on its host; may come several times");
   check->add_option("--format", args->format, "text or json")
     ->check(CLI::IsMember({"text", "json"}));
   check->callback([args, &chosen] {
     chosen = [args] {
+      if (args->config_file.empty())
+        args->config_file = installed_configuration().string();
       return print_configuration_check(args->config_file, args->only, *format_named(args->format));
     };
   });

@@ -1,5 +1,12 @@
 #include "nodes/command_line/command_line.hpp"
 
+#include "nodes/access/connect_access.hpp"
+#include "nodes/access/local_cluster.hpp"
+#include "nodes/command_line/installed_file.hpp"
+#include "nodes/security/readable_file.hpp"
+
+#include <algorithm>
+
 namespace touchline::nodes {
 
 namespace {
@@ -24,6 +31,11 @@ tl::expected<tls_files, std::string> complete(tls_files tls, const configuration
     tls.certificate = known->certificate;
     tls.key = known->key;
   }
+  if (known && tls.certificate.empty())
+    if (auto found = find_operator_certificate(*known)) {
+      tls.certificate = found->certificate;
+      tls.key = found->key;
+    }
   if (tls.ca.empty() != tls.certificate.empty())
     return tl::unexpected<std::string>{
       tls.ca.empty() ? "A certificate is not enough: --tls-ca says who signed those of the nodes."
@@ -32,11 +44,29 @@ tl::expected<tls_files, std::string> complete(tls_files tls, const configuration
   return tls;
 }
 
+/// A league that was played alone and then became a node is still opened as a data directory.
+bool is_directory_of_a_node(const configuration& config) {
+  return config.cluster && std::ranges::any_of(config.cluster->nodes, [&config](auto& x) {
+           return x.data_directory == config.data_directory;
+         });
+}
+
+/// The configuration to read; empty for none.
+std::filesystem::path configuration_for(const arguments& args, cluster_file use) {
+  std::error_code ignored;
+  if (use == cluster_file::connect_by_default && args.config_file.empty() && args.connect.empty()
+      && args.data_directory.empty() && !find_door({})
+      && std::filesystem::exists(installed_configuration(), ignored))
+    return installed_configuration();
+  return args.config_file;
+}
+
 } // namespace
 
 void add_common(CLI::App& command, arguments& args) {
   command.add_option("--config", args.config_file,
-                     "A node's configuration, as config/default.conf");
+                     "A node's configuration, as config/default.conf. With that of a server, the "
+                     "command works against its running cluster");
   auto* data = command.add_option("--data-dir", args.data_directory, "Where the state is kept");
   auto* connect = command.add_option("--connect", args.connect,
                                      "HOST:PORT[,HOST:PORT...]: work against the cluster of these "
@@ -71,10 +101,10 @@ void add_token(CLI::App& command, arguments& args) {
                      "without any as the local operator");
 }
 
-std::optional<common_options> resolve(const arguments& args) {
+std::optional<common_options> resolve(const arguments& args, cluster_file use) {
   common_options result;
-  if (!args.config_file.empty()) {
-    auto config = read_configuration(args.config_file);
+  if (const auto file = configuration_for(args, use); !file.empty()) {
+    auto config = read_configuration(file);
     if (!config) {
       fail(config.error());
       return std::nullopt;
@@ -102,6 +132,17 @@ std::optional<common_options> resolve(const arguments& args) {
       return std::nullopt;
     }
     result.connect = connection{parse_host_ports(args.connect).value(), std::move(*tls), {}};
+  } else if (use != cluster_file::settings_only && args.data_directory.empty() && !args.accept_loss
+             && !is_directory_of_a_node(result.config)) {
+    result.connect = find_local_cluster(result.config);
+  }
+  if (result.connect && !result.connect->tls.empty()) {
+    const auto& tls = result.connect->tls;
+    for (const auto& file : {tls.ca, tls.certificate, tls.key})
+      if (auto why = why_unreadable(file)) {
+        fail(*why + (is_access_denied(file) ? ", or run the command with sudo." : "."));
+        return std::nullopt;
+      }
   }
   result.format = *format_named(args.format);
   result.pace = args.pace;
@@ -109,11 +150,11 @@ std::optional<common_options> resolve(const arguments& args) {
 }
 
 void on_chosen(CLI::App& command, arguments& args, chosen_command& chosen,
-               std::function<int(const common_options&)> run) {
+               std::function<int(const common_options&)> run, cluster_file use) {
   add_common(command, args);
-  command.callback([&args, &chosen, run = std::move(run)] {
-    chosen = [&args, run] {
-      auto options = resolve(args);
+  command.callback([&args, &chosen, run = std::move(run), use] {
+    chosen = [&args, run, use] {
+      auto options = resolve(args, use);
       return options ? run(*options) : 1;
     };
   });

@@ -61,12 +61,25 @@ void add_report_output(CLI::App& command, arguments& args);
 /// `--token-file`.
 void add_token(CLI::App& command, arguments& args);
 
+/// What a command makes of `--config` with the file of a cluster that has a node on this machine,
+/// when there is neither `--connect` nor `--data-dir`.
+enum class cluster_file : uint8_t {
+  /// It works against the running cluster.
+  connect,
+  /// The same, and without `--config` it takes the service's file.
+  connect_by_default,
+  /// It only reads the settings.
+  settings_only
+};
+
 /// The shared options, or nothing after a sentence on standard error.
-std::optional<common_options> resolve(const arguments& args);
+std::optional<common_options> resolve(const arguments& args,
+                                      cluster_file use = cluster_file::connect);
 
 /// Makes `command` run `run` with the shared options, which it adds.
 void on_chosen(CLI::App& command, arguments& args, chosen_command& chosen,
-               std::function<int(const common_options&)> run);
+               std::function<int(const common_options&)> run,
+               cluster_file use = cluster_file::settings_only);
 
 // -- families of commands -------------------------------------------------------------------------
 

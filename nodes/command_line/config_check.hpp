@@ -35,7 +35,9 @@ checked_configuration check_configuration(const std::filesystem::path& path,
 void check_certificates(settings_file& file, const cluster_configuration& cluster,
                         const std::vector<uint32_t>& nodes);
 
-/// Prints every mistake, or what the file describes. Returns 0 when it is usable, else 1.
+/// Prints every mistake, or what the file describes. Returns 0 when it is usable, else 1. Run by
+/// root, it also reports files that the service's user cannot read. With no `nodes`, a file that
+/// says which node it is for (`touchline.node`) is checked for that node.
 int print_configuration_check(const std::filesystem::path& file, const std::vector<uint32_t>& nodes,
                               output_format format);
 

@@ -13,9 +13,12 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
   auto add = [&](cluster::ChangeNode::Wish wish, const char* description) {
     auto* command = nodes->add_subcommand(std::string(name_of(wish)), description);
     command->add_option("ID", args.node, "Of the node")->required()->check(CLI::Range(1, 65'535));
-    on_chosen(*command, args, chosen, [&args, wish](const common_options& options) {
-      return change_node(options, wish, args.node);
-    });
+    on_chosen(
+      *command, args, chosen,
+      [&args, wish](const common_options& options) {
+        return change_node(options, wish, args.node);
+      },
+      cluster_file::connect_by_default);
   };
   add(cluster::ChangeNode::DRAIN,
       "Let it hand over what it leads, then its replicas, and give it nothing new");
@@ -26,7 +29,7 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
   nodes->callback([nodes, &args, &chosen] {
     if (nodes->get_subcommands().empty())
       chosen = [&args] {
-        auto options = resolve(args);
+        auto options = resolve(args, cluster_file::connect_by_default);
         return options ? print_nodes(*options) : 1;
       };
   });
@@ -35,15 +38,18 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
   auto* transfer = partitions->add_subcommand("transfer", "Hand the leadership to a node");
   transfer->add_option("PARTITION", args.partition, "From 0")->required();
   transfer->add_option("NODE", args.node, "Which is to lead it")->required();
-  on_chosen(*transfer, args, chosen, [&args](const common_options& options) {
-    return transfer_partition(options, args.partition, args.node);
-  });
+  on_chosen(
+    *transfer, args, chosen,
+    [&args](const common_options& options) {
+      return transfer_partition(options, args.partition, args.node);
+    },
+    cluster_file::connect_by_default);
   add_report_output(*partitions, args);
   add_common(*partitions, args);
   partitions->callback([partitions, &args, &chosen] {
     if (partitions->get_subcommands().empty())
       chosen = [&args] {
-        auto options = resolve(args);
+        auto options = resolve(args, cluster_file::connect_by_default);
         return options ? print_partitions(*options) : 1;
       };
   });

@@ -53,7 +53,7 @@ void add_run(CLI::App& app, arguments& args, chosen_command& chosen) {
     chosen = [&args] {
       if (args.config_file.empty())
         choose_configuration(args);
-      auto options = resolve(args);
+      auto options = resolve(args, cluster_file::settings_only);
       return options ? run_as_seen(*options, args) : 1;
     };
   });

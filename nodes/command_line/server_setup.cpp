@@ -1,8 +1,12 @@
 #include "nodes/command_line/server_setup.hpp"
 
 #include "messages/text.hpp"
+#include "nodes/access/local_cluster.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/command_line/config_check.hpp"
+#include "nodes/command_line/page_setup.hpp"
+#include "nodes/command_line/service_user.hpp"
+#include "nodes/command_line/settings_text.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/front/first_account.hpp"
 #include "nodes/security/certificates.hpp"
@@ -13,13 +17,11 @@
 #include <optional>
 #include <sstream>
 #include <system_error>
-#include <tuple>
 #include <vector>
 
 #include <arpa/inet.h>
 #include <netdb.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 namespace touchline::nodes {
@@ -30,9 +32,6 @@ namespace fs = std::filesystem;
 
 /// Apple's systems take no certificate of a server that is good for longer.
 constexpr int certificate_days = 825;
-
-/// For the commands of whoever administers the server.
-constexpr const char* operator_client = "operator";
 
 /// What a configuration is made of.
 struct plan {
@@ -49,16 +48,6 @@ struct plan {
 
 // -- the text -------------------------------------------------------------------------------------
 
-std::string quoted(const std::string& text) {
-  std::string out = "\"";
-  for (auto c : text) {
-    if (c == '"' || c == '\\')
-      out += '\\';
-    out += c;
-  }
-  return out + '"';
-}
-
 /// Where to listen to be reached there, whatever addresses this machine has.
 host_port listen_for(const host_port& where) {
   if (is_loopback(where.host))
@@ -68,51 +57,49 @@ host_port listen_for(const host_port& where) {
 
 /// Another node is only to be found: what it serves itself its own configuration says.
 void write_node(std::ostream& out, const node_configuration& x, bool is_own) {
-  out << "    {\n      id = " << x.id << ",\n      host = " << quoted(x.host)
+  out << "    {\n      id = " << x.id << ",\n      host = " << quoted_setting(x.host)
       << ",\n      port = " << x.port;
   if (x.listen)
-    out << ",\n      listen = " << quoted(to_string(*x.listen));
+    out << ",\n      listen = " << quoted_setting(to_string(*x.listen));
   if (!is_own)
-    out << ",\n      roles = [" << quoted(x.hosts_partitions ? "league" : "front") << ']';
+    out << ",\n      roles = [" << quoted_setting(x.hosts_partitions ? "league" : "front") << ']';
   out << "\n    }";
 }
 
-std::string text_of(const plan& x) {
+/// `before` is the configuration that is replaced: what the plan does not cover is taken from it.
+std::string text_of(const plan& x, const caf::settings& before) {
   constexpr const char* files = R"(    certificate = "certs/node-{id}.pem"
     key = "certs/node-{id}.key"
   }
 )";
   std::ostringstream out;
   out << "# Made by \"touchline setup\". touchline.conf(5) explains every setting, and \"touchline "
-         "config check FILE\"\n# every mistake.\n\ncluster {\n  name = "
-      << quoted(x.cluster)
+         "config check\"\n# every mistake.\n\ncluster {\n  name = "
+      << quoted_setting(x.cluster)
       << "\n  # Copies of each partition, as soon as so many nodes have joined.\n  replicas = "
-      << default_replicas << "\n  nodes = [\n";
+      << caf::get_or(before, "cluster.replicas", int64_t{default_replicas}) << "\n  nodes = [\n";
   for (auto& other : x.others) {
     write_node(out, other, false);
     out << ",\n";
   }
   write_node(out, x.own, true);
-  out << "\n  ]\n";
+  out << "\n  ]\n" << other_settings(before, "cluster", {"name", "replicas", "nodes", "tls"}, 1);
   if (x.is_open)
     out << "\n  tls {\n    ca = \"certs/ca.pem\"\n" << files;
-  out << "}\n\nfront {\n  listen = " << quoted(to_string(listen_for(x.page)))
-      << "\n\n  # Browsers do not know who signed it, and warn. Put one here that they know.\n"
-         "  tls {\n"
-      << files << "}\n\ntouchline {\n  # Which of the nodes this server is.\n  node = "
-      << quoted(x.own.name()) << "\n  data-directory = " << quoted(x.data_directory.string())
-      << "\n  # Fixed when the cluster begins.\n  partitions = " << x.partitions << "\n}\n";
+  out << "}\n\nfront {\n  listen = " << quoted_setting(to_string(listen_for(x.page))) << '\n'
+      << other_settings(before, "front", {"listen"}, 1);
+  if (!caf::get_if(&before, "front.tls"))
+    out << "\n  tls {\n" << files;
+  out << "}\n\ntouchline {\n  # Which of the nodes this server is.\n  node = "
+      << quoted_setting(x.own.name())
+      << "\n  data-directory = " << quoted_setting(x.data_directory.string())
+      << "\n  # Fixed when the cluster begins.\n  partitions = " << x.partitions << '\n'
+      << other_settings(before, "touchline", {"node", "data-directory", "partitions"}, 1) << "}\n"
+      << other_settings(before, "", {"cluster", "front", "touchline"}, 0);
   return out.str();
 }
 
 // -- files ----------------------------------------------------------------------------------------
-
-/// What a service reads and writes that runs as the data directory's owner, and root has made.
-void give_to_owner(const fs::path& file, const fs::path& data_directory) {
-  struct stat about {};
-  if (::geteuid() == 0 && ::stat(data_directory.c_str(), &about) == 0)
-    std::ignore = ::lchown(file.c_str(), about.st_uid, about.st_gid);
-}
 
 tl::expected<void, std::string> make_folder(const fs::path& folder) {
   std::error_code failed;
@@ -132,11 +119,17 @@ tl::expected<void, std::string> write_text(const fs::path& path, const std::stri
   return file->finish();
 }
 
+/// Empty when there is no such file.
+caf::settings settings_in(const fs::path& file) {
+  auto read = settings_file::read(file);
+  return read ? read->settings() : caf::settings{};
+}
+
 /// Takes the place of the configuration when it is right, and returns where the one before is.
 tl::expected<fs::path, std::string> replace_configuration(const fs::path& file, const plan& what) {
   auto next = file;
   next += ".new";
-  if (auto done = write_text(next, text_of(what)); !done)
+  if (auto done = write_text(next, text_of(what, settings_in(file))); !done)
     return tl::unexpected{done.error()};
   std::error_code failed;
   auto checked = check_configuration(next, {what.own.id});
@@ -187,6 +180,21 @@ fs::path data_directory_of(const server_request& request,
                  : fs::absolute(request.config_file).parent_path() / "touchline-data";
 }
 
+/// The request, with the ports that it leaves open as they are now.
+server_request with_ports(server_request request, const std::optional<configuration>& present) {
+  if (request.page_port == 0)
+    request.page_port = https_port_of(request.config_file);
+  if (request.page_port == 0)
+    request.page_port = usual_page_port;
+  if (request.node_port == 0 && present && present->cluster)
+    for (auto& node : present->cluster->nodes)
+      if (node.name() == present->node)
+        request.node_port = node.port;
+  if (request.node_port == 0)
+    request.node_port = usual_node_port;
+  return request;
+}
+
 /// The server itself, as `plan` has it.
 void place(plan& what, uint32_t id, const std::string& host, const server_request& request) {
   what.own.id = id;
@@ -217,8 +225,10 @@ tl::expected<made_server, std::string> make_server(const fs::path& config_file, 
   auto before = replace_configuration(config_file, what);
   if (!before)
     return tl::unexpected{before.error()};
-  return made_server{what.own.id,   what.cluster, what.page, {what.own.host, what.own.port},
-                     wanted.folder, data,         *before,   {}};
+  auto changes = changed_settings(settings_in(*before), settings_in(config_file));
+  return made_server{what.own.id,       what.cluster, what.page, {what.own.host, what.own.port},
+                     wanted.folder,     data,         *before,   {},
+                     std::move(changes)};
 }
 
 // -- the first server -----------------------------------------------------------------------------
@@ -321,7 +331,7 @@ tl::expected<made_server, std::string> found_server(const server_request& reques
   if (auto wrong = check_address(request.address))
     return tl::unexpected{*wrong};
   what.is_open = request.is_open;
-  place(what, 1, request.address, request);
+  place(what, 1, request.address, with_ports(request, *present));
   std::error_code none;
   if (known && what.cluster != known->name
       && fs::exists(what.data_directory / what.own.name() / "data.mdb", none))
@@ -366,7 +376,8 @@ tl::expected<made_server, std::string> join_server(const server_request& request
   const auto host = request.address.empty() ? address_towards(member) : request.address;
   if (auto wrong = check_address(host))
     return tl::unexpected{*wrong};
-  place(what, id_for(*map, host, request.node_port), host, request);
+  const auto ports = with_ports(request, *present);
+  place(what, id_for(*map, host, ports.node_port), host, ports);
   for (auto& node : map->node())
     if (node.id() != what.own.id) {
       auto& other = what.others.emplace_back();

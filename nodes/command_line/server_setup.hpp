@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <vector>
 
 namespace touchline::nodes {
 
@@ -30,8 +31,9 @@ struct server_request {
   std::string cluster;
   /// Whether other servers can join.
   bool is_open = true;
-  uint16_t page_port = usual_page_port;
-  uint16_t node_port = usual_node_port;
+  /// 0 for that of the configuration that is there, or else the usual one.
+  uint16_t page_port = 0;
+  uint16_t node_port = 0;
 };
 
 /// What was made.
@@ -47,10 +49,13 @@ struct made_server {
   std::filesystem::path before;
   /// Where the first account is made, as long as there is none; empty for a server that joined.
   std::string first_account;
+  /// The settings of the configuration before that are different now (`changed_settings`).
+  std::vector<std::string> changes;
 };
 
 /// Makes the first server of a cluster, or one that stays alone. A league that is in the data
-/// directory is kept. One sentence when it cannot be; the configuration is as it was then.
+/// directory is kept, and so are the page's certificate and all settings that the request does not
+/// cover. One sentence when it cannot be; the configuration is as it was then.
 tl::expected<made_server, std::string> found_server(const server_request& request);
 
 /// Makes a further server, which has its cluster's authority (see `authority_code`) and finds the

@@ -51,6 +51,10 @@ int connect_to(std::string_view path) {
 
 } // namespace
 
+bool runs_as_service() {
+  return !variable("NOTIFY_SOCKET").empty();
+}
+
 service_notice::service_notice() : socket_{connect_to(variable("NOTIFY_SOCKET"))} {
   // The watchdog may be another process's.
   const auto whose = number_in("WATCHDOG_PID");

@@ -7,6 +7,9 @@
 
 namespace touchline::nodes {
 
+/// Whether a service manager waits to hear that this process is ready.
+bool runs_as_service();
+
 /// Datagrams to the socket that NOTIFY_SOCKET names. Not thread safe.
 class service_notice {
 public:

@@ -2,6 +2,7 @@
 
 #include "nodes/access/common_options.hpp"
 #include "nodes/command_line/installed_file.hpp"
+#include "nodes/command_line/page_setup.hpp"
 #include "nodes/command_line/server_setup.hpp"
 #include "nodes/security/certificates.hpp"
 #include "nodes/security/password_input.hpp"
@@ -17,6 +18,7 @@ namespace {
 
 struct setup_arguments {
   server_request request;
+  page_request page;
   bool alone = false;
   /// HOST:PORT of a member, for a server that joins.
   std::string join;
@@ -73,6 +75,37 @@ int print_invitation(const std::filesystem::path& config_file) {
   return fail(config_file.string() + " does not say which node this server is: touchline.node.");
 }
 
+void print_changed_settings(const std::vector<std::string>& changes) {
+  if (!changes.empty())
+    std::cout << "\nChanged settings:\n\n";
+  for (auto& change : changes)
+    std::cout << "  " << change << '\n';
+}
+
+/// `--page-port` alone changes the port of a server that is set up, and sets up one that is not.
+bool is_only_about_the_page(const setup_arguments& args) {
+  const auto& x = args.request;
+  return !args.page.certificate.empty()
+         || (x.page_port != 0 && x.node_port == 0 && x.address.empty() && x.cluster.empty()
+             && x.data_directory.empty() && !args.alone && args.join.empty()
+             && https_port_of(x.config_file) != 0);
+}
+
+int set_up_page(const std::filesystem::path& config_file, const page_request& page) {
+  auto changes = change_page(config_file, page);
+  if (!changes)
+    return fail(changes.error());
+  if (!page.certificate.empty())
+    std::cout << "The certificate and its key were copied to "
+              << certificates_beside(config_file).string() << ".\n";
+  else
+    std::cout << "The page is at port " << page.port << ".\n";
+  print_changed_settings(*changes);
+  if (!changes->empty())
+    std::cout << "\nRestart the service to apply them:\n\n  sudo systemctl restart touchline\n";
+  return 0;
+}
+
 void print_made(const server_request& request, const made_server& server) {
   std::cout << "This server is node " << server.node << " of the cluster " << server.cluster
             << ".\n\n  Configuration  " << request.config_file.string();
@@ -80,7 +113,9 @@ void print_made(const server_request& request, const made_server& server) {
     std::cout << " (before: " << server.before.string() << ')';
   std::cout << "\n  Certificates   " << server.certificates.string() << "\n  Data           "
             << server.data_directory.string() << "\n  Page           https://"
-            << to_string(server.page) << "/\n\nStart it:\n\n  sudo systemctl restart touchline\n";
+            << to_string(server.page) << "/\n";
+  print_changed_settings(server.changes);
+  std::cout << "\nStart it:\n\n  sudo systemctl restart touchline\n";
   if (!server.first_account.empty())
     std::cout << "\nThe first administrator, if there is none yet, signs up here:\n\n  "
               << server.first_account << '\n';
@@ -94,6 +129,9 @@ int set_up(setup_arguments args) {
     request.config_file = installed_configuration();
   if (args.invite)
     return print_invitation(request.config_file);
+  args.page.port = request.page_port;
+  if (is_only_about_the_page(args))
+    return set_up_page(request.config_file, args.page);
   if (!args.join.empty()) {
     auto member = parse_host_port(args.join);
     auto code = member ? read_password("Code of the first server: ")
@@ -142,14 +180,26 @@ void add_setup_command(CLI::App& app, std::function<int()>& chosen) {
     ->excludes(join)
     ->excludes(alone);
   join->excludes(alone)->excludes(setup->get_option("--name"));
-  setup->add_option("--page-port", request.page_port, "Port of the page (default: 8443)")
+  setup
+    ->add_option("--page-port", request.page_port, "Port of the page (default: as it is, or 8443)")
     ->check(CLI::Range(1, 65'535));
-  setup->add_option("--node-port", request.node_port, "Port for other nodes (default: 7401)")
+  setup
+    ->add_option("--node-port", request.node_port,
+                 "Port for other nodes (default: as it is, or 7401)")
     ->check(CLI::Range(1, 65'535));
   setup->add_option("--config", request.config_file,
                     "The configuration to write (default: the service's)");
   setup->add_option("--data-dir", request.data_directory,
                     "Where leagues are kept (default: as in the configuration that is there)");
+  auto* certificate = setup->add_option(
+    "--page-certificate", args->page.certificate,
+    "On a server that is set up: install a copy of this PEM certificate chain for the page");
+  auto* key = setup->add_option("--page-key", args->page.key, "Its private key");
+  certificate->needs(key);
+  key->needs(certificate);
+  for (const auto* other :
+       {"--address", "--name", "--alone", "--join", "--invite", "--node-port", "--data-dir"})
+    certificate->excludes(setup->get_option(other));
   setup->callback([args, &chosen] { chosen = [args] { return set_up(*args); }; });
 }
 

@@ -27,21 +27,24 @@ void add_shell_command(CLI::App& app, arguments& args, chosen_command& chosen) {
     "Go on behind a command that failed (default: the first failure ends a script)");
   add_token(*command, args);
   add_output(*command, args);
-  on_chosen(*command, args, chosen, [&args, request](common_options options) {
-    if (!options.connect)
-      options.connect = find_door(options.config);
-    if (!options.connect)
-      return fail("The shell works against what runs: name a node of a cluster with --connect "
-                  "HOST:PORT, or with --data-dir the data directory of `touchline front` or "
-                  "`touchline run`.");
-    if (request->user.empty()) {
-      auto token = find_token(args.token_file);
-      if (!token)
-        return fail(token.error());
-      request->token = *token;
-    }
-    return shell::run_shell(options, *request);
-  });
+  on_chosen(
+    *command, args, chosen,
+    [&args, request](common_options options) {
+      if (!options.connect)
+        options.connect = find_door(options.config);
+      if (!options.connect)
+        return fail("The shell works against what runs: name a node of a cluster with --connect "
+                    "HOST:PORT, or with --data-dir the data directory of `touchline front` or "
+                    "`touchline run`.");
+      if (request->user.empty()) {
+        auto token = find_token(args.token_file);
+        if (!token)
+          return fail(token.error());
+        request->token = *token;
+      }
+      return shell::run_shell(options, *request);
+    },
+    cluster_file::connect_by_default);
 }
 
 } // namespace touchline::nodes

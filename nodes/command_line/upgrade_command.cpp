@@ -1,6 +1,7 @@
 #include "nodes/command_line/upgrade_command.hpp"
 
 #include "nodes/access/connect_access.hpp"
+#include "nodes/access/local_cluster.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/config_check.hpp"
 #include "nodes/command_line/installed_file.hpp"
@@ -20,8 +21,10 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Prints what is not understood of what is stored; nothing when it cannot be read at all.
-std::optional<bool> check_records(common_options options) {
+/// `running` is where to ask when the data directory is in use.
+std::optional<bool> check_records(common_options options, std::optional<connection> running) {
   std::unique_ptr<directory_copy> copy;
+  std::string why_not_copied;
   auto failed = [](const std::string& why) {
     fail(why);
     return std::nullopt;
@@ -35,8 +38,12 @@ std::optional<bool> check_records(common_options options) {
     auto made
       = directory_copy::make(options.config.data_directory, beside,
                              "; name a node of the cluster with --connect to check one that runs.");
-    if (!made && !find_door(options.config))
+    if (!made && running) {
+      options.connect = std::move(running);
+      why_not_copied = ' ' + made.error();
+    } else if (!made && !find_door(options.config)) {
       return failed(made.error());
+    }
     if (made) {
       copy = std::move(*made);
       options.config.data_directory = copy->path();
@@ -44,7 +51,7 @@ std::optional<bool> check_records(common_options options) {
   }
   auto store = open_records(options, expected_reads::all_records);
   if (!store)
-    return failed(store.error());
+    return failed(store.error() + why_not_copied);
   auto found = check_reading(**store);
   if (!found)
     return failed(found.error());
@@ -81,12 +88,15 @@ int check_upgrade(arguments args) {
     if (!config)
       return 1;
   }
-  auto options = resolve(args);
+  auto options = resolve(args, cluster_file::settings_only);
   if (!options)
     return 1;
-  if (args.data_directory.empty())
+  std::optional<connection> running;
+  if (args.data_directory.empty()) {
     choose_directory(*options);
-  auto understood = check_records(*options);
+    running = find_local_cluster(options->config);
+  }
+  auto understood = check_records(*options, std::move(running));
   if (!understood)
     return 1;
   is_fine &= *understood;
@@ -107,7 +117,7 @@ void add_upgrade_command(CLI::App& app, arguments& args, chosen_command& chosen)
   check->callback([&args, &chosen] { chosen = [&args] { return check_upgrade(args); }; });
   auto* finish = upgrade->add_subcommand(
     "finish", "Switch on what is new, when all nodes have this version; there is no way back");
-  on_chosen(*finish, args, chosen, finish_upgrade);
+  on_chosen(*finish, args, chosen, finish_upgrade, cluster_file::connect_by_default);
 }
 
 } // namespace touchline::nodes

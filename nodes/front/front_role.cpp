@@ -11,6 +11,7 @@
 #include <condition_variable>
 #include <mutex>
 #include <thread>
+#include <utility>
 
 namespace touchline::front {
 
@@ -81,7 +82,8 @@ private:
                                {beside_.spans(), config_.tracing.ratio},
                                [&node = beside_] { return node.is_stalled(); }});
     if (!front) {
-      spdlog::error("the front does not serve: {}", front.error().text);
+      if (std::exchange(last_failure_, front.error().text) != front.error().text)
+        spdlog::error("the front does not serve: {}", front.error().text);
       return false;
     }
     league_ = std::move(*league);
@@ -110,6 +112,8 @@ private:
   const front_configuration served_;
   std::unique_ptr<nodes::league_access> league_;
   std::unique_ptr<front> front_;
+  /// Logged once, not at every attempt.
+  std::string last_failure_;
   std::mutex mutex_;
   std::condition_variable woken_;
   std::atomic<bool> ending_ = false;

@@ -2,6 +2,7 @@
 
 #include "nodes/front/chunked_body.hpp"
 #include "nodes/front/http_reading.hpp"
+#include "nodes/security/readable_file.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -765,6 +766,9 @@ private:
   }
 
   tl::expected<std::shared_ptr<net::ssl::context>, refusal> read_certificate() const {
+    for (const auto& file : {options_.certificate, options_.key})
+      if (auto why = nodes::why_unreadable(file))
+        return tl::unexpected<refusal>{{UNAVAILABLE, *why + '.'}};
     auto tls = std::make_shared<net::ssl::context>(net::ssl::context::tls_server);
     error_code wrong;
     tls->set_options(net::ssl::context::default_workarounds | net::ssl::context::no_sslv3

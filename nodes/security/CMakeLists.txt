@@ -12,4 +12,6 @@ touchline_room(security HEADERS actor OPTIMIZED little
     node_door.cpp
     password.cpp
     password_input.cpp
+    readable_file.cpp
+    server_certificate.cpp
   LINKS touchline_configuration OpenSSL::SSL OpenSSL::Crypto PkgConfig::sodium)

@@ -2,6 +2,7 @@
 
 #include "messages/text.hpp"
 #include "nodes/security/certificate_chain.hpp"
+#include "nodes/security/readable_file.hpp"
 
 #include <array>
 #include <ctime>
@@ -53,10 +54,10 @@ private:
   }
 
   bool there(where file, const std::filesystem::path& path) {
-    std::error_code failed;
-    if (std::filesystem::is_regular_file(path, failed))
+    const auto why = why_unreadable(path);
+    if (!why)
       return true;
-    find(file, "There is no file " + path.string());
+    find(file, *why);
     missing_[static_cast<size_t>(file)] = true;
     return false;
   }

@@ -12,6 +12,7 @@
 #include <optional>
 #include <set>
 #include <system_error>
+#include <tuple>
 
 #include <fcntl.h>
 #include <openssl/err.h>
@@ -188,6 +189,9 @@ std::optional<std::string> write_file(const fs::path& path, mode_t mode, Print p
   auto descriptor = ::open(unnamed.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   if (descriptor < 0)
     return wrong();
+  // A service must still be able to read a key that root renews for it.
+  if (struct stat before{}; ::geteuid() == 0 && ::lstat(path.c_str(), &before) == 0)
+    std::ignore = ::fchown(descriptor, before.st_uid, before.st_gid);
   bio_object out{BIO_new_fd(descriptor, BIO_CLOSE)};
   if (!out || print(out.get()) != 1 || ::fsync(descriptor) != 0
       || ::rename(unnamed.c_str(), path.c_str()) != 0) {

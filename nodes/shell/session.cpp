@@ -80,7 +80,8 @@ tl::expected<std::unique_ptr<session>, std::string> session::open(
                           + " Look whether a node runs there (`touchline nodes`, its log), and "
                             "whether the cluster wants --tls-ca, --tls-certificate and --tls-key."};
   std::unique_ptr<session> out{new session{common, options, std::move(*access)}};
-  if (const auto& tls = common.connect->tls; !tls.certificate.empty())
+  if (const auto& tls = common.connect->tls;
+      !tls.certificate.empty() && common.connect->owned.empty())
     // A cluster of a version before certificates were people's takes the connection's for one.
     if (auto done = out->questions().use_certificate(tls.certificate, tls.key);
         !done && done.error().code != UNSUPPORTED)
