@@ -499,9 +499,10 @@ void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
       "as they are there")
     ->needs(league);
   add_node(*command, args);
-  on_chosen(*command, common, chosen, [&common, args](const common_options& options) {
-    return restore(options, common, *args);
-  });
+  on_chosen(
+    *command, common, chosen,
+    [&common, args](const common_options& options) { return restore(options, common, *args); },
+    cluster_file::settings_only);
 }
 
 void add_recover(CLI::App& app, chosen_command& chosen, const shared_arguments& args) {
