@@ -199,8 +199,10 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
       *reply.add_appointments() = match.appointment();
     if (match.has_sheet()) {
       *reply.add_sheets() = match.sheet();
-      if (!team.empty())
+      if (!team.empty()) {
         reply.mutable_sheets()->rbegin()->clear_text();
+        reply.mutable_sheets()->rbegin()->clear_unread();
+      }
     }
     for (auto away : {false, true}) {
       auto line_up = line_up_of(now, suspended, match, away);
@@ -371,6 +373,7 @@ void match_desk::apply(state& now, const event& fact) {
       break;
     case event::kTold:
       take_news(fact.told(), now);
+      drop_outdated_exemptions(now);
       break;
     case event::kReported:
       apply_report(fact.reported(), match(fact.reported().number()));

@@ -42,7 +42,7 @@ struct match_desk {
   using messages
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
-                   RefereeAnswer, RefereeGet, DeskGet, DeskNews, DeadlinePassed>;
+                   RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -72,6 +72,9 @@ struct match_desk {
   /// is the result, or disputes the one that is recorded. A referee reports matches that he was
   /// asked for.
   static decided<event> decide(const state&, const MatchReport&, const header&);
+
+  /// Marks the referee's note as read. Refuses when the note is not the one that was read.
+  static decided<event> decide(const state&, const NoteAcknowledge&, const header&);
 
   static decided<event> decide(const state&, const RefereeAppoint&, const header&);
   /// Knows only matches that the account was asked for.

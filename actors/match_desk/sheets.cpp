@@ -258,9 +258,29 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
   sheet.set_number(message.number());
   *sheet.mutable_cards() = message.cards();
   sheet.set_text(message.text());
+  if (head.allows(3))
+    sheet.set_unread(sheet.text() == match.sheet().text()
+                       ? match.sheet().unread()
+                       : !sheet.text().empty() && !message.account().empty());
   charge(now, match, sheet, result);
   result.answer_with(sheet);
   return std::move(result.record(std::move(fact)));
+}
+
+decided<event> match_desk::decide(const state& now, const NoteAcknowledge& message, const header&) {
+  auto found = find_match(now, message.number());
+  if (!found)
+    return tl::unexpected{found.error()};
+  const auto& sheet = (*found)->sheet();
+  decision<event> result;
+  if (!sheet.unread())
+    return result;
+  if (sheet.text() != message.text())
+    return refuse(CONFLICT, "The referee has changed the note. Read the new note first.");
+  event read;
+  *read.mutable_sheet() = sheet;
+  read.mutable_sheet()->clear_unread();
+  return std::move(result.record(std::move(read)));
 }
 
 decided<event> match_desk::decide(const state& now, const PlayerSuspend& message,
@@ -291,6 +311,8 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   made.set_date(message.number() > 0
                   ? now.matches(static_cast<int>(message.number()) - 1).fixture().date()
                   : day_of(head.time_ms));
+  if (message.number() == 0 && head.allows(3))
+    exempt_played_matches(now, made);
   decision<event> result;
   result.answer_with(made);
   return std::move(result.record(std::move(fact)));

@@ -38,6 +38,12 @@ moment begin_of(const state& now, const Suspension& x) {
                          : when(now.matches(static_cast<int>(x.number()) - 1).fixture());
 }
 
+/// Whether a match comes after the beginning of a suspension.
+bool is_after_begin(const state& desk, const Suspension& x, const Fixture& match) {
+  return when(match) > begin_of(desk, x)
+         && std::ranges::count(x.already_played(), match.number()) == 0;
+}
+
 Suspension suspension_after(const Fixture& match, const Card& card, uint32_t matches,
                             std::string reason) {
   Suspension result;
@@ -84,9 +90,8 @@ std::vector<Suspension> suspensions_by_cards(const state& now) {
 /// Matches of the team behind the beginning of a suspension, before another moment.
 template <class Filter>
 uint32_t count_matches(const state& now, const Suspension& x, const Filter& is_meant) {
-  const auto begin = begin_of(now, x);
   return static_cast<uint32_t>(std::ranges::count_if(now.matches(), [&](const DeskMatch& match) {
-    return is_counted(match.fixture(), x.team()) && when(match.fixture()) > begin
+    return is_counted(match.fixture(), x.team()) && is_after_begin(now, x, match.fixture())
            && is_meant(match.fixture());
   }));
 }
@@ -117,11 +122,31 @@ std::vector<Suspension> suspensions_of(const state& now) {
   return result;
 }
 
+void exempt_played_matches(const state& desk, Suspension& suspension) {
+  for (auto& match : desk.matches())
+    if (const auto& x = match.fixture();
+        x.has_score() && is_counted(x, suspension.team()) && is_after_begin(desk, suspension, x))
+      suspension.add_already_played(x.number());
+}
+
+void drop_outdated_exemptions(state& desk) {
+  for (auto& suspension : *desk.mutable_suspensions()) {
+    auto is_outdated = [&](uint32_t number) {
+      const auto found = find_match(desk, number);
+      return !found
+             || (!(*found)->fixture().has_score()
+                 && (*found)->fixture().date() > suspension.date());
+    };
+    auto& exempt = *suspension.mutable_already_played();
+    exempt.erase(std::remove_if(exempt.begin(), exempt.end(), is_outdated), exempt.end());
+  }
+}
+
 std::string reason_against(const state& now, const std::vector<Suspension>& all,
                            const Fixture& match, const std::string& team,
                            const LinedPlayer& player) {
   for (auto& x : all) {
-    if (x.team() != team || id_of(x) != id_of(player) || when(match) <= begin_of(now, x))
+    if (x.team() != team || id_of(x) != id_of(player) || !is_after_begin(now, x, match))
       continue;
     const auto before
       = count_matches(now, x, [&match](const Fixture& other) { return when(other) < when(match); });

@@ -14,6 +14,13 @@ namespace touchline::actors {
 /// Counted anew each time, so that a card that was wrong leaves nothing behind.
 std::vector<Suspension> suspensions_of(const MatchDeskState& now);
 
+/// Exempts the team's matches that already have a result from a suspension that begins on a date.
+void exempt_played_matches(const MatchDeskState& desk, Suspension& suspension);
+
+/// Ends the exemption of a match that has lost its result and is now due on a later date, such as a
+/// replay. A result that is only entered again leaves its match exempt.
+void drop_outdated_exemptions(MatchDeskState& desk);
+
 /// Why a player may not play for a team in a match; empty when nothing is against it.
 std::string reason_against(const MatchDeskState& now, const std::vector<Suspension>& all,
                            const Fixture& match, const std::string& team,

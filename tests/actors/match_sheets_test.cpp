@@ -74,6 +74,17 @@ struct strict_league : season_office {
     return x;
   }
 
+  /// From now on.
+  told suspend_anna(uint32_t matches) {
+    PlayerSuspend x;
+    about(x);
+    x.set_team("ash");
+    x.set_player("ash.anna");
+    x.set_name("anna");
+    x.set_matches(matches);
+    return to_desk(x);
+  }
+
   told appoint(uint32_t number, const std::string& account) {
     RefereeAppoint x;
     about(x);
@@ -211,6 +222,80 @@ BOOST_AUTO_TEST_CASE(the_league_decides_how_long_somebody_is_suspended) {
   longer.set_matches(0);
   season.to_desk(longer);
   BOOST_TEST(season.open().suspensions_size() == 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_suspension_from_now_on_begins_with_the_next_match_without_a_result) {
+  strict_league season;
+  // Both matches of the team are today, and the first is over.
+  season.line_up("ash", 1, {"anna"});
+  season.record(1, 2, 0);
+  BOOST_TEST(season.suspend_anna(2).text == "");
+  BOOST_TEST(season.open().line_ups_size() == 0, "no ineligible player has played");
+  BOOST_TEST_REQUIRE(season.open().suspensions_size() == 1);
+  BOOST_TEST(season.open().suspensions(0).left() == 2u);
+  BOOST_TEST(season.barred("ash", 2, {"anna"}) == lines{"suspended"},
+             boost::test_tools::per_element());
+  season.record(2, 0, 0);
+  BOOST_TEST(season.open().suspensions(0).left() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_suspension_applies_to_a_replay_but_not_to_a_result_entered_again) {
+  strict_league season;
+  season.record(1, 2, 0);
+  season.suspend_anna(2);
+  ResultWithdraw withdraw;
+  season_office::about(withdraw);
+  withdraw.set_number(1);
+  BOOST_TEST(season.to_league(withdraw).text == "");
+  BOOST_TEST(season.barred("ash", 1, {"anna"}) == lines{""}, boost::test_tools::per_element());
+  FixtureUpdate move;
+  season_office::about(move);
+  move.set_number(1);
+  move.set_date("2022-08-27");
+  BOOST_TEST(season.to_league(move).text == "");
+  BOOST_TEST(season.barred("ash", 1, {"anna"}) == lines{"suspended"},
+             boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(a_suspension_stored_by_an_earlier_release_counts_as_it_did) {
+  strict_league season;
+  season.record(1, 2, 0);
+  MatchDeskEvent stored;
+  auto& suspension = *stored.mutable_suspended();
+  suspension.set_team("ash");
+  suspension.set_name("anna");
+  suspension.set_matches(2);
+  suspension.set_date("2022-08-06");
+  match_desk::apply(season.desk, stored);
+  BOOST_TEST(season.open().suspensions(0).left() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_referees_note_is_unread_until_the_league_acknowledges_that_text) {
+  strict_league season;
+  season.appoint(1, "sunday/ref");
+  auto report = strict_league::cards(1, {});
+  report.set_account("sunday/ref");
+  report.set_text("A parent ran onto the pitch.");
+  season.to_desk(report);
+  BOOST_TEST(season.open().sheets(0).unread());
+  BOOST_TEST(!season.open("ash").sheets(0).unread(), "clubs do not learn that there is a note");
+  NoteAcknowledge read;
+  season_office::about(read);
+  read.set_number(1);
+  read.set_text("An earlier note.");
+  BOOST_TEST(season.to_desk(read).code == CONFLICT);
+  read.set_text(report.text());
+  BOOST_TEST(season.to_desk(read).text == "");
+  BOOST_TEST(!season.open().sheets(0).unread());
+  season.to_desk(report);
+  BOOST_TEST(!season.open().sheets(0).unread(), "the same note is not a task again");
+  report.set_text("Two parents ran onto the pitch.");
+  season.to_desk(report);
+  BOOST_TEST(season.open().sheets(0).unread());
+  report.clear_account();
+  report.set_text("Written by the league itself.");
+  season.to_desk(report);
+  BOOST_TEST(!season.open().sheets(0).unread());
 }
 
 BOOST_AUTO_TEST_CASE(players_play_when_the_league_has_registered_them) {
