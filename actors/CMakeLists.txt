@@ -71,6 +71,7 @@ add_library(touchline_contexts OBJECT
   site/site.cpp
   sponsor_manager/sponsor_manager.cpp
   stats_manager/stats_manager.cpp
+  team_manager/league_reservations.cpp
   team_manager/ledger.cpp
   team_manager/squad.cpp
   team_manager/squad_rules.cpp
@@ -94,4 +95,5 @@ foreach(source IN LISTS context_sources)
 endforeach()
 # Two folders have a second kind of entity.
 set_source_files_properties(fixture_manager/pyramid.cpp fixture_manager/pyramid_plan.cpp PROPERTIES UNITY_GROUP pyramid)
-set_source_files_properties(team_manager/team_aliases.cpp team_manager/team_manager.cpp PROPERTIES UNITY_GROUP team_list)
+set_source_files_properties(team_manager/league_reservations.cpp team_manager/team_aliases.cpp team_manager/team_manager.cpp
+  PROPERTIES UNITY_GROUP team_list)

@@ -286,6 +286,9 @@ std::optional<std::string> check_promotion(const FixtureListGenerate& message,
 
 decided<event> fixture_manager::decide(const state& now, const FixtureListGenerate& asked,
                                        const header& head) {
+  if (asked.create_only() && now.fixtures_size() > 0)
+    return refuse(ALREADY_EXISTS, "The season " + now.season() + " of " + now.league_name()
+                                    + " already exists. Nothing was changed.");
   auto message = asked;
   if (message.rules().rule_set().empty())
     message.mutable_rules()->set_rule_set("standard");

@@ -1,5 +1,6 @@
 #include "actors/team_manager/team_manager.hpp"
 
+#include "actors/team_manager/league_reservations.hpp"
 #include "league/team_names.hpp"
 #include "messages/catalogue.hpp"
 #include "messages/field_mask.hpp"
@@ -548,6 +549,7 @@ void team_manager::apply(state& now, const event& fact) {
     }
     case event::kSeasonRemoved: {
       const auto& league = fact.season_removed().league();
+      release_reservation(league, now);
       auto before = now.earlier_seasons().find(league);
       if (season_of(now, league) != fact.season_removed().season()) {
         now.mutable_earlier_seasons()->erase(league);
@@ -560,6 +562,9 @@ void team_manager::apply(state& now, const event& fact) {
       now.mutable_earlier_seasons()->erase(league);
       break;
     }
+    case event::kReserved:
+      store_reservation(fact.reserved(), now);
+      break;
     case event::kConfigured:
       *now.mutable_rules() = fact.configured();
       break;
@@ -568,7 +573,6 @@ void team_manager::apply(state& now, const event& fact) {
       entry.set_players(entry.players() + static_cast<uint32_t>(fact.resized().change()));
       break;
     }
-    case event::kReserved:
     case event::EVENT_NOT_SET:
       break;
   }

@@ -30,7 +30,7 @@ struct team_manager {
     = message_list<TeamCreate, TeamUpdate, TeamRelegate, TeamPromote, TeamList, LeagueConfigure,
                    LeagueUpdate, LeagueGet, PlayerAdd, PlayerUpdate, PlayerDelete, SquadChanged,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
-                   InfoSeasonChanged, TeamAlias, AliasList>;
+                   InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -49,6 +49,10 @@ struct team_manager {
   static decided<event> decide(const state&, const TeamPromote&, const header&);
 
   static decided<event> decide(const state&, const TeamList&, const header&);
+
+  /// Reserves the key of a new league. Refuses the key of a league that exists or that another
+  /// attempt has reserved.
+  static decided<event> decide(const state&, const LeagueReserve&, const header&);
 
   /// Sets squad sizes and transfer windows for all leagues of the pyramid, and publishes
   /// info.leagueconfigured. Squads that exist stay as they are, and so does what the pyramid shows

@@ -42,6 +42,7 @@ std::string_view example_of(std::string_view message) {
                             "days='[{\"from\":\"2026-12-20\",\"reason\":\"fair\"}]'"},
     example{"league.configure", "league=sunday rules.squad_min=11 rules.squad_max=30"},
     example{"league.get", "league=sunday"},
+    example{"league.reserve", "league=sunday attempt=4f9c2a"},
     example{"league.update", "league=sunday squad_max=30"},
     example{"leaguetable.get", "league=sunday season=2026-27"},
     example{"lineup.get", "league=sunday season=2026-27"},
@@ -51,6 +52,7 @@ std::string_view example_of(std::string_view message) {
     example{"mail.repeat", "pyramid=sunday letter=17"},
     example{"match.report", "league=sunday season=2026-27 number=3 "
                             "cards='[{\"team\":\"ash\",\"name\":\"Nell New\",\"kind\":\"RED\"}]'"},
+    example{"note.acknowledge", "league=sunday season=2026-27 number=3 text=\"No corner flags\""},
     example{"person.hide", "league=sunday name=\"Nell New\""},
     example{"person.rules", "league=sunday"},
     example{"person.show", "league=sunday person=1"},

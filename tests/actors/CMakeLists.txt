@@ -10,7 +10,7 @@ touchline_test(transfer_saga_test SOURCES transfer_saga_test.cpp LINKS touchline
 
 # A season with its match desk.
 touchline_tests(match_desk_tests
-  TESTS match_desk_test match_sheets_test
+  TESTS league_reservations_test match_desk_test match_sheets_test
   LINKS touchline_actors)
 
 # On a node.

@@ -144,6 +144,8 @@ std::vector<example> commands() {
          {"match.report", below_text
                             + "number: 1 account: 'nl/ref' text: 'All was well.' "
                               "cards { team: 'gum' name: 'Anna' kind: RED }"},
+         {"note.acknowledge", below_text + "number: 1 text: 'All was well.'"},
+         {"league.reserve", "league: 'fr.1' attempt: 'first'"},
          {"player.suspend", below_text + "team: 'ivy' name: 'Berta' matches: 2"},
          {"team.fine", "league: 'de.1' team: 'ash' amount { minor_units: 5 currency: 'EUR' }"},
          // Both say the same.

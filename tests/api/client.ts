@@ -118,6 +118,8 @@ async function makeTeams(client: League) {
       })
     );
   await endOf(client, 'make-Ash');
+  const unused = { params: { path: { league: 'en.9' } }, body: { attempt: 'first' } };
+  await done(client.POST('/v1/leagues/{league}/reservation', unused));
   const rules = { windows: [{ name: 'always', from: '01-01', to: '12-31' }] };
   await done(client.PUT('/v1/leagues/{league}/rules', { params: { path }, body: { rules } }));
   await done(
@@ -365,6 +367,9 @@ async function keepSheets(client: League, number: number) {
   const ofMatch = { path: { ...path, number } };
   const asked = { params: ofMatch, body: referee };
   await done(client.PUT(`${season}/fixtures/{number}/referee`, asked));
+  await done(
+    client.POST(`${season}/fixtures/{number}/note/acknowledgement`, { params: ofMatch, body: {} })
+  );
   const yes = { params: ofMatch, body: { account: 'en/ref', accepts: true } };
   await done(client.POST(`${season}/fixtures/{number}/referee/answer`, yes));
   const red = { ...kim, team: 'ash', kind: 'RED' as const };

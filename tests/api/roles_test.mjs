@@ -47,11 +47,13 @@ const rights = rowsOf(`
   import.record        pyramid  -        -         -        all
   league.configure     pyramid  -        -         -        all
   league.get           all      all      all       all      all
+  league.reserve       pyramid  -        -         -        all
   league.update        pyramid  -        -         -        all
   leaguetable.get      all      all      all       all      all
   lineup.get           all      all      all       all      all
   lineup.report        pyramid  teams    -         -        all
   match.report         pyramid  account  account   account  all
+  note.acknowledge     pyramid  -        -         -        all
   person.hide          pyramid  teams    -         -        all
   person.rules         pyramid  -        -         -        all
   person.show          pyramid  -        -         -        all
@@ -292,11 +294,13 @@ function bodyOf(name, scope, n) {
     'fixturelist.draft': { wishes: 'teams: Oak, Yew\nfrom: 2029-09-01', seconds: 1 },
     'fixturelist.generate': fixtureList(['x1', 'x2', 'x3', 'x4']),
     'ground.close': { days: [{ from: '2022-12-24', reason: `Reason ${n}` }] },
+    'league.reserve': { attempt: 'first' },
     'league.update': { squad_max: 40 + (n % 20) },
     'league.configure': { rules: { squad_max: 40 + (n % 20), windows } },
     'lineup.report': { team: scope.team, number: matchOf[scope.team], players: [{ name: 'Ann' }] },
     'match.report': { number: match?.number, account: scope.account, text: `Text ${n}` },
     'link.create': { name: `Link ${n}`, league: scope.league },
+    'note.acknowledge': {},
     'person.hide': { name: `Somebody ${n}`, team: scope.team },
     'player.add': { player },
     'player.approve': { team: scope.team, approved: true },
@@ -366,6 +370,7 @@ async function send(operation, scope, token) {
   const values = {
     ...scope,
     account: isOfSomeone ? scope.someone : scope.account,
+    ...(operation.name === 'league.reserve' && { league: `${scope.pyramid}.9` }),
     season: isNewSeason ? '2029-30' : scope.season,
     token: callers.find(x => x.account === scope.account)?.spare ?? '0'.repeat(32),
     shirt_number: operation.name === 'player.delete' ? 9 : 7,
