@@ -162,7 +162,9 @@ json draft_schema() {
 
 json leagues_schema() {
   return object_of(
-    {{"leagues", list_of(object_of({{"league", text()}, {"seasons", list_of(text())}}))}});
+    {{"leagues", list_of(object_of({{"league", text()}, {"seasons", list_of(text())}}))},
+     {"truncated", flag("true when there are more leagues or seasons than the list can hold.")}},
+    {"truncated"});
 }
 
 json accounts_schema() {

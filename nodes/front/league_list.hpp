@@ -15,17 +15,21 @@
 
 namespace touchline::front {
 
-/// Leagues, and seasons of one, that are listed.
-inline constexpr std::size_t max_listed = 512;
+/// Leagues that are listed.
+inline constexpr std::size_t max_listed_leagues = 16'384;
+/// Seasons of one league that are listed.
+inline constexpr std::size_t max_listed_seasons = 512;
 
 /// Reads the list from the addresses of what is stored. Of one thread; waits for the store.
 class league_list {
 public:
-  explicit league_list(nodes::league_access& league) : league_{league} {}
+  explicit league_list(nodes::league_access& league, std::size_t limit = max_listed_leagues)
+    : league_{league},
+      limit_{limit} {}
 
   /// `{"leagues":[{"league":…,"seasons":[…]}]}`, both by name: the newest season is the last. Only
   /// leagues of pyramids that `is_shown`. A list that was begun after a request came is good for
-  /// it.
+  /// it. `"truncated":true` is added when a limit has cut the list short.
   tl::expected<std::string, problem> get(
     std::chrono::steady_clock::time_point asked,
     const std::function<bool(const std::string& pyramid)>& is_shown);
@@ -40,10 +44,15 @@ public:
     const std::function<bool(const std::string& pyramid)>& is_shown) const;
 
 private:
-  storage::result<nlohmann::json> read() const;
+  struct listing {
+    nlohmann::json leagues = nlohmann::json::array();
+    bool is_truncated = false;
+  };
+  storage::result<listing> read() const;
 
   nodes::league_access& league_;
-  nlohmann::json known_;
+  std::size_t limit_;
+  listing known_;
   std::chrono::steady_clock::time_point begun_;
 };
 

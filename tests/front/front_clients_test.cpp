@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/catalogue_options.pb.h"
+#include "nodes/front/league_list.hpp"
 #include "tests/front/served_node.hpp"
 #include "tests/front/tls_visitor.hpp"
 
@@ -131,6 +132,20 @@ BOOST_AUTO_TEST_CASE(a_league_is_listed_as_soon_as_it_was_acknowledged) {
     auto list = site.admin("GET", "/v1/leagues").body;
     BOOST_TEST(list.find(league) != std::string::npos, league << " in " << list);
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_list_of_leagues_that_reaches_its_limit_says_so) {
+  club_site site;
+  front::league_list list{site.node.league(), 2};
+  const auto read = [&list] {
+    return json::parse(list.get(std::chrono::steady_clock::now(), [](auto&) { return true; }).value());
+  };
+  site.make_season("a.1");
+  site.make_season("b.1");
+  BOOST_TEST(!read().contains("truncated"));
+  site.make_season("c.1");
+  BOOST_TEST(read()["leagues"].size() == 2u);
+  BOOST_TEST(read()["truncated"] == true);
 }
 
 BOOST_AUTO_TEST_CASE(a_flow_is_found_as_soon_as_it_was_accepted) {
