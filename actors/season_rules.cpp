@@ -209,18 +209,42 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
   return result;
 }
 
-std::string score_text(const Score& score) {
-  auto text = std::to_string(score.home()) + '-' + std::to_string(score.away());
+std::string score_text(const Score& score, std::string_view separator) {
+  const auto both = [separator](uint32_t home, uint32_t away) {
+    return std::to_string(home).append(separator) + std::to_string(away);
+  };
+  auto text = both(score.home(), score.away());
+  const bool is_walkover = score.home() == 0 && score.away() == 0;
   if (score.award() == TO_HOME)
-    text += " (awarded to the hosts)";
+    text += is_walkover ? " (home walkover)" : " (awarded to the hosts)";
   if (score.award() == TO_AWAY)
-    text += " (awarded to the visitors)";
+    text += is_walkover ? " (away walkover)" : " (awarded to the visitors)";
   if (score.award() == TO_NOBODY)
     text += " (lost by both)";
   if (score.shootout_home() > 0 || score.shootout_away() > 0)
-    text += " (" + std::to_string(score.shootout_home()) + '-'
-            + std::to_string(score.shootout_away()) + " on penalties)";
+    text += " (" + both(score.shootout_home(), score.shootout_away()) + " on penalties)";
   return text;
+}
+
+std::string outcome_text(const Fixture& match, const SeasonRules& rules,
+                         std::string_view separator) {
+  if (match.has_score()) {
+    const auto score = score_text(match.score(), separator);
+    if (is_expelled(rules, match.home()) || is_expelled(rules, match.away()))
+      return score + " (does not count)";
+    return match.state() == ABANDONED ? score + " (abandoned)" : score;
+  }
+  switch (match.state()) {
+    case POSTPONED:
+      return "postponed";
+    case ABANDONED:
+      return "abandoned";
+    case VOID:
+    case REMOVED:
+      return "not played";
+    default:
+      return {};
+  }
 }
 
 std::string as_sentence(std::string text) {

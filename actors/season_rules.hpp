@@ -51,8 +51,14 @@ std::optional<std::string> check_time_zone(const std::string& name);
 tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rules,
                                                          const team_refs& teams);
 
-/// "2-1", "0-0 (awarded to the visitors)", "0-0 (lost by both)", or "1-1 (4-2 on penalties)".
-std::string score_text(const Score& score);
+/// "2-1", "3-0 (awarded to the hosts)", "0-0 (away walkover)", "0-0 (lost by both)", or
+/// "1-1 (4-2 on penalties)". Calendars contain this text, and the importer reads it back.
+std::string score_text(const Score& score, std::string_view separator = "-");
+
+/// The score of a match or why it has none: "2-1", "1-0 (abandoned)", "2-1 (does not count)",
+/// "postponed", "abandoned", "not played". Empty for a match that is still to be played.
+std::string outcome_text(const Fixture& match, const SeasonRules& rules,
+                         std::string_view separator = "-");
 
 /// The words of league/ as a sentence of ours: a capital letter first, a full stop last.
 std::string as_sentence(std::string text);

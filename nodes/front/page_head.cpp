@@ -1,5 +1,6 @@
 #include "nodes/front/page_head.hpp"
 
+#include "actors/season_rules.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/teams.hpp"
 #include "messages/text.hpp"
@@ -62,7 +63,7 @@ std::string joined(const std::vector<std::string>& parts) {
 /// The matches of a season in words.
 class match_words {
 public:
-  explicit match_words(const FixtureList& list) {
+  explicit match_words(const FixtureList& list) : rules_{list.rules()} {
     for (auto& x : list.teams())
       names_[x.team()] = x.name();
   }
@@ -72,12 +73,13 @@ public:
     return at == names_.end() ? team : at->second;
   }
 
-  /// "Ash Rovers 2–1 Elm Town".
+  /// "Ash Rovers 2–1 Elm Town", "Ash Rovers – Elm Town (postponed)".
   std::string pair(const Fixture& x) const {
-    auto middle = x.has_score()
-                    ? std::to_string(x.score().home()) + dash + std::to_string(x.score().away())
-                    : std::string{dash};
-    return name(x.home()) + ' ' + middle + ' ' + name(x.away());
+    const auto outcome = actors::outcome_text(x, rules_, dash);
+    if (x.has_score())
+      return name(x.home()) + ' ' + outcome + ' ' + name(x.away());
+    return name(x.home()) + ' ' + dash + ' ' + name(x.away())
+           + (outcome.empty() ? "" : " (" + outcome + ')');
   }
 
   /// With the day of a match that is to come.
@@ -90,6 +92,7 @@ public:
   }
 
 private:
+  const SeasonRules& rules_;
   std::map<std::string, std::string> names_;
 };
 

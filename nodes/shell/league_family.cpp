@@ -167,34 +167,10 @@ result show_table(session& with, const invocation& how) {
   return out;
 }
 
-std::string score_text(const Score& x) {
-  auto out = std::to_string(x.home()) + " - " + std::to_string(x.away());
-  if (x.shootout_home() + x.shootout_away() > 0)
-    out += " (" + std::to_string(x.shootout_home()) + " - " + std::to_string(x.shootout_away())
-           + " on penalties)";
-  if (x.award() != BY_GOALS)
-    out += x.award() == TO_HOME   ? " awarded to home"
-           : x.award() == TO_AWAY ? " awarded to away"
-                                  : " lost by both";
-  return out;
-}
-
 /// What stands between the two teams of a match.
 std::string middle_of(const Fixture& x, const SeasonRules& rules) {
-  auto score = x.has_score() ? score_text(x.score()) : "-";
-  if (x.has_score()
-      && (actors::is_expelled(rules, x.home()) || actors::is_expelled(rules, x.away())))
-    return score + " does not count";
-  switch (x.state()) {
-    case POSTPONED:
-      return "postponed";
-    case ABANDONED:
-      return x.has_score() ? score + " abandoned" : "abandoned";
-    case VOID:
-      return "not played";
-    default:
-      return score;
-  }
+  const auto outcome = actors::outcome_text(x, rules, " - ");
+  return outcome.empty() ? "-" : outcome;
 }
 
 /// The matches of a season, those that were played (results) or all (fixtures).

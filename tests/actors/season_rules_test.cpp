@@ -187,8 +187,14 @@ BOOST_AUTO_TEST_CASE(a_refusal_does_not_repeat_a_team_of_10000_characters) {
 BOOST_AUTO_TEST_CASE(a_score_reads_as_in_a_newspaper) {
   BOOST_TEST(score_text(score(2, 1)) == "2-1");
   BOOST_TEST(score_text(score(3, 0, TO_HOME)) == "3-0 (awarded to the hosts)");
-  BOOST_TEST(score_text(score(0, 0, TO_AWAY)) == "0-0 (awarded to the visitors)");
+  BOOST_TEST(score_text(score(0, 0, TO_AWAY)) == "0-0 (away walkover)");
   BOOST_TEST(score_text(score(0, 0, TO_NOBODY)) == "0-0 (lost by both)");
+  Fixture abandoned;
+  BOOST_TEST(outcome_text(abandoned, {}) == "");
+  abandoned.set_state(ABANDONED);
+  BOOST_TEST(outcome_text(abandoned, {}) == "abandoned");
+  abandoned.mutable_score()->set_home(1);
+  BOOST_TEST(outcome_text(abandoned, {}, ":") == "1:0 (abandoned)");
 }
 
 BOOST_AUTO_TEST_CASE(a_result_keeps_its_teams_goals_and_award) {

@@ -181,6 +181,11 @@ BOOST_AUTO_TEST_CASE(an_address_says_what_it_is_about_in_the_words_of_the_league
              == "Sunday League 2022-23 · Matchday 1 | ash FC 2–1 elm FC");
   BOOST_TEST(about("match/77") == "Sunday League 2022-23 | ");
   BOOST_TEST(about("team/nobody") == "Sunday League 2022-23 | ");
+  first.mutable_score()->Clear();
+  first.mutable_score()->set_award(TO_HOME);
+  BOOST_TEST(about("match/1").starts_with("ash FC 0–0 (home walkover) elm FC |"), about("match/1"));
+  next.set_state(POSTPONED);
+  BOOST_TEST(about("match/2").starts_with("elm FC – ash FC (postponed) |"), about("match/2"));
 }
 
 BOOST_AUTO_TEST_CASE(what_a_league_says_of_itself_stays_text) {

@@ -323,7 +323,7 @@ BOOST_AUTO_TEST_CASE(a_match_that_was_awarded_is_won_without_goals_when_the_file
                           "2026-09-19,Ash,Cob,3-0 w/o\n")
                   .report;
   BOOST_TEST(league.matches()
-             == "ash 0-0 (awarded to the hosts) bay 2026-09-05; bay v ash 2026-09-12; ash 3-0 cob "
+             == "ash 0-0 (home walkover) bay 2026-09-05; bay v ash 2026-09-12; ash 3-0 cob "
                 "2026-09-19; ");
   BOOST_TEST_REQUIRE(report.notes.size() == 1u);
   BOOST_TEST(report.notes[0]
