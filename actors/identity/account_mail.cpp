@@ -29,10 +29,8 @@ MailSubscribe subscription_of(const IdentityState& now, const std::string& accou
   return out;
 }
 
-bool gets(const MailSubscribe& who, MailKind what) {
-  return who.role() != ROLE_UNSPECIFIED
-         && std::ranges::find(who.without_mail(), static_cast<int>(what))
-              == who.without_mail().end();
+bool gets_mail(const MailSubscribe& who) {
+  return who.role() != ROLE_UNSPECIFIED;
 }
 
 MailWrite letter(const std::string& account, MailKind kind, uint64_t number) {
@@ -59,7 +57,7 @@ std::optional<std::string> set_mail(AccountRights& rights, const std::string& ty
 void tell_of_mail(const IdentityState& before, const IdentityState& after,
                   const std::string& account, decision<IdentityEvent>& result) {
   auto now = subscription_of(after, account);
-  const bool is_reached = gets(now, INVITATIONS);
+  const bool is_reached = gets_mail(now);
   if (!is_same(now, subscription_of(before, account)))
     result.send(std::move(now));
   if (is_reached && after.invitation() != 0
@@ -75,7 +73,7 @@ decision<IdentityEvent> lose_password(const IdentityState& now, const std::strin
   auto& lost = *fact.mutable_password_lost();
   lost.set_time_ms(time_ms);
   const auto& last = now.lost_password();
-  if (gets(subscription_of(now, account), LOST_PASSWORDS)
+  if (gets_mail(subscription_of(now, account))
       && (last.number() == 0 || time_ms >= last.time_ms() + lost_password_pause_ms)) {
     lost.set_number(now.invitations() + 1);
     result.send(letter(account, LOST_PASSWORDS, lost.number()));

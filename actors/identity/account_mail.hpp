@@ -19,6 +19,11 @@ inline constexpr const char* mail_of_no_pyramid = "_";
 inline constexpr int64_t lost_password_ms = int64_t{60} * 60'000;
 inline constexpr int64_t lost_password_pause_ms = int64_t{10} * 60'000;
 
+/// Invitations and password resets are always sent: without them nobody could sign in.
+constexpr bool can_unsubscribe(int mail_kind) {
+  return mail_kind != INVITATIONS && mail_kind != LOST_PASSWORDS;
+}
+
 /// Puts an address into the rights of an account, tidied; what is wrong with it, if anything.
 std::optional<std::string> set_mail(AccountRights& rights, const std::string& typed);
 

@@ -222,7 +222,10 @@ AccountDetails details_of(const IdentityState& now, const std::string& account) 
   result.set_league(now.league());
   result.set_contact(now.rights().contact());
   result.set_mail(now.rights().mail());
-  *result.mutable_without_mail() = now.rights().without_mail();
+  // Stored data may still list kinds that are now always sent.
+  for (auto mail_kind : now.rights().without_mail())
+    if (can_unsubscribe(mail_kind))
+      result.add_without_mail(static_cast<MailKind>(mail_kind));
   *result.mutable_notices() = now.notices();
   for (auto& x : now.guessers()) {
     auto& lock = *result.add_locks();
@@ -584,7 +587,8 @@ decided<event> identity::decide(const state& now, const AccountSetMail& message,
     return refuse(INVALID_ARGUMENT, *wrong);
   std::set<int> without{rights.without_mail().begin(), rights.without_mail().end()};
   for (auto mail_kind : message.off())
-    if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED)
+    if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED
+        && can_unsubscribe(mail_kind))
       without.insert(mail_kind);
   for (auto mail_kind : message.on())
     without.erase(mail_kind);

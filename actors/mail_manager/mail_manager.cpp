@@ -5,6 +5,9 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
+#include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace touchline::actors {
@@ -134,12 +137,69 @@ int64_t pause_after(uint32_t attempts) {
   return std::min(pause_ms, longest_mail_pause_ms);
 }
 
-bool is_out_of_patience(const WaitingLetter& x, int64_t time_ms) {
-  return time_ms - x.since_ms() > mail_patience_ms;
+bool is_out_of_patience(const MailManagerState& now, const WaitingLetter& x, int64_t time_ms) {
+  return !now.has_pause() && time_ms - x.since_ms() > mail_patience_ms;
 }
 
 int64_t free_ms(const WaitingLetter& x) {
   return std::max(x.letter().due_ms(), x.taken_until_ms());
+}
+
+// -- pauses (docs/adr/0056-pausing-the-mail-queue.md) ---------------------------------------------
+
+/// When a paused queue may try this email. The interval doubles while the pause lasts. An email
+/// that was never tried does not wait that long, because the server may object only to the others.
+int64_t probe_ms(const MailPause& pause, const WaitingLetter& x) {
+  const auto interval_ms = x.letter().reason().empty()
+                             ? first_mail_pause_ms
+                             : std::clamp(pause.tried_ms() - pause.since_ms(), first_mail_pause_ms,
+                                          longest_probe_interval_ms);
+  return std::max(free_ms(x), pause.tried_ms() + interval_ms);
+}
+
+/// The email that a paused queue tries next. Accounts take turns, so that one bad address cannot
+/// keep the queue paused, and each account's emails stay in order.
+const WaitingLetter* next_probe(const MailManagerState& now) {
+  const auto rank = [&now](const WaitingLetter& x) {
+    return std::tuple{probe_ms(now.pause(), x), !x.letter().reason().empty(), x.letter().due_ms()};
+  };
+  const WaitingLetter* out = nullptr;
+  std::set<std::string_view> accounts;
+  for (auto& x : now.waiting())
+    if (accounts.insert(x.letter().account()).second && (!out || rank(x) < rank(*out)))
+      out = &x;
+  return out;
+}
+
+/// Decides between retrying an email later, failing it, and pausing the queue.
+decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
+                        const MailReport& report, int64_t time_ms) {
+  decision<event> result;
+  const auto number = x.letter().letter();
+  bool pauses = report.server_fault() || (report.unclear_rejection() && now.has_pause());
+  if (report.unclear_rejection() && !pauses) {
+    // The server accepted another email and rejects this one again: the email is at fault.
+    if (x.rejected() && now.rejected_account().empty())
+      return std::move(result.record(failed(number, report.reason())));
+    // Two accounts in a row: probably the sender is at fault.
+    pauses = !now.rejected_account().empty() && now.rejected_account() != x.letter().account();
+    event rejected;
+    rejected.set_rejected(number);
+    result.record(std::move(rejected));
+  }
+  event outcome;
+  if (pauses) {
+    outcome.mutable_paused()->set_letter(number);
+    outcome.mutable_paused()->set_time_ms(time_ms);
+    outcome.mutable_paused()->set_reason(report.reason());
+  } else if (is_out_of_patience(now, x, time_ms)) {
+    outcome = failed(number, report.reason());
+  } else {
+    outcome.mutable_put_off()->set_letter(number);
+    outcome.mutable_put_off()->set_due_ms(time_ms + pause_after(report.attempts()));
+    outcome.mutable_put_off()->set_reason(report.reason());
+  }
+  return std::move(result.record(std::move(outcome)));
 }
 
 // -- apply ----------------------------------------------------------------------------------------
@@ -183,7 +243,32 @@ MailLetter extract(MailManagerState& now, uint64_t number) {
       all.DeleteSubrange(i, 1);
       break;
     }
+  // Without an email to try, nothing would ever end the pause.
+  if (all.empty()) {
+    now.clear_pause();
+    now.clear_rejected_account();
+  }
   return out;
+}
+
+void apply_paused(MailManagerState& now, const event::Paused& paused) {
+  if (!now.has_pause())
+    now.mutable_pause()->set_since_ms(paused.time_ms());
+  now.mutable_pause()->set_tried_ms(paused.time_ms());
+  now.mutable_pause()->set_reason(paused.reason());
+  change(now, paused.letter(), [&paused](WaitingLetter& x) {
+    x.clear_taken_until_ms();
+    x.mutable_letter()->set_attempts(std::max(x.letter().attempts(), 1U) - 1);
+    x.mutable_letter()->set_due_ms(paused.time_ms());
+    x.mutable_letter()->set_reason(paused.reason());
+  });
+}
+
+/// The time of the pause does not count towards an email's expiry.
+void apply_resumed(MailManagerState& now, int64_t time_ms) {
+  for (auto& x : *now.mutable_waiting())
+    x.set_since_ms(std::min(time_ms, x.since_ms() + time_ms - now.pause().since_ms()));
+  now.clear_pause();
 }
 
 void apply_failed(MailManagerState& now, const event::Failed& fact) {
@@ -311,10 +396,11 @@ decided<event> mail_manager::decide(const state& now, const DeadlinePassed& mess
 
 decided<event> mail_manager::decide(const state& now, const MailTake& message, const header& head) {
   decision<event> result;
+  const auto* probe = now.has_pause() ? next_probe(now) : nullptr;
   for (auto& x : now.waiting()) {
-    if (free_ms(x) > head.time_ms)
+    if (probe ? &x != probe || probe_ms(now.pause(), x) > head.time_ms : free_ms(x) > head.time_ms)
       continue;
-    if (is_out_of_patience(x, head.time_ms)) {
+    if (is_out_of_patience(now, x, head.time_ms)) {
       result.record(failed(x.letter().letter(), x.letter().reason()));
       continue;
     }
@@ -345,6 +431,11 @@ decided<event> mail_manager::decide(const state& now, const MailReport& message,
   switch (message.outcome()) {
     case DELIVERED:
     case NOT_NEEDED: {
+      if (message.outcome() == DELIVERED && now.has_pause()) {
+        event resumed;
+        resumed.set_resumed_ms(head.time_ms);
+        result.record(std::move(resumed));
+      }
       fact.mutable_done()->set_letter(number);
       fact.mutable_done()->set_delivered(message.outcome() == DELIVERED);
       result.record(std::move(fact));
@@ -357,12 +448,9 @@ decided<event> mail_manager::decide(const state& now, const MailReport& message,
       // Somebody else has it meanwhile.
       if (message.attempts() != x->letter().attempts())
         return result;
-      if (message.outcome() == BOUNCED || is_out_of_patience(*x, head.time_ms))
+      if (message.outcome() == BOUNCED)
         return std::move(result.record(failed(number, message.reason())));
-      fact.mutable_put_off()->set_letter(number);
-      fact.mutable_put_off()->set_due_ms(head.time_ms + pause_after(message.attempts()));
-      fact.mutable_put_off()->set_reason(message.reason());
-      return std::move(result.record(std::move(fact)));
+      return put_off(now, *x, message, head.time_ms);
     default:
       return refuse(INVALID_ARGUMENT, "The report does not say what became of the letter.");
   }
@@ -383,6 +471,10 @@ decided<event> mail_manager::decide(const state& now, const MailGet& message, co
       *reply.add_letters() = x.letter();
     if (reply.next_ms() == 0 || free_ms(x) < reply.next_ms())
       reply.set_next_ms(free_ms(x));
+  }
+  if (const auto* probe = now.has_pause() ? next_probe(now) : nullptr) {
+    *reply.mutable_pause() = now.pause();
+    reply.set_next_ms(probe_ms(now.pause(), *probe));
   }
   for (int i = std::max(0, now.failed_size() - limit); i < now.failed_size(); ++i)
     *reply.add_failed() = now.failed(i);
@@ -439,7 +531,18 @@ void mail_manager::apply(state& now, const event& fact) {
     case event::kDone:
       extract(now, fact.done().letter());
       now.set_delivered(now.delivered() + (fact.done().delivered() ? 1 : 0));
+      if (fact.done().delivered())
+        now.clear_rejected_account();
       return;
+    case event::kPaused:
+      return apply_paused(now, fact.paused());
+    case event::kResumedMs:
+      return apply_resumed(now, fact.resumed_ms());
+    case event::kRejected:
+      return change(now, fact.rejected(), [&now](WaitingLetter& x) {
+        x.set_rejected(true);
+        now.set_rejected_account(x.letter().account());
+      });
     case event::kRepeated:
       return apply_repeated(now, fact.repeated());
     case event::kNextDayMs:

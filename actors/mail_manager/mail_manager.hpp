@@ -28,6 +28,8 @@ inline constexpr uint32_t max_shown_letters = 100;
 inline constexpr int64_t first_mail_pause_ms = 5'000;
 inline constexpr int64_t longest_mail_pause_ms = int64_t{60} * 60'000;
 inline constexpr int64_t mail_patience_ms = int64_t{2} * 24 * 60 * 60'000;
+/// The longest time between two attempts while the queue is paused.
+inline constexpr int64_t longest_probe_interval_ms = int64_t{5} * 60'000;
 /// What a league moves at once is one letter to each club: it waits for the rest so long.
 inline constexpr int64_t gathering_ms = 2'000;
 /// When a day begins on which results are looked at, after midnight of UTC.
@@ -57,7 +59,8 @@ struct mail_manager {
   /// Each day the results of the days before are looked at, on Mondays everybody gets his sheet.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);
 
-  /// Answers with the oldest letter that is due; NOT_FOUND when none is.
+  /// Answers with the oldest letter that is due; NOT_FOUND when none is. A paused queue hands out
+  /// one email at a time to probe the server, and none of its emails expires.
   static decided<event> decide(const state&, const MailTake&, const header&);
 
   /// Heeded for a letter that is still there; a failure only from who took it last.

@@ -188,6 +188,11 @@ checked_configuration check_configuration(const std::filesystem::path& path,
   auto served = front::read_front(*file);
   if (served && result.config->cluster)
     front::check_fronts(*file, *result.config->cluster);
+  else if (result.config->cluster && result.config->mail)
+    file->add("mail.address",
+              "Links in emails will not work: the nodes of a cluster serve HTTP only if the file "
+              "has a section front { ... }.",
+              true);
   if (file->settings().contains("pyramid"))
     result.pyramid = read_pyramid(*file);
   result.mistakes = file->mistakes();

@@ -35,8 +35,7 @@ tl::expected<front_configuration, std::string> read_for(const front_arguments& a
     auto file = nodes::settings_file::read(config_file);
     if (!file)
       return tl::unexpected{"The configuration " + config_file + " cannot be read."};
-    if (auto said = read_front(*file))
-      out = *said;
+    out = read_front_or(*file, {});
     if (auto wrong = file->first_problem())
       return tl::unexpected{*wrong};
   }

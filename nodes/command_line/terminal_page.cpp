@@ -77,10 +77,10 @@ tl::expected<front_configuration, std::string> read_terminal_page(const std::str
   auto file = nodes::settings_file::read(config_file);
   if (!file)
     return tl::unexpected{nodes::problem_in(config_file, file.error())};
-  auto said = read_front(*file);
+  auto said = read_front_or(*file, usual);
   if (auto wrong = file->first_problem())
     return tl::unexpected{*wrong};
-  return said.value_or(usual);
+  return said;
 }
 
 nodes::season_guest_start terminal_page(const front_configuration& config,

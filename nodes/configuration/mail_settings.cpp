@@ -90,7 +90,7 @@ std::optional<mail_settings> read_mail(settings_file& file) {
   read_sender(from, out);
   read_user(from, out);
   auto limits = from.optional_section("limits");
-  limits.optional_time("timeout", 1'000, 120'000, out.timeout_ms);
+  limits.optional_time("timeout", 1'000, 300'000, out.timeout_ms);
   limits.optional_number("letters-per-minute", 1, 60'000, out.letters_per_minute);
   limits.refuse_others();
   from.refuse_others();

@@ -67,6 +67,11 @@ void read_tls(settings_section from, uint32_t node, front_configuration& out) {
   from.refuse_others();
 }
 
+/// What a front takes from outside the section `front`, and so also needs without that section.
+void read_other_sections(const nodes::settings_file& file, front_configuration& out) {
+  out.sends_mail = file.settings().contains("mail");
+}
+
 } // namespace
 
 std::optional<front_configuration> read_front(nodes::settings_file& file, uint32_t node) {
@@ -86,7 +91,7 @@ std::optional<front_configuration> read_front(nodes::settings_file& file, uint32
   from.optional_time("drain", 0, an_hour_ms, out.drain_ms);
   from.optional_flag("public-reads", out.public_reads);
   from.optional_flag("unsafe-plain-http-beyond-loopback", out.unsafe_plain_http_beyond_loopback);
-  out.sends_mail = file.settings().contains("mail");
+  read_other_sections(file, out);
   read_limits(from.optional_section("limits"), out);
   read_breaker(from.optional_section("breaker"), out.breaker);
   read_events(from.optional_section("events"), out.events);
@@ -98,6 +103,11 @@ std::optional<front_configuration> read_front(nodes::settings_file& file, uint32
     file.refuse_sentence("front.listen", *wrong);
   from.refuse_others();
   return out;
+}
+
+front_configuration read_front_or(nodes::settings_file& file, front_configuration defaults) {
+  read_other_sections(file, defaults);
+  return read_front(file).value_or(defaults);
 }
 
 void check_fronts(nodes::settings_file& file, const nodes::cluster_configuration& cluster) {

@@ -47,6 +47,9 @@ struct front_configuration {
 /// address and paths stands for the node's id. Nothing without a section.
 std::optional<front_configuration> read_front(nodes::settings_file& file, uint32_t node = 1);
 
+/// The same for a front that runs with or without the section, and then has these `defaults`.
+front_configuration read_front_or(nodes::settings_file& file, front_configuration defaults);
+
 /// Has the file keep what is wrong with the fronts of a cluster's nodes taken together: addresses
 /// that only some of them can have, files that are missing, and more time to end than there is.
 void check_fronts(nodes::settings_file& file, const nodes::cluster_configuration& cluster);

@@ -1,5 +1,6 @@
 #include "nodes/front/mail_links.hpp"
 
+#include "actors/identity/account_mail.hpp"
 #include "messages/accounts.hpp"
 #include "messages/mail.hpp"
 #include "nodes/front/problem.hpp"
@@ -67,6 +68,11 @@ http_response answer_mail_link(const http_request& request, const std::string& t
   if (!what)
     return page(not_found, "This link is none of this league, or not all of it is here. Take the "
                            "whole link at the end of the letter.");
+  // Emails of version 0.2.0 had such links.
+  if (constexpr unsigned ok = 200; !actors::can_unsubscribe(what->kind))
+    return page(ok,
+                "Invitations and password resets are always sent, because you need them to sign "
+                "in. To stop all email, remove your address from your account.");
   const auto reply = ask_about(*what, request, client);
   AccountDetails now;
   if (reply.code == NOT_FOUND)

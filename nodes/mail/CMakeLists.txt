@@ -9,4 +9,5 @@ touchline_room(mail HEADERS actor OPTIMIZED little
     mail_role.cpp
     mail_sender.cpp
     smtp_connection.cpp
+    smtp_reply.cpp
   LINKS touchline_seasons PkgConfig::curl)

@@ -73,7 +73,8 @@ std::string plain_text(const letter& x) {
     if (!part.link.empty())
       paragraph(part.link);
   }
-  return out + "-- " + end_of_line + one_line(x.why) + end_of_line + x.turn_off + end_of_line;
+  return out + "-- " + end_of_line + one_line(x.why) + end_of_line
+         + (x.turn_off.empty() ? "" : x.turn_off + end_of_line);
 }
 
 std::string html_text(const letter& x) {
@@ -82,20 +83,23 @@ std::string html_text(const letter& x) {
                     + "</title></head><body>" + end_of_line;
   for (auto& part : x.parts)
     out += html_part(part);
-  return out + "<hr><p><small>" + escaped(x.why) + end_of_line + link_to(x.turn_off)
-         + "</small></p></body></html>" + end_of_line;
+  return out + "<hr><p><small>" + escaped(x.why) + end_of_line
+         + (x.turn_off.empty() ? "" : link_to(x.turn_off)) + "</small></p></body></html>"
+         + end_of_line;
 }
 
 std::vector<std::string> headers_of(const letter& x, const std::string& from_name,
                                     const std::string& from_address) {
-  return {"Date: " + x.date, address_line("From", from_name, from_address),
-          address_line("To", x.to_name, x.to_address), header_line("Subject", x.subject),
-          "Message-ID: <" + x.id + ">",
-          // RFC 8058: a mail program turns it off by itself.
-          "List-Unsubscribe: <" + x.turn_off + ">",
-          "List-Unsubscribe-Post: List-Unsubscribe=One-Click",
-          // RFC 3834: nobody who is away answers it.
-          "Auto-Submitted: auto-generated"};
+  std::vector<std::string> out{"Date: " + x.date, address_line("From", from_name, from_address),
+                               address_line("To", x.to_name, x.to_address),
+                               header_line("Subject", x.subject), "Message-ID: <" + x.id + ">",
+                               // RFC 3834: nobody who is away answers it.
+                               "Auto-Submitted: auto-generated"};
+  // RFC 8058: a mail program turns it off by itself.
+  if (!x.turn_off.empty())
+    out.insert(out.end(), {"List-Unsubscribe: <" + x.turn_off + ">",
+                           "List-Unsubscribe-Post: List-Unsubscribe=One-Click"});
+  return out;
 }
 
 } // namespace touchline::mail

@@ -23,7 +23,8 @@ struct letter {
   std::string id;
   /// As RFC 5322 has it.
   std::string date;
-  /// What the last paragraph says before its link, and the link that turns such letters off.
+  /// What the last paragraph says before its link, and the link that turns such letters off. The
+  /// link is empty for emails that are always sent.
   std::string why;
   std::string turn_off;
 };

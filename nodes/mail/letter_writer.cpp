@@ -2,6 +2,7 @@
 
 #include "actors/calendar.hpp"
 #include "actors/identity/account_mail.hpp"
+#include "actors/season_rules.hpp"
 #include "nodes/mail/header_text.hpp"
 #include "nodes/mail/subscription_key.hpp"
 #include "nodes/seasons/table_format.hpp"
@@ -66,10 +67,6 @@ bool is_open(const Fixture& match) {
   return match.state() == SCHEDULED && !match.has_score();
 }
 
-std::string score_text(const Score& score) {
-  return std::to_string(score.home()) + ":" + std::to_string(score.away());
-}
-
 std::vector<std::string> table_lines(const LeagueTable& table) {
   std::vector<std::string> out;
   for (auto& row : table.rows())
@@ -91,12 +88,17 @@ bool plays_here(const AccountDetails& who, const FixtureList& list) {
          });
 }
 
+/// A postponed match is listed under the date on which it was to be played.
+const std::string& listed_date(const Fixture& match) {
+  return match.date().empty() ? match.postponed_from() : match.date();
+}
+
 /// By day and time: a match that was moved keeps its number.
 std::vector<const Fixture*> by_date(const FixtureList& list) {
   std::vector<const Fixture*> out;
   for (auto& x : list.fixtures())
     out.push_back(&x);
-  std::ranges::stable_sort(out, {}, [](const Fixture* x) { return x->date() + x->time(); });
+  std::ranges::stable_sort(out, {}, [](const Fixture* x) { return listed_date(*x) + x->time(); });
   return out;
 }
 
@@ -121,7 +123,10 @@ letter letter_writer::begin(const std::string& pyramid, const MailLetter& what,
   out.date = date_text(now_ms, news_.time_zone_of(pyramid));
   out.parts.push_back({"Hello " + to.name() + ','});
   out.why = "You get this from " + settings_.name + " because the account " + to.account()
-            + " has this address. Here you turn off letters about " + words_of(what.kind()) + ':';
+            + " has this address.";
+  if (!actors::can_unsubscribe(what.kind()))
+    return out;
+  out.why += " Unsubscribe from emails about " + words_of(what.kind()) + ':';
   out.turn_off
     = settings_.address + subscription_path + subscription_key(key_, {to.account(), what.kind()});
   return out;
@@ -133,8 +138,9 @@ letter_writer::written letter_writer::write(const std::string& pyramid, const Ma
   if (!to)
     return tl::unexpected{to.error()};
   if (!*to || (*to)->mail().empty() || (*to)->suspended()
-      || std::ranges::find((*to)->without_mail(), static_cast<int>(what.kind()))
-           != (*to)->without_mail().end())
+      || (actors::can_unsubscribe(what.kind())
+          && std::ranges::find((*to)->without_mail(), static_cast<int>(what.kind()))
+               != (*to)->without_mail().end()))
     return std::nullopt;
   auto out = begin(pyramid, what, **to, now_ms);
   switch (what.kind()) {
@@ -246,12 +252,15 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
     letter_part played{(*list)->league_name() + ", the last week:"};
     letter_part next{"The next matches:"};
     for (const auto* x : by_date(**list)) {
-      if (x->date() < what.from() || x->date() >= what.to())
+      const auto& date = listed_date(*x);
+      if (date < what.from() || date >= what.to())
         continue;
-      if (x->has_score() && x->date() < today)
-        played.lines.push_back(match_text(**list, *x) + ' ' + score_text(x->score()));
-      else if (is_open(*x) && x->date() >= today)
-        next.lines.push_back(match_text(**list, *x) + ", " + day_text(*x));
+      const auto outcome = actors::outcome_text(*x, (*list)->rules(), ":");
+      auto& lines = date < today ? played.lines : next.lines;
+      if (!outcome.empty())
+        lines.push_back(match_text(**list, *x) + ' ' + outcome);
+      else if (date >= today)
+        lines.push_back(match_text(**list, *x) + ", " + day_text(*x));
     }
     if (played.lines.empty() && next.lines.empty())
       continue;

@@ -83,7 +83,7 @@ void mail_sender::run() {
   while (pause(look_ms)) {
     if (!key_)
       key_ = around_.key();
-    if (key_ && now_ms() >= quiet_until_ms_)
+    if (key_)
       look(client);
   }
 }
@@ -97,13 +97,15 @@ bool mail_sender::is_here(const std::string& address) const {
 
 void mail_sender::look(actors::client& client) {
   const auto& store = around_.runtime.store();
+  // Decided once, so that the first queue cannot take every attempt from the others.
+  const bool may_send = now_ms() >= quiet_until_ms_;
   std::erase_if(seen_, [this](const auto& x) { return !is_here(x.first); });
   for (std::string after;;) {
     const auto page = store.addresses(manager_prefix, after, address_page);
     if (!page)
       return;
     for (auto& address : *page)
-      if (is_here(address) && has_due(address, client))
+      if (is_here(address) && has_due(address, client) && may_send)
         send_due(address.substr(manager_prefix.size()), client);
     if (page->size() < address_page)
       break;
@@ -116,31 +118,41 @@ void mail_sender::look(actors::client& client) {
 bool mail_sender::has_due(const std::string& address, actors::client& client) {
   auto& seen = seen_[address];
   const auto last = around_.runtime.store().last_position(address);
-  if (last && *last == seen.position && now_ms() < seen.next_ms)
-    return false;
+  if (last && *last == seen.position)
+    return seen.next_ms <= now_ms();
   MailGet get;
   get.set_pyramid(address.substr(manager_prefix.size()));
   const auto reply = client.ask("mail/look", get);
   Mail mail;
   if (!reply.ok() || !mail.ParseFromString(reply.body))
     return false;
+  if (mail.has_pause() && !seen.paused)
+    spdlog::warn("the email queue of {} is paused and its emails are kept: {}", get.pyramid(),
+                 mail.pause().reason());
+  else if (!mail.has_pause() && seen.paused)
+    spdlog::info("the email queue of {} is no longer paused", get.pyramid());
   constexpr auto never = std::numeric_limits<int64_t>::max();
   seen = {reply.position, mail.next_ms() == 0 ? never : mail.next_ms(), mail.waiting(),
-          static_cast<uint32_t>(mail.failed_size())};
+          static_cast<uint32_t>(mail.failed_size()), mail.has_pause()};
   return seen.next_ms <= now_ms();
 }
 
 void mail_sender::show_waiting() {
   uint64_t waiting = 0;
   uint64_t failed = 0;
+  uint64_t paused = 0;
   for (auto& [address, x] : seen_) {
     waiting += x.waiting;
     failed += x.failed;
+    paused += x.paused ? 1 : 0;
   }
   nodes::show_gauge(around_.system, "mail-waiting", "Letters that wait to be sent by this node.",
                     waiting);
   nodes::show_gauge(around_.system, "mail-failed",
                     "Letters that could not be sent and that somebody may repeat.", failed);
+  nodes::show_gauge(around_.system, "mail-paused",
+                    "Email queues that are paused because the mail server accepts nothing.",
+                    paused);
 }
 
 // -- sending --------------------------------------------------------------------------------------
@@ -183,10 +195,12 @@ MailReport mail_sender::send_one(const std::string& pyramid, const MailLetter& w
   const auto text = writer.write(pyramid, what, now_ms());
   if (text && !*text)
     return out;
-  const auto outcome = text ? to.send(**text) : handover{PUT_OFF, text.error(), false};
+  const auto outcome = text ? to.send(**text) : handover{PUT_OFF, text.error()};
   note(what, outcome);
   out.set_outcome(outcome.outcome);
   out.set_reason(outcome.reason);
+  out.set_server_fault(outcome.fault == smtp_fault::server);
+  out.set_unclear_rejection(outcome.fault == smtp_fault::unclear);
   return out;
 }
 
@@ -205,9 +219,10 @@ void mail_sender::note(const MailLetter& what, const handover& outcome) {
     return;
   }
   put_off_->inc();
-  if (!outcome.is_general) {
-    spdlog::info("letter {} to the account {} is sent later: {}", what.letter(),
-                 excerpt(what.account()), outcome.reason);
+  if (outcome.fault == smtp_fault::email || outcome.fault == smtp_fault::unclear) {
+    spdlog::log(outcome.fault == smtp_fault::unclear ? spdlog::level::warn : spdlog::level::info,
+                "letter {} to the account {} is sent later: {}", what.letter(),
+                excerpt(what.account()), outcome.reason);
     return;
   }
   if (patience_ms_ == 0)
@@ -218,12 +233,17 @@ void mail_sender::note(const MailLetter& what, const handover& outcome) {
 
 /// Under one id until it is recorded: nobody else may send the letter again. False when the process
 /// ends before.
-bool mail_sender::report(const MailReport& what, actors::client& client) {
+bool mail_sender::report(MailReport what, actors::client& client) {
   const auto id = "mail/" + std::to_string(what.letter()) + '/' + nodes::random_hex(id_bytes);
   for (;;) {
     const auto reply = client.ask(id, what);
     if (reply.ok())
       return true;
+    // Until an upgrade is finished the queue cannot be paused, and the email is simply retried.
+    if (reply.code == UNSUPPORTED) {
+      what.clear_server_fault();
+      what.clear_unclear_rejection();
+    }
     if (is_over()) {
       spdlog::warn("what became of letter {} of {} is not recorded, it may come again: {}",
                    what.letter(), what.pyramid(), reply.text);

@@ -53,6 +53,7 @@ private:
     int64_t next_ms = 0;
     uint32_t waiting = 0;
     uint32_t failed = 0;
+    bool paused = false;
   };
 
   void run();
@@ -62,7 +63,7 @@ private:
   void send_due(const std::string& pyramid, actors::client& client);
   MailReport send_one(const std::string& pyramid, const MailLetter& what, letter_writer& writer,
                       smtp_connection& to);
-  bool report(const MailReport& what, actors::client& client);
+  bool report(MailReport what, actors::client& client);
   void note(const MailLetter& what, const handover& outcome);
   void show_waiting();
   bool pause(int64_t ms);

@@ -1,13 +1,12 @@
 #include "nodes/mail/smtp_connection.hpp"
 
-#include "messages/text.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/host_port.hpp"
 
 #include <curl/curl.h>
 
 #include <algorithm>
-#include <charconv>
+#include <chrono>
 #include <string_view>
 #include <utility>
 
@@ -15,8 +14,10 @@ namespace touchline::mail {
 
 namespace {
 
-/// Bytes of what a server said that are kept.
-constexpr size_t max_reason_bytes = 300;
+/// Login mechanisms. Left to itself, libcurl takes Kerberos where it is offered and does not fall
+/// back when there is no ticket. The second list is for servers that offer none of the first.
+constexpr const char* usual_logins = "AUTH=PLAIN;AUTH=LOGIN";
+constexpr const char* other_logins = "AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM";
 
 using mime = std::unique_ptr<curl_mime, void (*)(curl_mime*)>;
 using header_list = std::unique_ptr<curl_slist, void (*)(curl_slist*)>;
@@ -66,13 +67,10 @@ public:
     : settings_{std::move(settings)},
       is_over_{std::move(is_over)},
       curl_{curl_easy_init(), curl_easy_cleanup} {
-    constexpr long connect_ms = 10'000;
     set(CURLOPT_URL, url_of(settings_).c_str());
     set(CURLOPT_NOSIGNAL, 1L);
     // The configuration alone says where mail goes.
     set(CURLOPT_PROXY, "");
-    set(CURLOPT_CONNECTTIMEOUT_MS, std::min(connect_ms, static_cast<long>(settings_.timeout_ms)));
-    set(CURLOPT_TIMEOUT_MS, static_cast<long>(settings_.timeout_ms));
     set(CURLOPT_SERVER_RESPONSE_TIMEOUT, static_cast<long>(settings_.timeout_ms / 1'000));
     // A name that does not resolve holds nobody up.
     set(CURLOPT_QUICK_EXIT, 1L);
@@ -81,6 +79,7 @@ public:
     if (!settings_.ca.empty())
       set(CURLOPT_CAINFO, settings_.ca.c_str());
     if (!settings_.user.empty()) {
+      set(CURLOPT_LOGIN_OPTIONS, usual_logins);
       set(CURLOPT_USERNAME, settings_.user.c_str());
       set(CURLOPT_PASSWORD,
           nodes::read_mail_password(settings_.password_file).value_or("").c_str());
@@ -110,10 +109,13 @@ public:
     set(CURLOPT_MAIL_RCPT, receivers.get());
     set(CURLOPT_HTTPHEADER, headers.get());
     set(CURLOPT_MIMEPOST, body.get());
-    is_about_letter_ = false;
-    has_left_ = false;
-    said_.clear();
-    const auto result = curl_easy_perform(curl_.get());
+    const auto deadline
+      = std::chrono::steady_clock::now() + std::chrono::milliseconds{settings_.timeout_ms};
+    auto result = perform(deadline);
+    if (found_no_login(result)) {
+      set(CURLOPT_LOGIN_OPTIONS, other_logins);
+      result = perform(deadline);
+    }
     set(CURLOPT_MIMEPOST, nullptr);
     set(CURLOPT_HTTPHEADER, nullptr);
     set(CURLOPT_MAIL_RCPT, nullptr);
@@ -126,17 +128,41 @@ private:
     curl_easy_setopt(curl_.get(), option, value);
   }
 
+  CURLcode perform(std::chrono::steady_clock::time_point deadline) {
+    using std::chrono::milliseconds;
+    const auto left = std::chrono::ceil<milliseconds>(deadline - std::chrono::steady_clock::now());
+    const auto left_ms = std::max(1L, static_cast<long>(left.count()));
+    set(CURLOPT_TIMEOUT_MS, left_ms);
+    // Connecting includes the greeting, which some servers delay on purpose.
+    set(CURLOPT_CONNECTTIMEOUT_MS, left_ms);
+    is_about_letter_ = false;
+    has_tried_login_ = false;
+    has_sent_data_ = false;
+    has_left_ = false;
+    reply_ = {};
+    return curl_easy_perform(curl_.get());
+  }
+
+  bool found_no_login(CURLcode result) const {
+    return result == CURLE_LOGIN_DENIED && !has_tried_login_;
+  }
+
   handover failure(CURLcode result, const std::string& address) const {
-    constexpr int first_refusal = 500;
-    int status = 0;
-    std::from_chars(said_.data(), said_.data() + said_.size(), status);
-    const bool is_refused = is_about_letter_ && status >= first_refusal;
-    const bool has_said_why = status >= 400 && !said_.empty();
-    auto why = has_said_why ? "The mail server says: " + said_
-                            : "The mail server " + settings_.server
-                                + " has not taken it: " + curl_easy_strerror(result);
-    return {is_refused ? BOUNCED : PUT_OFF, without(std::move(why), address),
-            !is_about_letter_ || !has_said_why};
+    constexpr int first_negative = 400;
+    constexpr int first_permanent = 500;
+    if (found_no_login(result))
+      return {PUT_OFF,
+              "The mail server " + settings_.server
+                + " offers no login with a password. Enable one there, or use another server.",
+              smtp_fault::server};
+    if (reply_.code() < first_negative)
+      return {PUT_OFF,
+              "The mail server " + settings_.server
+                + " has not taken it: " + curl_easy_strerror(result),
+              is_about_letter_ ? smtp_fault::connection : smtp_fault::server};
+    const auto fault = is_about_letter_ ? reply_.fault(has_sent_data_) : smtp_fault::server;
+    return {fault == smtp_fault::email && reply_.code() >= first_permanent ? BOUNCED : PUT_OFF,
+            "The mail server says: " + without(reply_.text(), address), fault};
   }
 
   static int look_at_end(void* self, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
@@ -150,14 +176,13 @@ private:
     // From the receiver on it is about this letter.
     if (what == CURLINFO_HEADER_OUT) {
       own.is_about_letter_ = own.is_about_letter_ || line.starts_with("RCPT");
+      own.has_tried_login_ = own.has_tried_login_ || line.starts_with("AUTH");
+      own.has_sent_data_ = own.has_sent_data_ || line.starts_with("DATA");
       own.has_left_ = own.has_left_ || line.starts_with("QUIT");
     }
     // A server that is left says goodbye, which is no reason.
-    if (what == CURLINFO_HEADER_IN && !own.has_left_) {
-      own.said_ = line.substr(0, std::min(line.find_first_of("\r\n"), max_reason_bytes));
-      if (!count_code_points(own.said_))
-        own.said_ = excerpt(own.said_);
-    }
+    if (what == CURLINFO_HEADER_IN && !own.has_left_)
+      own.reply_.add_line(line);
     return 0;
   }
 
@@ -165,8 +190,10 @@ private:
   const std::function<bool()> is_over_;
   std::unique_ptr<CURL, void (*)(CURL*)> curl_;
   bool is_about_letter_ = false;
+  bool has_tried_login_ = false;
+  bool has_sent_data_ = false;
   bool has_left_ = false;
-  std::string said_;
+  smtp_reply reply_;
 };
 
 smtp_connection::smtp_connection(const nodes::mail_settings& settings,

@@ -4,6 +4,7 @@
 #include "messages/mail.hpp"
 #include "nodes/configuration/mail_settings.hpp"
 #include "nodes/mail/letter.hpp"
+#include "nodes/mail/smtp_reply.hpp"
 
 #include <functional>
 #include <memory>
@@ -18,8 +19,8 @@ struct handover {
   MailOutcome outcome = PUT_OFF;
   /// What the server or the network said, without the address of the letter.
   std::string reason;
-  /// It was about the server and not about the letter: the next one would fare no better.
-  bool is_general = false;
+  /// Meaningless when the email was delivered.
+  smtp_fault fault = smtp_fault::email;
 };
 
 /// One connection, kept while letters follow one another. Belongs to one thread.

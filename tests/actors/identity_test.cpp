@@ -84,6 +84,12 @@ public:
     return result;
   }
 
+  /// An event that an earlier version recorded.
+  void replay(const event& stored) {
+    identity::apply(state_, stored);
+    events_.push_back(stored);
+  }
+
   const IdentityState& state() const noexcept { return state_; }
 
   std::string reply;
@@ -345,18 +351,38 @@ BOOST_AUTO_TEST_CASE(an_account_with_an_address_gets_its_invitation_by_mail) {
              boost::test_tools::per_element());
   auto wish = about<AccountSetMail>(arsenal);
   wish.add_off(INVITATIONS);
+  wish.add_off(MOVED_MATCHES);
   wish.add_off(WEEKLY_SHEET);
   wish.add_on(WEEKLY_SHEET);
   BOOST_TEST(account.read<AccountDetails>(wish).without_mail_size() == 1);
   BOOST_TEST(account.told == std::vector<std::string>{"mail.subscribe"},
              boost::test_tools::per_element());
   account.send(about<AccountInvite>(arsenal));
-  BOOST_TEST(account.told.empty());
+  BOOST_TEST(account.told == std::vector<std::string>{"mail.write"},
+             boost::test_tools::per_element());
   wish.set_mail("0171 2345678");
   BOOST_TEST(account.send(wish).starts_with("invalid-argument: \"0171 2345678\" is no address"));
   account.send(suspend(true));
   BOOST_TEST(account.told == std::vector<std::string>{"mail.subscribe"},
              boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(a_stored_unsubscription_does_not_stop_invitations_and_password_resets) {
+  account_context account;
+  auto made = create(TEAM_OWNER);
+  made.set_mail("jane@example.org");
+  account.send(made);
+  actors::IdentityEvent stored;
+  *stored.mutable_changed() = account.state().rights();
+  stored.mutable_changed()->add_without_mail(INVITATIONS);
+  stored.mutable_changed()->add_without_mail(LOST_PASSWORDS);
+  account.replay(stored);
+  const std::vector<std::string> written{"mail.write"};
+  account.send(about<AccountInvite>(arsenal));
+  BOOST_TEST(account.told == written, boost::test_tools::per_element());
+  account.send(about<AccountLosePassword>(arsenal));
+  BOOST_TEST(account.told == written, boost::test_tools::per_element());
+  BOOST_TEST(account.read<AccountDetails>(about<AccountGet>(arsenal)).without_mail_size() == 0);
 }
 
 BOOST_AUTO_TEST_CASE(

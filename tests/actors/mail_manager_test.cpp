@@ -5,6 +5,7 @@
 #include "actors/mail_manager/mail_manager.hpp"
 #include "tests/actors/lone_context.hpp"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -101,6 +102,29 @@ public:
     for (auto& match : missing)
       *x.add_missing() = match;
     BOOST_TEST(send(x) == "ok");
+  }
+
+  enum class rejection { server, unclear };
+
+  /// Waits for the next email, has the server reject it, and returns its account.
+  std::string reject_next(rejection how) {
+    const auto letter = take_next();
+    MailReport x;
+    x.set_letter(letter.letter());
+    x.set_attempts(letter.attempts());
+    x.set_outcome(PUT_OFF);
+    x.set_reason("550 no");
+    x.set_server_fault(how == rejection::server);
+    x.set_unclear_rejection(how == rejection::unclear);
+    BOOST_TEST(send(x) == "ok");
+    return letter.account();
+  }
+
+  MailLetter take_next() {
+    now_ms = std::max(now_ms, mail().next_ms());
+    auto letter = take();
+    BOOST_TEST_REQUIRE(letter.letter() != 0u);
+    return letter;
   }
 
   Mail mail() {
@@ -240,6 +264,86 @@ BOOST_AUTO_TEST_CASE(a_letter_that_was_refused_is_kept_with_its_reason_and_can_b
   BOOST_TEST(x.send(repeat) == "ok");
   BOOST_TEST(x.mail().failed_size() == 0);
   BOOST_TEST(x.take().letter() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_quota_pauses_the_queue_for_days_and_costs_no_email_and_no_attempt) {
+  post x;
+  for (const auto* account : {"en/ash", "en/ash", "en/birch"})
+    x.invite(account);
+  x.reject_next(post::rejection::server);
+  const auto since_ms = x.now_ms;
+  BOOST_TEST(x.take().letter() == 0u);
+  int probes = 0;
+  for (; x.now_ms < since_ms + 3 * day; ++probes)
+    x.reject_next(post::rejection::server);
+  BOOST_TEST(probes < 3 * day / actors::longest_probe_interval_ms + 20);
+  const auto paused = x.mail();
+  BOOST_TEST(paused.pause().since_ms() == since_ms);
+  BOOST_TEST(paused.pause().reason() == "550 no");
+  BOOST_TEST(paused.next_ms() == x.now_ms + actors::longest_probe_interval_ms);
+  std::vector<uint64_t> to_ash;
+  for (int i = 0; i < 3; ++i) {
+    const auto letter = i == 0 ? x.take_next() : x.take();
+    BOOST_TEST(letter.attempts() == 1u);
+    if (letter.account() == "en/ash")
+      to_ash.push_back(letter.letter());
+    x.report(letter, DELIVERED);
+    BOOST_TEST(!x.mail().has_pause());
+  }
+  BOOST_TEST(to_ash == (std::vector<uint64_t>{1, 2}), boost::test_tools::per_element());
+  BOOST_TEST(x.mail().delivered() == 3u);
+  BOOST_TEST(x.mail().failed_size() == 0);
+}
+
+BOOST_AUTO_TEST_CASE(unclear_rejections_for_two_accounts_in_a_row_pause_the_queue) {
+  post x;
+  for (const auto* account : {"en/ash", "en/birch", "en/cedar"})
+    x.invite(account);
+  x.reject_next(post::rejection::unclear);
+  BOOST_TEST(!x.mail().has_pause());
+  for (int i = 0; i < 1'000; ++i) {
+    x.reject_next(post::rejection::unclear);
+    BOOST_TEST_REQUIRE(x.mail().has_pause());
+  }
+  BOOST_TEST(x.mail().waiting() == 3u);
+}
+
+BOOST_AUTO_TEST_CASE(an_unclear_rejection_fails_alone_once_the_server_accepts_other_emails) {
+  post x;
+  x.invite("en/typo");
+  // Alone it could be about the sender.
+  for (int i = 0; i < 3; ++i)
+    x.reject_next(post::rejection::unclear);
+  BOOST_TEST((x.mail().waiting() == 1u && !x.mail().has_pause()));
+  x.invite("en/ash");
+  x.report(x.take_next(), DELIVERED);
+  BOOST_TEST(x.reject_next(post::rejection::unclear) == "en/typo");
+  BOOST_TEST((x.mail().failed_size() == 1 && x.mail().waiting() == 0u));
+}
+
+BOOST_AUTO_TEST_CASE(bad_addresses_that_paused_the_queue_do_not_hold_up_a_new_email) {
+  post x;
+  x.invite("en/typo");
+  x.invite("en/tyop");
+  for (int i = 0; i < 20; ++i)
+    x.reject_next(post::rejection::unclear);
+  BOOST_TEST(x.mail().has_pause());
+  x.invite("en/ash");
+  x.now_ms += actors::first_mail_pause_ms;
+  const auto letter = x.take();
+  BOOST_TEST(letter.account() == "en/ash");
+  x.report(letter, DELIVERED);
+  x.reject_next(post::rejection::unclear);
+  x.reject_next(post::rejection::unclear);
+  BOOST_TEST((x.mail().failed_size() == 2 && !x.mail().has_pause()));
+}
+
+BOOST_AUTO_TEST_CASE(a_pause_ends_when_no_email_is_left) {
+  post x;
+  x.invite("en/ash");
+  x.reject_next(post::rejection::server);
+  x.report(x.take_next(), NOT_NEEDED);
+  BOOST_TEST(!x.edit().has_pause());
 }
 
 BOOST_AUTO_TEST_CASE(each_day_results_are_looked_at_and_each_monday_everybody_gets_his_sheet) {

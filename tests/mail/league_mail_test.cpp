@@ -168,6 +168,41 @@ BOOST_AUTO_TEST_CASE(clubs_hear_of_moved_matches_missing_results_and_the_week) {
     BOOST_TEST(has(week, "1. Cedar, 3 points from 1 match"), week);
     BOOST_TEST(has(week, "Elm – Ash, Saturday 19 December 2026, 15:00"), week);
   }
+  const auto& headers = letters.back()["headers"];
+  BOOST_TEST(headers["list-unsubscribe-post"] == "List-Unsubscribe=One-Click");
+  BOOST_TEST(has(headers["list-unsubscribe"], "<https://league.test/v1/mail/"));
+}
+
+BOOST_AUTO_TEST_CASE(the_weekly_email_names_walkovers_and_postponed_matches) {
+  mail_server server;
+  sunday_league x{server};
+  ResultCreate walkover;
+  walkover.set_league("sunday");
+  walkover.set_season("2026-27");
+  walkover.set_home("ash");
+  walkover.set_away("birch");
+  walkover.mutable_score()->set_award(TO_AWAY);
+  x.send(walkover);
+  for (uint32_t number : {2U, 3U}) {
+    FixtureUpdate postpone;
+    postpone.set_postponed(true);
+    postpone.set_league("sunday");
+    postpone.set_season("2026-27");
+    postpone.set_number(number);
+    x.send(postpone);
+  }
+  x.give_address("ash");
+  server.letters(1);
+  x.time.ahead_ms = int64_t{43} * 3'600'000;
+  std::string week;
+  BOOST_TEST_REQUIRE(eventually([&] {
+    week = by_subject(server.letters())["ash@league.test The week at Touchline"];
+    return !week.empty();
+  }));
+  const auto next = week.find("The next matches:");
+  BOOST_TEST(has(week.substr(0, next), "Ash – Birch 0:0 (away walkover)"), week);
+  BOOST_TEST(has(week.substr(0, next), "Cedar – Elm postponed"), week);
+  BOOST_TEST(has(week.substr(next), "Birch – Cedar postponed"), week);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

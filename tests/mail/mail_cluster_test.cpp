@@ -3,11 +3,13 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "tests/free_port.hpp"
 #include "tests/front/served_cluster.hpp"
 #include "tests/mail/mail_server.hpp"
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <atomic>
 #include <map>
 #include <set>
@@ -45,6 +47,26 @@ http_reply send(const served_cluster& x, const std::string& token, const std::st
     return false;
   }));
   return reply;
+}
+
+void invite(const served_cluster& x, const std::string& token, const std::string& name) {
+  const json made{{"account", "sunday/" + name},
+                  {"name", name},
+                  {"role", "VIEWER"},
+                  {"mail", name + "@league.test"}};
+  BOOST_TEST_REQUIRE(send(x, token, "POST", "/v1/accounts", "account/" + name, made).status == 201);
+}
+
+json queue_of(const served_cluster& x, const std::string& token) {
+  const auto reply
+    = ask(x.port(1), "GET", "/v1/pyramids/sunday/mail", {{"Authorization", "Bearer " + token}});
+  return reply.status == 200 ? json::parse(reply.body) : json::object();
+}
+
+bool has_metric(const served_cluster& x, const std::string& sample) {
+  return std::ranges::any_of(std::vector{1U, 2U, 3U}, [&](uint32_t node) {
+    return ask(x.port(node), "GET", "/metrics").body.find('\n' + sample) != std::string::npos;
+  });
 }
 
 std::string club(int i) {
@@ -114,6 +136,79 @@ BOOST_AUTO_TEST_CASE(the_mail_of_a_weekend_arrives_once_although_nodes_are_kille
   BOOST_TEST_MESSAGE(kills << " nodes were killed, " << again << " letters came twice");
   BOOST_TEST(kills > 0);
   BOOST_TEST(again <= kills);
+}
+
+BOOST_AUTO_TEST_CASE(a_quota_pauses_the_queue_through_a_restart_and_every_email_arrives) {
+  mail_server server;
+  server.reply_to("DATA", "550-5.4.5 Daily limit exceeded.\n550 5.4.5 https://help.test");
+  const std::string reason
+    = "The mail server says: 550 5.4.5 Daily limit exceeded. https://help.test";
+  served_cluster x{"0s", mail_lines(server)};
+  x.start_all();
+  const auto token = make_admin(x.cluster);
+  for (const auto* name : {"ash", "birch", "refused"})
+    invite(x, token, name);
+  BOOST_TEST_REQUIRE(eventually([&] { return queue_of(x, token)["pause"]["reason"] == reason; }),
+                     queue_of(x, token));
+  const auto since = queue_of(x, token)["pause"]["since_ms"];
+  BOOST_TEST(eventually([&] { return has_metric(x, "touchline_mail_paused 1"); }));
+  BOOST_TEST(eventually([&] {
+    const auto logs = x.cluster.log(1) + x.cluster.log(2) + x.cluster.log(3);
+    return logs.find("queue of sunday is paused and its emails are kept: ") != std::string::npos
+           && logs.find(reason) != std::string::npos;
+  }));
+  for (uint32_t node : {1U, 2U, 3U})
+    x.cluster.kill(node);
+  x.start_all();
+  BOOST_TEST(eventually([&] { return queue_of(x, token)["pause"]["since_ms"] == since; }));
+  server.accept("DATA");
+  // The unknown recipient fails alone.
+  BOOST_TEST(eventually(
+               [&] {
+                 auto queue = queue_of(x, token);
+                 return queue["delivered"] == "2" && queue["failed"].size() == 1
+                        && queue["pause"].is_null();
+               },
+               std::chrono::minutes{4}),
+             queue_of(x, token));
+  BOOST_TEST(eventually([&] { return !has_metric(x, "touchline_mail_paused 1"); }));
+}
+
+BOOST_AUTO_TEST_CASE(a_rejected_sender_pauses_the_queue_and_every_email_arrives) {
+  mail_server server;
+  server.reply_to("RCPT", "553 5.7.1 Sender address rejected");
+  served_cluster x{"0s", mail_lines(server)};
+  x.start_all();
+  const auto token = make_admin(x.cluster);
+  for (const auto* name : {"ash", "birch"})
+    invite(x, token, name);
+  BOOST_TEST_REQUIRE(eventually([&] { return queue_of(x, token)["pause"].is_object(); }),
+                     queue_of(x, token));
+  server.accept("RCPT");
+  BOOST_TEST(eventually([&] { return queue_of(x, token)["delivered"] == "2"; }));
+}
+
+BOOST_AUTO_TEST_CASE(the_section_mail_alone_gives_a_front_the_routes_that_emails_link_to) {
+  mail_server server;
+  const work_folder folder;
+  write_file(folder / "mail.conf", "touchline {\n" + mail_lines(server) + "}\n");
+  const auto port = free_port();
+  const process front{folder,
+                      {program, "front", "--config", folder / "mail.conf", "--data-dir",
+                       folder / "data", "--listen", "127.0.0.1:" + std::to_string(port)}};
+  BOOST_TEST_REQUIRE(eventually([&] { return ask(port, "GET", "/readyz").status == 200; }),
+                     front.error_so_far());
+  BOOST_TEST(ask(port, "POST", "/v1/accounts/nobody/lost-password").status == 200);
+  BOOST_TEST(ask(port, "GET", "/v1/pyramids/sunday/mail").status == 401);
+  BOOST_TEST(ask(port, "GET", "/v1/mail/cut-off").header("content-type").starts_with("text/html"));
+}
+
+BOOST_AUTO_TEST_CASE(config_check_warns_of_a_cluster_that_sends_mail_and_serves_no_links) {
+  mail_server server;
+  const real_cluster cluster{{.node_lines = mail_lines(server)}};
+  const auto checked = run(work_folder{}, {"config", "check", cluster.config_file()});
+  BOOST_TEST(checked.status == 0, checked.out);
+  BOOST_TEST(checked.out.find("Links in emails will not work") != std::string::npos, checked.out);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <filesystem>
 #include <memory>
 #include <sstream>
 #include <string>
@@ -41,6 +42,14 @@ public:
   }
 
   int port() const { return port_; }
+
+  /// From now on the server answers "RCPT" or "DATA" with these lines.
+  void reply_to(const std::string& command, const std::string& lines) const {
+    write_file(file() + ".next", lines);
+    std::filesystem::rename(file() + ".next", file() + '.' + command);
+  }
+
+  void accept(const std::string& command) const { std::filesystem::remove(file() + '.' + command); }
 
   /// What it took, in its order.
   std::vector<nlohmann::json> letters() const {

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/mail/mail_sender.hpp"
+#include "nodes/mail/subscription_key.hpp"
 #include "nodes/security/certificates.hpp"
 #include "tests/front/served_node.hpp"
 #include "tests/mail/mail_server.hpp"
@@ -68,6 +69,12 @@ struct office {
     BOOST_TEST_REQUIRE(made.status == 201, made.body);
   }
 
+  /// The path of the unsubscribe link of the account en/ash.
+  std::string off_path(MailKind kind) {
+    return mail::subscription_path
+           + mail::subscription_key(node.league().key().value(), {"en/ash", kind});
+  }
+
   json mail() { return json::parse(ask("GET", "/v1/pyramids/en/mail").body); }
 
   served_node node;
@@ -82,13 +89,6 @@ std::string behind(const json& letter, const std::string& mark) {
   BOOST_TEST_REQUIRE(at != std::string::npos, text);
   const auto begin = at + mark.size();
   return text.substr(begin, text.find_first_of("\r\n", begin) - begin);
-}
-
-/// The path of the link that turns letters off.
-std::string off_path(const json& letter) {
-  const auto link = letter["headers"]["list-unsubscribe"].get<std::string>();
-  const auto begin = link.find(front_address) + std::string{front_address}.size();
-  return link.substr(begin, link.find('>') - begin);
 }
 
 std::string id_of(const json& letter) {
@@ -113,7 +113,8 @@ BOOST_AUTO_TEST_CASE(whoever_is_invited_gets_one_letter_and_comes_in_with_it) {
   const auto& headers = letter["headers"];
   BOOST_TEST(headers["to"] == "\"Jürgen \\\"Jo\\\" O'Neil, ash\" <Juergen@league.test>");
   BOOST_TEST(headers["subject"] == "Your account at Sunday League");
-  BOOST_TEST(headers["list-unsubscribe-post"] == "List-Unsubscribe=One-Click");
+  BOOST_TEST(!headers.contains("list-unsubscribe"));
+  BOOST_TEST(letter["text"].get<std::string>().find("/v1/mail/") == std::string::npos);
   BOOST_TEST(letter["longest_line"] < 999);
   const auto code = behind(letter, std::string{front_address} + "/#/invitation/");
   auto entered = x.node.ask("POST", "/v1/accounts/en%2Fash/activation", {},
@@ -136,6 +137,7 @@ BOOST_AUTO_TEST_CASE(a_lost_password_is_another_one_by_a_letter_and_nobody_learn
   BOOST_TEST(nobody.status == there.status);
   BOOST_TEST(nobody.body == there.body);
   const auto letter = server.letters(2).back();
+  BOOST_TEST(!letter["headers"].contains("list-unsubscribe"));
   const auto log_in = [&x](const std::string& password) {
     return x.node
       .ask("POST", "/v1/accounts/en%2Fash/tokens", {}, json{{"password", password}}.dump())
@@ -166,7 +168,7 @@ BOOST_AUTO_TEST_CASE(letters_are_turned_off_and_on_without_signing_in) {
   mail_server server;
   office x{settings_for(server)};
   x.invite("ash", "ash@league.test");
-  const auto path = off_path(server.letters(1).front());
+  const auto path = x.off_path(WEEKLY_SHEET);
   const auto without
     = [&x] { return json::parse(x.ask("GET", "/v1/accounts/en%2Fash").body)["without_mail"]; };
   // What programs do that look at links.
@@ -176,14 +178,15 @@ BOOST_AUTO_TEST_CASE(letters_are_turned_off_and_on_without_signing_in) {
   const header_list form{{"Content-Type", "application/x-www-form-urlencoded"}};
   auto off = x.node.ask("POST", path, form, "List-Unsubscribe=One-Click");
   BOOST_TEST(off.status == 200, off.body);
-  BOOST_TEST(without() == json::array({"INVITATIONS"}));
-  BOOST_TEST(x.ask("POST", "/v1/accounts/en%2Fash/invitations", json::object()).status == 200);
-  BOOST_TEST(eventually([&] { return x.mail()["waiting"] == 0; }));
-  BOOST_TEST(server.letters().size() == 1u);
+  BOOST_TEST(without() == json::array({"WEEKLY_SHEET"}));
   BOOST_TEST(x.node.ask("POST", path, form, "on=1").status == 200);
   BOOST_TEST(without() == json::array());
-  x.ask("POST", "/v1/accounts/en%2Fash/invitations", json::object());
-  BOOST_TEST(server.letters(2).size() == 2u);
+  // Links that version 0.2.0 put into invitations and password resets.
+  for (auto kind : {INVITATIONS, LOST_PASSWORDS}) {
+    off = x.node.ask("POST", x.off_path(kind), form, "List-Unsubscribe=One-Click");
+    BOOST_TEST((off.status == 200 && off.body.find("always sent") != std::string::npos), off.body);
+  }
+  BOOST_TEST(without() == json::array());
   BOOST_TEST(x.node.ask("POST", path + "x", form).status == 404);
 }
 

@@ -23,6 +23,9 @@ import { texts } from './texts.js';
 export const mailIn = contact =>
   !sendsMail() ? {} : { mail: /^[^@\s]+@[^@\s]+$/u.test(contact) ? contact : '' };
 
+/** The kinds of email that one can unsubscribe from. */
+const optionalKinds = ['MOVED_MATCHES', 'MISSING_RESULTS', 'WEEKLY_SHEET'];
+
 /** Where one gets mail, and what about. */
 export class MailForm extends Component {
   constructor(properties) {
@@ -33,7 +36,7 @@ export class MailForm extends Component {
   async submit(event) {
     event.preventDefault();
     const { elements } = event.currentTarget;
-    const chosen = Object.keys(texts.mail.kinds).filter(kind => elements[kind].checked);
+    const chosen = optionalKinds.filter(kind => elements[kind].checked);
     this.setState({ busy: true, said: '', wrong: '' });
     const outcome = await send({
       method: 'PATCH',
@@ -41,7 +44,7 @@ export class MailForm extends Component {
       body: {
         mail: elements.mail.value.trim(),
         on: chosen,
-        off: Object.keys(texts.mail.kinds).filter(kind => !chosen.includes(kind))
+        off: optionalKinds.filter(kind => !chosen.includes(kind))
       },
       label: texts.mail.title
     });
@@ -67,7 +70,7 @@ export class MailForm extends Component {
           input({ name: 'mail', defaultValue: own.mail, maxlength: 300, autocomplete: 'email' }),
           span({ class: 'quiet' }, texts.mail.help)
         ),
-        ...Object.entries(texts.mail.kinds).map(([kind, words]) =>
+        ...optionalKinds.map(kind =>
           label(
             { key: kind },
             input({
@@ -76,9 +79,10 @@ export class MailForm extends Component {
               defaultChecked: !own.without_mail.includes(kind)
             }),
             ' ',
-            words
+            texts.mail.kinds[kind]
           )
         ),
+        p({ class: 'quiet' }, texts.mail.alwaysSent),
         wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
         said && p({ role: 'status' }, said),
         button({ class: 'button', type: 'submit', disabled: busy }, texts.form.submit)
@@ -87,25 +91,60 @@ export class MailForm extends Component {
   }
 }
 
-/** Letters that no server took, with the reason, to send them once more. */
+/** @typedef {{letter: string, account: string, kind: string, reason: string}} QueuedEmail */
+
+/** @param {QueuedEmail} x */
+const withReason = x =>
+  div({}, strong({}, x.account), ': ', texts.mail.kinds[x.kind], p({ class: 'quiet' }, x.reason));
+
+/**
+ * Why emails are waiting: the queue is paused, or the server has put some of them off.
+ * @param {{pause?: {reason: string}, waiting: number, letters: QueuedEmail[]}} queue
+ */
+function waitingMail({ pause, waiting, letters }) {
+  if (pause)
+    return section(
+      { class: 'card' },
+      h2({}, texts.mail.paused),
+      p({}, texts.mail.pausedHelp(waiting)),
+      p({ class: 'bad-words' }, pause.reason)
+    );
+  const delayed = letters.filter(x => x.account && x.reason);
+  if (delayed.length === 0) return null;
+  return section(
+    { class: 'card' },
+    h2({}, texts.mail.delayed(delayed.length)),
+    ul({ class: 'links' }, ...delayed.map(x => li({ key: x.letter }, withReason(x))))
+  );
+}
+
+/** Emails that have not arrived, with the reason. Those that failed can be sent again. */
 export function FailedMail({ pyramid }) {
   if (!sendsMail()) return null;
   const path = `/v1/pyramids/${encodeURIComponent(pyramid)}/mail`;
   const { data } = read(path);
-  if (!data?.failed.length) return null;
+  return data ? [waitingMail(data), failedMail(path, data.failed)] : null;
+}
+
+/**
+ * @param {string} path The route of the queue.
+ * @param {QueuedEmail[]} failed
+ */
+function failedMail(path, failed) {
+  if (failed.length === 0) return null;
   const again = async letter => {
     await send({ method: 'POST', path: `${path}/${letter}/repetition`, body: {}, label: texts.mail.again });
     refresh(url => url === path);
   };
   return section(
     { class: 'card' },
-    h2({}, texts.mail.failed(data.failed.length)),
+    h2({}, texts.mail.failed(failed.length)),
     ul(
       { class: 'links' },
-      ...data.failed.map(x =>
+      ...failed.map(x =>
         li(
           { key: x.letter },
-          div({}, strong({}, x.account), ': ', texts.mail.kinds[x.kind], p({ class: 'quiet' }, x.reason)),
+          withReason(x),
           button(
             { type: 'button', class: 'button small', onClick: () => again(x.letter) },
             texts.mail.again

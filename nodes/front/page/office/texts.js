@@ -604,6 +604,11 @@ export const texts = {
       MISSING_RESULTS: 'Results that are missing',
       WEEKLY_SHEET: 'The week in the league, each Monday'
     },
+    alwaysSent: 'Invitations and password resets are always sent.',
+    paused: 'Email is paused',
+    pausedHelp: count =>
+      `${many(count, 'email')} will be sent automatically when the mail server accepts email again. If this lasts more than a day, ask the person who runs your server to check the mail settings.`,
+    delayed: count => `${many(count, 'email')} will be tried again`,
     failed: count => `${many(count, 'letter')} could not be sent`,
     again: 'Send it again'
   },
