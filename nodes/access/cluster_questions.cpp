@@ -78,7 +78,7 @@ operator_result<done> cluster_questions::act(Request question) {
       note(what, "UNAVAILABLE: " + reply.error().text);
     return tl::unexpected{reply.error()};
   }
-  auto out = answer_of(*reply, done{});
+  auto out = answer_of(*reply, done{reply->text()});
   // Whoever may act because nobody is an operator has been told so when he came.
   if (!is_about_himself && out.authority.note() == cluster::not_in_the_audit)
     warning_ = out.authority.note();

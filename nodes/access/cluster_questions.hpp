@@ -31,7 +31,10 @@ template <class T>
 using operator_result = tl::expected<operator_answer<T>, refusal>;
 
 /// Nothing but that it was done.
-struct done {};
+struct done {
+  /// A sentence if there was nothing to do; otherwise empty.
+  std::string note;
+};
 
 /// Asks as somebody. Every question goes to one node, which asks the others; when that node dies,
 /// the next question goes to another one. Refusals: UNAUTHENTICATED and FORBIDDEN say who may,

@@ -943,6 +943,8 @@ void replica_actor::prefer_leader() {
 refusal replica_actor::hand_leadership(uint32_t node) {
   if (!leading_)
     return {UNAVAILABLE, "This node does not lead partition " + group_ + "."};
+  if (node == consensus::node_of(environment_->self))
+    return {OK, "Node " + std::to_string(node) + " already leads partition " + group_ + "."};
   auto to = successor_in(view(), node);
   if (to == 0)
     return {UNAVAILABLE, node == 0 ? "No other voter of partition " + group_ + " is connected."

@@ -132,6 +132,8 @@ int transfer_partition(const common_options& options, uint32_t partition, uint32
     return fail("The cluster has " + std::to_string((*access)->routes().partitions())
                 + " partitions, numbered from 0.");
   auto reply = (*access)->ask_partition(partition, transfer_question(partition, node));
+  if (reply && !reply->text().empty())
+    std::cout << reply->text() << '\n' << std::flush;
   return reply ? 0 : fail(reply.error().text);
 }
 

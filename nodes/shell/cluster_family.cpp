@@ -174,8 +174,9 @@ result transfer(session& with, const invocation& how) {
   auto done = with.questions().transfer(partition, how.node(1));
   if (!done)
     return tl::unexpected{with.explain(done.error())};
-  return sentence("The leadership of partition " + std::to_string(partition) + " goes to node "
-                    + std::to_string(how.node(1)) + ".",
+  const auto moved = "The leadership of partition " + std::to_string(partition) + " goes to node "
+                     + std::to_string(how.node(1)) + ".";
+  return sentence(done->value.note.empty() ? moved : done->value.note,
                   {{"partition", partition}, {"node", how.node(1)}});
 }
 
