@@ -28,12 +28,32 @@ function(touchline_program_of_tests name)
   target_link_libraries(${name} PRIVATE ${test_LINKS} touchline_warnings Boost::unit_test_framework)
 endfunction()
 
-# touchline_test(NAME SOURCES ... LINKS ... [LABELS ...] [TIMEOUT SECONDS]): one executable, one CTest test of the same name.
+# touchline_boost_test(NAME PROGRAM TIMEOUT LABELS ARGUMENT...): a CTest test that runs a Boost.Test program. The program exits with 77
+# if nothing failed but a case was skipped (tests/suite.cpp).
+function(touchline_boost_test name program timeout labels)
+  add_test(NAME ${name} COMMAND ${program} ${ARGN} --log_level=test_suite --color_output=no)
+  touchline_test_properties(${name} "${timeout}" "${labels}")
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
+endfunction()
+
+# touchline_tests_apart(OUT PROGRAM TIMEOUT LABELS NAME...): the cases with the Boost.Test label NAME become the CTest test NAME, so that
+# skipping them does not hide the results of the others (tests/needs.hpp). OUT gets the arguments that leave these cases out.
+function(touchline_tests_apart out program timeout labels)
+  set(names ${ARGN})
+  foreach(name IN LISTS names)
+    add_custom_target(${name} DEPENDS ${program})
+    touchline_boost_test(${name} ${program} "${timeout}" "${labels}" --run_test=@${name})
+  endforeach()
+  list(TRANSFORM names PREPEND "--run_test=!@")
+  set(${out} ${names} PARENT_SCOPE)
+endfunction()
+
+# touchline_test(NAME SOURCES ... LINKS ... [APART NAME...] [LABELS ...] [TIMEOUT SECONDS]): one executable, one CTest test of the same name.
 function(touchline_test name)
-  cmake_parse_arguments(test "" "TIMEOUT" "SOURCES;LINKS;LABELS" ${ARGN})
+  cmake_parse_arguments(test "" "TIMEOUT" "SOURCES;LINKS;LABELS;APART" ${ARGN})
   touchline_program_of_tests(${name} SOURCES ${test_SOURCES} LINKS ${test_LINKS})
-  add_test(NAME ${name} COMMAND ${name} --log_level=test_suite --color_output=no)
-  touchline_test_properties(${name} "${test_TIMEOUT}" "${test_LABELS}")
+  touchline_tests_apart(others ${name} "${test_TIMEOUT}" "${test_LABELS}" ${test_APART})
+  touchline_boost_test(${name} ${name} "${test_TIMEOUT}" "${test_LABELS}" ${others})
 endfunction()
 
 function(touchline_test_properties name timeout labels)
@@ -58,12 +78,12 @@ function(touchline_busy_tests)
   set_tests_properties(${ARGN} PROPERTIES RESOURCE_LOCK processors COST 90)
 endfunction()
 
-# touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [BATCH N] [NEEDS target...] [LABELS ...] [TIMEOUT SECONDS]):
+# touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [BATCH N] [NEEDS target...] [APART NAME...] [LABELS ...] [TIMEOUT SECONDS]):
 # one executable of many tests. Each of TESTS is a source NAME.cpp, a CTest test and a target of the name PREFIX + NAME. Nine of
 # them, or N, are compiled at a time, because most of a test's time goes to the headers that all of them include. What the program needs
 # when it runs stands under NEEDS.
 function(touchline_tests program)
-  cmake_parse_arguments(test "" "TIMEOUT;PREFIX;BATCH" "TESTS;SOURCES;LINKS;LABELS;NEEDS" ${ARGN})
+  cmake_parse_arguments(test "" "TIMEOUT;PREFIX;BATCH" "TESTS;SOURCES;LINKS;LABELS;NEEDS;APART" ${ARGN})
   set(at_a_time 9)
   if(test_BATCH)
     set(at_a_time ${test_BATCH})
@@ -88,11 +108,11 @@ function(touchline_tests program)
   if(test_NEEDS)
     add_dependencies(${program} ${test_NEEDS})
   endif()
+  touchline_tests_apart(others ${program} "${test_TIMEOUT}" "${test_LABELS}" ${test_APART})
   foreach(suite IN LISTS test_TESTS)
     set(name ${test_PREFIX}${suite})
     add_custom_target(${name} DEPENDS ${program})
-    add_test(NAME ${name} COMMAND ${program} --run_test=${suite} --log_level=test_suite --color_output=no)
-    touchline_test_properties(${name} "${test_TIMEOUT}" "${test_LABELS}")
+    touchline_boost_test(${name} ${program} "${test_TIMEOUT}" "${test_LABELS}" --run_test=${suite} ${others})
   endforeach()
 endfunction()
 

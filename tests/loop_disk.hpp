@@ -3,6 +3,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include "tests/needs.hpp"
 #include "tests/temporary_folder.hpp"
 
 #include <cstdio>
@@ -14,18 +15,12 @@
 
 namespace touchline::testing {
 
-/// False where this process may not mount one.
+/// Fails the test if it cannot be mounted: decorate the case with `loop_disk::needed(kind)`.
 class loop_disk {
 public:
   /// `kind` as in mkfs.KIND.
   loop_disk(const std::string& kind, std::uintmax_t mebibytes) {
-    const auto image = folder_.path() / "image";
-    std::filesystem::create_directory(path());
-    std::ofstream{image}.close();
-    std::filesystem::resize_file(image, mebibytes << 20);
-    mounted_ = run("mkfs." + kind + " -q image && mount -o loop image disk");
-    if (!mounted_)
-      BOOST_TEST_MESSAGE("skipped: may not mount a disk, or mkfs." << kind << " is missing");
+    BOOST_TEST_REQUIRE(mount(kind, mebibytes));
   }
   loop_disk(const loop_disk&) = delete;
   loop_disk& operator=(const loop_disk&) = delete;
@@ -34,7 +29,13 @@ public:
       run("umount -l disk");
   }
 
-  explicit operator bool() const { return mounted_; }
+  static auto needed(const std::string& kind) {
+    return needs("mkfs." + kind + ", a kernel with " + kind + " and the right to mount", [kind] {
+      constexpr std::uintmax_t enough_for_any_kind = 300;
+      return loop_disk{}.mount(kind, enough_for_any_kind);
+    });
+  }
+
   std::filesystem::path path() const { return folder_.path() / "disk"; }
 
   /// Leaves no room that any file would get.
@@ -70,6 +71,17 @@ public:
   }
 
 private:
+  loop_disk() = default;
+
+  bool mount(const std::string& kind, std::uintmax_t mebibytes) {
+    const auto image = folder_.path() / "image";
+    std::filesystem::create_directory(path());
+    std::ofstream{image}.close();
+    std::filesystem::resize_file(image, mebibytes << 20);
+    mounted_ = run("mkfs." + kind + " -q image && mount -o loop image disk");
+    return mounted_;
+  }
+
   std::string in_folder(const std::string& command) const {
     return "cd '" + folder_.path().string() + "' && { " + command + "; } >/dev/null 2>&1";
   }

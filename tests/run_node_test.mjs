@@ -3,7 +3,7 @@
 //
 //   node run_node_test.mjs FILE [NEEDED]...   FILE is below tests; each NEEDED is absolute, or below
 //                                             the build folder
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -21,8 +21,17 @@ if (missing) {
   console.log(`${test} is skipped: ${missing} is not there; ./test makes and fetches it.`);
   process.exit(skipped);
 }
-const done = spawnSync(process.execPath, ['--test', path.join(here, test)], {
-  stdio: 'inherit',
+const child = spawn(process.execPath, ['--test', path.join(here, test)], {
+  stdio: ['inherit', 'pipe', 'inherit'],
   env: { ...process.env, TOUCHLINE_SOURCE_DIR: source, TOUCHLINE_BINARY_DIR: binary }
 });
-process.exit(done.status ?? 1);
+let report = '';
+child.stdout.on('data', bytes => {
+  report += bytes;
+  process.stdout.write(bytes);
+});
+child.on('close', status => {
+  // Node.js counts a skipped case as a success. Its report marks the case, and sums them up.
+  const hasSkipped = /^\s*ok .* # SKIP|^\S+ skipped [1-9]/mu.test(report);
+  process.exitCode = status === 0 && hasSkipped ? skipped : (status ?? 1);
+});

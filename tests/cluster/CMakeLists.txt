@@ -13,6 +13,7 @@ touchline_tests(cluster_tests
     cluster_replacement_test cluster_season_test cluster_signals_test cluster_tls_test cluster_watch_test operator_test slow_network_test
     cluster_addresses_test
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/../shell/pseudo_terminal.cpp ${CMAKE_CURRENT_SOURCE_DIR}/../properties/season_model.cpp
+  APART cluster_beyond_loopback_test cluster_full_disk_test cluster_ipv6_test cluster_netem_test
   LINKS touchline_real_cluster touchline_cluster
   NEEDS touchline touchline_next
   LABELS cluster
@@ -32,9 +33,5 @@ add_executable(touchline_next next_version.cpp)
 target_link_libraries(touchline_next PRIVATE touchline_command_line touchline_allocator touchline_warnings)
 target_include_directories(touchline_next PRIVATE ${PROJECT_SOURCE_DIR})
 touchline_only_tests(touchline_next)
-
-# Without the right to make networks and mounts these suites do nothing, and say so.
-set_tests_properties(cluster_partition_test cluster_disk_test PROPERTIES
-  SKIP_REGULAR_EXPRESSION "this suite needs root")
 
 touchline_busy_tests(cluster_replacement_test)

@@ -2,12 +2,13 @@
 #include <boost/test/unit_test.hpp>
 
 #include "tests/cluster/recording_client.hpp"
+#include "tests/needs.hpp"
 
 using namespace touchline::testing;
 
 namespace {
 
-boost::test_tools::assertion_result has_ipv6(boost::unit_test::test_unit_id) {
+bool has_ipv6() {
   return read_file("/proc/net/if_inet6").find(" lo") != std::string::npos;
 }
 
@@ -27,7 +28,9 @@ BOOST_FIXTURE_TEST_CASE(one_node_moves_to_a_new_address_and_then_all_of_them, us
   }
 }
 
-BOOST_AUTO_TEST_CASE(nodes_find_one_another_by_ipv6, *boost::unit_test::precondition(has_ipv6)) {
+BOOST_AUTO_TEST_CASE(nodes_find_one_another_by_ipv6,
+                     *needs("IPv6 on loopback", has_ipv6)
+                       * boost::unit_test::label("cluster_ipv6_test")) {
   real_cluster cluster{{.host_of = [](uint32_t) { return "::1"; }}};
   cluster.start_all();
   BOOST_TEST(cluster.shows("[::1]:" + std::to_string(cluster.port(2))));

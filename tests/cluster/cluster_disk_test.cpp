@@ -92,7 +92,8 @@ struct cluster_with_a_small_disk {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(a_node_whose_disk_is_full_takes_no_part_until_there_is_room,
-                     *boost::unit_test::precondition(has_mounts)) {
+                     *boost::unit_test::precondition(has_mounts)
+                       * boost::unit_test::label("cluster_full_disk_test")) {
   cluster_with_a_small_disk x;
   x.runs_out_of_room();
   BOOST_TEST(x.writer->gets(some_commands), last_words(x.cluster, 3));
@@ -109,7 +110,8 @@ BOOST_AUTO_TEST_CASE(a_node_whose_disk_is_full_takes_no_part_until_there_is_room
 }
 
 BOOST_AUTO_TEST_CASE(a_node_that_is_killed_with_a_full_disk_comes_back_when_there_is_room,
-                     *boost::unit_test::precondition(has_mounts)) {
+                     *boost::unit_test::precondition(has_mounts)
+                       * boost::unit_test::label("cluster_full_disk_test")) {
   cluster_with_a_small_disk x;
   x.runs_out_of_room();
   x.cluster.kill(x.full);

@@ -100,10 +100,25 @@ BOOST_FIXTURE_TEST_CASE(a_node_that_is_dead_for_good_is_replaced_by_another, use
   cluster.start(4, {"--join", cluster.address(3)});
   BOOST_TEST(eventually([&] { return is_known(cluster, 4); }), last_words(cluster, 4));
   change(cluster, "remove", 2);
+  // The node that answers may not have the new map yet.
+  BOOST_TEST(eventually([&] { return !is_known(cluster, 2); }));
   cluster.require_healthy({1, 3, 4});
   BOOST_TEST(replicas_on(cluster, 4) == 4u);
-  BOOST_TEST(!is_known(cluster, 2));
+  for (auto& x : cluster.partitions_now())
+    if (x["leader"].is_number())
+      BOOST_TEST(x["replicas"][x["leader"].dump()]["voters"] == (json{1, 3, 4}));
   writer.ends_sound(some_commands);
+}
+
+BOOST_AUTO_TEST_CASE(a_transfer_to_the_leader_succeeds_and_says_that_it_leads_already) {
+  real_cluster alone{{.nodes = 1, .replicas = 1}};
+  alone.start_all();
+  for (auto& x : {alone.ask({"partitions", "transfer", "2", "1"}),
+                  alone.ask({"shell", "-c", "transfer 2 1 --yes"})}) {
+    BOOST_TEST(x.status == 0, x.err);
+    BOOST_TEST(x.out == "Node 1 already leads partition 2.\n");
+  }
+  BOOST_TEST(alone.ask({"partitions", "transfer", "2", "3"}).status == 1);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_rolling_upgrade_by_drain_loses_no_request, used_cluster) {

@@ -194,7 +194,8 @@ BOOST_AUTO_TEST_CASE(packets_that_are_lost_are_sent_again,
 }
 
 BOOST_AUTO_TEST_CASE(packets_that_come_late_or_not_at_all_are_borne,
-                     *boost::unit_test::precondition(has_netem)) {
+                     *boost::unit_test::precondition(has_netem)
+                       * boost::unit_test::label("cluster_netem_test")) {
   three_hosts x;
   for (uint32_t node : {1U, 2U, 3U}) {
     x.network.disturb(node);

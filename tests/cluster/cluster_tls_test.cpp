@@ -8,6 +8,7 @@
 #include "nodes/configuration/connection.hpp"
 #include "nodes/security/openssl_objects.hpp"
 #include "tests/cluster/recording_client.hpp"
+#include "tests/needs.hpp"
 #include "tests/nodes/company_authority.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -286,6 +287,14 @@ BOOST_AUTO_TEST_CASE(an_older_protocol_is_turned_away_and_a_newer_one_is_let_in)
   BOOST_TEST(eventually([&] { return cluster.has_said(1, welcome.refused); }));
 }
 
+namespace {
+
+bool has_address_beyond_loopback() {
+  return !address_beyond_loopback().empty();
+}
+
+} // namespace
+
 BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_wants_certificates) {
   auto host = address_beyond_loopback();
   auto somewhere = host.empty() ? std::string{"192.0.2.1"} : host;
@@ -294,10 +303,13 @@ BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_wants_certificates) {
   BOOST_TEST(cluster.ended(1).value_or(0) == 2);
   BOOST_TEST(cluster.has_said(1, "unsafe-plain-text-beyond-loopback"), cluster.log(1));
   BOOST_TEST(!cluster.has_said(1, "listens on"), cluster.log(1));
-  if (host.empty()) {
-    BOOST_TEST_MESSAGE("that it listens when told so is not tested: only loopback is here");
-    return;
-  }
+}
+
+BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_listens_without_certificates_when_told_so,
+                     *needs("an address beyond loopback", has_address_beyond_loopback)
+                       * boost::unit_test::label("cluster_beyond_loopback_test")) {
+  const auto host = address_beyond_loopback();
+  real_cluster cluster{{.host_of = [&](uint32_t) { return host; }}};
   cluster.start(1, {"--unsafe-plain-text-beyond-loopback"});
   BOOST_TEST(eventually([&] { return cluster.has_said(1, "listens on " + host); }), cluster.log(1));
 }

@@ -243,6 +243,15 @@ real_cluster::sight real_cluster::look() const {
     = map && std::ranges::equal(out.partitions, map->placement(), [](auto& x, auto& placed) {
         return x["leader"] == placed.node(0);
       });
+  // The map changes at once when a node joins, drains or is removed. The replicas follow later.
+  out.has_placed_voters
+    = map && std::ranges::equal(out.partitions, map->placement(), [](json& x, auto& placed) {
+        if (!x["leader"].is_number())
+          return false;
+        const std::vector<uint32_t> voters = x["replicas"][x["leader"].dump()]["voters"];
+        return std::is_permutation(voters.begin(), voters.end(), placed.node().begin(),
+                                   placed.node().end());
+      });
   return out;
 }
 
@@ -303,7 +312,7 @@ void real_cluster::require_caught_up(const std::vector<uint32_t>& nodes, const c
     const auto now = look();
     if (!are_together(now.nodes, nodes) || now.partitions.size() != shape_.partitions)
       return false;
-    if (is_placed && !now.is_led_as_placed)
+    if (!now.has_placed_voters || (is_placed && !now.is_led_as_placed))
       return false;
     const auto replicas = std::min<size_t>(shape_.replicas, now.nodes["known"].size());
     return std::ranges::all_of(

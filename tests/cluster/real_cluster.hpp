@@ -113,7 +113,8 @@ public:
 
   /// Waits until the nodes named, or all that run, are there and have what was committed before in
   /// their logs, every partition has a leader among its voters, as many voters as it should, and
-  /// nobody is ill. On failure the test ends with what the nodes and partitions looked like.
+  /// nobody is ill. The voters are those of the map, so replicas have finished moving. On failure
+  /// the test ends with what the nodes and partitions looked like.
   void require_healthy(const std::vector<uint32_t>& nodes = {}) const;
   /// The same, and they have it in their content too, which takes up to a second longer.
   void require_applied() const;
@@ -132,6 +133,8 @@ private:
     nlohmann::json partitions;
     /// Each partition has the leader that the map prefers.
     bool is_led_as_placed = false;
+    /// The voters of each partition are the nodes on which the map places it.
+    bool has_placed_voters = false;
   };
 
   sight look() const;

@@ -7,6 +7,7 @@ target_link_libraries(touchline_http_client PRIVATE touchline_warnings)
 touchline_tests(front_tests
   TESTS async_client_test front_accounts_test front_breaker_test front_clients_test front_events_test front_metrics_test front_page_test
     front_requests_test front_rules_test http_server_test
+  APART front_promtool_test
   LINKS touchline_front touchline_http_client
   LABELS front)
 
@@ -26,11 +27,8 @@ target_link_libraries(touchline_served_cluster PUBLIC touchline_real_cluster tou
 touchline_tests(front_program_tests
   TESTS front_cluster_test front_forecast_test front_haproxy_test front_mishaps_test front_prometheus_test front_terminal_test front_traces_test
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/../shell/pseudo_terminal.cpp
+  APART front_frozen_disk_test
   LINKS touchline_served_cluster touchline_front
   NEEDS touchline
   LABELS cluster
   TIMEOUT 600)
-
-# Without the programs that they are about these suites do nothing, and say so.
-set_tests_properties(front_haproxy_test PROPERTIES SKIP_REGULAR_EXPRESSION "this suite needs haproxy")
-set_tests_properties(front_prometheus_test PROPERTIES SKIP_REGULAR_EXPRESSION "this suite needs prometheus")

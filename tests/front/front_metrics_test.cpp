@@ -5,6 +5,7 @@
 #include "messages/catalogue_options.pb.h"
 #include "nodes/front/front_metrics.hpp"
 #include "tests/front/served_node.hpp"
+#include "tests/needs.hpp"
 
 #include <cstdlib>
 #include <fstream>
@@ -123,8 +124,13 @@ BOOST_AUTO_TEST_CASE(the_metrics_are_what_prometheus_reads) {
     (x.samples.at("touchline_front_requests_total{operation=\"team.list\",status=\"200\"}") == 1));
   BOOST_TEST((x.samples.at("touchline_front_connections") >= 1));
   BOOST_TEST((x.samples.at("touchline_front_connections_accepted_total") >= 4));
-  if (!has_promtool())
-    return;
+}
+
+BOOST_AUTO_TEST_CASE(promtool_accepts_the_metrics,
+                     *needs("promtool", has_promtool)
+                       * boost::unit_test::label("front_promtool_test")) {
+  served_node node;
+  auto text = metrics_of(node);
   temporary_folder folder;
   auto file = (folder.path() / "metrics").string();
   std::ofstream{file} << text;
@@ -174,9 +180,4 @@ BOOST_AUTO_TEST_CASE(alerts_and_dashboard_name_metrics_that_are_there) {
   }
   auto dashboard = json::parse(read_file("config/grafana-dashboard.json"));
   BOOST_TEST(dashboard["panels"].size() > 10);
-  if (has_promtool())
-    BOOST_TEST(std::system(("promtool check rules " + std::string{TOUCHLINE_SOURCE_DIR}
-                            + "/config/prometheus-alerts.yml >/dev/null")
-                             .c_str()) // NOLINT: see above
-               == 0);
 }

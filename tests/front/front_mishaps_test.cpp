@@ -8,10 +8,10 @@
 
 using namespace touchline::testing;
 
-BOOST_AUTO_TEST_CASE(nobody_waits_for_a_node_whose_disk_hangs_and_everybody_says_so) {
+BOOST_AUTO_TEST_CASE(nobody_waits_for_a_node_whose_disk_hangs_and_everybody_says_so,
+                     *loop_disk::needed("xfs")
+                       * boost::unit_test::label("front_frozen_disk_test")) {
   const loop_disk disk{"xfs", 300};
-  if (!disk)
-    return;
   served_cluster served;
   auto& cluster = served.cluster;
   std::filesystem::create_directory_symlink(disk.path(), cluster.data_directory(1));

@@ -5,7 +5,3 @@ touchline_test(mail_test SOURCES mail_test.cpp LINKS touchline_front touchline_h
 
 touchline_test(mail_cluster_test SOURCES mail_cluster_test.cpp LINKS touchline_served_cluster LABELS cluster TIMEOUT 600)
 add_dependencies(mail_cluster_test touchline)
-
-# Without a mail server these suites do nothing, and say so.
-set_tests_properties(league_mail_test smtp_connection_test mail_test mail_cluster_test PROPERTIES
-  SKIP_REGULAR_EXPRESSION "this suite needs python3-aiosmtpd")

@@ -20,6 +20,7 @@ add_dependencies(service_notice_test touchline)
 touchline_tests(program_tests
   TESTS account_test certificates_test config_check_test dead_letter_command_test event_export_test flows_command_test
     refusal_test replay_test season_tasks_test simulated_pyramid_test stored_data_test
+  APART refusal_full_disk_test
   LINKS touchline_command_line touchline_real_cluster
   NEEDS touchline
   TIMEOUT 600)

@@ -4,11 +4,11 @@
 #include <boost/test/unit_test.hpp>
 
 #include "tests/nodes/process.hpp"
+#include "tests/small_disk.hpp"
 
 #include <algorithm>
 
 #include <nlohmann/json.hpp>
-#include <sys/mount.h>
 #include <sys/stat.h>
 
 using namespace touchline::testing;
@@ -179,14 +179,11 @@ BOOST_AUTO_TEST_CASE(a_second_process_on_a_data_directory_is_refused) {
   BOOST_TEST(x.err.find("process") != std::string::npos, x.err);
 }
 
-BOOST_AUTO_TEST_CASE(a_full_disk_is_said_and_the_season_goes_on_when_there_is_room) {
+BOOST_AUTO_TEST_CASE(a_full_disk_is_said_and_the_season_goes_on_when_there_is_room,
+                     *small_disk::needed() * boost::unit_test::label("refusal_full_disk_test")) {
   work_folder folder;
-  auto disk = folder / "disk";
-  mkdir(disk.c_str(), 0700);
-  if (mount("tmpfs", disk.c_str(), "tmpfs", 0, "size=8m") != 0) {
-    BOOST_TEST_MESSAGE("skipped: mounting a small disk needs root");
-    return;
-  }
+  const small_disk mounted{"8m"};
+  const auto disk = mounted.path().string();
   auto file = project_file("data/2022-23/en.1.json");
   std::vector<std::string> replay{"season",       "replay",   file,  "--data-dir",
                                   disk + "/data", "--format", "json"};
@@ -199,7 +196,6 @@ BOOST_AUTO_TEST_CASE(a_full_disk_is_said_and_the_season_goes_on_when_there_is_ro
   auto full = run(folder, replay);
   std::filesystem::remove(ballast);
   auto after = run(folder, replay);
-  umount(disk.c_str());
   BOOST_TEST(full.status == 1);
   BOOST_TEST(full.out.empty());
   BOOST_TEST(full.err.find("No space left on device; what was not acknowledged is not recorded")

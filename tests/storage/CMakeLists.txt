@@ -18,7 +18,8 @@ touchline_test(storage_test
     store_test.cpp
     write_batch_test.cpp
     writer_test.cpp
-  LINKS touchline_storage)
+  LINKS touchline_storage
+  APART storage_full_disk_test storage_btrfs_test storage_xfs_test)
 touchline_joined(storage_test)
 
 touchline_test(storage_damage_test SOURCES damage_test.cpp LINKS touchline_storage)

@@ -5,9 +5,9 @@
 #include "storage/page_check.hpp"
 #include "storage/writer.hpp"
 #include "tests/loop_disk.hpp"
+#include "tests/small_disk.hpp"
 #include "tests/storage/fixtures.hpp"
 
-#include <sys/mount.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -16,40 +16,11 @@
 
 using namespace touchline::storage;
 using namespace touchline::storage::test;
+using touchline::testing::loop_disk;
+using touchline::testing::small_disk;
 namespace fs = std::filesystem;
 
 namespace {
-
-// A small disk of its own, if this process may mount one.
-class small_disk {
-public:
-  explicit small_disk(const std::string& size) {
-    mounted_ = ::mount("tmpfs", folder_.path().c_str(), "tmpfs", 0, ("size=" + size).c_str()) == 0;
-  }
-  ~small_disk() {
-    if (mounted_)
-      ::umount2(folder_.path().c_str(), MNT_DETACH);
-  }
-  explicit operator bool() const {
-    if (!mounted_)
-      BOOST_TEST_MESSAGE("skipped: may not mount a small disk");
-    return mounted_;
-  }
-  const fs::path& path() const { return folder_.path(); }
-
-  // Leaves no byte free.
-  void fill() const {
-    std::ofstream filler{path() / "filler", std::ios::app};
-    const std::string block(4096, 'f');
-    while (filler << block << std::flush) {
-    }
-  }
-  void make_room() const { fs::remove(path() / "filler"); }
-
-private:
-  temporary_folder folder_;
-  bool mounted_ = false;
-};
 
 std::uint64_t append_until_full(store& target, const std::string& address, std::uint64_t next) {
   for (;; ++next) {
@@ -65,10 +36,9 @@ std::uint64_t append_until_full(store& target, const std::string& address, std::
 
 BOOST_AUTO_TEST_SUITE(space)
 
-BOOST_AUTO_TEST_CASE(a_full_disk_loses_nothing_and_writing_goes_on_when_there_is_room) {
+BOOST_AUTO_TEST_CASE(a_full_disk_loses_nothing_and_writing_goes_on_when_there_is_room,
+                     *small_disk::needed() * boost::unit_test::label("storage_full_disk_test")) {
   const small_disk disk{"4m"};
-  if (!disk)
-    return;
   std::uint64_t next = 1;
   {
     auto store = open_store(disk.path() / "data");
@@ -91,10 +61,9 @@ BOOST_AUTO_TEST_CASE(a_full_disk_loses_nothing_and_writing_goes_on_when_there_is
 }
 
 // A lack of room behind a map is a SIGBUS, and this program would end with it.
-BOOST_AUTO_TEST_CASE(a_full_disk_that_moves_blocks_refuses_and_takes_more_when_there_is_room) {
-  const touchline::testing::loop_disk disk{"btrfs", 128};
-  if (!disk)
-    return;
+BOOST_AUTO_TEST_CASE(a_full_disk_that_moves_blocks_refuses_and_takes_more_when_there_is_room,
+                     *loop_disk::needed("btrfs") * boost::unit_test::label("storage_btrfs_test")) {
+  const loop_disk disk{"btrfs", 128};
   // As an older program left it: with blocks that move.
   fs::create_directory(disk.path() / "data");
   std::ofstream{disk.path() / "data" / "lock.mdb"} << std::string(9'280, '\0');
@@ -111,10 +80,9 @@ BOOST_AUTO_TEST_CASE(a_full_disk_that_moves_blocks_refuses_and_takes_more_when_t
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_store_that_shares_its_blocks_with_a_copy_survives_a_full_disk) {
-  const touchline::testing::loop_disk disk{"xfs", 300};
-  if (!disk)
-    return;
+BOOST_AUTO_TEST_CASE(a_store_that_shares_its_blocks_with_a_copy_survives_a_full_disk,
+                     *loop_disk::needed("xfs") * boost::unit_test::label("storage_xfs_test")) {
+  const loop_disk disk{"xfs", 300};
   value_of(commit(*open_store(disk.path() / "data"), record_batch("team/a", 1, "one")));
   disk.copy_with_reflinks("data", "copy");
   auto store = open_store(disk.path() / "data");
@@ -125,10 +93,9 @@ BOOST_AUTO_TEST_CASE(a_store_that_shares_its_blocks_with_a_copy_survives_a_full_
   value_of(commit(*store, record_batch("team/a", next, "there is room again")));
 }
 
-BOOST_AUTO_TEST_CASE(a_full_disk_fails_every_batch_of_the_group_and_none_is_half_written) {
+BOOST_AUTO_TEST_CASE(a_full_disk_fails_every_batch_of_the_group_and_none_is_half_written,
+                     *small_disk::needed() * boost::unit_test::label("storage_full_disk_test")) {
   const small_disk disk{"4m"};
-  if (!disk)
-    return;
   auto store = open_store(disk.path());
   disk.fill();
   std::size_t failed = 0;
@@ -148,10 +115,9 @@ BOOST_AUTO_TEST_CASE(a_full_disk_fails_every_batch_of_the_group_and_none_is_half
   BOOST_TEST(!writing.statistics().failed_for_good);
 }
 
-BOOST_AUTO_TEST_CASE(a_store_cannot_be_made_on_a_full_disk_and_says_so) {
+BOOST_AUTO_TEST_CASE(a_store_cannot_be_made_on_a_full_disk_and_says_so,
+                     *small_disk::needed() * boost::unit_test::label("storage_full_disk_test")) {
   const small_disk disk{"256k"};
-  if (!disk)
-    return;
   disk.fill();
   for (int attempt = 0; attempt < 2; ++attempt) {
     const auto opened = lmdb_store::open(options_for(disk.path() / "data"));
@@ -163,11 +129,10 @@ BOOST_AUTO_TEST_CASE(a_store_cannot_be_made_on_a_full_disk_and_says_so) {
   value_of(commit(*store, record_batch("team/a", 1, "one")));
 }
 
-BOOST_AUTO_TEST_CASE(a_disk_with_almost_no_room_never_crashes_the_creation) {
+BOOST_AUTO_TEST_CASE(a_disk_with_almost_no_room_never_crashes_the_creation,
+                     *small_disk::needed() * boost::unit_test::label("storage_full_disk_test")) {
   for (int kilobytes = 4; kilobytes <= 64; kilobytes += 4) {
     const small_disk disk{std::to_string(kilobytes) + "k"};
-    if (!disk)
-      return;
     auto opened = lmdb_store::open(options_for(disk.path()));
     if (!opened)
       BOOST_TEST((opened.error().code == error_code::disk_full), opened.error().text);
@@ -189,10 +154,9 @@ BOOST_AUTO_TEST_CASE(the_configured_limit_is_a_full_disk) {
   value_of(commit(*store, record_batch("team/a", next, std::string(20'000, 'x'))));
 }
 
-BOOST_AUTO_TEST_CASE(without_room_for_a_journal_a_store_is_opened_without_one) {
+BOOST_AUTO_TEST_CASE(without_room_for_a_journal_a_store_is_opened_without_one,
+                     *small_disk::needed() * boost::unit_test::label("storage_full_disk_test")) {
   const small_disk disk{"2m"};
-  if (!disk)
-    return;
   { auto store = open_store(disk.path()); }
   auto options = options_for(disk.path());
   options.journal_bytes = 64 << 20;
@@ -206,10 +170,9 @@ BOOST_AUTO_TEST_CASE(without_room_for_a_journal_a_store_is_opened_without_one) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_a_journal_holds_is_found_written_when_there_is_room_for_it) {
+BOOST_AUTO_TEST_CASE(what_a_journal_holds_is_found_written_when_there_is_room_for_it,
+                     *small_disk::needed() * boost::unit_test::label("storage_full_disk_test")) {
   const small_disk disk{"4m"};
-  if (!disk)
-    return;
   auto options = options_for(disk.path());
   options.journal_bytes = 1 << 20;
   {
