@@ -1,0 +1,94 @@
+// What an administrator sees of email while the mail server cannot be reached.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { after, before, test } from 'node:test';
+import { freePorts } from '../free_ports.mjs';
+import { checkPage, RealBrowser, sizes } from './real_browser.mjs';
+import { eventually } from './real_cluster.mjs';
+import { RealFront } from './real_front.mjs';
+
+const front = new RealFront('mail');
+const browser = new RealBrowser();
+let page;
+
+/** Sends a command as the administrator, and returns the answer. */
+async function ask(method, route, body) {
+  const { token } = JSON.parse(await page.evaluate(() => sessionStorage.getItem('touchline.token')));
+  const reply = await fetch(front.base + route, {
+    method,
+    headers: {
+      Authorization: `Bearer ${token}`,
+      'Content-Type': 'application/json',
+      'Idempotency-Key': `${method}${route}`.replaceAll('/', '-')
+    },
+    body: body && JSON.stringify(body)
+  });
+  assert.ok(reply.ok, await reply.clone().text());
+  return reply.json();
+}
+
+before(
+  async () => {
+    const [closed] = await freePorts(1, 0);
+    const config = path.join(front.folder, 'mail.conf');
+    writeFileSync(
+      config,
+      `mail {
+  server = "127.0.0.1"
+  port = ${closed}
+  from = "office@league.test"
+  address = "https://league.test"
+}
+`
+    );
+    await front.start('--config', config);
+    await browser.start();
+    page = await browser.open({ viewport: sizes.phone });
+    page.expectsRefusals = true;
+    await page.goto(await front.firstLink());
+    await page.fill('input[name=name]', 'Erika Muster');
+    await page.fill('input[name=password]', 'a whole sentence');
+    await page.click('button[type=submit]');
+    await page.waitForSelector('a[aria-label^="Account erika-muster"]');
+  },
+  { timeout: 180000 }
+);
+
+after(async () => {
+  await browser.stop();
+  await front.stop();
+});
+
+test('the accounts page says that email is paused, and why', async () => {
+  await ask('POST', '/v1/leagues/sunday/seasons/2026-27/fixtures', {
+    league_name: 'Sunday League',
+    teams: ['ash', 'elm'].map(team => ({ team, name: team })),
+    start: '2026-09-06',
+    end: '2027-05-30'
+  });
+  await ask('POST', '/v1/accounts', {
+    account: 'sunday/vera',
+    name: 'Vera',
+    role: 'VIEWER',
+    mail: 'vera@league.test'
+  });
+  const isPaused = async () => (await ask('GET', '/v1/pyramids/sunday/mail')).pause;
+  await eventually(isPaused, 'the queue is paused', 90000);
+  await page.goto(`${front.base}/#/league/sunday/2026-27/accounts`);
+  const card = await page.innerText('section:has(h2:text("Email is paused"))');
+  assert.match(card, /1 email will be sent automatically/);
+  assert.match(card, /The mail server 127\.0\.0\.1/);
+  await checkPage(page, 'mail-paused-phone', { whole: true });
+});
+
+test('the account page offers no way to turn off invitations and password resets', async () => {
+  await page.goto(`${front.base}/#/account`);
+  const form = page.locator('form:has(input[name=mail])');
+  await form.locator('input[name=WEEKLY_SHEET]').uncheck();
+  assert.equal(await form.locator('input[name=INVITATIONS], input[name=LOST_PASSWORDS]').count(), 0);
+  await form.locator('button[type=submit]').click();
+  await form.locator('[role=status]').waitFor();
+  assert.deepEqual((await ask('GET', '/v1/accounts/erika-muster')).without_mail, ['WEEKLY_SHEET']);
+  await checkPage(page, 'mail-account-phone', { whole: true });
+});
