@@ -168,7 +168,9 @@ BOOST_AUTO_TEST_CASE(nodes_that_share_a_folder_take_turns_without_errors) {
     BOOST_TEST(times_logged(cluster, " new records: ") == 0u);
   }
   wait_for_backup(cluster, 7);
-  check_that_nodes_took_turns(cluster, 6);
+  check_no_failure_was_logged(cluster);
+  for (int number = 1; number <= 7; ++number)
+    BOOST_TEST(times_logged(cluster, "backup " + std::to_string(number) + " has ") == 1u, number);
 }
 
 BOOST_AUTO_TEST_CASE(a_restored_cluster_does_not_count_the_backups_of_the_old_one_as_its_own) {

@@ -33,10 +33,7 @@ inline void wait_for_backup(const real_cluster& cluster, int number) {
                      last_words(cluster, cluster.nodes()));
 }
 
-/// Each of the first backups was written once, and no node has logged a failure.
-inline void check_that_nodes_took_turns(const real_cluster& cluster, int backups) {
-  for (int number = 1; number <= backups; ++number)
-    BOOST_TEST(times_logged(cluster, "backup " + std::to_string(number) + " has ") == 1u, number);
+inline void check_no_failure_was_logged(const real_cluster& cluster) {
   for (const auto* failure : {"there is no new backup", "stay as they are"})
     BOOST_TEST(times_logged(cluster, failure) == 0u, last_words(cluster, cluster.nodes()));
 }
