@@ -20,7 +20,9 @@ touchline_room(cluster HEADERS actor OPTIMIZED some
     failed_reply.cpp
     founded_directory.cpp
     lag_watch.cpp
+    log_conflicts.cpp
     log_extent.cpp
+    log_histories.cpp
     log_reach.cpp
     member_steps.cpp
     network.cpp

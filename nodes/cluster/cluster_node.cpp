@@ -307,6 +307,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   if (setup.id != 0) {
     x.content_sum = [store = store_.get()](uint32_t i) { return store->content_sum(i); };
     x.reaches->read(*store_);
+    x.histories->read(*store_);
+    x.options.core.leader_mark = life_->mark();
   }
   x.writer = writer_.get();
   x.runtime = runtime_.get();
@@ -336,6 +338,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.joins = setup.join.has_value() || std::filesystem::exists(storage::aside(data_directory_));
   env.life = *life_;
   env.loss = loss_;
+  env.accepts_loss = config.accept_loss;
   env.alone = setup.id == 0;
   env.failure = failure_;
   env.leaders = std::make_shared<cluster::leader_watch>(env.partitions);

@@ -151,7 +151,8 @@ storage::result<transfer_step> content_transfer::place_piece(unpacking& x) const
 transfer_step content_transfer::last_step(const unpacking& x) const {
   transfer_step out{transfer_next::finished, {}};
   if (x.dissolves) {
-    for (auto field : {vote_field, snapshot_field, applied_field, install_field, probe_field})
+    for (auto field : {vote_field, snapshot_field, applied_field, install_field, probe_field,
+                       committed_field, history_field})
       out.batch.erase_replica(group_, field);
   } else {
     out.batch.put_replica(group_, applied_field, encode_applied(x.what.applied));

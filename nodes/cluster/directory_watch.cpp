@@ -24,13 +24,22 @@ constexpr int64_t storing_interval_ms = 1'000;
 /// How long a node speaks of somebody who claimed to be it.
 constexpr int64_t rivalry_shown_ms = 60'000;
 
+/// Said of a quarantined node, whether or not the others can go on without it.
+constexpr auto quarantine_advice
+  = "If the other nodes can lead every partition without it, it sets its data aside and copies "
+    "theirs. If they cannot, start any node that is down; failing that, run `touchline recover` on "
+    "the newest data directories, or restart this node with --accept-loss";
+
 } // namespace
 
 directory_watch::directory_watch(caf::event_based_actor* self,
                                  std::shared_ptr<node_environment> environment)
   : self_{self},
     environment_{std::move(environment)},
-    known_{*environment_->store} {
+    known_{*environment_->store},
+    conflicts_{environment_->self.id(), *environment_->store, environment_->accepts_loss, now_ms()},
+    replicas_{environment_->replication} {
+  act_on_conflicts();
   show_apart(0);
   if (!environment_->loss.empty())
     stand_apart(environment_->loss);
@@ -49,6 +58,9 @@ void directory_watch::introduce(News& news) const {
   for (auto& life : known_.all())
     *news.add_known_life() = life;
   put_into(news, environment_->replicas_of->marks->all());
+  put_into(news, environment_->replicas_of->histories->all());
+  conflicts_.put_into(news);
+  news.set_quarantined(!why_apart_.empty());
 }
 
 bool directory_watch::hear(const peer_identity& from, const News& news, bool is_believed) {
@@ -68,6 +80,8 @@ bool directory_watch::hear(const peer_identity& from, const News& news, bool is_
   }
   if (is_believed)
     learn(news);
+  if (news.has_life() && compare_histories(from.node, news))
+    return true;
   const auto own = life();
   auto newer = std::ranges::find_if(news.known_life(), [&](auto& x) { return !continues(own, x); });
   if (newer == news.known_life().end() || !why_apart_.empty())
@@ -94,6 +108,27 @@ void directory_watch::learn(const News& news) {
   known_.put_into(batch);
   environment_->replicas_of->writer->submit(
     std::move(batch), 0, is_new ? storage::urgency::now : storage::urgency::later);
+}
+
+/// True when this node has to give up its data.
+bool directory_watch::compare_histories(uint32_t node, const News& news) {
+  conflicts_.hear(node, news, environment_->replicas_of->histories->all(), now_ms());
+  act_on_conflicts();
+  const auto partition = conflicts_.outvoted_in(replicas_);
+  if (!partition || !why_apart_.empty())
+    return false;
+  stand_apart("the majority lacks committed entries of partition " + std::to_string(*partition)
+              + " that this node has, and an operator has accepted their loss");
+  return true;
+}
+
+void directory_watch::act_on_conflicts() {
+  for (uint32_t i = 0; i < environment_->partitions; ++i)
+    environment_->replicas_of->histories->set_stopped(i, conflicts_.stops(i));
+  storage::write_batch batch;
+  conflicts_.store_changes(batch);
+  if (!batch.empty())
+    environment_->replicas_of->writer->submit(std::move(batch), 0, storage::urgency::now);
 }
 
 bool directory_watch::compare_content(size_t replicas) {
@@ -125,9 +160,7 @@ void directory_watch::stand_apart(std::string why) {
     return;
   why_apart_ = std::move(why);
   apart_ms_ = now_ms();
-  spdlog::error("this node takes no part in its partitions: {}. It gets everything anew when the "
-                "others lead them without it",
-                why_apart_);
+  spdlog::error("this node takes no part in its partitions: {}", trouble());
   show_apart(1);
 }
 
@@ -138,7 +171,7 @@ void directory_watch::show_apart(uint64_t value) {
 }
 
 std::string directory_watch::trouble() const {
-  return why_apart_.empty() ? difference_ : why_apart_;
+  return why_apart_.empty() ? difference_ : why_apart_ + ". " + quarantine_advice;
 }
 
 bool directory_watch::has_twin() const {
@@ -148,13 +181,16 @@ bool directory_watch::has_twin() const {
 void directory_watch::look_around(const ClusterMap& map,
                                   const std::function<uint32_t(uint32_t)>& leader_of) {
   auto now = now_ms();
-  if (why_apart_.empty() || map.version() == 0 || now - apart_ms_ < patience_ms
-      || now - asked_ms_ < question_interval_ms)
+  if (map.version() > 0)
+    replicas_ = map.replicas();
+  if (why_apart_.empty() || conflicts_.has_open() || map.version() == 0
+      || now - apart_ms_ < patience_ms || now - asked_ms_ < question_interval_ms)
     return;
   asked_ms_ = now;
   std::vector<std::pair<uint32_t, caf::actor>> leaders;
   for (uint32_t i = 0; i < environment_->partitions; ++i)
-    if (auto leader = leader_of(i); leader != environment_->self.id())
+    if (auto leader = leader_of(i);
+        leader != environment_->self.id() && !conflicts_.is_behind(leader, i))
       leaders.emplace_back(i, environment_->peers->at(leader));
     else
       return;
@@ -173,7 +209,8 @@ void directory_watch::ask_leader(const caf::actor& leader, uint32_t partition) {
   self_->request(leader, std::chrono::milliseconds{question_interval_ms}, peer_request{question})
     .then(
       [this, round = asked_ms_](const Reply& x) {
-        if (round != asked_ms_ || x.code() != 0 || x.members().role() != "leader" || --open_ > 0)
+        if (round != asked_ms_ || x.code() != 0 || x.members().role() != "leader" || --open_ > 0
+            || conflicts_.has_open())
           return;
         spdlog::warn("the others lead every partition: this node sets its data aside and gets "
                      "everything anew");

@@ -5,6 +5,7 @@
 #include "nodes/cluster/cluster_map.hpp"
 #include "nodes/cluster/content_marks.hpp"
 #include "nodes/cluster/directory_life.hpp"
+#include "nodes/cluster/log_conflicts.hpp"
 #include "nodes/cluster/node_environment.hpp"
 
 #include <caf/event_based_actor.hpp>
@@ -41,6 +42,9 @@ public:
   /// What an operator should know: that, or that it holds something else than others.
   std::string trouble() const;
 
+  /// The open conflicts over committed entries, and what to do; empty without any.
+  std::string conflicts() const { return conflicts_.describe(); }
+
   /// Whether somebody else has claimed to be this node within the last minute.
   bool has_twin() const;
 
@@ -51,6 +55,8 @@ public:
 private:
   Life life() const;
   void learn(const News& news);
+  bool compare_histories(uint32_t node, const News& news);
+  void act_on_conflicts();
   void show_apart(uint64_t value);
   void ask_leader(const caf::actor& leader, uint32_t partition);
   int64_t now_ms() const { return environment_->time->steady_ms(); }
@@ -59,6 +65,9 @@ private:
   std::shared_ptr<node_environment> environment_;
   known_lives known_;
   content_comparison content_;
+  log_conflicts conflicts_;
+  /// How many replicas a partition should have.
+  size_t replicas_;
   std::string difference_;
   std::string why_apart_;
   std::string rivalry_;

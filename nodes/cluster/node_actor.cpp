@@ -1002,6 +1002,7 @@ void node_actor::watch() {
                     *environment_->leaders,      {},   now,
                     environment_->time->now_ms()};
   seen.has_twin = directory_.has_twin();
+  seen.conflicts = directory_.conflicts();
   for (auto& peer : peers_)
     if (peer.who.node != 0)
       seen.others.push_back({peer.who.node, peer.ahead_ms, peer.write_ms});

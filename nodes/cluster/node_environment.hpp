@@ -83,6 +83,8 @@ struct node_environment {
   Life life;
   /// What the data directory was found to lack when it was opened; empty for nothing.
   std::string loss;
+  /// The node was started with `--accept-loss`.
+  bool accepts_loss = false;
   /// Set when the data directory is to be set aside, and the node started with an empty one.
   std::shared_ptr<std::atomic<bool>> wants_renewal = std::make_shared<std::atomic<bool>>(false);
   /// Called with the addresses that the node should hold connections to. Thread safe.

@@ -26,6 +26,8 @@ bool node_watch::yields(const seen_cluster& x, const storage::writer_statistics&
 
 std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   std::vector<Trouble> found;
+  if (!x.conflicts.empty())
+    found.push_back(make_trouble(conflict_trouble, x.self, x.conflicts));
   find_leaderless(x, found);
   find_lags(x, found);
   find_stalled(x, found);

@@ -37,6 +37,8 @@ struct seen_cluster {
   int64_t now_ms = 0;
   /// Two processes claim to be this node.
   bool has_twin = false;
+  /// The open conflicts over committed entries; empty without any.
+  std::string conflicts = {};
 };
 
 /// How far clocks may differ.

@@ -86,7 +86,10 @@ caf::behavior replica_actor::make_behavior() {
           [this](place_replicas& x) { wanted_ = std::move(x.wanted); },
           [this](hand_over x) { return hand_leadership(x.node); },
           [this](abdicate) { abdicate_now(); },
-          [this](dissolve) { dissolve_all(); },
+          [this](dissolve) {
+            if (!environment_->histories->is_stopped(partition_))
+              dissolve_all();
+          },
           [this](map_proposal& x) { take_map(x); },
           [this](content_arrived& x) { take_piece(x); },
           [this](const content_request& x) { return give_content(x.query); },
@@ -113,6 +116,7 @@ void replica_actor::load() {
   disk_failed_ = false;
   failure_.clear();
   applied_ = applying_ = state->applied;
+  written_commit_ = state->stored.committed;
   applying_bytes_ = 0;
   awaited_ = 0;
   waits_since_ms_ = 0;
@@ -162,6 +166,7 @@ void replica_actor::start_core(consensus::stored_state stored) {
       return read_entries(*environment_->store, group_, first, last, max_bytes, out);
     });
   perform(core_->start(std::move(stored), now()));
+  obey_conflicts();
   settle();
 }
 
@@ -216,7 +221,7 @@ void replica_actor::stop(const storage::storage_error& why) {
 // -- consensus ------------------------------------------------------------------------------------
 
 void replica_actor::receive(const std::string& bytes) {
-  if (!core_)
+  if (obey_conflicts() || !core_)
     return;
   perform(core_->receive(bytes, now()));
   settle();
@@ -246,6 +251,7 @@ void replica_actor::perform(effects fx) {
     what.entries_term = fx.append.back().term;
   }
   if (!batch.empty()) {
+    add_commit_index(batch);
     what.of_log = true;
     what.since_ms = environment_->time->steady_ms();
     // Until content has been put in place, the log on disk is the one before.
@@ -437,6 +443,53 @@ void replica_actor::lost_peer(uint32_t node) {
   delayed_send(caf::actor{this},
                std::chrono::milliseconds{options_.stagger_ms * static_cast<int64_t>(rank)},
                stand_now{core_->term()});
+}
+
+// -- conflicts ------------------------------------------------------------------------------------
+
+/// Shares a write that happens anyway, so that no command waits for it.
+void replica_actor::add_commit_index(storage::write_batch& batch) {
+  if (!keeps_history() || core_->installing())
+    return;
+  const auto committed = std::min(core_->commit_index(), core_->last_index());
+  if (committed <= written_commit_)
+    return;
+  written_commit_ = committed;
+  batch.put_replica(group_, committed_field, encode_applied(committed));
+}
+
+/// Lets the node tell others what is committed here, and stores the last commit of a quiet log.
+void replica_actor::publish_history() {
+  if (!keeps_history())
+    return;
+  environment_->histories->note(partition_, {core_->history(), core_->term()});
+  if (const auto leader = core_->refused_leader();
+      std::exchange(refused_leader_, leader) != leader && leader != 0)
+    spdlog::error("partition {}: this node does not follow node {}, which lacks committed entries",
+                  partition_, consensus::node_of(leader));
+  storage::write_batch batch;
+  add_commit_index(batch);
+  if (!batch.empty())
+    write(std::move(batch), urgency::later, {});
+}
+
+bool replica_actor::obey_conflicts() {
+  if (!environment_->histories->is_stopped(partition_)) {
+    if (std::exchange(stopped_by_conflict_, false))
+      restart("the conflict over its committed entries is resolved");
+    return false;
+  }
+  if (core_)
+    publish_history();
+  if (!core_)
+    return true;
+  stopped_by_conflict_ = true;
+  disk_full_ = damaged_ = false;
+  failure_ = "the partition is stopped until an operator resolves a conflict between its replicas";
+  environment_->marks->forget(partition_);
+  leave_core({UNAVAILABLE, failure_ + '.'});
+  tell();
+  return true;
 }
 
 // -- writing --------------------------------------------------------------------------------------
@@ -692,6 +745,8 @@ void replica_actor::compact(bool at_once) {
   assert(point->index <= applied_ && first <= applied_ + 1);
   storage::write_batch batch;
   batch.put_replica(group_, snapshot_field, encode_snapshot(*point));
+  if (keeps_history())
+    batch.put_replica(group_, history_field, encode_history(core_->history()));
   erase_entries(batch, group_, log_.first(), first);
   log_.cut(first);
   write(std::move(batch), urgency::later, {});
@@ -724,6 +779,15 @@ void replica_actor::ask_piece() {
 }
 
 void replica_actor::take_piece(content_arrived& x) {
+  if (obey_conflicts() || !core_)
+    return;
+  // Releases up to 0.2.0 send an empty history, which contradicts nothing.
+  const auto source = to_history(x.reply.content().history()).value_or(consensus::log_history{});
+  if (keeps_history() && transfer_.is_fetching()
+      && consensus::first_difference(source, core_->history().committed_part())) {
+    restart("the snapshot that it copied lacks entries that are committed here");
+    return;
+  }
   auto step = transfer_.take(x.cursor, x.reply);
   if (!step) {
     restart(step.error());
@@ -733,6 +797,9 @@ void replica_actor::take_piece(content_arrived& x) {
       ask_piece();
   } else if (step->next == transfer_next::unpack) {
     erase_entries(step->batch, group_, log_.first(), log_.end());
+    core_->adopt_history(source);
+    if (keeps_history())
+      step->batch.put_replica(group_, history_field, encode_history(core_->history()));
     log_.reset(transfer_.point().index + 1);
     reach_ = {};
     environment_->reaches->forget(partition_);
@@ -774,6 +841,8 @@ void replica_actor::unpacked() {
 void replica_actor::dissolve_all() {
   spdlog::info("partition {}: the replica leaves this node", partition_);
   environment_->reaches->forget(partition_);
+  environment_->histories->forget(partition_);
+  stopped_by_conflict_ = false;
   leave_core({UNAVAILABLE, "Partition " + group_ + " has left this node."});
   transfer_.dissolve();
   unpack();
@@ -804,7 +873,10 @@ Reply replica_actor::give_content(const ContentQuery& query) {
   if (!leading_ || core_->term() != query.term())
     return failed(UNAVAILABLE, "this node does not lead the partition, or in another term");
   served_ms_ = environment_->time->steady_ms();
-  return transfer_.give(query, applied_);
+  auto reply = transfer_.give(query, applied_);
+  if (reply.content().at_end() && keeps_history())
+    *reply.mutable_content()->mutable_history() = to_message(core_->history().committed_part());
+  return reply;
 }
 
 void replica_actor::wait_for_content(caf::response_promise promise) {
@@ -843,8 +915,11 @@ void replica_actor::plan_upkeep() {
 void replica_actor::upkeep() {
   show_gauges();
   flush_backlog();
+  obey_conflicts();
   if (transfer_.is_fetching())
     go_on_fetching();
+  if (core_)
+    publish_history();
   if (!core_)
     return;
   mark_content();

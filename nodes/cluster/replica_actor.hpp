@@ -13,6 +13,7 @@
 #include "nodes/cluster/content_transfer.hpp"
 #include "nodes/cluster/lag_watch.hpp"
 #include "nodes/cluster/log_extent.hpp"
+#include "nodes/cluster/log_histories.hpp"
 #include "nodes/cluster/log_reach.hpp"
 #include "nodes/cluster/member_steps.hpp"
 #include "nodes/cluster/replica_messages.hpp"
@@ -68,6 +69,7 @@ struct replica_environment {
   std::function<uint64_t(uint32_t partition)> content_sum;
   std::shared_ptr<content_marks> marks = std::make_shared<content_marks>();
   std::shared_ptr<log_reaches> reaches = std::make_shared<log_reaches>();
+  std::shared_ptr<log_histories> histories = std::make_shared<log_histories>();
   /// Told whenever something changes. Thread safe.
   std::function<void(const replica_news&)> tell;
   std::shared_ptr<std::atomic<int64_t>> running = std::make_shared<std::atomic<int64_t>>(0);
@@ -153,6 +155,15 @@ private:
   void left_queue(const proposal& x);
   void lost_peer(uint32_t node);
 
+  // -- conflicts ----------------------------------------------------------------------------------
+
+  /// A node that is alone has nobody to compare its log with.
+  bool keeps_history() const { return options_.core.leader_mark != 0; }
+  void add_commit_index(storage::write_batch& batch);
+  void publish_history();
+  /// Stops or resumes the replica as the node's conflicts demand. True while it is stopped.
+  bool obey_conflicts();
+
   // -- writing ------------------------------------------------------------------------------------
 
   void write(storage::write_batch batch, storage::urgency when, pending_write what);
@@ -211,6 +222,12 @@ private:
   bool disk_failed_ = false;
   /// What it has contradicts itself, or what the others have committed.
   bool damaged_ = false;
+
+  /// See log_conflicts.
+  bool stopped_by_conflict_ = false;
+  consensus::server_id refused_leader_ = 0;
+  /// The commit index that was last handed to the writer.
+  uint64_t written_commit_ = 0;
 
   bool leading_ = false;
   uint64_t leading_term_ = 0;

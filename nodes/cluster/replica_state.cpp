@@ -36,7 +36,7 @@ consensus::snapshot_point to_point(const SnapshotPoint& x) {
   return result;
 }
 
-/// Changes keep their bytes: the library wants them. Others are read when they are needed.
+/// Changes and barriers keep their bytes, which consensus needs at once. Commands are read later.
 std::optional<entry> decode_entry(std::string_view bytes, bool with_bytes) {
   if (bytes.size() < entry_head_bytes)
     return std::nullopt;
@@ -44,7 +44,7 @@ std::optional<entry> decode_entry(std::string_view bytes, bool with_bytes) {
   if (type < 1 || type > 3)
     return std::nullopt;
   entry result{storage::read_big_endian(bytes), static_cast<entry_type>(type), nullptr};
-  if (with_bytes || result.type == entry_type::change)
+  if (with_bytes || result.type != entry_type::command)
     result.data = std::make_shared<const std::string>(bytes.substr(entry_head_bytes));
   return result;
 }
@@ -62,7 +62,9 @@ storage::result<void> read_rows(const storage::store& from, const std::string& g
   auto snapshot = from.read_replica(group, snapshot_field);
   auto applied = from.read_replica(group, applied_field);
   auto install = from.read_replica(group, install_field);
-  for (auto* row : {&vote, &snapshot, &applied, &install})
+  auto committed = from.read_replica(group, committed_field);
+  auto history = from.read_replica(group, history_field);
+  for (auto* row : {&vote, &snapshot, &applied, &install, &committed, &history})
     if (!*row)
       return tl::make_unexpected(row->error());
   if (*vote) {
@@ -80,6 +82,19 @@ storage::result<void> read_rows(const storage::store& from, const std::string& g
     if ((*applied)->size() != storage::position_bytes)
       return damaged(group, "its applied index is unreadable");
     out.applied = storage::read_big_endian(**applied);
+  }
+  out.stored.committed = out.applied;
+  if (*committed) {
+    if ((*committed)->size() != storage::position_bytes)
+      return damaged(group, "its commit index is unreadable");
+    out.stored.committed = std::max(out.applied, storage::read_big_endian(**committed));
+  }
+  if (*history) {
+    LogHistory x;
+    auto parsed = x.ParseFromString(**history) ? to_history(x) : std::nullopt;
+    if (!parsed)
+      return damaged(group, "the history of its log is unreadable");
+    out.stored.history = std::move(*parsed);
   }
   if (*install) {
     PendingInstall x;
@@ -145,6 +160,32 @@ std::string encode_entry(const entry& x) {
   out += static_cast<char>(x.type);
   if (x.data)
     out += *x.data;
+  return out;
+}
+
+std::string encode_history(const consensus::log_history& x) {
+  return to_message(x.committed_part()).SerializeAsString();
+}
+
+LogHistory to_message(const consensus::log_history& x) {
+  LogHistory out;
+  out.set_committed(x.committed);
+  out.set_last(x.last);
+  for (auto& leadership : x.leaderships) {
+    auto* added = out.add_leadership();
+    added->set_first(leadership.first);
+    added->set_term(leadership.term);
+    added->set_mark(leadership.mark);
+  }
+  return out;
+}
+
+std::optional<consensus::log_history> to_history(const LogHistory& x) {
+  consensus::log_history out{{}, x.committed(), x.last()};
+  for (auto& leadership : x.leadership())
+    out.leaderships.push_back({leadership.first(), leadership.term(), leadership.mark()});
+  if (!out.is_valid())
+    return std::nullopt;
   return out;
 }
 

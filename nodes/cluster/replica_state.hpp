@@ -2,6 +2,7 @@
 // shape of a log entry.
 #pragma once
 
+#include "nodes/cluster/cluster.pb.h"
 #include "nodes/consensus/core.hpp"
 #include "storage/store.hpp"
 
@@ -18,6 +19,10 @@ inline constexpr std::string_view vote_field = "vote";
 inline constexpr std::string_view snapshot_field = "snapshot";
 inline constexpr std::string_view applied_field = "applied";
 inline constexpr std::string_view install_field = "install";
+/// The last entry of the log that is known to be committed; encoded like the applied index.
+inline constexpr std::string_view committed_field = "committed";
+/// The committed history, written whenever entries leave the log.
+inline constexpr std::string_view history_field = "history";
 /// Says nothing: what is written to have a transaction, or to see whether there is room.
 inline constexpr std::string_view probe_field = "probe";
 
@@ -47,6 +52,11 @@ std::string encode_snapshot(const consensus::snapshot_point& x);
 std::string encode_applied(uint64_t index);
 std::string encode_install(const pending_install& x);
 std::string encode_entry(const consensus::entry& x);
+std::string encode_history(const consensus::log_history& x);
+
+LogHistory to_message(const consensus::log_history& x);
+/// Nothing if it is not valid.
+std::optional<consensus::log_history> to_history(const LogHistory& x);
 
 std::optional<consensus::snapshot_point> decode_snapshot(std::string_view bytes);
 
@@ -64,7 +74,7 @@ struct replica_state {
 };
 
 /// Reads what the store keeps of a group. Fails with `damaged` when it contradicts itself. Only
-/// changes come with their bytes.
+/// changes and barriers come with their bytes.
 storage::result<replica_state> read_replica_state(const storage::store& from,
                                                   const std::string& group);
 

@@ -1,5 +1,8 @@
 #include "nodes/access/league_access.hpp"
+#include "nodes/access/membership_report.hpp"
 #include "nodes/access/open_access.hpp"
+#include "nodes/cluster/log_conflicts.hpp"
+#include "nodes/cluster/troubles.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/audit.hpp"
 #include "nodes/records/stored_flows.hpp"
@@ -59,12 +62,38 @@ void print_text(const pyramid_audit& x) {
     std::cout << "  " << problem << '\n';
 }
 
+/// What a node of the cluster says about open conflicts; empty if none says anything.
+tl::expected<std::string, refusal> conflicts_of_cluster(const common_options& options) {
+  auto access = connect_for_command(options);
+  if (!access)
+    return tl::unexpected{access.error()};
+  for (auto& node : read_statuses(**access))
+    for (auto& x : node.trouble())
+      if (x.kind() == cluster::conflict_trouble)
+        return x.text();
+  return {};
+}
+
+/// Each side of a conflict adds up by itself, although it lacks acknowledged commands.
+int fail_for_conflicts(const std::string& conflicts) {
+  return fail("The audit fails while a conflict is open: " + conflicts + '.');
+}
+
 } // namespace
 
 int print_audit(const common_options& options) {
+  if (options.connect) {
+    const auto conflicts = conflicts_of_cluster(options);
+    if (!conflicts)
+      return fail(conflicts.error().text);
+    if (!conflicts->empty())
+      return fail_for_conflicts(*conflicts);
+  }
   auto store = open_records(options, expected_reads::all_states);
   if (!store)
     return fail(store.error());
+  if (const auto conflicts = cluster::describe_stored_conflicts(**store); !conflicts.empty())
+    return fail_for_conflicts(conflicts);
   auto open = read_open_steps(**store);
   if (!open)
     return fail(open.error().text + '.');

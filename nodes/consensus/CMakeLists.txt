@@ -6,6 +6,7 @@ touchline_room(consensus HEADERS standard OPTIMIZED most
     entry_log.cpp
     filters.cpp
     implementation.cpp
+    log_history.cpp
     membership_encoding.cpp
     membership_history.cpp
     message.cpp

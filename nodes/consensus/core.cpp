@@ -79,6 +79,20 @@ bool is_left_behind(const stored_state& stored) {
 
 } // namespace
 
+log_history history_of(const stored_state& stored) {
+  // Without a term the replica was removed since, by a release that leaves the history behind.
+  auto out = stored.hard.term == 0 ? log_history{} : stored.history.committed_part();
+  const auto has_log = !stored.entries.empty() && !is_left_behind(stored);
+  if (stored.snapshot && (!has_log || stored.first_index > stored.snapshot->index))
+    out.skip_to(stored.snapshot->index, stored.snapshot->term);
+  if (!has_log)
+    return out;
+  for (size_t i = 0; i < stored.entries.size(); ++i)
+    out.append(stored.first_index + i, stored.entries[i].term, mark_of(stored.entries[i]));
+  out.commit(std::max(stored.committed, stored.snapshot ? stored.snapshot->index : 0));
+  return out;
+}
+
 core::core(const core_options& options, entry_reader reader)
   : impl_{std::make_unique<implementation>(options, std::move(reader))} {
   // nop
@@ -99,6 +113,7 @@ effects core::start(stored_state stored, uint64_t now_ms) {
     self.fail(std::move(flaw));
     return out;
   }
+  self.history = history_of(stored);
   if (is_left_behind(stored)) {
     out.truncate_from = stored.first_index;
     stored.entries.clear();
@@ -197,6 +212,7 @@ effects core::snapshot_installed(const snapshot_point& point, uint64_t now_ms) {
   self.members.reset(point.members);
   self.committed_change = std::max(self.committed_change, point.members.index);
   self.commit_index = std::max(self.commit_index, point.index);
+  self.history.skip_to(point.index, point.term);
   if (point.index == offered.index && point.term == offered.term) {
     self.step_installed(point, out);
   } else {
@@ -226,6 +242,11 @@ std::optional<snapshot_point> core::compact(uint64_t index, uint64_t trailing, u
   if (!self.failure.empty())
     return std::nullopt;
   return point;
+}
+
+void core::adopt_history(const log_history& source) {
+  if (source.committed >= impl_->history.committed)
+    impl_->history = source.committed_part();
 }
 
 // -- wishes, of the leader ------------------------------------------------------------------------
@@ -417,6 +438,14 @@ uint64_t core::next_timeout_ms() const {
 
 std::vector<entry> core::entries(uint64_t first, uint64_t last, size_t max_bytes) const {
   return impl_->log.read(first, last, max_bytes);
+}
+
+const log_history& core::history() const {
+  return impl_->history;
+}
+
+server_id core::refused_leader() const {
+  return impl_->refused_leader;
 }
 
 uint64_t core::malformed() const {

@@ -65,6 +65,10 @@ public:
   std::optional<snapshot_point> compact(uint64_t index, uint64_t trailing, uint64_t now_ms,
                                         effects& out);
 
+  /// Continues the history with the committed one of the member whose state is being installed.
+  /// The caller has checked that the two do not differ.
+  void adopt_history(const log_history& source);
+
   // -- wishes, of the leader ----------------------------------------------------------------------
 
   /// Appends commands; the index of the first is `last_index() + 1` before the call.
@@ -124,6 +128,12 @@ public:
   /// The entries from `first` to `last`, from memory or through the reader; stops at `max_bytes`
   /// but gives at least one. Empty when they are gone or the reader failed.
   std::vector<entry> entries(uint64_t first, uint64_t last, size_t max_bytes) const;
+  /// Which leaders wrote the log. Unlike `commit_index`, what it calls committed survives a
+  /// restart.
+  const log_history& history() const;
+  /// The last leader whose message was ignored because it contradicts committed entries; 0 for
+  /// none.
+  server_id refused_leader() const;
   /// Messages that were no messages, or broke the contract.
   uint64_t malformed() const;
   /// Why this replica cannot go on; empty while it can.

@@ -9,8 +9,14 @@ namespace touchline::consensus {
 
 namespace {
 
-/// Data of a barrier, C-Raft's and ours.
-const auto zeros = std::make_shared<const std::string>(8, '\0');
+constexpr size_t mark_bytes = 8;
+
+std::shared_ptr<const std::string> encode_mark(uint64_t mark) {
+  std::string out;
+  for (size_t i = 0; i < mark_bytes; ++i)
+    out += static_cast<char>(mark >> (8 * i) & 0xff);
+  return std::make_shared<const std::string>(std::move(out));
+}
 
 /// A configuration that the library takes over. Nothing but memory can be missing here.
 raft_configuration to_library(const std::vector<server>& servers) {
@@ -55,11 +61,20 @@ struct library_entries {
 
 } // namespace
 
+uint64_t mark_of(const entry& x) {
+  uint64_t out = 0;
+  if (x.type == entry_type::barrier && x.data && x.data->size() == mark_bytes)
+    for (size_t i = 0; i < mark_bytes; ++i)
+      out |= uint64_t{static_cast<unsigned char>((*x.data)[i])} << (8 * i);
+  return out;
+}
+
 // -- life -----------------------------------------------------------------------------------------
 
 implementation::implementation(const core_options& chosen, entry_reader entries_of_disk)
   : options{chosen},
     address{std::to_string(chosen.id)},
+    barrier_data{encode_mark(chosen.leader_mark)},
     log{std::move(entries_of_disk)} {
   options.max_inflight_entries
     = std::clamp<uint32_t>(options.max_inflight_entries, 1, max_entries_per_message);
@@ -325,6 +340,9 @@ void implementation::settle(effects& out) {
   stand_if_waiting(out);
   commit_index = std::max<uint64_t>(commit_index, library.commit_index);
   apply_committed_change(out);
+  // During an installation the history still describes the log that is being replaced.
+  if (!offer)
+    history.commit(commit_index);
   log.evict(library.last_stored, options.max_cached_bytes);
 }
 
@@ -343,7 +361,7 @@ void implementation::begin_term_with_barrier(effects& out) {
 }
 
 void implementation::append_barrier(effects& out) {
-  if (auto result = step_submit({{library.current_term, entry_type::barrier, zeros}}, out);
+  if (auto result = step_submit({{library.current_term, entry_type::barrier, barrier_data}}, out);
       result != 0)
     fail(std::string{"A leader could not append a barrier: "} + raft_strerror(result) + '.');
 }
@@ -380,6 +398,10 @@ bool implementation::renew_term_of_sole_voter(effects& out) {
 // -- parts of receiving ---------------------------------------------------------------------------
 
 void implementation::receive(message& incoming, effects& out) {
+  if (contradicts_history(incoming)) {
+    refused_leader = incoming.from;
+    return;
+  }
   auto judgement = filter(incoming, facts(incoming));
   if (judgement == verdict::malformed)
     ++malformed;
@@ -398,6 +420,21 @@ void implementation::receive(message& incoming, effects& out) {
   note_leader(incoming);
   settle(out);
   out.state_changed = before != outlook{library} || leader_before != leader();
+}
+
+bool implementation::contradicts_history(const message& incoming) const {
+  if (options.leader_mark == 0 || incoming.to != options.id || incoming.term < library.current_term)
+    return false;
+  if (auto* install = std::get_if<install_snapshot>(&incoming.body))
+    return history.is_contradicted_by(install->point.index, install->point.term);
+  auto* append = std::get_if<append_entries>(&incoming.body);
+  if (append == nullptr)
+    return false;
+  auto index = append->prev_index;
+  return history.is_contradicted_by(index, append->prev_term)
+         || std::ranges::any_of(append->entries, [&](auto& x) {
+              return history.is_contradicted_by(++index, x.term, mark_of(x));
+            });
 }
 
 replica_facts implementation::facts(const message& incoming) const {
@@ -507,6 +544,7 @@ void implementation::collect_entries(const raft_update& update, effects& out,
       return fail("A leader wants to replace entries that are committed.");
     out.truncate_from = index;
     log.truncate(index);
+    history.truncate(index);
     members.truncate(index);
     writes.truncated(index);
   }
@@ -515,12 +553,13 @@ void implementation::collect_entries(const raft_update& update, effects& out,
     auto& from = update.entries.batch[i];
     auto type = static_cast<entry_type>(from.type);
     // Only the library's own barrier is in no list of ours.
-    auto data = zeros;
+    auto data = barrier_data;
     if (entries != nullptr)
       data = entries->at(index + i - first_index).data;
     if (type == entry_type::change)
       members.add({index + i, decode_membership(*data).value_or(std::vector<server>{})});
     out.append.push_back({from.term, type, std::move(data)});
+    history.append(index + i, from.term, mark_of(out.append.back()));
   }
   log.append(out.append);
   writes.add(index, log.last(), log.term_of(log.last()));

@@ -33,6 +33,9 @@ struct outlook {
   server_id transferee;
 };
 
+/// The `leadership::mark` in a barrier; 0 for other entries.
+uint64_t mark_of(const entry& x);
+
 class implementation {
 public:
   implementation(const core_options& chosen, entry_reader entries_of_disk);
@@ -72,6 +75,8 @@ public:
   // -- parts of receiving -------------------------------------------------------------------------
 
   void receive(message& incoming, effects& out);
+  /// Whether a leader that is not outdated lacks entries that are committed here.
+  bool contradicts_history(const message& incoming) const;
   replica_facts facts(const message& incoming) const;
   /// F6: a second change can only follow a committed one.
   void commit_change_before(const message& incoming, effects& out);
@@ -121,7 +126,11 @@ public:
   core_options options;
   std::string address;
   raft library{};
+  /// Data of this replica's barriers, C-Raft's and ours.
+  std::shared_ptr<const std::string> barrier_data;
   entry_log log;
+  log_history history;
+  server_id refused_leader = 0;
   membership_history members;
   pending_writes writes;
   /// Of the newest snapshot; index 0 for none.

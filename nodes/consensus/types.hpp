@@ -1,6 +1,8 @@
 // What a replication group is made of, and what a replica asks of its owner.
 #pragma once
 
+#include "nodes/consensus/log_history.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -30,7 +32,7 @@ constexpr uint32_t node_of(server_id id) {
 enum class entry_type : uint8_t {
   /// Bytes of the owner.
   command = 1,
-  /// Eight zero bytes, written by a new leader.
+  /// Written by a new leader: eight bytes with its `core_options::leader_mark`.
   barrier = 2,
   /// A new membership.
   change = 3,
@@ -89,10 +91,17 @@ struct stored_state {
   /// Index of `entries.front()`; at most snapshot index + 1. Entries that end before the snapshot
   /// must not be given.
   uint64_t first_index = 1;
-  /// The entries on disk. `data` is needed for changes; null for others whose bytes `entry_reader`
-  /// finds.
+  /// The entries on disk. `data` is needed for changes and barriers; null for others whose bytes
+  /// `entry_reader` finds.
   std::vector<entry> entries;
+  /// The committed history as of the last compaction or installed snapshot.
+  log_history history = {};
+  /// Those of `entries` up to this index are known to be committed.
+  uint64_t committed = 0;
 };
+
+/// The history of the log that a replica starts with.
+log_history history_of(const stored_state& stored);
 
 /// The first log of a new group: a change with these members at index 1, term 1.
 stored_state newborn_group(std::vector<server> members);
@@ -160,6 +169,9 @@ struct core_options {
   server_id id = 0;
   /// Of the generator that draws election time-outs.
   uint32_t seed = 1;
+  /// Differs each time the node starts. With 0 the replica does not compare leaders with its
+  /// history, as in releases up to 0.2.0.
+  uint64_t leader_mark = 0;
   uint32_t election_timeout_ms = 1'000;
   uint32_t heartbeat_ms = 100;
   uint32_t install_timeout_ms = 30'000;
