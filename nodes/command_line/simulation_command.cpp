@@ -43,8 +43,9 @@ int simulate(const choice& what) {
     if (what.verbose)
       std::cerr << "seed " << seed << ": " << outcome.simulated_ms << " ms, " << outcome.messages
                 << " messages, " << outcome.crashes << " crashes, " << outcome.losses
-                << " lost or old disks and twins, trace " << std::hex << outcome.trace << std::dec
-                << '\n';
+                << " lost or old disks and twins, "
+                << (outcome.had_conflict ? "a conflict" : "no conflict") << ", trace " << std::hex
+                << outcome.trace << std::dec << '\n';
     else if (shows || i + 1 == what.seeds)
       std::cerr << (shows ? "\r" : "") << i + 1 << " of " << what.seeds << " seeds, " << failed
                 << " failed" << std::flush;

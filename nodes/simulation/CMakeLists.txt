@@ -2,6 +2,7 @@
 touchline_room(simulation HEADERS actor OPTIMIZED little
   SOURCES
     cluster_checks.cpp
+    image_rollback.cpp
     league_workload.cpp
     misfortune.cpp
     node_guard.cpp

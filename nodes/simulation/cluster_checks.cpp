@@ -48,25 +48,6 @@ stored_records content_of(simulated_cluster& cluster, uint32_t node) {
   return out;
 }
 
-void check_content(simulated_cluster& cluster) {
-  auto first = content_of(cluster, 1);
-  for (uint32_t node = 2; node <= cluster.nodes(); ++node) {
-    auto other = content_of(cluster, node);
-    if (other == first)
-      continue;
-    auto describe = [&](const stored_records& has, const stored_records& lacks, const char* what) {
-      for (auto& [key, value] : has)
-        if (auto at = lacks.find(key); at == lacks.end() || at->second != value) {
-          cluster.report(storage::describe(key.first, key.second) + what + on_node(node)
-                         + " as on node 1.");
-          return;
-        }
-    };
-    describe(first, other, " is not the same");
-    describe(other, first, " is not the same");
-  }
-}
-
 // -- streams --------------------------------------------------------------------------------------
 
 streams read_streams(simulated_cluster& cluster) {
@@ -197,6 +178,25 @@ void check_table(simulated_cluster& cluster, const league_workload& played) {
 }
 
 } // namespace
+
+void check_content(simulated_cluster& cluster) {
+  auto first = content_of(cluster, 1);
+  for (uint32_t node = 2; node <= cluster.nodes(); ++node) {
+    auto other = content_of(cluster, node);
+    if (other == first)
+      continue;
+    auto describe = [&](const stored_records& has, const stored_records& lacks, const char* what) {
+      for (auto& [key, value] : has)
+        if (auto at = lacks.find(key); at == lacks.end() || at->second != value) {
+          cluster.report(storage::describe(key.first, key.second) + what + on_node(node)
+                         + " as on node 1.");
+          return;
+        }
+    };
+    describe(first, other, " is not the same");
+    describe(other, first, " is not the same");
+  }
+}
 
 void check_cluster(simulated_cluster& cluster, const league_workload& played) {
   check_logs(cluster);

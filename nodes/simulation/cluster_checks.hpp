@@ -12,4 +12,7 @@ namespace touchline::simulated {
 /// and money add up, the table is the one that the results give.
 void check_cluster(simulated_cluster& cluster, const league_workload& played);
 
+/// Only that all nodes have the same state.
+void check_content(simulated_cluster& cluster);
+
 } // namespace touchline::simulated

@@ -15,6 +15,7 @@ node_guard::node_guard(caf::actor_config& config,
     node_{std::move(node)},
     leaders_(environment_->partitions) {
   map_.set_version(1);
+  map_.set_replicas(nodes);
 }
 
 caf::behavior node_guard::make_behavior() {

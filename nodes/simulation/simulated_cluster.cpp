@@ -49,6 +49,7 @@ simulated_cluster::simulated_cluster(const cluster_options& options)
   around_.runtime = options.runtime;
   around_.balanced = options.balanced;
   around_.guarded = options.guarded;
+  around_.compares_histories = options.guarded && options.compares_histories;
   around_.renew = [this](uint32_t node) { begin_anew(node); };
   around_.heard = [this](uint32_t node, const cluster::replica_news& news) { heard(node, news); };
   around_.nodes.resize(1);
@@ -182,13 +183,13 @@ void simulated_cluster::disconnect(uint32_t one, uint32_t other, int64_t us) {
   }
 }
 
-void simulated_cluster::start(uint32_t node) {
+void simulated_cluster::start(uint32_t node, bool accepts_loss) {
   spdlog::info("{} us: node {} starts", now_us(), node);
   // One whose disk takes nothing ends at once, and is started again by whoever looks after it.
-  if (!around_.nodes[node]->start())
-    after(second, [this, node] {
+  if (!around_.nodes[node]->start(accepts_loss))
+    after(second, [this, node, accepts_loss] {
       if (!is_up(node))
-        start(node);
+        start(node, accepts_loss);
     });
 }
 
@@ -222,9 +223,18 @@ void simulated_cluster::heard(uint32_t node, const cluster::replica_news& news) 
     strangers_.emplace(node, news.partition);
   else
     strangers_.erase({node, news.partition});
+  if (!logs_may_diverge_ && is_up(node) && around_.nodes[node]->is_stopped(news.partition))
+    report("Node " + std::to_string(node) + " has stopped partition "
+           + std::to_string(news.partition) + ", although no committed entry was lost.");
   if (news.leader == 0)
     return;
   auto leader = consensus::node_of(news.leader);
+  if (logs_may_diverge_) {
+    // Terms may have gone back.
+    if (leader == node)
+      leaders_[news.partition] = {{news.term, leader}};
+    return;
+  }
   auto [at, added] = leaders_[news.partition].emplace(news.term, leader);
   if (at->second != leader)
     report("Partition " + std::to_string(news.partition) + " has two leaders in term "
@@ -238,6 +248,8 @@ uint32_t simulated_cluster::leader_of(uint32_t partition) const {
 
 /// Compares what is committed while it is there: much of it is cut from the logs later.
 void simulated_cluster::watch() {
+  if (logs_may_diverge_)
+    return;
   for (uint32_t node = 1; node <= nodes(); ++node)
     if (is_up(node) && around_.nodes[node]->disk_is_idle())
       for (uint32_t i = 0; i < partitions(); ++i)

@@ -35,6 +35,8 @@ struct cluster_options {
   bool balanced = true;
   /// Nodes look whether their data directories are those that the others know.
   bool guarded = true;
+  /// Nodes compare the histories of their logs, which releases up to 0.2.0 do not.
+  bool compares_histories = true;
 };
 
 class simulated_cluster {
@@ -61,7 +63,8 @@ public:
   /// The process of a node ends; of the messages that it sent, so many in a thousand are lost. The
   /// others notice, soon or never.
   void crash(uint32_t node, uint32_t loss_permille = 500);
-  void start(uint32_t node);
+  /// `accepts_loss`: as with `--accept-loss`.
+  void start(uint32_t node, bool accepts_loss = false);
   bool is_up(uint32_t node) const { return around_.nodes[node]->is_up(); }
 
   /// The node comes back with an empty disk, as another member than before.
@@ -109,6 +112,9 @@ public:
   /// another one at its place is reported.
   void note_committed(uint32_t node, uint32_t partition, uint64_t first, uint64_t last);
 
+  /// From now on Raft's assumptions do not hold: logs, and leaders of a term, may differ.
+  void expect_diverging_logs() { logs_may_diverge_ = true; }
+
   /// Says what must not be. Bounded: the first ones count.
   void report(std::string what);
   const std::vector<std::string>& problems() const noexcept { return problems_; }
@@ -141,6 +147,7 @@ private:
   caf::scheduler::test_coordinator* scheduler_ = nullptr;
   caf::actor_clock::time_point began_;
   std::vector<std::string> problems_;
+  bool logs_may_diverge_ = false;
   /// By partition: who leads in each term.
   std::vector<std::map<uint64_t, uint32_t>> leaders_;
   /// By partition: hashes of committed entries, by index.

@@ -123,11 +123,12 @@ simulated_node::~simulated_node() = default;
 
 // -- life -----------------------------------------------------------------------------------------
 
-bool simulated_node::start() {
+bool simulated_node::start(bool accepts_loss) {
   disk_->set_journal(around_.journal_bytes);
   disk_->reopen();
   birth();
-  auto start = cluster::begin_life(*disk_, self(), ++around_.last_mark, 0);
+  const auto mark = ++around_.last_mark;
+  auto start = cluster::begin_life(*disk_, self(), mark, accepts_loss ? mark : 0);
   if (!start)
     return false;
   life_ = std::make_shared<life>();
@@ -156,7 +157,7 @@ bool simulated_node::start() {
   make_replicas();
   around_.network->node_up(place_);
   if (around_.guarded)
-    make_guard();
+    make_guard(accepts_loss);
   return true;
 }
 
@@ -255,6 +256,10 @@ void simulated_node::make_replicas() {
   environment->network = std::make_shared<network_of_node>(*this);
   environment->queues = life_->queues;
   environment->options = around_.replica;
+  if (around_.compares_histories) {
+    environment->options.core.leader_mark = life_->start.mark();
+    environment->histories->read(*disk_);
+  }
   environment->partitions = around_.partitions;
   environment->self = server();
   environment->seed = static_cast<uint32_t>(uint64_t{id_} * 1'000 + lives_);
@@ -281,7 +286,7 @@ void simulated_node::place_replicas() {
   }
 }
 
-void simulated_node::make_guard() {
+void simulated_node::make_guard(bool accepts_loss) {
   auto environment = std::make_shared<cluster::node_environment>();
   environment->replicas_of = life_->environment;
   environment->peers = std::make_shared<cluster::peer_table>();
@@ -292,6 +297,8 @@ void simulated_node::make_guard() {
   environment->partitions = around_.partitions;
   environment->self = self();
   environment->life = life_->start;
+  environment->accepts_loss = accepts_loss;
+  environment->replication = static_cast<uint32_t>(around_.nodes.size()) - 1;
   guarded_node hands;
   hands.tell = [this](uint32_t node, const cluster::News& news) {
     auto& to = around_.reached_as(node);

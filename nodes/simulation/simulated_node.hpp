@@ -42,6 +42,8 @@ struct surroundings {
   bool balanced = true;
   /// Nodes look whether their data directories are those that the others know.
   bool guarded = true;
+  /// See cluster_options.
+  bool compares_histories = true;
   /// Names the starts of nodes.
   uint64_t last_mark = 0;
   /// Claims to be the node whose id it has, while it is up. Its place is behind those of the nodes.
@@ -84,13 +86,16 @@ public:
 
   /// Begins a life from what is on the disk; on an empty one all groups are born. False when the
   /// disk takes nothing: it has to be tried again.
-  bool start();
+  bool start(bool accepts_loss = false);
 
   /// While it is down: another disk with the same data directory, of whatever age.
   void put_in(std::unique_ptr<storage::memory_store> disk);
 
   /// Whether its disk may lack what it had acknowledged: until it begins anew with an empty one.
   bool has_old_disk() const noexcept { return has_old_disk_; }
+
+  /// Counts the old disk as the node's own: nobody may be able to tell that it is old.
+  void trust_disk() noexcept { has_old_disk_ = false; }
 
   /// While it is down: an empty disk, on which the node is another member than before.
   void put_in_empty();
@@ -141,6 +146,10 @@ public:
   /// Only of a node that is up.
   actors::runtime& runtime() noexcept { return *life_->runtime; }
   caf::actor replica(uint32_t partition) const { return life_->replicas->at(partition); }
+  /// Whether a conflict stops the replica.
+  bool is_stopped(uint32_t partition) const {
+    return life_->environment->histories->is_stopped(partition);
+  }
 
 private:
   struct network_of_node;
@@ -173,7 +182,7 @@ private:
   void make_links();
   void make_runtime();
   void make_replicas();
-  void make_guard();
+  void make_guard(bool accepts_loss);
   void stand_apart();
   bool listens_to(uint64_t start) const;
   void ask_members(uint32_t peer, uint32_t partition, const caf::actor& asker);

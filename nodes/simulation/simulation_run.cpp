@@ -1,6 +1,7 @@
 #include "nodes/simulation/simulation_run.hpp"
 
 #include "nodes/simulation/cluster_checks.hpp"
+#include "nodes/simulation/image_rollback.hpp"
 #include "nodes/simulation/misfortune.hpp"
 
 #include <array>
@@ -86,9 +87,9 @@ void mend_and_check(simulated_cluster& cluster, league_workload& played) {
   check_cluster(cluster, played);
 }
 
-run_outcome run_seed(uint64_t seed, uint32_t nodes, bool guarded) {
+run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories) {
   auto options = drawn_options(seed, nodes);
-  options.guarded = guarded;
+  options.compares_histories = compares_histories;
   simulated_cluster cluster{options};
   workload_options work;
   work.pause_us = cluster.chance().chance(500) ? 0 : 500 * millisecond;
@@ -99,12 +100,14 @@ run_outcome run_seed(uint64_t seed, uint32_t nodes, bool guarded) {
   cluster.run_until([&] { return played.done(); }, stormy_us);
   hits.end();
   mend_and_check(cluster, played);
+  const auto had_conflict = cluster.problems().empty() && roll_back_to_image(cluster);
   return {cluster.problems(),
           cluster.seen().value(),
           cluster.now_us() / millisecond,
           cluster.network().delivered(),
           hits.crashes(),
-          hits.losses()};
+          hits.losses(),
+          had_conflict};
 }
 
 } // namespace touchline::simulated

@@ -23,14 +23,17 @@ struct run_outcome {
   uint64_t crashes = 0;
   /// Nodes that came back with an old or an empty disk, or had a twin.
   uint64_t losses = 0;
+  /// The image of a running node made the cluster stop for its operator.
+  bool had_conflict = false;
 };
 
 /// How a cluster with this seed is set up: its bounds are drawn, small ones more often, so that
 /// rare paths are taken.
 cluster_options drawn_options(uint64_t seed, uint32_t nodes);
 
-/// Plays the seed on 3 or 5 nodes. `guarded`: see cluster_options.
-run_outcome run_seed(uint64_t seed, uint32_t nodes, bool guarded = true);
+/// Plays the seed on 3 or 5 nodes, and then brings a node back from an image (image_rollback.hpp).
+/// `compares_histories`: see cluster_options.
+run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories = true);
 
 /// Mends everything, waits until the league has been played and nothing is under way, and checks
 /// all that must hold. Problems go to the cluster.
