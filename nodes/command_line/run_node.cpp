@@ -63,16 +63,35 @@ whole_store_opener::result_type connect_to_store(const cluster_node_options& opt
 /// a front never does, and the other nodes may be started only when this one is ready.
 constexpr int64_t front_patience_ms = 5'000;
 
+/// A node writes before it can start: what its journal holds, and that it has started. While the
+/// disk is full it tries again, until a signal comes; the result is null then.
+tl::expected<std::unique_ptr<cluster_node>, refusal> start_when_there_is_room(
+  const cluster_node_setup& setup, const end_signals& signals, service_notice& manager) {
+  constexpr int retry_ms = 1'000;
+  for (auto is_first = true;; is_first = false) {
+    auto node = cluster_node::start(setup);
+    if (node || node.error().code != DISK_FULL)
+      return node;
+    if (is_first)
+      spdlog::error("this node waits until there is room on its disk: {}", node.error().text);
+    manager.look(true, true);
+    if (signals.wait(retry_ms))
+      return nullptr;
+  }
+}
+
 /// Runs a node until a signal or a failure ends it, and returns the exit status; nothing when it is
 /// to be started again with an empty data directory.
 std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_options& options,
                             const end_signals& signals, std::weak_ptr<companion>& served,
                             service_notice& manager) {
-  auto node = cluster_node::start(setup);
+  auto node = start_when_there_is_room(setup, signals, manager);
   if (!node) {
     fail(node.error().text);
     return node.error().code == CONFLICT ? exit_refused : 1;
   }
+  if (!*node)
+    return 0;
   std::shared_ptr<companion> beside = options.beside ? options.beside(**node) : nullptr;
   served = beside;
   std::optional<backup_schedule> backups;
