@@ -23,6 +23,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} takes no part, because its data directory lacks something."
           description: "It gets everything anew when the others lead all partitions without it. If they cannot, see docs/cluster.md: touchline nodes."
+      - alert: CommittedEntriesConflict
+        expr: max by (job) (touchline_troubles{trouble="conflict"}) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "Some nodes lack acknowledged commands, and partitions are stopped."
+          description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/cluster.md."
       - alert: ReplicasDiffer
         expr: touchline_replicas_differ > 0
         for: 1m

@@ -173,6 +173,24 @@ tests:
               summary: "Two processes run as the node two."
               description: "The second one is turned away. Stop it; it runs on a copy of the data directory."
 
+  - name: a conflict pages at once, and once for all nodes
+    interval: 15s
+    input_series:
+      - series: 'touchline_troubles{job="touchline", instance="one", trouble="conflict"}'
+        values: 0 1
+      - series: 'touchline_troubles{job="touchline", instance="two", trouble="conflict"}'
+        values: 0 1
+    alert_rule_test:
+      - eval_time: 0s
+        alertname: CommittedEntriesConflict
+      - eval_time: 15s
+        alertname: CommittedEntriesConflict
+        exp_alerts:
+          - exp_labels: {job: touchline, severity: page}
+            exp_annotations:
+              summary: "Some nodes lack acknowledged commands, and partitions are stopped."
+              description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/cluster.md."
+
   - name: messages set aside page somebody, and old ones do not
     interval: 15s
     input_series:
