@@ -32,10 +32,12 @@ touchline_room(messages HEADERS protobuf OPTIMIZED most
     mail_address.cpp
     people.cpp
     permissions.cpp
+    publication.cpp
     redact.cpp
     revision.cpp
     text.cpp
     trace_context.cpp
+    visibility.cpp
   ALONE
     message_table.cpp
   LINKS touchline_catalogue CAF::core PkgConfig::xxhash)

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <vector>
@@ -33,7 +32,7 @@ class view {
 public:
   view(const Grant& who, std::string_view pyramid, const Disclosure& shown)
     : who_{who},
-      is_own_pyramid_{pyramid_of_account(who.account()) == pyramid},
+      pyramid_{pyramid},
       shown_{shown} {}
 
   /// `is_own`: what the message is a part of is about the account's own.
@@ -70,22 +69,8 @@ private:
            != shown_.opened().end();
   }
 
-  /// Nothing when the message names neither a team nor a sponsor.
   std::optional<bool> about_own(const Message& message) const {
-    bool is_named = false;
-    for (const auto* name : {"team", "from_team", "to_team", "with", "sponsor"}) {
-      const auto* field = message.GetDescriptor()->FindFieldByName(name);
-      if (!field || field->is_repeated() || field->type() != FieldDescriptor::TYPE_STRING)
-        continue;
-      auto key = message.GetReflection()->GetString(message, field);
-      if (key.empty())
-        continue;
-      is_named = true;
-      if (is_own_pyramid_
-          && is_among(std::string_view{name} == "sponsor" ? who_.sponsors() : who_.teams(), key))
-        return true;
-    }
-    return is_named ? std::optional{false} : std::nullopt;
+    return is_about_own(who_, pyramid_, message);
   }
 
   bool conceal_each(Message& message, const FieldDescriptor& field, bool is_own,
@@ -107,7 +92,7 @@ private:
   }
 
   const Grant& who_;
-  bool is_own_pyramid_;
+  std::string_view pyramid_;
   const Disclosure& shown_;
 };
 
@@ -125,10 +110,35 @@ bool any_confidential(const Descriptor& type, std::set<const Descriptor*>& seen)
 
 } // namespace
 
-bool may_read(const Grant& who, std::string_view pyramid, const Disclosure& shown, bool is_public) {
+bool is_insider(const Grant& who, std::string_view pyramid) {
   auto own = pyramid_of_account(who.account());
-  auto is_insider = !who.account().empty() && (own.empty() || own == pyramid);
-  if (is_insider || pyramid.empty())
+  return !who.account().empty() && who.token() != link_token && (own.empty() || own == pyramid);
+}
+
+bool acts_for(const Grant& who, std::string_view pyramid, const std::string& team) {
+  return pyramid_of_account(who.account()) == pyramid && is_among(who.teams(), team);
+}
+
+std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
+                                 const Message& message) {
+  bool is_named = false;
+  for (const auto* name : {"team", "from_team", "to_team", "with", "sponsor"}) {
+    const auto* field = message.GetDescriptor()->FindFieldByName(name);
+    if (!field || field->is_repeated() || field->type() != FieldDescriptor::TYPE_STRING)
+      continue;
+    auto key = message.GetReflection()->GetString(message, field);
+    if (key.empty())
+      continue;
+    is_named = true;
+    if (pyramid_of_account(who.account()) == pyramid
+        && is_among(std::string_view{name} == "sponsor" ? who.sponsors() : who.teams(), key))
+      return true;
+  }
+  return is_named ? std::optional{false} : std::nullopt;
+}
+
+bool may_read(const Grant& who, std::string_view pyramid, const Disclosure& shown, bool is_public) {
+  if (pyramid.empty() || is_insider(who, pyramid) || pyramid_of_account(who.account()) == pyramid)
     return true;
   return shown.audience() == ALL_ACCOUNTS ? is_public || !who.account().empty()
                                           : is_public && shown.audience() == BY_FRONT;
@@ -183,23 +193,7 @@ bool conceal(const Grant& who, std::string_view pyramid, const Disclosure& shown
              const std::string& team) {
   if (sees_all(who, pyramid))
     return false;
-  auto is_own = pyramid_of_account(who.account()) == pyramid && is_among(who.teams(), team);
-  return view{who, pyramid, shown}.conceal(message, is_own);
-}
-
-void conceal_answer(const Grant& who, const message_info& info, const message_subject& about,
-                    const Disclosure& shown, std::string& reply) {
-  if (!info.reply_descriptor || sees_all(who, about.pyramid)
-      || !may_be_confidential(*info.reply_descriptor))
-    return;
-  std::unique_ptr<Message> body{google::protobuf::MessageFactory::generated_factory()
-                                  ->GetPrototype(info.reply_descriptor)
-                                  ->New()};
-  // Nobody knows what is in something else.
-  if (!body->ParseFromString(reply))
-    reply.clear();
-  else if (conceal(who, about.pyramid, shown, *body, about.team))
-    reply = body->SerializeAsString();
+  return view{who, pyramid, shown}.conceal(message, acts_for(who, pyramid, team));
 }
 
 } // namespace touchline

@@ -6,6 +6,7 @@
 #include "messages/catalogue.hpp"
 #include "messages/values.hpp"
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -15,6 +16,21 @@ class Message;
 } // namespace google::protobuf
 
 namespace touchline {
+
+/// The `token` of the grant that a link's key gives. Links are passed around, so such a grant opens
+/// its pyramid but sees no more of it than a visitor would.
+inline constexpr const char* link_token = "link";
+
+/// Whether an account belongs to a pyramid, or to none and therefore to all. A link does not.
+bool is_insider(const Grant& who, std::string_view pyramid);
+
+/// Whether a team of a pyramid is one of the account's own.
+bool acts_for(const Grant& who, std::string_view pyramid, const std::string& team);
+
+/// Whether a message names one of the account's own teams or sponsors. Nothing when it names no
+/// team or sponsor.
+std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
+                                 const google::protobuf::Message& message);
 
 /// Whether an account may read anything at all of a pyramid. `is_public` is whether everybody may
 /// read where it asks, with or without an account.
@@ -46,9 +62,5 @@ bool may_be_confidential(const google::protobuf::Descriptor& type);
 /// was emptied.
 bool conceal(const Grant& who, std::string_view pyramid, const Disclosure& shown,
              google::protobuf::Message& message, const std::string& team = {});
-
-/// The same with the answer to a message, as bytes.
-void conceal_answer(const Grant& who, const message_info& info, const message_subject& about,
-                    const Disclosure& shown, std::string& reply);
 
 } // namespace touchline

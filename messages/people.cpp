@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <memory>
 #include <set>
 #include <vector>
 
@@ -67,23 +66,22 @@ public:
     : who_{who},
       is_own_pyramid_{pyramid_of_account(who.account()) == pyramid},
       rules_{rules} {
-    auto own = pyramid_of_account(who.account());
-    auto is_insider = !who.account().empty() && (own.empty() || own == pyramid);
-    shown_ = is_insider ? FULL_NAMES : rules.shown();
+    shown_ = is_insider(who, pyramid) ? FULL_NAMES : rules.shown();
     for (auto& x : rules.hidden())
       hidden_.emplace(folded_name(x.name()), &x);
   }
 
   bool hides_nobody() const { return shown_ == FULL_NAMES && hidden_.empty(); }
 
-  /// `team` is the one that was named nearest to the message.
-  bool conceal(Message& message, std::string team) const {
+  /// `team` is the one that was named nearest to the message. In a transfer, `seller` is the club
+  /// that the player comes from.
+  bool conceal(Message& message, std::string team, const std::string& seller = {}) const {
     for (const auto* name : {"to_team", "team"})
       if (auto own = text_in(message, name); !own.empty())
         team = std::move(own);
     bool changed = false;
     if (const auto* type = naming(*message.GetDescriptor()))
-      changed = conceal_name(message, *type, team);
+      changed = conceal_name(message, *type, team, seller);
     const auto& access = *message.GetReflection();
     std::vector<const FieldDescriptor*> fields;
     access.ListFields(message, &fields);
@@ -95,7 +93,7 @@ public:
         continue;
       }
       auto& part = *access.MutableMessage(&message, field);
-      changed |= conceal(part, team);
+      changed |= conceal(part, team, text_in(message, "from_team"));
       if (is_gone(part))
         access.ClearField(&message, field);
     }
@@ -121,7 +119,8 @@ private:
                     != rules_.hidden().end());
   }
 
-  bool conceal_name(Message& message, const naming_type& type, const std::string& team) const {
+  bool conceal_name(Message& message, const naming_type& type, const std::string& team,
+                    const std::string& seller) const {
     auto name = text_in(message, type.name);
     if (name.empty()
         || (is_own_pyramid_ && std::ranges::find(who_.teams(), team) != who_.teams().end()))
@@ -129,7 +128,8 @@ private:
     // The team of an own goal is not that of whoever scored it.
     const auto of = is_own_goal(message) ? std::string{} : team;
     const auto player = type.is_person ? text_in(message, "player") : std::string{};
-    if (shown_ == NO_NAMES || is_hidden(name, player, of)) {
+    if (shown_ == NO_NAMES || is_hidden(name, player, of)
+        || (!seller.empty() && is_hidden(name, {}, seller))) {
       if (type.is_person)
         message.Clear();
       else
@@ -268,20 +268,39 @@ bool conceal_people(const Grant& who, std::string_view pyramid, const PeopleRule
   return (!look.hides_nobody() && look.conceal(message, team)) || had_wish;
 }
 
-void conceal_people_in_answer(const Grant& who, const message_info& info, std::string_view pyramid,
-                              const std::string& team, const PeopleRules& rules,
-                              std::string& reply) {
-  if (!info.reply_descriptor || !may_name_people(*info.reply_descriptor) || sees_all(who, pyramid)
-      || (rules.shown() == FULL_NAMES && rules.hidden().empty()))
+void follow_transfers(PeopleRules& rules, const player_careers* careers) {
+  if (!careers) {
+    for (auto& person : *rules.mutable_hidden())
+      person.clear_team();
     return;
-  const std::unique_ptr<Message> body{google::protobuf::MessageFactory::generated_factory()
-                                        ->GetPrototype(info.reply_descriptor)
-                                        ->New()};
-  // Nobody knows who is in something else.
-  if (!body->ParseFromString(reply))
-    reply.clear();
-  else if (conceal_people(who, pyramid, rules, *body, team))
-    reply = body->SerializeAsString();
+  }
+  const auto entered = rules.hidden();
+  auto extend = [&rules](const HiddenPerson& person, const std::string& key, career path) {
+    path.names.insert(person.name());
+    if (person.team().empty())
+      path.teams = {std::string{}};
+    for (const auto& team : path.teams)
+      for (const auto& name : path.names) {
+        auto& added = *rules.add_hidden();
+        added.set_name(name);
+        added.set_team(team);
+        added.set_player(key);
+      }
+  };
+  // Entries without a key are found by name and club.
+  std::multimap<std::string, const HiddenPerson*> by_name;
+  for (const auto& person : entered)
+    if (person.player().empty())
+      by_name.emplace(folded_name(person.name()), &person);
+    else if (auto at = careers->find(person.player()); at != careers->end())
+      extend(person, at->first, at->second);
+  if (by_name.empty())
+    return;
+  for (const auto& [key, path] : *careers)
+    for (const auto& name : path.names)
+      for (auto [at, end] = by_name.equal_range(folded_name(name)); at != end; ++at)
+        if (at->second->team().empty() || path.teams.contains(at->second->team()))
+          extend(*at->second, key, path);
 }
 
 } // namespace touchline

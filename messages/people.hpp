@@ -6,6 +6,8 @@
 #include "messages/catalogue.hpp"
 #include "messages/site.hpp"
 
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -31,9 +33,18 @@ bool may_name_people(const google::protobuf::Descriptor& type);
 bool conceal_people(const Grant& who, std::string_view pyramid, const PeopleRules& rules,
                     google::protobuf::Message& message, const std::string& team = {});
 
-/// The same with the answer to a message, as bytes.
-void conceal_people_in_answer(const Grant& who, const message_info& info, std::string_view pyramid,
-                              const std::string& team, const PeopleRules& rules,
-                              std::string& reply);
+/// The clubs that a player has been transferred between, and the names that they had at the time.
+struct career {
+  std::set<std::string> teams;
+  std::set<std::string> names;
+};
+
+/// By the player's key.
+using player_careers = std::map<std::string, career>;
+
+/// Extends each hidden person to all clubs of their career. Goals have a name and a club but no
+/// key, so the key alone does not find them. If the careers are unknown (null), the names are
+/// hidden at every club.
+void follow_transfers(PeopleRules& rules, const player_careers* careers);
 
 } // namespace touchline

@@ -17,6 +17,7 @@ using state = FixtureManagerState;
 constexpr int max_open_requests = 100;
 
 /// What the league does when it agrees: whatever is wrong with that is wrong with the request.
+/// The club's reason is private, so it does not become the reason of the match.
 FixtureUpdate update_of(const state& now, const FixtureRequest& x) {
   FixtureUpdate result;
   result.set_league(now.league());
@@ -26,7 +27,6 @@ FixtureUpdate update_of(const state& now, const FixtureRequest& x) {
   result.set_time(x.time());
   result.set_ground(x.ground());
   result.set_postponed(x.postponed());
-  result.set_reason(x.reason());
   return result;
 }
 
@@ -58,6 +58,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRequestCre
   if (std::ranges::count(now.requests(), OPEN, &FixtureRequest::state) >= max_open_requests)
     return refuse(CONFLICT, "The league has " + std::to_string(max_open_requests)
                               + " requests to answer, the most; ask again later.");
+  if (auto wrong = check_decision(message.reason(), {}))
+    return refuse(INVALID_ARGUMENT, *wrong);
   FixtureRequest made;
   made.set_request(now.last_request() + 1);
   made.set_team(team);

@@ -1,6 +1,7 @@
 #include "nodes/cluster/program_view.hpp"
 
 #include "actors/contexts.hpp"
+#include "messages/publication.hpp"
 #include "messages/record.pb.h"
 #include "messages/text.hpp"
 
@@ -28,7 +29,7 @@ void conceal_record(const Grant& who, const std::string& pyramid, TailRecord& x)
     auto fact = entity->event_message(bytes);
     if (!fact)
       bytes.clear();
-    else if (conceal(who, pyramid, {}, *fact, team))
+    else if (filter_message(who, pyramid, {}, *fact, team))
       bytes = fact->SerializeAsString();
   }
   record.mutable_cause()->clear_by();
@@ -97,7 +98,7 @@ bool program_view::take(answer& x, const Grant* who) {
   const auto& asked = at->second;
   x.request = asked.request;
   if (who && x.ok())
-    conceal_answer(*who, *asked.info, asked.about, {}, x.body);
+    filter_answer(*who, *asked.info, asked.about, {}, x.body);
   open_.erase(at);
   return true;
 }

@@ -5,6 +5,7 @@
 #include "messages/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/people.hpp"
+#include "messages/publication.hpp"
 #include "messages/record.pb.h"
 #include "messages/text.hpp"
 #include "nodes/access/league_access.hpp"
@@ -13,6 +14,7 @@
 #include "nodes/cluster/operator_questions.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/configuration/whole_file.hpp"
+#include "nodes/records/privacy_facts.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/seasons/table_format.hpp"
 #include "storage/private_files.hpp"
@@ -172,42 +174,66 @@ class public_view {
 public:
   explicit public_view(const storage::store& from) : from_{from} {}
 
-  /// Nothing for what everybody may not read.
-  std::optional<league_event> event_of(const cluster::TailRecord& x) {
+  /// Nothing for what everybody may not read. Fails when the rules cannot be read.
+  tl::expected<std::optional<league_event>, std::string> event_of(const cluster::TailRecord& x) {
     const auto pyramid = pyramid_of_address(x.address());
-    const auto& rules = rules_of(pyramid);
-    if (!may_read({}, pyramid, rules.disclosure, true))
+    const auto* rules = rules_at(x.address());
+    if (!rules)
+      return tl::unexpected{"The records that say what is public about " + x.address()
+                            + " cannot be read."};
+    if (!may_read_entity({}, pyramid, *rules, true))
       return std::nullopt;
     const auto team = team_of_address(x.address());
-    return nodes::event_of(x, std::numeric_limits<size_t>::max(),
-                           [&](google::protobuf::Message& fact) {
-                             conceal({}, pyramid, rules.disclosure, fact, team);
-                             conceal_people({}, pyramid, rules.people, fact, team);
-                           });
+    return nodes::event_of(
+      x, std::numeric_limits<size_t>::max(),
+      [&](google::protobuf::Message& fact) { filter_message({}, pyramid, *rules, fact, team); });
   }
 
 private:
-  struct shown {
-    Disclosure disclosure;
-    PeopleRules people;
-  };
+  /// The default for an entity without records.
+  template <class State>
+  std::optional<State> state_at(const std::string& address) const {
+    if (const auto last = from_.last_position(address); last && *last == 0)
+      return State{};
+    auto state = read_state_of<State>(from_, address);
+    return state ? std::optional{std::move(*state)} : std::nullopt;
+  }
 
-  /// A league that has said nothing has the usual ones.
-  const shown& rules_of(const std::string& pyramid) {
-    auto [at, is_new] = known_.try_emplace(pyramid);
-    if (!is_new)
-      return at->second;
-    if (auto manager = read_state_of<actors::TeamManagerState>(from_, "team-manager/" + pyramid))
-      at->second.disclosure = manager->rules().disclosure();
-    if (auto site = read_state_of<actors::SiteState>(from_, "site/" + pyramid)) {
-      at->second.people.set_shown(site->look().people());
-      *at->second.people.mutable_hidden() = site->hidden();
-    }
-    return at->second;
+  publication* rules_of(const std::string& pyramid) {
+    if (auto at = pyramids_.find(pyramid); at != pyramids_.end())
+      return &at->second;
+    const auto manager = state_at<actors::TeamManagerState>("team-manager/" + pyramid);
+    const auto site = state_at<actors::SiteState>("site/" + pyramid);
+    const auto careers = facts_->careers_of(pyramid);
+    if (!manager || !site || !careers)
+      return nullptr;
+    auto& rules = pyramids_[pyramid];
+    rules.disclosure = manager->rules().disclosure();
+    rules.people.set_shown(site->look().people());
+    *rules.people.mutable_hidden() = site->hidden();
+    *rules.people.mutable_struck() = site->struck();
+    follow_transfers(rules.people, careers->get());
+    return &rules;
+  }
+
+  /// Valid until the next call.
+  const publication* rules_at(const std::string& address) {
+    auto [at, is_new] = entities_.try_emplace(address);
+    if (is_new)
+      at->second = facts_->standing_of(address);
+    auto* rules = rules_of(pyramid_of_address(address));
+    if (!rules || !at->second)
+      return nullptr;
+    rules->is_removed = at->second->is_removed;
+    rules->copied = at->second->copied;
+    *rules = for_events(std::move(*rules), address);
+    return rules;
   }
 
   const storage::store& from_;
-  std::map<std::string, shown> known_;
+  std::unique_ptr<privacy_facts> facts_ = std::make_unique<privacy_facts>(from_);
+  std::map<std::string, publication> pyramids_;
+  std::map<std::string, std::optional<entity_standing>> entities_;
 };
 
 /// Those with the earliest record first.
@@ -238,8 +264,11 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
     auto record = next.take();
     if (!record)
       return tl::unexpected{record.error()};
-    auto event = everybody ? everybody->event_of(*record)
-                           : event_of(*record, std::numeric_limits<size_t>::max());
+    const auto shown = everybody ? everybody->event_of(*record)
+                                 : event_of(*record, std::numeric_limits<size_t>::max());
+    if (!shown)
+      return tl::unexpected{shown.error()};
+    const auto& event = *shown;
     if (event && filter.wants(*event)) {
       ++count;
       if (auto written = out.write(csv ? csv_line(*event) : event->data + '\n'); !written)

@@ -60,6 +60,7 @@ touchline_room(front HEADERS actor OPTIMIZED little
     percent_encoding.cpp
     positions.cpp
     problem.cpp
+    publications.cpp
     rate_limiter.cpp
     renderings.cpp
     request_trace.cpp

@@ -447,8 +447,10 @@ json answer_schemas() {
     {"Links", object_of({{"links", list_of({{"$ref", "#/components/schemas/Link"}})}})},
     {"MadeLink", made_link_schema()},
     {"NewLink", object_of({{"name", text("What it is for, to know it by.")},
-                           {"league", text("Which league it reads; otherwise the account's own.")}},
-                          {"league"})},
+                           {"league", text("Which league it reads; otherwise the account's own.")},
+                           {"reads", text("calendars (the default), or league for everything that "
+                                          "visitors of a public league see.")}},
+                          {"league", "reads"})},
     {"ClusterNodes", nodes_schema()},
     {"ClusterPartitions", partitions_schema()},
     {"ClusterActors", actors_schema()},

@@ -1,7 +1,7 @@
 #include "nodes/front/event_hub.hpp"
 
 #include "actors/runtime/clock.hpp"
-#include "messages/people.hpp"
+#include "messages/publication.hpp"
 
 #include <algorithm>
 #include <map>
@@ -38,14 +38,6 @@ bool joins(const event_cursor& seen, const event_cursor& from, const event_curso
 
 int64_t now_ms() {
   return actors::system_clock().steady_ms();
-}
-
-/// Leaves what an account sees of a fact; whether that is less.
-bool conceal_fact(const Grant& who, const std::string& pyramid, const shown_league& shown,
-                  google::protobuf::Message& fact, const std::string& address) {
-  const auto team = team_of_address(address);
-  const bool is_less = conceal(who, pyramid, shown.disclosure, fact, team);
-  return conceal_people(who, pyramid, shown.people, fact, team) || is_less;
 }
 
 } // namespace
@@ -290,18 +282,19 @@ void event_hub::check_rights() {
   });
 }
 
-event_hub::found_event event_hub::event_in(const cluster::TailRecord& x) const {
+event_hub::found_event event_hub::event_in(const cluster::TailRecord& x,
+                                           std::shared_ptr<const publication> rules) {
   found_event out{x.partition(),
                   x.index(),
                   0,
                   {x.index(), 0},
                   std::nullopt,
                   nullptr,
-                  pyramid_of_address(x.address())};
-  const auto shown = shown_(out.pyramid);
+                  pyramid_of_address(x.address()),
+                  std::move(rules)};
   bool is_less = false;
   out.event = nodes::event_of(x, nodes::max_fact_bytes, [&](google::protobuf::Message& fact) {
-    is_less |= conceal_fact({}, out.pyramid, shown, fact, x.address());
+    is_less |= filter_message({}, out.pyramid, *out.rules, fact, team_of_address(x.address()));
   });
   if (is_less)
     out.whole = std::make_shared<const cluster::TailRecord>(x);
@@ -309,16 +302,14 @@ event_hub::found_event event_hub::event_in(const cluster::TailRecord& x) const {
 }
 
 /// Nothing of a federation that shows the reader nothing.
-std::optional<nodes::league_event> event_hub::shown_to(const listener& to,
-                                                       const found_event& x) const {
+std::optional<nodes::league_event> event_hub::shown_to(const listener& to, const found_event& x) {
   const auto holder = to.may->holder();
-  const auto shown = shown_(x.pyramid);
-  if (!x.event || !may_read(*holder, x.pyramid, shown.disclosure, to.may->is_public()))
+  if (!x.event || !may_read_entity(*holder, x.pyramid, *x.rules, to.may->is_public()))
     return std::nullopt;
   if (!x.whole || holder->account().empty())
     return x.event;
   return nodes::event_of(*x.whole, nodes::max_fact_bytes, [&](google::protobuf::Message& fact) {
-    conceal_fact(*holder, x.pyramid, shown, fact, x.whole->address());
+    filter_message(*holder, x.pyramid, *x.rules, fact, team_of_address(x.whole->address()));
   });
 }
 
@@ -340,8 +331,12 @@ std::optional<event_hub::look> event_hub::look_from(const event_cursor& from) {
   for (auto& x : batch->cursor())
     if (x.partition() < max_cursor_partitions)
       out.to.set(x.partition(), {x.index(), 0});
+  std::map<std::string, std::shared_ptr<const publication>> rules;
   for (auto& x : batch->record()) {
-    auto found = event_in(x);
+    auto& of_entity = rules[x.address()];
+    if (!of_entity)
+      of_entity = std::make_shared<const publication>(for_events(shown_(x.address()), x.address()));
+    auto found = event_in(x, of_entity);
     if (!out.events.empty() && out.events.back().partition == found.partition
         && out.events.back().index == found.index) {
       // The one before was not the last one of its entry.

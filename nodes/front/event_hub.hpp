@@ -56,8 +56,8 @@ struct event_reader {
   bool takes_names = true;
 };
 
-/// What a pyramid shows, as far as it is known. The first word on it is waited for.
-using shown_callback = std::function<shown_league(const std::string& pyramid)>;
+/// What is published about the entity at an address. May block.
+using shown_callback = std::function<publication(const std::string& address)>;
 
 /// The streams of a front. Thread safe.
 class event_hub {
@@ -116,6 +116,7 @@ private:
     /// The record, when some see more of it.
     std::shared_ptr<const cluster::TailRecord> whole;
     std::string pyramid;
+    std::shared_ptr<const publication> rules;
   };
 
   struct look {
@@ -132,8 +133,9 @@ private:
   void look_for_all();
   void catch_up();
   bool deliver(listener& to, const look& what);
-  found_event event_in(const cluster::TailRecord& x) const;
-  std::optional<nodes::league_event> shown_to(const listener& to, const found_event& x) const;
+  static found_event event_in(const cluster::TailRecord& x,
+                              std::shared_ptr<const publication> rules);
+  static std::optional<nodes::league_event> shown_to(const listener& to, const found_event& x);
   void check_rights();
   void send(listener& to, std::string text);
   void keep_alive(listener& x);

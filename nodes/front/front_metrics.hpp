@@ -42,7 +42,7 @@ public:
   /// open, 2 half-open), of the server and of the streams as they are now. Beside a node: its
   /// registry, and what the front counts.
   std::string text(const guarded_client& client, const server_statistics& server,
-                   const event_statistics& events);
+                   const event_statistics& events, uint64_t failed_lookups);
 
 private:
   void set_gauges(const guarded_client& client, const server_statistics& server,

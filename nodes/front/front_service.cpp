@@ -6,7 +6,6 @@
 #include "messages/disclosure.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/mail.hpp"
-#include "messages/people.hpp"
 #include "messages/permissions.hpp"
 #include "messages/record.pb.h"
 #include "messages/site.hpp"
@@ -114,6 +113,10 @@ http_response refusal_as_events(const http_response& refused) {
   out.set("Content-Type", "text/event-stream");
   out.set("Cache-Control", "no-store");
   return out;
+}
+
+problem removed_league() {
+  return wrong(NOT_FOUND, "This league or season does not exist.");
 }
 
 // -- conditions -----------------------------------------------------------------------------------
@@ -289,10 +292,12 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
     cluster_{league},
     leagues_{league},
     shown_{guarded_, time_},
-    heads_{guarded_, shown_},
+    published_{league, shown_, time_},
+    heads_{guarded_, published_},
     first_{league_, key_},
     events_{std::make_unique<event_hub>(
-      league, config.events, [this](const std::string& pyramid) { return shown_.known(pyramid); })},
+      league, config.events,
+      [this](const std::string& address) { return published_.wait_for(address); })},
     flow_reader_{std::make_unique<worker>()},
     password_worker_{std::make_unique<worker>()},
     importer_{std::make_unique<worker>()},
@@ -302,6 +307,7 @@ front_service::~front_service() {
   // These ask for rights and rules, and wait.
   events_.reset();
   flow_reader_->close();
+  published_.close();
   // Its end answers what is under way, for which everything else must be there.
   // What answers to reads still lead to commands.
   reads_.reset();
@@ -454,9 +460,9 @@ void front_service::serve_readiness(const shared_exchange& x) {
 }
 
 void front_service::serve_metrics(const shared_exchange& x) {
-  x->respond(
-    text(metrics_.text(guarded_, server_ ? server_() : server_statistics{}, events_->statistics()),
-         "text/plain; version=0.0.4; charset=utf-8"));
+  x->respond(text(metrics_.text(guarded_, server_ ? server_() : server_statistics{},
+                                events_->statistics(), published_.failed_lookups()),
+                  "text/plain; version=0.0.4; charset=utf-8"));
 }
 
 void front_service::serve_document(const shared_exchange& x) {
@@ -532,7 +538,7 @@ void front_service::serve_crest(const shared_exchange& x) {
     get->set_league(x->path.field("league"));
     if (x->path.malformed || check_key("The league's key", get->league()))
       return x->refuse(wrong(INVALID_ARGUMENT, "This is no league."));
-    when_shown(x, std::string{pyramid_of(get->league())}, [this, x, get] {
+    when_shown(x, nodes::league_address(get->league()), [this, x, get] {
       guarded_.ask(
         "front/crest.get", *catalogue_data::find(number_of<CrestGet>), get,
         [x](const answer& reply, int64_t) {
@@ -567,14 +573,24 @@ bool front_service::is_welcome(exchange& x, const std::optional<std::string>& to
   return false;
 }
 
+/// Whether the request's key stands in for a token. A damaged key does wherever one is accepted, so
+/// that the refusal says what is wrong with it.
+bool front_service::link_applies(const exchange& x) const {
+  if (x.link.empty() || !x.is_reading
+      || (x.where.found && x.where.found->info->receivers.front().context == "identity"))
+    return false;
+  return x.operation.ends_with(".ics") || has_scope(key_, x.link, link_scope::league)
+         || !has_scope(key_, x.link, link_scope::calendars);
+}
+
 /// Goes on with `then` when the holder of the token is known, or none is needed.
 void front_service::authorize(const shared_exchange& x, std::function<void()> then) {
   auto token = gatekeeper::token_of(x->request);
-  x->is_for_everybody = !token && x->link.empty() && x->is_reading && config_.public_reads;
+  const bool uses_link = link_applies(*x);
+  x->is_for_everybody = !token && !uses_link && x->is_reading && config_.public_reads;
   if (!is_welcome(*x, token))
     return;
-  const bool is_open = x->where.found && x->where.found->info->allowed.empty();
-  if (is_open)
+  if (x->where.found && is_sign_in(*x->where.found->info))
     return then();
   if (x->is_for_everybody) {
     x->holder = Grant{};
@@ -587,12 +603,15 @@ void front_service::authorize(const shared_exchange& x, std::function<void()> th
     x->holder = std::move(*grant);
     then();
   };
-  const bool is_about_accounts
-    = x->where.found && x->where.found->info->receivers.front().context == "identity";
   if (token)
     return gate_.authenticate(*token, std::move(go_on));
-  if (!x->link.empty() && x->is_reading && !is_about_accounts)
-    return check_link(guarded_, key_, x->link, std::move(go_on));
+  if (uses_link)
+    return check_link(guarded_, published_, key_, x->link, std::move(go_on));
+  if (!x->link.empty())
+    return x->refuse(wrong(UNAUTHENTICATED,
+                           "This key does not read this address. A key reads calendars; for "
+                           R"(tables, files and events, create one with "reads": "league".)",
+                           "key"));
   x->refuse(wrong(UNAUTHENTICATED, "This needs a token; POST a password to "
                                    "/v1/accounts/{account}/tokens to get one."));
 }
@@ -651,10 +670,14 @@ void front_service::serve_minutes(const shared_exchange& x) {
   x->is_reading = true;
   authorize(x, [this, x, league, season] {
     run_on(*flow_reader_, x, [this, x, league, season] {
-      if (!is_shown(*x->holder, "fixture-manager/" + league + '/' + season))
+      const auto address = "fixture-manager/" + league + '/' + season;
+      const auto rules = shown_.known(std::string{pyramid_of(league)});
+      if (!may_read(*x->holder, pyramid_of(league), rules.disclosure, config_.public_reads))
         return response_of(wrong(FORBIDDEN, "The account may not read about this league."));
-      wait_for_records(league_, "fixture-manager/" + league + '/' + season);
-      return list_minutes(x->request, league, season, *x->holder, league_.store());
+      if (!is_shown(*x->holder, address))
+        return response_of(removed_league());
+      wait_for_records(league_, address);
+      return list_minutes(x->request, league, season, *x->holder, rules, league_.store());
     });
   });
 }
@@ -670,7 +693,8 @@ bool front_service::is_shown(const Grant& who, const std::string& address) {
   if (!cluster::is_open_kind(kind_of(address)))
     return sees_all(who, {});
   auto pyramid = pyramid_of_address(address);
-  return may_read(who, pyramid, shown_.known(pyramid).disclosure, config_.public_reads);
+  return is_insider(who, pyramid)
+         || may_read_entity(who, pyramid, published_.wait_for(address), config_.public_reads);
 }
 
 void front_service::serve_account_list(const shared_exchange& x) {
@@ -802,9 +826,9 @@ void front_service::open_stream(const shared_exchange& x) {
   if (token)
     reader.ask
       = [this, token = *token](grant_callback done) { gate_.authenticate(token, std::move(done)); };
-  else if (!x->link.empty())
+  else if (link_applies(*x))
     reader.ask = [this, link = x->link](grant_callback done) {
-      check_link(guarded_, key_, link, std::move(done));
+      check_link(guarded_, published_, key_, link, std::move(done));
     };
   auto stream = events_->open(caller_of(*x, token), std::move(reader), std::move(asked->filter),
                               std::move(asked->from));
@@ -894,6 +918,9 @@ std::map<std::string, std::string> front_service::grounds_of(const FixtureList& 
     });
   }
   client->finish();
+  const auto rules = shown_.known(std::string{pyramid_of(list.league())});
+  for (auto& [host, ground] : out)
+    ground = rules.knows_struck ? without_struck(ground, rules.people) : std::string{};
   return out;
 }
 
@@ -902,7 +929,9 @@ void front_service::serve_team_calendar(const shared_exchange& x) {
   x->is_reading = true;
   x->request.query.clear();
   authorize(x, [this, x] {
-    when_shown(x, std::string{pyramid_of(x->path.field("league"))}, [this, x] { find_season(x); });
+    const auto team
+      = "team/" + std::string{pyramid_of(x->path.field("league"))} + '/' + x->path.field("team");
+    when_shown(x, team, [this, x] { find_season(x); });
   });
 }
 
@@ -932,7 +961,7 @@ void front_service::serve_links(const shared_exchange& x) {
   authorize(x, [this, x] {
     run_on(*password_worker_, x, [this, x] {
       auto client = client_for(origin_of(*x));
-      return answer_links(x->request, x->path.field("link"), *x->holder, key_, *client);
+      return answer_links(x->request, x->path.field("link"), *x->holder, key_, *client, published_);
     });
   });
 }
@@ -1071,24 +1100,25 @@ void front_service::check_condition(const shared_exchange& x, std::string id) {
 /// What a read is about is in its address. A federation shows others what it wants to.
 void front_service::begin_read(const shared_exchange& x) {
   const auto& info = *x->where.found->info;
-  auto pyramid = subject_of(info, *x->message).pyramid;
   auto id = "front/" + info.name;
   // Accounts have their own rules.
   if (info.receivers.front().context == "identity")
     return ask(x, std::move(id));
-  when_shown(x, pyramid, [this, x, id = std::move(id)] { ask(x, id); });
+  when_shown(x, published_address(info, *x->message),
+             [this, x, id = std::move(id)] { ask(x, id); });
 }
 
-void front_service::when_shown(const shared_exchange& x, const std::string& pyramid,
+void front_service::when_shown(const shared_exchange& x, const std::string& address,
                                std::function<void()> then) {
-  if (may_read(*x->holder, pyramid, shown_to_own().disclosure, config_.public_reads))
+  const auto pyramid = address.empty() ? std::string{} : pyramid_of_address(address);
+  if (pyramid.empty() || is_insider(*x->holder, pyramid))
     return then();
-  shown_.ask(pyramid, [this, x, pyramid,
-                       then = std::move(then)](tl::expected<shown_league, problem> shown) {
+  published_.find_access(address, [this, x, pyramid, then = std::move(then)](
+                                    const tl::expected<publication, problem>& shown) {
     if (!shown)
       return x->refuse(shown.error());
     if (may_read(*x->holder, pyramid, shown->disclosure, config_.public_reads))
-      return then();
+      return shown->is_removed ? x->refuse(removed_league()) : then();
     x->refuse(wrong(x->holder->account().empty() ? UNAUTHENTICATED : FORBIDDEN,
                     "The pyramid " + excerpt(pyramid)
                       + " is shown to its own accounts only; its administrators may show it to all "
@@ -1138,22 +1168,19 @@ void front_service::take_answer(const shared_exchange& x, const answer& reply,
       x->has_own_id = true;
       return ask(x, std::move(own));
     }
-  if (!reply.ok() || !x->holder || !info.reply_descriptor
-      || !(may_be_confidential(*info.reply_descriptor) || may_name_people(*info.reply_descriptor)))
+  if (reply.ok() && info.mode != message_mode::read)
+    published_.note_command(info, *x->message);
+  if (!reply.ok() || !x->holder || !may_filter_answer(info))
     return finish_message(x, reply, retry_after_ms);
   auto about = subject_of(info, *x->message);
   if (sees_all(*x->holder, about.pyramid))
     return finish_message(x, reply, retry_after_ms);
-  shown_.ask(about.pyramid, [this, x, about, whole = reply,
-                             retry_after_ms](const tl::expected<shown_league, problem>& shown) {
-    auto seen = whole;
-    // Without the rules nothing is opened, and nobody is shown.
-    const auto& rules = shown ? *shown : shown_to_own();
-    const auto& what = *x->where.found->info;
-    conceal_answer(*x->holder, what, about, rules.disclosure, seen.body);
-    conceal_people_in_answer(*x->holder, what, about.pyramid, about.team, rules.people, seen.body);
-    finish_message(x, seen, retry_after_ms);
-  });
+  published_.find_filter(
+    published_address(info, *x->message), *info.reply_descriptor,
+    [this, x, about, seen = reply, retry_after_ms](const publication& rules) mutable {
+      filter_answer(*x->holder, *x->where.found->info, about, rules, seen.body);
+      finish_message(x, seen, retry_after_ms);
+    });
 }
 
 void front_service::finish_message(const shared_exchange& x, const answer& reply,
@@ -1222,6 +1249,7 @@ void front_service::finish_with_stamp(const shared_exchange& x, const answer& re
   run_on(*flow_reader_, x, [this, x, reply] {
     const auto& what = *x->where.found;
     auto address = catalogue_data::addresses_of(*what.info, *x->message).front();
+    wait_for_records(league_, address);
     auto bytes = league_.store().read_record(address, reply.position);
     Record record;
     if (!bytes || !*bytes || !record.ParseFromString(**bytes))

@@ -17,6 +17,7 @@
 #include "nodes/front/operation_response.hpp"
 #include "nodes/front/packed_text.hpp"
 #include "nodes/front/page_head.hpp"
+#include "nodes/front/publications.hpp"
 #include "nodes/front/renderings.hpp"
 #include "nodes/front/request_trace.hpp"
 #include "nodes/front/route_table.hpp"
@@ -145,10 +146,11 @@ private:
   std::string caller_of(const exchange& x, const std::optional<std::string>& token);
   bool is_welcome(exchange& x, const std::optional<std::string>& token);
   void authorize(const shared_exchange& x, std::function<void()> then);
+  bool link_applies(const exchange& x) const;
   void begin_message(const shared_exchange& x);
   void check_condition(const shared_exchange& x, std::string id);
   void begin_read(const shared_exchange& x);
-  void when_shown(const shared_exchange& x, const std::string& pyramid, std::function<void()> then);
+  void when_shown(const shared_exchange& x, const std::string& address, std::function<void()> then);
   bool is_shown(const Grant& who, const std::string& address);
   static origin origin_of(const exchange& x);
   std::unique_ptr<actors::client> client_for(const origin& by);
@@ -187,6 +189,7 @@ private:
   cluster_resource cluster_;
   league_list leagues_;
   shown_leagues shown_;
+  publications published_;
   page_heads heads_;
   std::mutex start_mutex_;
   /// Where the page begins for everybody, as they were told last. Guarded by `start_mutex_`.

@@ -11,6 +11,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <charconv>
 
 namespace touchline::front {
@@ -56,10 +57,21 @@ tl::expected<nodes::minute_filter, problem> read_filter(const http_request& requ
   return out;
 }
 
+/// Filters an entry for a reader who is not one of the league's administrators.
+void filter_minute(const Grant& who, std::string_view pyramid, const publication& rules,
+                   nodes::minute& entry) {
+  const bool is_own = std::ranges::any_of(
+    entry.teams, [&](const std::string& team) { return acts_for(who, pyramid, team); });
+  entry.by.Clear();
+  entry.text = without_struck(entry.text, rules.people);
+  entry.reason = entry.has_private_reason && !is_own ? std::string{}
+                                                     : without_struck(entry.reason, rules.people);
+}
+
 } // namespace
 
 http_response list_minutes(const http_request& request, const std::string& league,
-                           const std::string& season, const Grant& holder,
+                           const std::string& season, const Grant& holder, const publication& rules,
                            const storage::store& store) {
   auto wanted = read_filter(request);
   if (!wanted)
@@ -71,14 +83,16 @@ http_response list_minutes(const http_request& request, const std::string& leagu
                                           + excerpt(season) + '.'));
   auto minutes
     = exists ? nodes::read_minutes(store, address, *wanted) : tl::unexpected{exists.error()};
-  if (!minutes)
+  const bool is_filtered = !sees_all(holder, pyramid_of(league));
+  if (!minutes || (is_filtered && !rules.knows_struck))
     return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
-  const auto sees_who = sees_all(holder, pyramid_of(league));
   json out{{"league", league}, {"season", season}, {"minutes", json::array()}};
   for (auto& x : *minutes) {
+    if (is_filtered)
+      filter_minute(holder, pyramid_of(league), rules, x);
     out["minutes"].push_back({{"position", x.position},
                               {"time_ms", x.handled_ms},
-                              {"by", sees_who ? x.by.account() : std::string{}},
+                              {"by", x.by.account()},
                               {"text", x.text},
                               {"reason", x.reason},
                               {"match", x.match},

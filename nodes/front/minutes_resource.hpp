@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/accounts.hpp"
+#include "messages/publication.hpp"
 #include "nodes/front/http_message.hpp"
 #include "storage/store.hpp"
 
@@ -13,7 +14,7 @@ namespace touchline::front {
 /// Who caused them is told to those alone who may see everything in the pyramid. Waits for the
 /// store.
 http_response list_minutes(const http_request& request, const std::string& league,
-                           const std::string& season, const Grant& holder,
+                           const std::string& season, const Grant& holder, const publication& rules,
                            const storage::store& store);
 
 } // namespace touchline::front

@@ -136,6 +136,21 @@ void ask(guarded_client& client, std::shared_ptr<Get> get, Done done) {
              });
 }
 
+/// The same, with only what a visitor may see of the answer.
+template <class Reply, class Get, class Done>
+void ask_as_visitor(guarded_client& client, publications& published, std::shared_ptr<Get> get,
+                    Done done) {
+  const auto address = published_address(*catalogue_data::find(number_of<Get>), *get);
+  published.find_filter(address, *Reply::descriptor(),
+                        [&client, address, get, done](const publication& rules) {
+                          ask<Reply>(client, get, [address, rules, done](std::optional<Reply> x) {
+                            if (x)
+                              filter_message({}, pyramid_of_address(address), rules, *x);
+                            done(x);
+                          });
+                        });
+}
+
 } // namespace
 
 page_address read_page_address(std::string_view path) {
@@ -257,9 +272,10 @@ void page_heads::find_site(const std::string& league, head_callback done) {
   auto pyramid = std::string{pyramid_of(league)};
   if (check_key("The league's key", league))
     return done(std::nullopt);
-  shown_.ask(pyramid, [this, pyramid, league,
-                       done = std::move(done)](const tl::expected<shown_league, problem>& shown) {
-    if (!shown || !may_read({}, pyramid, shown->disclosure, true))
+  published_.find_access(nodes::league_address(league), [this, pyramid, league,
+                                                         done
+                                                         = std::move(done)](const auto& rules) {
+    if (!rules || !may_read_entity({}, pyramid, *rules, true))
       return done(std::nullopt);
     auto get = std::make_shared<SiteGet>();
     get->set_league(league);
@@ -318,9 +334,11 @@ void page_heads::find_content(const page_address& where, const page_head& known,
     return get;
   };
   if (is_about_matches)
-    ask<FixtureList>(client_, fill(std::make_shared<FixtureListGet>()), std::move(finish));
+    ask_as_visitor<FixtureList>(client_, published_, fill(std::make_shared<FixtureListGet>()),
+                                std::move(finish));
   else
-    ask<LeagueTable>(client_, fill(std::make_shared<LeagueTableGet>()), std::move(finish));
+    ask_as_visitor<LeagueTable>(client_, published_, fill(std::make_shared<LeagueTableGet>()),
+                                std::move(finish));
 }
 
 } // namespace touchline::front

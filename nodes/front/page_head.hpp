@@ -7,7 +7,7 @@
 #include "messages/site.hpp"
 #include "messages/tables.hpp"
 #include "nodes/front/guarded_client.hpp"
-#include "nodes/front/shown_leagues.hpp"
+#include "nodes/front/publications.hpp"
 
 #include <functional>
 #include <optional>
@@ -63,7 +63,9 @@ using head_callback = std::function<void(std::optional<page_head>)>;
 /// Asks the league for what heads are made of. Thread safe.
 class page_heads {
 public:
-  page_heads(guarded_client& client, shown_leagues& shown) : client_{client}, shown_{shown} {}
+  page_heads(guarded_client& client, publications& published)
+    : client_{client},
+      published_{published} {}
 
   /// `done` is called at once or later, on any thread.
   void find(const page_address& where, head_callback done);
@@ -76,7 +78,7 @@ private:
   void find_content(const page_address& where, const page_head& known, head_callback done);
 
   guarded_client& client_;
-  shown_leagues& shown_;
+  publications& published_;
 };
 
 } // namespace touchline::front

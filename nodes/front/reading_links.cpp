@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <future>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -23,18 +24,51 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::string_view link_purpose = "touchline link 1";
 constexpr size_t link_signature_bytes = 16;
 constexpr size_t drawn_bytes = 16;
 constexpr std::string_view link_part = "-link-";
 
 constexpr std::array link_fields{
   credential_field{"name", "string", true, "What it is for, to know it by"},
-  credential_field{"league", "string", false,
-                   "Which league it reads; otherwise the account's own"}};
+  credential_field{"league", "string", false, "Which league it reads; otherwise the account's own"},
+  credential_field{"reads", "string", false, "calendars (the default) or league"}};
 
-std::string signed_text(const std::string& maker, const std::string& account, uint64_t number) {
-  return maker + ':' + account + ':' + std::to_string(number);
+/// The scope is part of what is signed. Keys of earlier releases have that of calendars.
+std::string_view purpose_of(link_scope scope) {
+  return scope == link_scope::calendars ? "touchline link 1" : "touchline league link 1";
+}
+
+/// The text of the key for an account that reads: what is signed is the number of its invitation,
+/// so that a new one makes the key void, and who made it, without whose rights it has none.
+std::string link_key(const nodes::identity_key& key, link_scope scope, const std::string& maker,
+                     const AccountDetails& link) {
+  const auto content = maker + ':' + link.account() + ':' + std::to_string(link.invitation());
+  return nodes::to_base64(content) + '.'
+         + nodes::to_base64(key.sign(purpose_of(scope), content).substr(0, link_signature_bytes));
+}
+
+/// The content of a key that is signed for the scope, or for a wider one.
+std::optional<std::string> signed_content(const nodes::identity_key& key, std::string_view text,
+                                          link_scope needed) {
+  const auto point = text.find('.');
+  auto content = nodes::from_base64(text.substr(0, point));
+  const auto signature
+    = point == std::string_view::npos ? std::nullopt : nodes::from_base64(text.substr(point + 1));
+  if (content && signature)
+    for (const auto scope : {needed, link_scope::league})
+      if (key.verify(purpose_of(scope), *content, *signature, link_signature_bytes))
+        return content;
+  return std::nullopt;
+}
+
+/// Blocks.
+bool is_handed_on(publications& records, const Grant& holder, const std::string& link) {
+  auto result = std::make_shared<std::promise<bool>>();
+  auto found = result->get_future();
+  records.find_handed_on(holder.account(), link, [result](std::optional<bool> handed_on) {
+    result->set_value(handed_on.value_or(false));
+  });
+  return found.get();
 }
 
 /// The accounts that a holder's links of a pyramid may have: "en/jane-link-1".
@@ -46,7 +80,8 @@ std::string link_account(const std::string& pyramid, const Grant& holder, size_t
 
 /// What is there of them, in their order; who asks waits.
 std::vector<std::optional<AccountDetails>> read_links(const std::string& pyramid,
-                                                      const Grant& holder, actors::client& client) {
+                                                      const Grant& holder, actors::client& client,
+                                                      publications& records) {
   std::vector<std::optional<AccountDetails>> out(max_links);
   for (size_t i = 0; i < max_links; ++i) {
     AccountGet get;
@@ -57,6 +92,10 @@ std::vector<std::optional<AccountDetails>> read_links(const std::string& pyramid
     });
   }
   client.finish();
+  // The links of a previous holder count as revoked, which frees their places.
+  for (auto& link : out)
+    if (link && !link->suspended() && is_handed_on(records, holder, link->account()))
+      link->set_suspended(true);
   return out;
 }
 
@@ -122,17 +161,23 @@ tl::expected<AccountDetails, problem> make_link(const std::string& account, cons
 }
 
 http_response add_link(const http_request& request, const Grant& holder,
-                       const nodes::identity_key& key, actors::client& client) {
+                       const nodes::identity_key& key, actors::client& client,
+                       publications& records) {
   auto body = read_credentials(link_fields, request);
   if (!body)
     return response_of(body.error());
   auto name = body->at("name").get<std::string>();
   if (auto why = check_name("The link's name", name))
     return response_of(wrong(INVALID_ARGUMENT, *why, "name"));
+  const auto reads = body->value("reads", std::string{"calendars"});
+  if (reads != "calendars" && reads != "league")
+    return response_of(
+      wrong(INVALID_ARGUMENT, R"(reads must be "calendars" or "league".)", "reads"));
+  const auto scope = reads == "calendars" ? link_scope::calendars : link_scope::league;
   auto pyramid = pyramid_for(body->value("league", std::string{}), holder);
   if (!pyramid)
     return response_of(pyramid.error());
-  const auto known = read_links(*pyramid, holder, client);
+  const auto known = read_links(*pyramid, holder, client, records);
   const auto free = std::ranges::find_if(known, [](const auto& x) { return !x || x->suspended(); });
   if (free == known.end())
     return response_of(wrong(CONFLICT, "An account has at most " + std::to_string(max_links)
@@ -142,12 +187,13 @@ http_response add_link(const http_request& request, const Grant& holder,
   if (!made)
     return response_of(made.error());
   auto out = link_json(*made);
-  out["key"] = link_key(key, holder.account(), made->account(), made->invitation());
+  out["key"] = link_key(key, scope, holder.account(), *made);
   constexpr unsigned created_status = 201;
   return done_with(out, created_status);
 }
 
-http_response list_links(const http_request& request, const Grant& holder, actors::client& client) {
+http_response list_links(const http_request& request, const Grant& holder, actors::client& client,
+                         publications& records) {
   auto parameters = query_parameters(request.query);
   std::string league;
   for (auto& [name, value] :
@@ -164,7 +210,7 @@ http_response list_links(const http_request& request, const Grant& holder, actor
   if (!pyramid)
     return response_of(pyramid.error());
   auto links = json::array();
-  for (auto& x : read_links(*pyramid, holder, client))
+  for (auto& x : read_links(*pyramid, holder, client, records))
     if (x && !x->suspended())
       links.push_back(link_json(*x));
   return done_with({{"links", std::move(links)}});
@@ -210,54 +256,55 @@ void with_account(guarded_client& client, const std::string& account, const gran
 
 } // namespace
 
-std::string link_key(const nodes::identity_key& key, const std::string& maker,
-                     const std::string& account, uint64_t number) {
-  auto content = signed_text(maker, account, number);
-  return nodes::to_base64(content) + '.'
-         + nodes::to_base64(key.sign(link_purpose, content).substr(0, link_signature_bytes));
+bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope needed) {
+  return signed_content(key, text, needed).has_value();
 }
 
-void check_link(guarded_client& client, const nodes::identity_key& key, std::string_view text,
-                grant_callback done) {
+void check_link(guarded_client& client, publications& records, const nodes::identity_key& key,
+                std::string_view text, grant_callback done) {
   auto refuse = [&done] {
     done(tl::unexpected{wrong(UNAUTHENTICATED,
                               "This link is no good any more, or not all of "
                               "it is here; ask for a new one.",
                               "key")});
   };
-  auto point = text.find('.');
-  auto content = nodes::from_base64(text.substr(0, point));
-  auto signature
-    = point == std::string_view::npos ? std::nullopt : nodes::from_base64(text.substr(point + 1));
-  if (!content || !signature
-      || !key.verify(link_purpose, *content, *signature, link_signature_bytes))
+  const auto content = signed_content(key, text, link_scope::calendars);
+  if (!content)
     return refuse();
   const auto first = content->find(':');
   const auto last = content->rfind(':');
   auto account = content->substr(first + 1, last - first - 1);
   uint64_t number = 0;
   std::from_chars(content->data() + last + 1, content->data() + content->size(), number);
-  auto grant_link = [done, number](const AccountDetails& link) {
+  const auto maker = content->substr(0, first);
+  auto grant_link = [&records, maker, done, number](const AccountDetails& link) {
     if (link.invitation() != number || link.role() != VIEWER)
       return done(tl::unexpected{revoked_link()});
     Grant grant;
     grant.set_account(link.account());
     grant.set_role(VIEWER);
-    done(std::move(grant));
+    grant.set_token(link_token);
+    records.find_handed_on(maker, link.account(), [done, grant](std::optional<bool> handed_on) {
+      if (!handed_on)
+        return done(tl::unexpected{
+          wrong(UNAVAILABLE, "The link cannot be checked. Retry in a few seconds.")});
+      if (*handed_on)
+        return done(tl::unexpected{revoked_link()});
+      done(grant);
+    });
   };
-  with_account(client, content->substr(0, first), done,
-               [&client, account, done, grant_link](const AccountDetails&) {
-                 with_account(client, account, done, grant_link);
-               });
+  with_account(client, maker, done, [&client, account, done, grant_link](const AccountDetails&) {
+    with_account(client, account, done, grant_link);
+  });
 }
 
 http_response answer_links(const http_request& request, const std::string& link,
                            const Grant& holder, const nodes::identity_key& key,
-                           actors::client& client) {
+                           actors::client& client, publications& records) {
   if (request.method == "POST")
-    return add_link(request, holder, key, client);
+    return add_link(request, holder, key, client, records);
   return request.method == "DELETE" ? revoke_link(link, holder, client)
-                                    : list_links(request, holder, client);
+                                    : list_links(request, holder, client, records);
 }
 
 } // namespace touchline::front

@@ -9,9 +9,11 @@
 #include "nodes/front/guarded_client.hpp"
 #include "nodes/front/http_message.hpp"
 #include "nodes/front/problem.hpp"
+#include "nodes/front/publications.hpp"
 #include "nodes/security/identity_key.hpp"
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -20,21 +22,23 @@ namespace touchline::front {
 /// Links that an account has at the same time.
 inline constexpr std::size_t max_links = 16;
 
-/// The text of the key for an account that reads: what is signed is the number of its invitation,
-/// so that a new one makes the key void, and who made it, without whose rights it has none.
-std::string link_key(const nodes::identity_key& key, const std::string& maker,
-                     const std::string& account, uint64_t number);
+/// What a key reads: calendars only, or everything that visitors of a public league see.
+enum class link_scope { calendars, league };
 
-/// Tells whose key it is and what he may do now; UNAUTHENTICATED when it was revoked. Asks each
-/// time. `done` is called at once or later, on any thread.
-void check_link(guarded_client& client, const nodes::identity_key& key, std::string_view text,
-                grant_callback done);
+/// Whether `text` is a key that was issued here for this scope or a wider one. It may be revoked.
+bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope needed);
+
+/// Tells whose key it is and what he may do now; UNAUTHENTICATED when it was revoked, or when its
+/// maker's account was suspended or handed on. Asks each time. `done` is called at once or later,
+/// on any thread.
+void check_link(guarded_client& client, publications& records, const nodes::identity_key& key,
+                std::string_view text, grant_callback done);
 
 /// Answers /v1/links for the holder of a token: GET lists his links of a pyramid, the parameter
 /// `league`; POST makes one, with `name` and `league` in its body, and gives its key; DELETE of
 /// /v1/links/{link} revokes one. Waits for the identity context.
 http_response answer_links(const http_request& request, const std::string& link,
                            const Grant& holder, const nodes::identity_key& key,
-                           actors::client& client);
+                           actors::client& client, publications& records);
 
 } // namespace touchline::front

@@ -1,5 +1,6 @@
 #include "nodes/front/route_table.hpp"
 
+#include "messages/accounts.hpp"
 #include "nodes/front/percent_encoding.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -78,6 +79,18 @@ std::optional<path_match> path_pattern::match(std::string_view path) const {
   path_match out;
   take_fields(segments_, parts, out);
   return out;
+}
+
+bool is_sign_in(const message_info& info) {
+  return info.number == number_of<TokenIssue> || info.number == number_of<AccountActivate>;
+}
+
+std::optional<std::string> check_routes(std::span<const message_info> messages) {
+  for (const auto& info : messages)
+    if (!info.http.empty() && info.allowed.empty() && !is_sign_in(info))
+      return "The message " + info.name + " has the route " + info.http
+             + " but no `allow` option. Declare who may send it, or remove the route.";
+  return std::nullopt;
 }
 
 route_table::route_table(bool has_mail) : has_mail_{has_mail} {

@@ -18,18 +18,19 @@ bool is_of_old_node(const answer& x) {
 
 } // namespace
 
-const shown_league& shown_to_own() {
-  static const shown_league out = [] {
-    shown_league x;
+const publication& shown_to_own() {
+  static const publication out = [] {
+    publication x;
     x.disclosure.set_audience(OWN_ACCOUNTS);
     x.people.set_shown(NO_NAMES);
+    x.knows_struck = false;
     return x;
   }();
   return out;
 }
 
 void shown_leagues::ask(const std::string& pyramid, disclosure_callback done) {
-  std::optional<shown_league> fresh;
+  std::optional<publication> fresh;
   {
     std::lock_guard guard{mutex_};
     if (auto* x = known_.find(pyramid); x && time_.steady_ms() < x->until_ms)
@@ -38,6 +39,12 @@ void shown_leagues::ask(const std::string& pyramid, disclosure_callback done) {
   if (fresh)
     return done(std::move(*fresh));
   fetch(pyramid, std::move(done));
+}
+
+void shown_leagues::forget(const std::string& pyramid) {
+  const std::lock_guard guard{mutex_};
+  if (auto* x = known_.find(pyramid))
+    x->until_ms = x->next_ms = time_.steady_ms() - shown_memory_ms;
 }
 
 void shown_leagues::fetch(const std::string& pyramid, disclosure_callback done) {
@@ -64,9 +71,11 @@ void shown_leagues::fetch_people(const std::string& pyramid, const Disclosure& d
   get->set_league(pyramid);
   client_.ask("league-people", *catalogue_data::find(number_of<PeopleRulesGet>), std::move(get),
               [this, pyramid, disclosure, done = std::move(done)](const answer& x, int64_t) {
-                shown_league shown{disclosure, {}};
-                if (!is_of_old_node(x) && (!x.ok() || !shown.people.ParseFromString(x.body)))
+                publication shown{disclosure, {}};
+                if (!is_of_old_node(x) && (!x.ok() || !shown.people.ParseFromString(x.body))) {
                   shown.people = shown_to_own().people;
+                  shown.knows_struck = false;
+                }
                 {
                   std::lock_guard guard{mutex_};
                   auto until_ms = time_.steady_ms() + shown_memory_ms;
@@ -76,10 +85,10 @@ void shown_leagues::fetch_people(const std::string& pyramid, const Disclosure& d
               });
 }
 
-shown_league shown_leagues::known(const std::string& pyramid) {
+publication shown_leagues::known(const std::string& pyramid) {
   if (pyramid.empty())
     return {};
-  std::optional<shown_league> last;
+  std::optional<publication> last;
   {
     std::lock_guard guard{mutex_};
     auto now = time_.steady_ms();
@@ -94,12 +103,12 @@ shown_league shown_leagues::known(const std::string& pyramid) {
     }
   }
   if (last) {
-    fetch(pyramid, [](const tl::expected<shown_league, problem>&) {});
+    fetch(pyramid, [](const tl::expected<publication, problem>&) {});
     return *last;
   }
-  auto told = std::make_shared<std::promise<shown_league>>();
+  auto told = std::make_shared<std::promise<publication>>();
   auto first = told->get_future();
-  fetch(pyramid, [told](const tl::expected<shown_league, problem>& x) {
+  fetch(pyramid, [told](const tl::expected<publication, problem>& x) {
     told->set_value(x.value_or(shown_to_own()));
   });
   if (first.wait_for(std::chrono::milliseconds{shown_patience_ms}) == std::future_status::ready)

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "actors/runtime/recent_table.hpp"
-#include "messages/site.hpp"
-#include "messages/values.hpp"
+#include "messages/publication.hpp"
 #include "nodes/front/guarded_client.hpp"
 #include "nodes/front/problem.hpp"
 
@@ -24,18 +23,11 @@ inline constexpr int64_t shown_memory_ms = 2'000;
 /// How long whoever has to know waits for the first answer, in milliseconds.
 inline constexpr int64_t shown_patience_ms = 2'000;
 
-/// What a pyramid shows, by its rules.
-struct shown_league {
-  Disclosure disclosure;
-  /// As long as nobody knows them, nobody is shown.
-  PeopleRules people;
-};
-
 /// What a pyramid shows as long as nobody knows what: nothing to others.
-const shown_league& shown_to_own();
+const publication& shown_to_own();
 
 /// Told what a pyramid shows, or why nobody knows.
-using disclosure_callback = std::function<void(tl::expected<shown_league, problem>)>;
+using disclosure_callback = std::function<void(tl::expected<publication, problem>)>;
 
 /// Thread safe.
 class shown_leagues {
@@ -47,11 +39,14 @@ public:
 
   /// What was known last; asks again when that is long ago. Waits for the first answer, and for
   /// the first after a pause: not for the threads that bring it.
-  shown_league known(const std::string& pyramid);
+  publication known(const std::string& pyramid);
+
+  /// The next caller gets the rules as they are now.
+  void forget(const std::string& pyramid);
 
 private:
   struct remembered {
-    shown_league shown;
+    publication shown;
     int64_t until_ms = 0;
     /// When `known` may ask again.
     int64_t next_ms = 0;

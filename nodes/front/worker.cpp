@@ -2,7 +2,7 @@
 
 namespace touchline::front {
 
-worker::worker() : thread_{[this] { run(); }} {}
+worker::worker(std::size_t max_waiting) : max_waiting_{max_waiting}, thread_{[this] { run(); }} {}
 
 worker::~worker() {
   close();
@@ -21,7 +21,7 @@ void worker::close() {
 bool worker::post(std::function<void()> job) {
   {
     std::lock_guard guard{mutex_};
-    if (ending_ || jobs_.size() >= max_waiting_jobs)
+    if (ending_ || jobs_.size() >= max_waiting_)
       return false;
     jobs_.push_back(std::move(job));
   }

@@ -16,7 +16,7 @@ inline constexpr std::size_t max_waiting_jobs = 32;
 /// Runs jobs one after the other.
 class worker {
 public:
-  worker();
+  explicit worker(std::size_t max_waiting = max_waiting_jobs);
   worker(const worker&) = delete;
   worker& operator=(const worker&) = delete;
 
@@ -32,6 +32,7 @@ public:
 private:
   void run();
 
+  const std::size_t max_waiting_;
   std::mutex mutex_;
   std::condition_variable came_;
   std::deque<std::function<void()>> jobs_;

@@ -15,6 +15,7 @@ touchline_room(records HEADERS actor OPTIMIZED little
     known_seasons.cpp
     minute_book.cpp
     needed_fields.cpp
+    privacy_facts.cpp
     reading_check.cpp
   ALONE
     league_changes.cpp

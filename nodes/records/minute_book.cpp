@@ -3,6 +3,7 @@
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "actors/season_rules.hpp"
 #include "messages/values.hpp"
+#include "nodes/records/privacy_facts.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 #include <algorithm>
@@ -36,6 +37,7 @@ public:
 
   void take(const Record& record) {
     record_ = &record;
+    add_copied_reasons(record, copied_);
     for (auto& bytes : record.event())
       if (event x; x.ParseFromString(bytes))
         take(x);
@@ -209,10 +211,10 @@ private:
                 + pair_of(match) + (x.date().empty() ? "" : " to " + x.date());
     if (x.state() == OPEN)
       return write(name_of(x.team()) + " asks " + what + '.', x.reason(), x.number(),
-                   {match.home(), match.away()});
+                   {match.home(), match.away()}, true);
     write("The request of " + name_of(x.team()) + ' ' + what
             + (x.state() == GRANTED ? " was granted." : " was declined."),
-          x.answer(), x.number(), {match.home(), match.away()});
+          x.answer(), x.number(), {match.home(), match.away()}, true);
   }
 
   std::string name_of(const std::string& team) const {
@@ -225,12 +227,13 @@ private:
   }
 
   void write(std::string text, std::string reason = {}, uint32_t match = 0,
-             std::vector<std::string> teams = {}) {
+             std::vector<std::string> teams = {}, bool is_private = false) {
     if ((wanted_.match > 0 && match != wanted_.match)
         || (!wanted_.team.empty() && std::ranges::find(teams, wanted_.team) == teams.end()))
       return;
+    is_private = is_private || copied_.contains({match, reason});
     out_.push_back({record_->position(), record_->handled_ms(), record_->cause().by(),
-                    std::move(text), std::move(reason), match, std::move(teams)});
+                    std::move(text), std::move(reason), match, std::move(teams), is_private});
     if (out_.size() > wanted_.limit)
       out_.pop_front();
   }
@@ -241,6 +244,7 @@ private:
   std::map<std::string, std::string> names_;
   std::map<uint32_t, Fixture> matches_;
   SeasonRules rules_;
+  copied_reasons copied_;
 };
 
 } // namespace

@@ -31,6 +31,8 @@ struct minute {
   std::uint32_t match = 0;
   /// Keys of those whom it is about; none for the whole season.
   std::vector<std::string> teams;
+  /// Only these teams and the league's administrators may read the reason.
+  bool has_private_reason = false;
 };
 
 /// Which entries are wanted.

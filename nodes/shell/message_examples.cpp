@@ -113,6 +113,7 @@ std::string_view example_of(std::string_view message) {
     example{"import.list", "league=sunday season=2026-27"},
     example{"team.update", "league=sunday team=ash name=\"Ash United\""},
     example{"team.withdraw", "league=sunday season=2026-27 team=oak reason=\"no players\""},
+    example{"text.strike", "league=sunday text=\"Nell is ill\""},
     example{"token.check", "account=sunday/ann token=00112233445566778899aabbccddeeff"},
     example{"token.revoke", "account=sunday/ann token=00112233445566778899aabbccddeeff"},
     example{"transfer.accept", "league=sunday team=elm proposal=p1"},

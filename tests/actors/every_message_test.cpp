@@ -158,6 +158,7 @@ std::vector<example> commands() {
          {"person.hide", "league: 'de.1' name: 'C'"},
          {"person.hide", "league: 'de.1' name: 'B' team: 'birch'"},
          {"person.show", "league: 'de.1' person: 1"},
+         {"text.strike", "league: 'de.1' text: 'is ill'"},
          {"account.create", account_text + "name: 'Keeper' role: VIEWER"},
          {"account.create", "account: 'chief' name: 'Chief' role: OPERATOR"},
          {"account.update", account_text + "name: 'The Keeper'"},

@@ -122,3 +122,20 @@ BOOST_AUTO_TEST_CASE(no_more_people_are_hidden_than_fit) {
     x.edit().add_hidden()->set_name("x");
   BOOST_TEST(x.refusal_of(person("Kim")).find("1024") != std::string::npos);
 }
+
+BOOST_AUTO_TEST_CASE(a_text_is_struck_once_and_can_be_restored) {
+  lone_context<actors::site> x;
+  TextStrike strike;
+  strike.set_text("is");
+  BOOST_TEST(x.refusal_of(strike).starts_with("invalid-argument"));
+  strike.set_text("is ill");
+  BOOST_TEST(shown(x.answer<PeopleRules>(strike)) == "struck: \"is ill\"");
+  BOOST_TEST(x.changes_nothing(strike));
+  strike.set_restore(true);
+  BOOST_TEST(x.answer<PeopleRules>(strike).struck().empty());
+  BOOST_TEST(x.refusal_of(strike).starts_with("not-found"));
+  strike.set_restore(false);
+  while (x.now().struck_size() < max_struck_texts)
+    x.edit().add_struck("other");
+  BOOST_TEST(x.refusal_of(strike).starts_with("conflict"));
+}

@@ -158,6 +158,7 @@ async function haveSite(client: League) {
       params: { path: { ...params.path, person } }
     })
   );
+  await done(client.POST('/v1/leagues/{league}/struck-texts', { params, body: { text: 'is ill' } }));
   return { colour, isSame: image === dot, hidden: hidden?.map(x => x.name) };
 }
 

@@ -96,6 +96,7 @@ const rights = rowsOf(`
   team.merge           pyramid  -        -         -        all
   team.update          pyramid  teams    -         -        all
   team.withdraw        pyramid  -        -         -        all
+  text.strike          pyramid  -        -         -        all
   token.revoke         pyramid  account  account   account  all
   transfer.accept      pyramid  teams    -         -        all
   transfer.decline     pyramid  teams    -         -        all
@@ -302,6 +303,7 @@ function bodyOf(name, scope, n) {
     'link.create': { name: `Link ${n}`, league: scope.league },
     'note.acknowledge': {},
     'person.hide': { name: `Somebody ${n}`, team: scope.team },
+    'text.strike': { text: `Struck ${n}` },
     'player.add': { player },
     'player.approve': { team: scope.team, approved: true },
     'player.register': { team: scope.team, players: [{ player: 'ann', name: 'Ann' }] },

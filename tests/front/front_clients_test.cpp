@@ -433,7 +433,7 @@ BOOST_AUTO_TEST_CASE(a_link_reads_a_league_until_it_is_revoked) {
     = [&](const std::string& method, const std::string& path, const std::string& body = {}) {
         return site.node.ask(method, path, {bearer(coach)}, body);
       };
-  auto made = as_coach("POST", "/v1/links", R"({"name": "Parents"})");
+  auto made = as_coach("POST", "/v1/links", R"({"name": "Parents", "reads": "league"})");
   BOOST_TEST_REQUIRE(made.status == 201, made.body);
   auto link = json::parse(made.body);
   BOOST_TEST(link["league"] == "en");
@@ -461,7 +461,7 @@ BOOST_AUTO_TEST_CASE(a_link_reads_a_league_until_it_is_revoked) {
   auto leaver = site.node.make_account("en/lea", VIEWER);
   auto hers
     = json::parse(site.node.ask("POST", "/v1/links", {bearer(leaver)}, R"({"name": "Mine"})").body);
-  const auto her_table = season + "/table?key=" + hers["key"].get<std::string>();
+  const auto her_table = season + "/fixtures.ics?key=" + hers["key"].get<std::string>();
   BOOST_TEST(site.node.ask("GET", her_table).status == 200);
   site.admin("PATCH", "/v1/accounts/en%2Flea", R"({"suspended": true})");
   BOOST_TEST(site.node.ask("GET", her_table).status == 401);
@@ -475,8 +475,9 @@ BOOST_AUTO_TEST_CASE(a_link_reads_a_league_until_it_is_revoked) {
   // A new one in its place has another key.
   auto again = json::parse(as_coach("POST", "/v1/links", R"({"name": "Fans"})").body);
   BOOST_TEST(again["link"] == link["link"]);
-  BOOST_TEST(site.node.ask("GET", season + "/table?key=" + again["key"].get<std::string>()).status
-             == 200);
+  BOOST_TEST(
+    site.node.ask("GET", season + "/fixtures.ics?key=" + again["key"].get<std::string>()).status
+    == 200);
   BOOST_TEST(site.node.ask("GET", season + "/table" + key).status == 401);
   // An administrator sees it among the accounts, and may end it.
   BOOST_TEST(site.admin("GET", "/v1/accounts").body.find("A link of en/jane") != std::string::npos);
@@ -489,6 +490,8 @@ BOOST_AUTO_TEST_CASE(an_account_has_so_many_links_and_no_more) {
     BOOST_TEST(site.admin("POST", "/v1/links", R"({"name": "x", "league": "en.1"})").status == 201);
   BOOST_TEST(site.admin("POST", "/v1/links", R"({"name": "x", "league": "en.1"})").status == 409);
   BOOST_TEST(site.admin("POST", "/v1/links", R"({"name": "x"})").status == 422);
+  const auto* unknown_scope = R"({"name": "x", "league": "en", "reads": "all"})";
+  BOOST_TEST(site.admin("POST", "/v1/links", unknown_scope).status == 422);
   BOOST_TEST(json::parse(site.admin("GET", "/v1/links?league=en.1").body)["links"].size() == 16);
 }
 

@@ -97,6 +97,28 @@ BOOST_AUTO_TEST_CASE(somebody_else_of_the_same_name_stays_when_the_club_is_named
              == "Anna Berg,Mia Linde,");
 }
 
+BOOST_AUTO_TEST_CASE(hiding_follows_a_player_through_all_clubs) {
+  const auto scorers = [](const std::string& hidden, const player_careers* careers) {
+    auto rules = of<PeopleRules>("hidden { name: 'Anna Berg' " + hidden + " }");
+    follow_transfers(rules, careers);
+    auto stats = of<LeagueStats>("top_scorers { player: 'Anna Birk' team: 'alpha' } "
+                                 "top_scorers { player: 'Anna Berg' team: 'bravo' } "
+                                 "top_scorers { player: 'Anna Berg' team: 'delta' } "
+                                 "top_scorers { player: 'Anna Berg' team: 'other' }");
+    conceal_people(everybody, "en", rules, stats);
+    std::string out;
+    for (const auto& x : stats.top_scorers())
+      out += x.team() + ',';
+    return out;
+  };
+  const player_careers careers{
+    {"alpha.1", {{"alpha", "bravo", "delta"}, std::set<std::string>{"Anna Berg", "Anna Birk"}}}};
+  BOOST_TEST(scorers("team: 'delta' player: 'alpha.1'", &careers) == "other,");
+  BOOST_TEST(scorers("team: 'bravo'", &careers) == "other,");
+  BOOST_TEST(scorers("team: 'other'", &careers) == "alpha,bravo,delta,");
+  BOOST_TEST(scorers("team: 'delta'", nullptr) == "alpha,");
+}
+
 BOOST_AUTO_TEST_CASE(everybody_sees_as_much_of_names_as_the_league_says) {
   BOOST_TEST(squad_for(everybody, "") == "Anna Berg,Kim Roth,Mia Linde,");
   BOOST_TEST(squad_for(everybody, "shown: SHORT_NAMES") == "Anna B.,Kim R.,Mia L.,");

@@ -137,6 +137,7 @@ const std::vector<expected_row> table{
   {"crest.get", {any, any, any, any}},
   {"person.hide", {league, about{"team"}, nobody, nobody}},
   {"person.show", {league, nobody, nobody, nobody}},
+  {"text.strike", {league, nobody, nobody, nobody}},
   {"person.rules", {league, nobody, nobody, nobody}},
   {"fixturelist.get", {any, any, any, any}},
   {"team.get", {any, any, any, any}},
