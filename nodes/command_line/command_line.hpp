@@ -79,7 +79,7 @@ std::optional<common_options> resolve(const arguments& args,
 /// Makes `command` run `run` with the shared options, which it adds.
 void on_chosen(CLI::App& command, arguments& args, chosen_command& chosen,
                std::function<int(const common_options&)> run,
-               cluster_file use = cluster_file::settings_only);
+               cluster_file use = cluster_file::connect);
 
 // -- families of commands -------------------------------------------------------------------------
 

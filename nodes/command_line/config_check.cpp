@@ -1,6 +1,7 @@
 #include "nodes/command_line/config_check.hpp"
 
 #include "nodes/backup/backup_configuration.hpp"
+#include "nodes/command_line/file_check.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/security/certificate_check.hpp"
 
@@ -9,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <iostream>
+#include <iterator>
 
 namespace touchline::nodes {
 
@@ -139,6 +141,30 @@ void print_json(const std::filesystem::path& file, const checked_configuration& 
   std::cout << result.dump(2, ' ', false, ordered_json::error_handler_t::replace) << '\n';
 }
 
+/// The node that a server's own file names; none for a file that all nodes share.
+std::vector<uint32_t> node_named_in(settings_file file) {
+  const auto config = read_configuration(file);
+  if (config.cluster && caf::get_if(&file.settings(), "touchline.node"))
+    for (auto& node : config.cluster->nodes)
+      if (node.name() == config.node)
+        return {node.id};
+  return {};
+}
+
+checked_configuration check_as_service(const std::filesystem::path& path,
+                                       std::vector<uint32_t> nodes) {
+  auto file = settings_file::read(path);
+  if (file && nodes.empty())
+    nodes = node_named_in(*file);
+  auto checked = check_configuration(path, nodes);
+  if (!file || !checked.usable())
+    return checked;
+  check_service_access(*file, *checked.config, nodes);
+  std::ranges::copy(file->mistakes(), std::back_inserter(checked.mistakes));
+  std::ranges::stable_sort(checked.mistakes, {}, &mistake::line);
+  return checked;
+}
+
 } // namespace
 
 bool checked_configuration::usable() const {
@@ -193,6 +219,8 @@ checked_configuration check_configuration(const std::filesystem::path& path,
               "Links in emails will not work: the nodes of a cluster serve HTTP only if the file "
               "has a section front { ... }.",
               true);
+  if (result.config->cluster)
+    check_front_certificates(*file, *result.config->cluster, nodes);
   if (file->settings().contains("pyramid"))
     result.pyramid = read_pyramid(*file);
   result.mistakes = file->mistakes();
@@ -201,7 +229,7 @@ checked_configuration check_configuration(const std::filesystem::path& path,
 
 int print_configuration_check(const std::filesystem::path& file, const std::vector<uint32_t>& nodes,
                               output_format format) {
-  auto checked = check_configuration(file, nodes);
+  auto checked = check_as_service(file, nodes);
   if (format == output_format::json)
     print_json(file, checked);
   else

@@ -120,10 +120,13 @@ void add_front_command(CLI::App& app, nodes::arguments& args, std::function<int(
   command->add_flag("--unsafe-plain-http-beyond-loopback", own->unsafe_plain_http,
                     "Listen beyond loopback without TLS: everybody on the network can read "
                     "passwords and tokens");
-  nodes::on_chosen(*command, args, chosen, [own, &args](const nodes::common_options& options) {
-    auto config = read_for(*own, args.config_file);
-    return config ? serve(options, *config) : nodes::fail(config.error());
-  });
+  nodes::on_chosen(
+    *command, args, chosen,
+    [own, &args](const nodes::common_options& options) {
+      auto config = read_for(*own, args.config_file);
+      return config ? serve(options, *config) : nodes::fail(config.error());
+    },
+    nodes::cluster_file::settings_only);
   // Not offered, and still read: the refusal says what to do instead.
   for (const auto* name : {"--connect", "--tls-ca", "--tls-certificate", "--tls-key"})
     command->get_option(name)->group("");

@@ -85,8 +85,10 @@ std::optional<mail_settings> read_mail(settings_file& file) {
     out.port = 465;
   from.optional_number("port", 1, 65'535, out.port);
   from.optional_path("ca", out.ca);
-  if (!out.ca.empty() && !std::filesystem::exists(out.ca))
-    from.refuse("ca", "is " + out.ca.string() + ", which is not there");
+  if (std::error_code why; !out.ca.empty() && !std::filesystem::exists(out.ca, why))
+    from.refuse("ca",
+                "is " + out.ca.string()
+                  + (why ? ", which cannot be read: " + why.message() : ", which is not there"));
   read_sender(from, out);
   read_user(from, out);
   auto limits = from.optional_section("limits");

@@ -5,9 +5,7 @@
 #include "messages/text.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
-#include <filesystem>
 #include <map>
-#include <set>
 
 namespace touchline::front {
 
@@ -112,7 +110,6 @@ front_configuration read_front_or(nodes::settings_file& file, front_configuratio
 
 void check_fronts(nodes::settings_file& file, const nodes::cluster_configuration& cluster) {
   std::map<std::string, uint32_t> taken;
-  std::set<std::string> missing;
   for (auto& node : cluster.nodes) {
     if (!node.front || file.refused("front.listen"))
       continue;
@@ -127,10 +124,6 @@ void check_fronts(nodes::settings_file& file, const nodes::cluster_configuration
                  + std::to_string(node.id)
                  + ", which are on one host, where only one can have it; put {id} into it.",
                false);
-    for (auto& [key, path] : {std::pair{"front.tls.certificate", server.certificate},
-                              std::pair{"front.tls.key", server.key}})
-      if (!path.empty() && !std::filesystem::exists(path) && missing.insert(path.string()).second)
-        file.add(key, "There is no file " + path.string() + '.', false);
     if (2 * (served->unready_ms + served->drain_ms) > cluster.drain_timeout_ms && taken.size() == 1
         && !file.refused("cluster.drain-timeout"))
       file.add("front.drain",

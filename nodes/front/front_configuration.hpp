@@ -51,7 +51,7 @@ std::optional<front_configuration> read_front(nodes::settings_file& file, uint32
 front_configuration read_front_or(nodes::settings_file& file, front_configuration defaults);
 
 /// Has the file keep what is wrong with the fronts of a cluster's nodes taken together: addresses
-/// that only some of them can have, files that are missing, and more time to end than there is.
+/// that only some of them can have, and more time to end than there is.
 void check_fronts(nodes::settings_file& file, const nodes::cluster_configuration& cluster);
 
 /// Why a front must not run like that, if so: plain HTTP that other machines reach, which nobody

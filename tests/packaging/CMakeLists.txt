@@ -1,5 +1,5 @@
 # What is installed, and the Debian package of it, used as on another machine.
-foreach(suite install package setup upgrade)
+foreach(suite install package server_files setup upgrade)
   touchline_node_test(packaging_${suite}_test packaging/${suite}_test.mjs LABELS packaging)
 endforeach()
 
