@@ -2,6 +2,7 @@
 // with its ETag, when the front tells of a change or, when it cannot, every two seconds.
 import { forget, headers, holder } from './account.js';
 import { texts } from './language.js';
+import { abortAfter } from './timeout.js';
 
 const most = 128;
 const pollMs = 2000;
@@ -120,7 +121,7 @@ async function load(x) {
   try {
     const asked = {
       headers: { Accept: 'application/json', ...headers() },
-      signal: AbortSignal.timeout(patienceMs)
+      signal: abortAfter(patienceMs)
     };
     if (x.etag) asked.headers['If-None-Match'] = x.etag;
     asked.cache = 'no-store';

@@ -11,10 +11,12 @@ try {
   const [, league, season] = /^\/league\/([^/]+)\/([^/]+)\/table$/u.exec(location.pathname) ?? [];
   if (league && ![sessionStorage, localStorage].some(x => x.getItem('touchline.token'))) {
     const url = `/v1/leagues/${league}/seasons/${season}/table`;
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), 5000);
     const reply = fetch(url, {
       headers: { Accept: 'application/json' },
       cache: 'no-store',
-      signal: AbortSignal.timeout(5000)
+      signal: controller.signal
     });
     const whole = reply.then(async x => (x.ok ? new Response(await x.text(), x) : null));
     Object.assign(globalThis, { earlyReplies: new Map([[url, whole.catch(() => null)]]) });

@@ -61,7 +61,7 @@ const names = ['--brand', '--brand-2', '--on-brand', '--lift', '--stripe', '--ac
 
 /** White or black: one of them can be read on any colour. */
 const onColour = colour => (contrast(colour, white) >= 4.5 ? '#ffffff' : '#000000');
-const other = text => (text === '#ffffff' ? '#000000' : '#ffffff');
+const other = text => (text === '#ffffff' ? '0 0 0' : '255 255 255');
 
 /** Shows a league in its colours; without any it has those of the style sheet. */
 export function wear(site, isDark) {
