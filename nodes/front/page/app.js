@@ -44,6 +44,7 @@ import {
   followLinks,
   go,
   leaguePath,
+  mayLeave,
   navLink,
   replace,
   settle,
@@ -179,7 +180,7 @@ function Live() {
   );
 }
 
-function Picker({ where, leagues, names }) {
+function Picker({ where, leagues, isTruncated, names }) {
   const list = leagues.some(x => x.league === where.league)
     ? leagues
     : [...leagues, { league: where.league, seasons: [where.season] }];
@@ -197,7 +198,8 @@ function Picker({ where, leagues, names }) {
         { value: where.league, onChange: goLeague },
         ...list.map(x =>
           option({ key: x.league, value: x.league }, names.get(x.league) ?? x.league)
-        )
+        ),
+        isTruncated && option({ disabled: true }, texts.frame.moreLeagues)
       )
     ),
     label(
@@ -440,7 +442,9 @@ function Page({ where, leagues, office, site }) {
     {},
     heading(where.league || 'Touchline'),
     where.league
-      ? empty(words.noSeason, words.noSeasonHelp(where.league))
+      ? leagues.data.truncated
+        ? empty(words.moreLeagues, words.moreLeaguesHelp(to('league', where.league)))
+        : empty(words.noSeason, words.noSeasonHelp(where.league))
       : empty(
           words.noLeagues,
           words.noLeaguesHelp,
@@ -539,7 +543,12 @@ function App() {
         { class: 'top-row' },
         logo(shown, site),
         where.area === 'league' && lastLeague
-          ? el(Picker, { where: lastLeague, leagues: list, names: leagueNames })
+          ? el(Picker, {
+              where: lastLeague,
+              leagues: list,
+              isTruncated: leagues.data?.truncated,
+              names: leagueNames
+            })
           : div({ class: 'picker' }),
         menu('menu'),
         div(
@@ -629,10 +638,17 @@ function moved() {
   lastPlace = place;
 }
 
+/** The address has changed already, so staying means putting the old one back. */
+function movedByBrowser() {
+  const isElsewhere = location.pathname + location.search + location.hash !== lastPlace;
+  if (isElsewhere && !mayLeave()) history.pushState(null, '', lastPlace);
+  else moved();
+}
+
 afterEarlyReplies(() => {
   root.replaceChildren();
-  for (const event of ['hashchange', 'popstate', 'touchline-moved'])
-    addEventListener(event, moved);
+  for (const event of ['hashchange', 'popstate']) addEventListener(event, movedByBrowser);
+  addEventListener('touchline-moved', moved);
   addEventListener('touchline-language', draw);
   addEventListener('resize', draw);
   document.addEventListener('visibilitychange', () => follow(followed));

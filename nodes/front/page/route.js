@@ -52,13 +52,23 @@ export const leaguePath = where =>
 
 const moved = () => dispatchEvent(new Event('touchline-moved'));
 
+/** Whether the current page may be left. */
+export let mayLeave = () => true;
+
+/** @param {() => boolean} guard Is asked before every change of page. */
+export function guardLeaving(guard) {
+  mayLeave = guard;
+}
+
 /** Goes to an address of the page without loading it again. */
 export function go(address) {
+  if (!mayLeave()) return;
   history.pushState(null, '', address);
   moved();
 }
 
 export function replace(address) {
+  if (!mayLeave()) return;
   history.replaceState(null, '', address);
   moved();
 }

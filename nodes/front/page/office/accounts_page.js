@@ -22,11 +22,13 @@ import {
 import { read, refresh } from '../data.js';
 import { crest, heading, instead } from '../pieces.js';
 import { leaguePath, toLeague } from '../route.js';
-import { may, me, pyramidOf } from './catalogue.js';
+import { note } from './audience.js';
+import { accountsOf, may, me, pyramidOf } from './catalogue.js';
 import { copy, InvitationLink, LinkButtons, linkOf } from './invitation.js';
 import { FailedMail, mailIn } from './mail.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
+import { mayDiscard } from './unsaved.js';
 
 const pathOf = account => '/v1/accounts/' + encodeURIComponent(account);
 const isAccounts = url => url.startsWith('/v1/accounts');
@@ -98,7 +100,10 @@ class AccountRow extends Component {
         div(
           { class: 'toolbar' },
           doing(account.active ? texts.accounts.lostPassword : texts.accounts.newLink, newLink),
-          doing(texts.accounts.handOn, () => this.setState({ part: part ? '' : 'hand-on' })),
+          doing(texts.accounts.handOn, event => {
+            if (mayDiscard(event.currentTarget.closest('.account')))
+              this.setState({ part: part ? '' : 'hand-on' });
+          }),
           a(
             {
               class: 'button small',
@@ -137,6 +142,7 @@ class AccountRow extends Component {
             span({}, texts.fields.contact),
             input({ name: 'contact', maxlength: 100 })
           ),
+          p({}, note(texts.audience.people)),
           button({ type: 'submit', class: 'button main' }, texts.accounts.handOn)
         ),
       wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
@@ -243,7 +249,7 @@ class Uninvited extends Component {
         form(
           { class: 'stack', onSubmit: event => this.inviteAll(event) },
           h2({}, texts.accounts.without(clubs.length)),
-          p({ class: 'quiet' }, texts.accounts.whoIs),
+          p({ class: 'quiet' }, texts.accounts.whoIs, ' ', note(texts.audience.people)),
           ...clubs.map(x =>
             div(
               { class: 'club-field', key: x.team, role: 'group', 'aria-label': x.name },
@@ -274,7 +280,7 @@ class Uninvited extends Component {
 
 export function AccountsPage({ where }) {
   const pyramid = pyramidOf(where.league);
-  const own = read(`/v1/accounts?pyramid=${encodeURIComponent(pyramid)}`);
+  const own = accountsOf(pyramid);
   const missing = instead(own, texts.accounts.theAccounts, 6);
   if (missing) return div({}, heading(texts.accounts.title), missing);
   // Those of no league are for who belongs to none.
@@ -306,6 +312,7 @@ export function AccountsPage({ where }) {
     may('mail.repeat', where) && el(FailedMail, { pyramid }),
     own.data.accounts.length > 0 &&
       section({ class: 'card' }, h2({}, texts.accounts.ofLeague), list(own.data.accounts)),
+    own.data.next && p({ class: 'hint' }, texts.accounts.notAll(own.data.accounts.length)),
     others.length > 0 && section({ class: 'card' }, h2({}, texts.accounts.ofAll), list(others)),
     details(
       {},

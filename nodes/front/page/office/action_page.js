@@ -26,6 +26,7 @@ export function contextOf(where) {
     sponsors: sponsors?.sponsors ?? [],
     matches: (list?.fixtures ?? []).map(x => ({
       number: x.number,
+      date: x.date,
       words: `${names.get(x.home)} – ${names.get(x.away)}`
     }))
   };

@@ -8,6 +8,7 @@ import { read } from '../data.js';
  * @property {string} name
  * @property {'text' | 'integer' | 'flag' | 'choice' | 'money' | 'group' | 'list'} kind
  * @property {string[]} [choices]
+ * @property {string} [visibility] Of a text: who may read it, as the catalogue's option says.
  * @property {Field[]} [fields] Of a group, and of the groups of a list.
  * @property {Field} [item] Of a list.
  */
@@ -49,9 +50,15 @@ function fieldOf(document, name, schema, depth = 0) {
   const type = typeOf(whole);
   if (type === 'boolean') return { name, kind: 'flag' };
   if (type === 'integer' || type === 'number') return { name, kind: 'integer' };
+  const visibility = schema['x-visibility'];
   if (type === 'array')
-    return { name, kind: 'list', item: fieldOf(document, name, whole.items, depth + 1) };
-  if (type !== 'object') return { name, kind: 'text' };
+    return {
+      name,
+      kind: 'list',
+      visibility,
+      item: fieldOf(document, name, whole.items, depth + 1)
+    };
+  if (type !== 'object') return { name, kind: 'text', visibility };
   const parts = Object.entries(whole.properties ?? {});
   if (parts.length === 2 && whole.properties.minor_units) return { name, kind: 'money' };
   // Nothing that people fill in is deeper.
@@ -104,6 +111,27 @@ export function me() {
   return now ? read('/v1/accounts/' + encodeURIComponent(now.account)).data : null;
 }
 
+/** Pages of 100 accounts that are read. A pyramid has at most 4,096 teams. */
+const mostAccountPages = 64;
+
+/**
+ * The accounts of a pyramid, or of all, read page by page. `data` is null until all have arrived.
+ * @param {string} [pyramid]
+ * @returns {{data: {accounts: any[], next: string | null} | null, problem: any}}
+ */
+export function accountsOf(pyramid) {
+  const query = new URLSearchParams(pyramid ? { pyramid } : {});
+  const accounts = [];
+  for (let pages = 1; ; ++pages) {
+    const page = read('/v1/accounts' + (query.toString() && '?' + query));
+    if (!page.data) return page;
+    const { next } = page.data;
+    accounts.push(...page.data.accounts);
+    if (!next || pages === mostAccountPages) return { ...page, data: { accounts, next } };
+    query.set('after', next);
+  }
+}
+
 export const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
 
 export const teamPath = (where, team) => `${leagueOf(where)}teams/${encodeURIComponent(team)}`;
@@ -117,7 +145,7 @@ export const squadOf = (where, team) =>
 /** "england" of "england.2". */
 export const pyramidOf = league => league.replace(/(.)\.\d+$/u, '$1');
 
-const pyramidOfAccount = account => (account.includes('/') ? account.split('/')[0] : '');
+export const pyramidOfAccount = account => (account.includes('/') ? account.split('/')[0] : '');
 
 /** Whether an account runs leagues: all, or those of its pyramid. */
 export const isOfficial = (who, league = '') =>

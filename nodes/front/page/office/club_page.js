@@ -22,8 +22,9 @@ import { read } from '../data.js';
 import { crest, empty, heading, icon, instead } from '../pieces.js';
 import { leaguePath, navLink, toLeague } from '../route.js';
 import { day, dayOfSeason, shortName } from '../words.js';
+import { audienceNote } from './audience.js';
 import { CalendarLink } from './calendar_link.js';
-import { may, me, pyramidOf } from './catalogue.js';
+import { accountsOf, may, me, pyramidOf } from './catalogue.js';
 import {
   aboutReport,
   aboutRequest,
@@ -43,6 +44,7 @@ import { latest, refusal, send } from './outbox.js';
 import { ScoreEntry } from './score_entry.js';
 import { texts } from './texts.js';
 import { Offers } from './transfers.js';
+import { mayDiscard } from './unsaved.js';
 import { missing, today } from './weeks.js';
 
 const other = (match, team) => (match.home === team ? match.away : match.home);
@@ -166,7 +168,9 @@ class Coming extends Component {
                     class: 'button small',
                     'aria-expanded': String(moving === x.number),
                     'aria-label': texts.club.otherDayFor(names.get(other(x, team))),
-                    onClick: () => this.setState({ moving: moving === x.number ? 0 : x.number })
+                    onClick: event =>
+                      mayDiscard(event.currentTarget.closest('.coming')) &&
+                      this.setState({ moving: moving === x.number ? 0 : x.number })
                   },
                   texts.club.otherDay
                 )
@@ -178,6 +182,7 @@ class Coming extends Component {
                 names,
                 fixtures,
                 command: requestMove(team),
+                message: 'fixture.request',
                 closed,
                 submit: texts.club.ask,
                 close: () => this.setState({ moving: 0 })
@@ -264,7 +269,12 @@ class ClosedDays extends Component {
 
   render({ days }, { wrong }) {
     const field = (name, words_, type, more = {}) =>
-      label({ class: 'field' }, span({}, words_), input({ name, type, ...more }));
+      label(
+        { class: 'field' },
+        span({}, words_),
+        input({ name, type, ...more }),
+        type === 'text' && audienceNote('ground.close', 'days', name)
+      );
     return section(
       { class: 'card' },
       h2({}, texts.club.closedDays),
@@ -315,7 +325,7 @@ class ClosedDays extends Component {
 // -- the club -------------------------------------------------------------------------------------
 
 function People({ where, team }) {
-  const known = read(`/v1/accounts?pyramid=${encodeURIComponent(pyramidOf(where.league))}`).data;
+  const known = accountsOf(pyramidOf(where.league)).data;
   const people = (known?.accounts ?? []).filter(x => x.teams.includes(team));
   return section(
     { class: 'card' },
@@ -420,11 +430,13 @@ export function ClubPage({ where }) {
         )
       )
     ),
-    el(ClosedDays, {
-      where,
-      team,
-      days: desk.closed.find(x => x.team === team)?.days ?? []
-    }),
+    // Saving replaces all closed days, so they have to be known first.
+    desk.rules &&
+      el(ClosedDays, {
+        where,
+        team,
+        days: desk.closed.find(x => x.team === team)?.days ?? []
+      }),
     el(People, { where, team }),
     el(CalendarLink, { where, team })
   );

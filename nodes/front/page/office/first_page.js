@@ -100,14 +100,19 @@ export const FirstAccountPage = ({ code, entered }) =>
       spellcheck: false,
       class: 'code'
     }),
-    field('name', texts.first.name, {
-      autocomplete: 'name',
-      onInput: event => {
-        // A suggestion, until somebody writes his own.
-        const account = event.currentTarget.form.elements.account;
-        if (!account.dataset.own) account.value = keyOf(event.currentTarget.value);
-      }
-    }),
+    field(
+      'name',
+      texts.first.name,
+      {
+        autocomplete: 'name',
+        onInput: event => {
+          // A suggestion, until somebody writes his own.
+          const account = event.currentTarget.form.elements.account;
+          if (!account.dataset.own) account.value = keyOf(event.currentTarget.value);
+        }
+      },
+      texts.audience.administrators
+    ),
     field(
       'account',
       texts.first.account,

@@ -15,8 +15,9 @@ import {
   span,
   textarea
 } from '../elements.js';
+import { audienceNote } from './audience.js';
 import { addressed, me, sendsMail, squadOf } from './catalogue.js';
-import { hintsOf, inOrder, isAsked, isNeeded } from './form_hints.js';
+import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from './form_hints.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
 import { today } from './weeks.js';
@@ -26,7 +27,7 @@ import { today } from './weeks.js';
  * @property {string} league
  * @property {{team: string, name: string}[]} teams
  * @property {{sponsor: string, name: string}[]} sponsors
- * @property {{number: number, words: string}[]} matches
+ * @property {{number: number, words: string, date: string}[]} matches
  */
 
 /** Decisions are of the day on which they are made, unless somebody says another. */
@@ -168,6 +169,11 @@ export class CatalogueForm extends Component {
     return hintsOf(operation).fromSquad ? squadOf(context, said.buys ? said.with : said.team) : [];
   }
 
+  /** @param {string[] | null} path */
+  valueAt(path) {
+    return path?.reduce((at, name) => at?.[name], this.state.values);
+  }
+
   set(path, value) {
     const values = structuredClone(this.state.values);
     let at = values;
@@ -201,7 +207,9 @@ export class CatalogueForm extends Component {
           .map(x => x.name)
           .filter(x => !same(values[field.name]?.[x], this.before[field.name]?.[x]));
     }
-    const { adds } = hintsOf(operation);
+    const { adds, question } = hintsOf(operation);
+    const asked = question?.(said, context);
+    if (asked && !confirm(asked)) return;
     Object.assign(said, adds?.(said, { league: context.league, squad: this.squad() }));
     this.setState({ busy: true, problem: null });
     const outcome = await send({
@@ -241,7 +249,7 @@ export class CatalogueForm extends Component {
     const common = {
       // A control of this name would hide the form's own method matches().
       name: name === 'matches' ? 'match-count' : name,
-      required: isNeeded(operation, path),
+      required: isNeeded(operation, path) || says(this.valueAt(partnerOf(path))),
       'aria-invalid': wrong ? 'true' : undefined,
       onInput: event => this.set(path, event.currentTarget.value)
     };
@@ -315,15 +323,13 @@ export class CatalogueForm extends Component {
         );
       case 'list':
         return this.list(field, path, value, words);
-      default:
+      default: {
+        const type = dates.has(field.name) ? 'date' : field.name === 'time' ? 'time' : 'text';
         return labelled(
-          input({
-            ...common,
-            type: dates.has(field.name) ? 'date' : field.name === 'time' ? 'time' : 'text',
-            maxlength: 300,
-            value: value ?? ''
-          })
+          input({ ...common, type, maxlength: 300, value: value ?? '' }),
+          type === 'text' && audienceNote(operation.name, ...path)
         );
+      }
     }
   }
 
@@ -427,7 +433,8 @@ export class CatalogueForm extends Component {
           value: Array.isArray(value) ? value.join('\n') : (value ?? ''),
           onInput: event => this.set(path, event.currentTarget.value)
         }),
-        span({ class: 'quiet' }, texts.form.oneALine)
+        span({ class: 'quiet' }, texts.form.oneALine),
+        audienceNote(this.props.operation.name, ...path)
       );
     const all = value ?? [];
     return fieldset(

@@ -1,8 +1,11 @@
 // What the catalogue does not say about its fields: in which order people think of them, which are
 // for programs, and which follow from others. A message without hints has a form all the same.
+import { day } from '../words.js';
 import { isOfficial, me, pyramidOf } from './catalogue.js';
 import { keyOf } from './keys.js';
 import { drawKey } from './outbox.js';
+import { texts } from './texts.js';
+import { today } from './weeks.js';
 
 const words = text => text.trim().split(/\s+/u);
 
@@ -27,6 +30,27 @@ const forPrograms = words(`
 const newKey = name => keyOf(name ?? '') || drawKey().slice(0, 8);
 const newPlayer = 'player.name player.shirt_number player.position';
 
+/** A score for a match in the future is usually a slip. A walkover may be decided in advance. */
+function futureResult({ number, date, score }, { matches }) {
+  const on = date || matches.find(x => String(x.number) === String(number))?.date;
+  const isPlayed = score?.home !== undefined && (score.award ?? 'BY_GOALS') === 'BY_GOALS';
+  return isPlayed && on > today() ? texts.weekend.inFuture(day(on)) : '';
+}
+
+/** Fields that are filled in together or not at all. */
+const partners = {
+  'score.home': 'score.away',
+  'score.away': 'score.home',
+  'score.shootout_home': 'score.shootout_away',
+  'score.shootout_away': 'score.shootout_home'
+};
+
+/**
+ * @param {string[]} path
+ * @returns {string[] | null} The path of the field that makes this one required once it is filled.
+ */
+export const partnerOf = path => partners[path.join('.')]?.split('.') ?? null;
+
 /**
  * @typedef {object} Hints Fields are named by their paths, with spaces between them.
  * @property {string} [needs] Without these the league would refuse.
@@ -34,6 +58,7 @@ const newPlayer = 'player.name player.shirt_number player.position';
  * @property {string} [ofOfficials] A club is not asked for these.
  * @property {string} [fromSquad] This one is chosen from a squad, whose players have it too.
  * @property {(said: any, more: {league: string, squad: any[]}) => object} [adds] What follows.
+ * @property {(said: any, context: any) => string} [question] To confirm before it is sent.
  */
 
 /** @type {Record<string, Hints>} */
@@ -45,7 +70,7 @@ const hints = {
   'team.fine': { needs: 'amount' },
   'fixture.add': { needs: 'home away' },
   'fixture.update': { unasked: 'home away' },
-  'result.create': { unasked: 'home away goals' },
+  'result.create': { unasked: 'home away goals', question: futureResult },
   'result.correct': { unasked: 'home away goals' },
   'season.close': { needs: 'how' },
   'season.update': {

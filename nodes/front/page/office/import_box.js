@@ -24,7 +24,11 @@ import { headers } from '../account.js';
 import { refreshLeague } from '../data.js';
 import { to } from '../route.js';
 import { withoutSeason } from '../words.js';
+import { note } from './audience.js';
+import { listedKeys, reserveKey, suggestKey } from './league_key.js';
+import { drawKey } from './outbox.js';
 import { texts } from './texts.js';
+import { unsaved } from './unsaved.js';
 
 /** What the front takes in one piece. */
 const mostBytes = 2 << 20;
@@ -75,6 +79,9 @@ function namesIn(question) {
 const headingsIn = sentence =>
   /how the file calls them; row \d+ has '(.+)'/u.exec(sentence)?.[1].split("', '") ?? [];
 
+/** The seasons that a file has. */
+const seasonsIn = plan => (plan.seasons.length ? plan.seasons : [plan]);
+
 const dragEvents = ['dragover', 'dragleave', 'drop'];
 
 export class ImportBox extends Component {
@@ -91,6 +98,14 @@ export class ImportBox extends Component {
     };
     /** @type {[string, string][]} What was said about the file, as parameters. */
     this.answers = [];
+    /** Identifies the reservations that are made for this file. */
+    this.attempt = '';
+    /** @type {string[]} Keys that the server has refused to reserve. */
+    this.refused = [];
+    /** The user has chosen to update a league that exists. */
+    this.updates = false;
+    /** The key that the file itself asks for. */
+    this.wanted = '';
   }
 
   /** The whole page takes the file: beside the box, the browser would leave the page for it. */
@@ -111,6 +126,7 @@ export class ImportBox extends Component {
 
   async choose(file) {
     this.answers = [];
+    Object.assign(this, { attempt: drawKey(), refused: [], updates: false });
     this.setState({ plan: null, corrections: false });
     await this.take(file, true);
     requestAnimationFrame(() => document.querySelector('.drop')?.scrollIntoView());
@@ -119,6 +135,54 @@ export class ImportBox extends Component {
   answer(name, value) {
     this.answers.push([name, value]);
     this.take(this.state.file, true);
+  }
+
+  /** The keys that the file would write to although it is meant to create leagues. */
+  takenKeys() {
+    const { plan } = this.state;
+    if (this.props.where || this.updates || !plan?.preview) return [];
+    const taken = new Set([...listedKeys(), ...this.refused]);
+    return seasonsIn(plan)
+      .map(x => x.league)
+      .filter(x => taken.has(x));
+  }
+
+  /** Reserves the keys of new leagues. False when one is taken; throws on other errors. */
+  async reserve() {
+    if (this.props.where || this.updates) return true;
+    for (const { league, new_teams: names } of seasonsIn(this.state.plan)) {
+      const outcome = await reserveKey(league, { attempt: this.attempt, names });
+      if (outcome.ok) continue;
+      if (outcome.body.code !== 'already-exists') throw new Error(outcome.body.detail);
+      this.refused.push(league);
+      return false;
+    }
+    return true;
+  }
+
+  /** @param {string} key Of the league that exists. */
+  existingLeague(key) {
+    const { plan, busy } = this.state;
+    const choice = (text, onClick) =>
+      button({ type: 'button', class: 'choice', disabled: busy, onClick }, text);
+    const separate = () => {
+      this.wanted = this.answers.some(([name]) => name === 'into') ? this.wanted : key;
+      this.answers = this.answers.filter(([name]) => name !== 'into' && name !== 'team');
+      this.answer('into', suggestKey(this.wanted, this.refused));
+    };
+    const update = () => {
+      this.updates = true;
+      this.setState({});
+    };
+    return div(
+      { class: 'league-exists' },
+      p({ class: 'bad-words', role: 'alert' }, texts.importing.leagueExists(key)),
+      div(
+        { class: 'task-choices' },
+        seasonsIn(plan).every(x => x.league === key) && choice(texts.importing.separate, separate),
+        choice(texts.importing.update, update)
+      )
+    );
   }
 
   /** Whether the file is right where the league has another result. */
@@ -191,8 +255,11 @@ export class ImportBox extends Component {
             name: 'pasted',
             rows: 6,
             required: true,
-            placeholder: texts.importing.pasteExample
-          })
+            placeholder: texts.importing.pasteExample,
+            // The preview was of the text as it was before.
+            onInput: () => this.setState({ plan: null })
+          }),
+          note(texts.audience.pasted)
         ),
         button({ type: 'submit', class: 'button' }, texts.importing.readPasted)
       )
@@ -228,6 +295,10 @@ export class ImportBox extends Component {
     }
     this.setState({ busy: true, wrong: '', file });
     try {
+      if (!isPreview && !(await this.reserve())) {
+        this.setState({ busy: false });
+        return;
+      }
       this.setState({ busy: false, plan: await this.post(file, isPreview) });
       if (!isPreview) refreshLeague();
     } catch (/** @type {any} */ why) {
@@ -243,12 +314,15 @@ export class ImportBox extends Component {
     const name = withoutSeason(plan.league_name ?? plan.league);
     const { questions = [] } = plan;
     const where = to('league', plan.league, plan.season, 'table');
+    const [taken] = this.takenKeys();
+    const hasChanges = questions.length > 0 || kinds.some(x => plan[x]?.length);
     return div(
-      { class: 'import-plan', role: 'status' },
+      { class: 'import-plan', role: 'status', ...unsaved(plan.preview && hasChanges) },
       h3({}, name, ' ', span({ class: 'quiet' }, plan.season)),
+      taken && this.existingLeague(taken),
       ...questions.map(x => this.question(x)),
       ...changes(plan),
-      !questions.length && !kinds.some(x => plan[x]?.length) && p({}, texts.importing.nothing),
+      !hasChanges && p({}, texts.importing.nothing),
       plan.preview
         ? [
             (corrections || plan.kept?.length > 0) &&
@@ -267,8 +341,8 @@ export class ImportBox extends Component {
               button(
                 {
                   type: 'button',
-                  class: 'button main',
-                  disabled: busy || questions.length > 0,
+                  class: taken ? 'button' : 'button main',
+                  disabled: busy || questions.length > 0 || Boolean(taken),
                   onClick: () => this.take(file, false)
                 },
                 busy ? texts.form.busy : texts.importing.takeIt

@@ -5,6 +5,7 @@ import { dayOfSeason, shortName } from '../words.js';
 import { squadOf } from './catalogue.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
+import { unsaved } from './unsaved.js';
 
 const isSame = (x, y) => (x.player ? x.player === y.player : x.name === y.name);
 
@@ -21,12 +22,14 @@ function against(desk, team, x) {
 export class LineUpCard extends Component {
   constructor(properties) {
     super(properties);
-    /** @type {{chosen: Set<string> | null, wrong: string, done: boolean}} */
-    this.state = { chosen: null, wrong: '', done: false };
+    /** @type {{chosen: Set<string> | null, wrong: string, done: boolean, isSending: boolean}} */
+    this.state = { chosen: null, wrong: '', done: false, isSending: false };
   }
 
   async save(players) {
     const { where, team, match, names } = this.props;
+    const { chosen } = this.state;
+    this.setState({ isSending: true });
     const outcome = await send({
       method: 'POST',
       path: leaguePath(where) + 'line-ups',
@@ -39,12 +42,13 @@ export class LineUpCard extends Component {
     });
     this.setState({
       wrong: outcome.ok ? '' : outcome.body.detail,
-      done: outcome.ok,
-      chosen: outcome.ok ? null : this.state.chosen
+      isSending: false,
+      // What was ticked while this was on its way is not saved yet.
+      ...(outcome.ok && this.state.chosen === chosen && { done: true, chosen: null })
     });
   }
 
-  render({ where, names, team, match, desk }, { chosen, wrong, done }) {
+  render({ where, names, team, match, desk }, { chosen, wrong, done, isSending }) {
     const squad = squadOf(where, team);
     const lined = desk.line_ups.find(x => x.number === match.number)?.players ?? [];
     const now = chosen ?? new Set(lined.map(x => x.player));
@@ -55,7 +59,7 @@ export class LineUpCard extends Component {
       this.setState({ chosen: next, done: false });
     };
     return section(
-      { class: 'card' },
+      { class: 'card', ...unsaved(chosen && !isSending) },
       h2(
         {},
         `${texts.lineUp.title}: ${shortName(names.get(match.home))} – ${shortName(names.get(match.away))}`,
@@ -128,6 +132,7 @@ export function RegisterCard({ where, team, desk }) {
               method: 'POST',
               path: leaguePath(where) + 'registrations',
               body: { team, players: missing.map(({ player, name }) => ({ player, name })) },
+              about: `${where.league}/${where.season}/register/${team}`,
               label: texts.lineUp.register
             })
         },

@@ -15,6 +15,7 @@ import {
   ul
 } from '../elements.js';
 import { read, refresh } from '../data.js';
+import { audienceNote } from './audience.js';
 import { me, sendsMail } from './catalogue.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
@@ -68,7 +69,8 @@ export class MailForm extends Component {
           { class: 'field' },
           span({}, texts.mail.address),
           input({ name: 'mail', defaultValue: own.mail, maxlength: 300, autocomplete: 'email' }),
-          span({ class: 'quiet' }, texts.mail.help)
+          span({ class: 'quiet' }, texts.mail.help),
+          audienceNote('account.setmail', 'mail')
         ),
         ...optionalKinds.map(kind =>
           label(

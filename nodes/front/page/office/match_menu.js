@@ -23,6 +23,7 @@ import { read } from '../data.js';
 import { instead } from '../pieces.js';
 import { leaguePath, toLeague } from '../route.js';
 import { dayOfSeason, shortName } from '../words.js';
+import { audienceNote, note } from './audience.js';
 import { may, squadOf, teamPath } from './catalogue.js';
 import { closedOn, deskOf } from './desk.js';
 import {
@@ -39,6 +40,7 @@ import { ReportForm } from './match_report.js';
 import { latest, send } from './outbox.js';
 import { RefereeChoice } from './referee_choice.js';
 import { texts } from './texts.js';
+import { mayDiscard } from './unsaved.js';
 import { usualTime } from './weeks.js';
 
 const choice = (words, act, kind = '') =>
@@ -58,9 +60,10 @@ export class MoveForm extends Component {
       : { date: '', time: usualTime(properties.fixtures, postponed_from), reason: reason ?? '' };
   }
 
-  /** `command` makes of it what is sent; without one the match is moved at once. */
+  /** `command` makes of it what is sent, as `message`; without one the match is moved at once. */
   render(properties, { date, time, reason }) {
     const { where, match, names, fixtures, close, command = move, submit, closed = [] } = properties;
+    const { message = 'fixture.update' } = properties;
     const found = collisions(fixtures, match, date);
     const shut = closedOn(closed, match.home, date);
     const field = (name, type, value, more = {}) =>
@@ -73,7 +76,8 @@ export class MoveForm extends Component {
           value,
           onInput: event => this.setState({ [name]: event.currentTarget.value }),
           ...more
-        })
+        }),
+        type === 'text' && audienceNote(message, name)
       );
     return form(
       {
@@ -210,7 +214,9 @@ export class MatchMenu extends Component {
 
   render(properties, { part }) {
     const { where, match, names, close } = properties;
+    const mayClose = () => mayDiscard(document.getElementById(`menu-${match.number}`));
     const done = command => {
+      if (!mayClose()) return;
       send(command);
       close();
     };
@@ -223,9 +229,14 @@ export class MatchMenu extends Component {
     const hasSaid = match.score || state === 'ABANDONED' || state === 'VOID';
     const toForm = (name, words) =>
       a({ href: toLeague(where, 'do', name, `number=${match.number}`) }, words);
-    const show = name => () => this.setState({ part: part === name ? '' : name });
+    const show = name => () => mayClose() && this.setState({ part: part === name ? '' : name });
     return div(
-      { class: 'match-menu', role: 'group', 'aria-label': texts.match.menu(home, away) },
+      {
+        id: `menu-${match.number}`,
+        class: 'match-menu',
+        role: 'group',
+        'aria-label': texts.match.menu(home, away)
+      },
       h2({ class: 'unseen' }, texts.match.menu(home, away)),
       match.score &&
         (match.score.award ?? 'BY_GOALS') === 'BY_GOALS' &&
@@ -284,11 +295,15 @@ export class MatchMenu extends Component {
           texts.match.brokenOff,
           ...texts.match.accidents.map(x => choice(x, () => done(breakOff(where, match, names, x))))
         ),
+      p({}, note(texts.audience.chosenReason)),
       p(
         { class: 'more-actions' },
         toForm(match.score ? 'result.correct' : 'result.create', texts.match.otherwise),
         toForm('fixture.update', texts.match.otherGround),
-        button({ type: 'button', class: 'link', onClick: close }, texts.match.close)
+        button(
+          { type: 'button', class: 'link', onClick: () => mayClose() && close() },
+          texts.match.close
+        )
       )
     );
   }

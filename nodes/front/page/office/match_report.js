@@ -18,9 +18,11 @@ import {
 import { icon } from '../pieces.js';
 import { leaguePath } from '../route.js';
 import { shortName } from '../words.js';
+import { audienceNote } from './audience.js';
 import { squadOf } from './catalogue.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
+import { unsaved } from './unsaved.js';
 
 const kinds = ['YELLOW', 'SECOND_YELLOW', 'RED'];
 
@@ -32,7 +34,7 @@ export class ReportForm extends Component {
   constructor(properties) {
     super(properties);
     const { cards = [], text = '' } = properties.sheet ?? {};
-    this.state = { cards, text, side: 'home', player: '', kind: kinds[0], wrong: '' };
+    this.state = { cards, text, side: 'home', player: '', kind: kinds[0], wrong: '', isSent: false };
   }
 
   players(side) {
@@ -42,19 +44,33 @@ export class ReportForm extends Component {
     return lined.length ? lined : squadOf(where, team);
   }
 
+  /** Adds the card that is chosen, if there is one, and returns all cards. */
   add() {
     const { match } = this.props;
-    const { cards, side, player, kind } = this.state;
+    const { side, player, kind } = this.state;
     const found = this.players(side).find(x => (x.player || x.name) === player);
-    if (!found) return;
+    if (!found) return this.state.cards;
     const card = { team: match[side], player: found.player, name: found.name, kind };
-    this.setState({ cards: [...cards, card], player: '' });
+    const cards = [...this.state.cards, card];
+    this.setState({ cards, player: '', kind: kinds[0] });
+    return cards;
+  }
+
+  /** Whether the form has anything that the league has not received. */
+  isUnsaved() {
+    const { sheet, score } = this.props;
+    const { cards, text, player, kind, isSent } = this.state;
+    const isChanged =
+      text !== (sheet?.text ?? '') || JSON.stringify(cards) !== JSON.stringify(sheet?.cards ?? []);
+    return !isSent && (score || player || kind !== kinds[0] || isChanged);
   }
 
   async submit(event) {
     event.preventDefault();
     const { where, match, names, account, score, close } = this.props;
-    const { cards, text } = this.state;
+    const { text } = this.state;
+    const cards = this.add();
+    this.setState({ isSent: true });
     const outcome = await send({
       method: 'POST',
       path: leaguePath(where) + 'match-reports',
@@ -74,7 +90,7 @@ export class ReportForm extends Component {
       label: `${names.get(match.home)} – ${names.get(match.away)}: ${texts.referee.report}`
     });
     if (outcome.ok) close?.();
-    this.setState({ wrong: outcome.ok ? '' : outcome.body.detail });
+    this.setState({ wrong: outcome.ok ? '' : outcome.body.detail, isSent: outcome.ok });
   }
 
   render({ match, names, hasCards }, { cards, text, side, player, kind, wrong }) {
@@ -84,12 +100,22 @@ export class ReportForm extends Component {
           name,
           value,
           'aria-label': texts.referee.fields[name],
-          onChange: event => this.setState({ [name]: event.currentTarget.value })
+          // A card without its player must not be dropped silently.
+          required: name === 'player' && kind !== kinds[0],
+          onChange: event =>
+            this.setState({
+              ...(name === 'side' && { player: '' }),
+              [name]: event.currentTarget.value
+            })
         },
         ...options
       );
     return form(
-      { class: 'stack match-report', onSubmit: event => this.submit(event) },
+      {
+        class: 'stack match-report',
+        ...unsaved(this.isUnsaved()),
+        onSubmit: event => this.submit(event)
+      },
       hasCards &&
         fieldset(
           { class: 'group' },
@@ -153,7 +179,8 @@ export class ReportForm extends Component {
           maxlength: 4000,
           value: text,
           onInput: event => this.setState({ text: event.currentTarget.value })
-        })
+        }),
+        audienceNote('match.report', 'text')
       ),
       wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
       button({ type: 'submit', class: 'button main' }, texts.referee.send)

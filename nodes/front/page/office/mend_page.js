@@ -1,6 +1,6 @@
 // New days for matches that were called off, around what was played, and with as few changes of the
 // rest as possible.
-import { button, Component, div, el, h2, li, p, ul } from '../elements.js';
+import { button, Component, div, el, form, h2, li, p, ul } from '../elements.js';
 import { read } from '../data.js';
 import { heading, instead } from '../pieces.js';
 import { leaguePath } from '../route.js';
@@ -9,6 +9,7 @@ import { closedWishes, deskOf } from './desk.js';
 import { draftReport } from './draft_list.js';
 import { ask, longPatienceMs, send } from './outbox.js';
 import { texts } from './texts.js';
+import { unsaved } from './unsaved.js';
 import { missing, today, usualTime } from './weeks.js';
 import { WishBox } from './wish_box.js';
 import { weekdayOf, wishText } from './wishes.js';
@@ -98,7 +99,7 @@ export class MendPage extends Component {
     const names = new Map(draft.list.teams.map(x => [x.team, x.name]));
     const changes = changesOf(fixtures, draft.list.fixtures);
     return div(
-      { class: 'card stack', role: 'status' },
+      { class: 'card stack', role: 'status', ...unsaved(changes.length > 0 && !busy) },
       h2({}, texts.mend.changes(changes.length)),
       ul(
         { class: 'plain' },
@@ -147,8 +148,14 @@ export class MendPage extends Component {
       wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
       draft
         ? this.draft(fixtures)
-        : div(
-            { class: 'card stack' },
+        : form(
+            {
+              class: 'card stack',
+              onSubmit: event => {
+                event.preventDefault();
+                this.find(source.data, closed);
+              }
+            },
             closed.length > 0 && p({}, texts.mend.closed(closed)),
             el(WishBox, {
               shown: x => (this.wishBox = x),
@@ -157,12 +164,7 @@ export class MendPage extends Component {
               change: x => this.setState({ wishes: x })
             }),
             button(
-              {
-                type: 'button',
-                class: 'button main',
-                disabled: busy,
-                onClick: () => this.find(source.data, closed)
-              },
+              { type: 'submit', class: 'button main', disabled: busy },
               busy ? texts.form.busy : texts.mend.find
             )
           )

@@ -25,13 +25,16 @@ import { read } from '../data.js';
 import { heading, instead, notice } from '../pieces.js';
 import { leaguePath, to } from '../route.js';
 import { day, plural } from '../words.js';
+import { note } from './audience.js';
 import { isOfficial, leagueOf, me } from './catalogue.js';
 import { closedWishes } from './desk.js';
 import { DraftList, draftOf, draftReport } from './draft_list.js';
 import { ImportBox } from './import_box.js';
 import { keyOf } from './keys.js';
+import { reserveFreeKey, suggestKey } from './league_key.js';
 import { ask, drawKey, longPatienceMs, send } from './outbox.js';
 import { texts } from './texts.js';
+import { unsaved } from './unsaved.js';
 import { later, today, usualTime } from './weeks.js';
 import { WishBox } from './wish_box.js';
 import { weekdayOf, wishText } from './wishes.js';
@@ -189,21 +192,30 @@ export class NewLeaguePage extends Component {
     });
   }
 
-  /** Its own key, unless another league has it. */
-  key() {
-    const taken = new Set((read('/v1/leagues').data?.leagues ?? []).map(x => x.league));
-    const own = keyOf(this.state.name) || 'league';
-    const account = me()?.account ?? '';
-    // A pyramid's administrator makes leagues of his pyramid.
-    const pyramid = account.includes('/') ? account.split('/')[0] : '';
-    if (pyramid) {
-      let tier = 1;
-      while (taken.has(`${pyramid}.${tier}`)) ++tier;
-      return taken.has(pyramid) || tier > 1 ? `${pyramid}.${tier}` : pyramid;
-    }
-    let free = own;
-    for (let i = 2; taken.has(free); ++i) free = `${own}-${i}`;
-    return free;
+  wantedKey() {
+    return keyOf(this.state.name) || 'league';
+  }
+
+  /** Of the next season: says so, and is true, when the league has that season already. */
+  async refuseExistingSeason() {
+    const { league, start } = this.state;
+    if (!this.props.initial) return false;
+    const season = seasonOf(start);
+    const found = await ask({ method: 'GET', path: leaguePath({ league, season }) + 'fixtures' });
+    if (found.ok) this.set({ busy: '', wrong: texts.newLeague.seasonExists(season) });
+    return found.ok;
+  }
+
+  /** @returns {Promise<string | undefined>} The key of the league; nothing after an error. */
+  async reserve() {
+    const { league, teams } = this.state;
+    if (this.props.initial) return (await this.refuseExistingSeason()) ? undefined : league;
+    const attempt = this.state.attempt || drawKey();
+    this.set({ attempt });
+    const names = teams.map(x => x.name);
+    const { key, wrong } = await reserveFreeKey(this.wantedKey(), { attempt, names }, league);
+    this.set(key ? { league: key } : { busy: '', wrong });
+    return key;
   }
 
   message(teams) {
@@ -229,9 +241,11 @@ export class NewLeaguePage extends Component {
       return this.set({ wrong: texts.newLeague.howMany(names.length) });
     const wishes = this.wishBox?.add() ?? this.state.wishes;
     this.set({ busy: 'draft', wrong: '' });
+    if (await this.refuseExistingSeason()) return undefined;
+    const league = this.state.league || suggestKey(this.wantedKey());
     const outcome = await ask({
       method: 'POST',
-      path: `/v1/leagues/${this.state.league ?? this.key()}/seasons/${seasonOf(start)}/fixtures/draft`,
+      path: `/v1/leagues/${league}/seasons/${seasonOf(start)}/fixtures/draft`,
       patience: longPatienceMs,
       body: {
         wishes: wishText({ ...this.state, wishes, days: days ?? [weekdayOf(start)] }),
@@ -256,8 +270,9 @@ export class NewLeaguePage extends Component {
   /** The clubs first, then their list. What exists already, from an attempt that broke off, will do. */
   async begin() {
     const { rounds, teams, grounds, start } = this.state;
-    const league = this.state.league ?? this.key();
-    this.set({ busy: 'begin', wrong: '', league });
+    this.set({ busy: 'begin', wrong: '' });
+    const league = await this.reserve();
+    if (!league) return undefined;
     const keys = new Map();
     const base = `/v1/leagues/${encodeURIComponent(league)}/`;
     // A club stays the same over the seasons, whatever it is called by now.
@@ -286,7 +301,7 @@ export class NewLeaguePage extends Component {
     if (lost) return this.set({ busy: '', wrong: texts.newLeague.isElsewhere(lost.name) });
     const season = seasonOf(start);
     let number = 0;
-    const outcome = await send({
+    const list = {
       method: 'POST',
       path: `${base}seasons/${season}/fixtures`,
       body: {
@@ -304,7 +319,10 @@ export class NewLeaguePage extends Component {
         )
       },
       label: this.state.name
-    });
+    };
+    let outcome = await send({ ...list, body: { ...list.body, create_only: true } });
+    // A cluster does not know this field until its upgrade is finished.
+    if (outcome.body.code === 'unsupported') outcome = await send(list);
     if (!outcome.ok) return this.set({ busy: '', wrong: outcome.body.detail });
     try {
       sessionStorage.removeItem(place);
@@ -350,7 +368,12 @@ export class NewLeaguePage extends Component {
       label({ class: 'field' }, span({}, words), element, help && span({ class: 'quiet' }, help));
     const typed = what => event => this.set({ [what]: event.currentTarget.value });
     return form(
-      { class: 'stack card', onSubmit: event => this.draft(event) },
+      {
+        class: 'stack card',
+        // The answers about a new league survive in this tab.
+        ...(!this.props.initial && unsaved(false)),
+        onSubmit: event => this.draft(event)
+      },
       field(
         texts.newLeague.name,
         input({
@@ -359,8 +382,14 @@ export class NewLeaguePage extends Component {
           maxlength: 80,
           value: name,
           placeholder: texts.newLeague.nameExample,
-          onInput: typed('name')
-        })
+          // Under another name it is another league than an interrupted attempt has reserved.
+          onInput: event =>
+            this.set({
+              name: event.currentTarget.value,
+              ...(!this.props.initial && { league: '', attempt: '' })
+            })
+        }),
+        note(texts.audience.PUBLIC_VALUE)
       ),
       field(
         texts.newLeague.clubs,
@@ -372,7 +401,11 @@ export class NewLeaguePage extends Component {
           placeholder: texts.newLeague.clubsExample,
           onInput: typed('clubs')
         }),
-        names.length ? plural(names.length, texts.newLeague.club) : texts.newLeague.oneALine
+        [
+          names.length ? plural(names.length, texts.newLeague.club) + '.' : texts.newLeague.oneALine,
+          ' ',
+          note(texts.audience.PUBLIC_VALUE)
+        ]
       ),
       div(
         { class: 'pair' },
@@ -473,7 +506,7 @@ export class NewLeaguePage extends Component {
     return div(
       {},
       div(
-        { class: 'card draft-top' },
+        { class: 'card draft-top', ...unsaved(this.props.initial && !busy) },
         p({}, strong({}, name), ' · ', texts.newLeague.look),
         wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
         div(

@@ -3,6 +3,7 @@
 // Idempotency-Key.
 import { forget, headers, holder } from '../account.js';
 import { redraw, refreshLeague } from '../data.js';
+import { abortAfter } from '../timeout.js';
 import { texts } from './texts.js';
 
 /**
@@ -171,12 +172,14 @@ async function request({ method, path, body, key, patience = patienceMs }) {
       method,
       headers: {
         Accept: 'application/json',
+        // Refuse half a score instead of reading the other half as 0.
+        Prefer: 'handling=strict',
         ...headers(),
         ...(key ? { 'Idempotency-Key': key } : {}),
         ...(body ? { 'Content-Type': 'application/json' } : {})
       },
       body: body ? JSON.stringify(body) : undefined,
-      signal: AbortSignal.timeout(patience)
+      signal: abortAfter(patience)
     });
     if (unknownStates.has(reply.status)) return null;
     return { ok: reply.ok, status: reply.status, body: await reply.json().catch(() => ({})) };
@@ -228,7 +231,9 @@ function finish(entry, outcome) {
       entries = entries.filter(x => x !== entry);
       redraw();
     }, lingerMs);
-  } else if (entry.about) {
+  } else if (entry.about || !waiting.has(entry.key)) {
+    // After a reload no form is waiting to show the refusal, so the entry stays to show it.
+    entry.about ??= entry.key;
     // What was said later about the same thing rested on it.
     for (const x of entries)
       if (x.about === entry.about && x.state === 'waiting')

@@ -1,8 +1,8 @@
 // Who referees a match: an account of the league, which is asked.
 import { label, option, select, span } from '../elements.js';
-import { read } from '../data.js';
 import { leaguePath } from '../route.js';
-import { pyramidOf } from './catalogue.js';
+import { accountsOf, pyramidOf } from './catalogue.js';
+import { aboutOf } from './matches.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
 
@@ -11,7 +11,7 @@ const byRole = (x, y) =>
   Number(y.role === 'VIEWER') - Number(x.role === 'VIEWER') || x.name.localeCompare(y.name);
 
 export function RefereeChoice({ where, match, asked }) {
-  const known = read(`/v1/accounts?pyramid=${encodeURIComponent(pyramidOf(where.league))}`).data;
+  const known = accountsOf(pyramidOf(where.league)).data;
   const accounts = [...(known?.accounts ?? [])].sort(byRole);
   return label(
     { class: 'field' },
@@ -30,6 +30,7 @@ export function RefereeChoice({ where, match, asked }) {
             method: 'PUT',
             path: `${leaguePath(where)}fixtures/${match.number}/referee`,
             body: { account, name: accounts.find(x => x.account === account)?.name ?? '' },
+            about: `${aboutOf(where, match)}/referee`,
             label: texts.referee.of
           });
         }

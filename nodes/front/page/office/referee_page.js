@@ -8,6 +8,7 @@ import { day, shortName } from '../words.js';
 import { refereePath } from './catalogue.js';
 import { words } from './desk.js';
 import { ReportForm } from './match_report.js';
+import { aboutOf } from './matches.js';
 import { send } from './outbox.js';
 import { ScoreEntry } from './score_entry.js';
 import { texts } from './texts.js';
@@ -26,6 +27,7 @@ class RefereeMatch extends Component {
       method: 'POST',
       path: `${leaguePath(where)}fixtures/${match.number}/referee/answer`,
       body: { account, accepts },
+      about: `${aboutOf(where, match)}/referee`,
       label: `${names.get(match.home)} – ${names.get(match.away)}: ${texts.referee.answers[String(accepts)]}`
     });
   }
@@ -81,7 +83,7 @@ class RefereeMatch extends Component {
           account,
           score,
           hasCards: rules,
-          close: () => this.setState({ writes: false })
+          close: () => this.setState({ score: null, writes: false })
         })
     );
   }

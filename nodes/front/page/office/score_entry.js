@@ -3,6 +3,7 @@ import { button, classes, Component, div, span, strong } from '../elements.js';
 import { crest, icon } from '../pieces.js';
 import { shortName } from '../words.js';
 import { texts } from './texts.js';
+import { unsaved } from './unsaved.js';
 
 const mostGoals = 36;
 
@@ -11,14 +12,14 @@ export class ScoreEntry extends Component {
   constructor(properties) {
     super(properties);
     const { home = 0, away = 0 } = properties.from ?? {};
-    this.state = { home, away };
+    this.state = { home, away, isChanged: false };
   }
 
   render({ names, match, done, submit = texts.club.report }, score) {
     const side = x => {
       const name = shortName(names.get(match[x]) ?? match[x]);
       const change = by =>
-        this.setState({ [x]: Math.min(mostGoals, Math.max(0, score[x] + by)) });
+        this.setState({ [x]: Math.min(mostGoals, Math.max(0, score[x] + by)), isChanged: true });
       const thumb = (by, words_, drawing) =>
         button(
           {
@@ -39,7 +40,7 @@ export class ScoreEntry extends Component {
       );
     };
     return div(
-      { class: 'score-entry' },
+      { class: 'score-entry', ...unsaved(score.isChanged) },
       div({ class: 'score-sides' }, side('home'), side('away')),
       button(
         {

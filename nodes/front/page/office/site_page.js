@@ -20,6 +20,7 @@ import { postSecret } from '../account.js';
 import { read, refreshLeague } from '../data.js';
 import { heading, instead } from '../pieces.js';
 import { leaguePath } from '../route.js';
+import { audienceNote } from './audience.js';
 import { texts } from './texts.js';
 
 const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
@@ -180,7 +181,8 @@ class People extends Sender {
         label(
           { class: 'field' },
           span({}, words.hide),
-          input({ name: 'person', required: true, maxlength: 100, autocomplete: 'off' })
+          input({ name: 'person', required: true, maxlength: 100, autocomplete: 'off' }),
+          audienceNote('person.hide', 'name')
         ),
         label(
           { class: 'field' },

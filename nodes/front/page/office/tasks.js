@@ -1,6 +1,6 @@
 // What waits for a decision of the league: clubs that do not agree, and wishes for other days. Each
 // is settled where it stands.
-import { button, div, el, h2, li, p, section, strong, ul } from '../elements.js';
+import { button, div, el, h2, li, p, section, span, strong, ul } from '../elements.js';
 import { leaguePath } from '../route.js';
 import { dayOfSeason, shortName } from '../words.js';
 import {
@@ -123,6 +123,23 @@ function registrationTasks(where, names, registrations) {
     );
 }
 
+const acknowledge = (where, match, sheet) => ({
+  method: 'POST',
+  path: `${leaguePath(where)}fixtures/${match.number}/note/acknowledgement`,
+  body: { text: sheet.text },
+  about: `${aboutOf(where, match)}/note`,
+  label: texts.tasks.refereeNote
+});
+
+/** A referee's note waits until somebody marks it as read. */
+const noteTask = (where, names, match, sheet) =>
+  task(
+    'note' + match.number,
+    `${pair(names, match)}, ${match.date ? dayOfSeason(match.date) : texts.history.noDate}`,
+    span({ class: 'referee-note' }, `${texts.tasks.refereeNote}: ${sheet.text}`),
+    act(texts.tasks.markRead, () => acknowledge(where, match, sheet))
+  );
+
 const undecided = new Set(['REPORTS_DIFFER', 'RESULT_DISPUTED', 'NOT_RECORDED']);
 
 /** What is longer ago than two weeks, or awarded, is nobody's task any more. */
@@ -157,6 +174,9 @@ export function Tasks({ where, names, fixtures, requests, desk }) {
     ...(desk?.line_ups ?? [])
       .filter(x => isRecent(byNumber.get(x.number)) && isOpen(byNumber.get(x.number)))
       .map(x => barredTask(where, names, byNumber.get(x.number), x)),
+    ...(desk?.sheets ?? [])
+      .filter(x => x.unread && byNumber.has(x.number) && !isAnswered(`${aboutOf(where, x)}/note`))
+      .map(x => noteTask(where, names, byNumber.get(x.number), x)),
     ...registrationTasks(where, names, desk?.registrations ?? []),
     ...(desk?.appointments ?? [])
       .filter(x => x.state === 'REFUSED' && isRecent(byNumber.get(x.number)))

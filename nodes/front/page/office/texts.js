@@ -3,6 +3,9 @@ const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one 
 const list = names =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
+const administrators = 'Not published. Only administrators see this.';
+const account = 'Not published. Only the account’s holder, their club and administrators see this.';
+
 export const texts = {
   signIn: 'Sign in',
 
@@ -38,6 +41,43 @@ export const texts = {
     busy: 'One moment…',
     submit: 'Save',
     done: 'Done.'
+  },
+
+  unsaved: {
+    discard: 'You have entered something that is not saved yet. Discard it?',
+    tooLong: most => `This text is too long. Shorten it to ${most} characters.`
+  },
+
+  /** Who sees a text: by the catalogue's visibility, and for text that is not in the catalogue. */
+  audience: {
+    PUBLIC_VALUE: 'Published on the league’s pages.',
+    PUBLIC_TEXT: 'Published on the league’s pages. Leave out personal details.',
+    CLUBS_OF_MATCH: 'Not published. Only the two clubs and the league’s administrators see this.',
+    PRIVATE_TEXT: 'Not published. Only the club concerned and the league’s administrators see this.',
+    administrators,
+    people:
+      'Names and contact details are not published. The club and the league’s administrators see them.',
+    chosenReason: 'The reason that you choose is published on the league’s pages.',
+    draftOnly: 'Not published. It is only used to draft the fixture list.',
+    pasted: 'The matches and results found here are published. The text itself is not stored.',
+    /** More exact words, by visibility and then by "message.field" or "field". */
+    fields: {
+      PUBLIC_VALUE: {
+        'player.name': 'Published on the league’s pages, unless the league hides players’ names.'
+      },
+      PRIVATE_TEXT: {
+        'match.report.text':
+          'Not published. Only the referee and the league’s administrators see this.',
+        'team.fine.reason':
+          'Only the club and the league’s administrators see this, unless the league shows finances.',
+        'person.hide.name': administrators,
+        'account.create.account': account,
+        'account.create.name': account,
+        'account.update.name': account,
+        contact: account,
+        mail: account
+      }
+    }
   },
 
   back: {
@@ -90,7 +130,13 @@ export const texts = {
     older: count => `${many(count, 'match', 'matches')} of other weeks without a result`,
     needDays: count => `${many(count, 'postponed match', 'postponed matches')} without a new day`,
     undated: 'Without a date',
-    keys: 'Type a digit, and the next place is there. Ten goals or more: go back, and type the second digit.',
+    keys: 'Type one digit for each team. Scores save as you type.',
+    tenOrMore: '10 or more goals',
+    typeBoth: 'Type both teams’ goals, then save.',
+    notSavedYet: 'Not saved yet.',
+    whichScore: 'You typed three digits. Which score did you mean?',
+    inFuture: date => `This match is in the future, on ${date}. Save a result anyway?`,
+    cancel: 'Cancel',
     table: 'Table',
     played: 'P',
     points: 'Pts',
@@ -168,6 +214,8 @@ export const texts = {
     refuse: 'Leave it',
     barred: (club, player, why) => `${club} has ${player} in its line-up: ${why}.`,
     wantsPlayers: players => `Wants to register ${list(players)}.`,
+    refereeNote: 'Referee’s note',
+    markRead: 'Mark as read',
     register: 'Register',
     reject: 'Reject',
     declined: (name, reason) => `${name} cannot referee${reason ? ': ' + reason : ''}.`
@@ -274,6 +322,9 @@ export const texts = {
     summary: (count, first, last) => `${many(count, 'match day')}: ${first} to ${last}.`,
     twice: names => `${list(names)} ${names.length === 1 ? 'is' : 'are'} there twice.`,
     howMany: count => `A league has 2 to 64 clubs; these are ${count}.`,
+    nameTaken: 'Too many leagues have this name. Choose another one.',
+    seasonExists: season =>
+      `The league already has a season ${season}. Open that season, or choose a later first match day.`,
     makeDraft: 'Draft the fixture list',
     draft: 'Draft of the fixture list',
     look: 'Nobody sees it yet. Change a day, turn a match round, or draw again.',
@@ -293,6 +344,7 @@ export const texts = {
     untilHelp: 'The matches are spread until then. Empty: week after week.',
     add: 'A wish for the list',
     take: 'Add this wish',
+    clear: 'Clear these fields',
     without: wish => `Without the wish "${wish}"`,
     all: 'The whole league',
     kinds: {
@@ -388,6 +440,9 @@ export const texts = {
     newClub: 'A new club',
     nothing: 'The league has all of it already.',
     takeCorrections: 'Take the results of the file in their place',
+    leagueExists: key => `The league "${key}" already exists. What should this file do?`,
+    separate: 'Create a separate league',
+    update: 'Update the existing league',
     takeIt: 'Take it over',
     leaveIt: 'Leave it',
     look: 'Look at the table'
@@ -434,6 +489,7 @@ export const texts = {
     secretary: 'Its secretary',
     reach: 'Phone or mail',
     inviteAll: count => (count === 1 ? 'Make its link' : `Make ${count} links`),
+    notAll: count => `Only the first ${count} accounts are shown.`,
     whoMay: 'Who may do what'
   },
 
@@ -699,7 +755,7 @@ export const texts = {
     },
     'player.suspend': {
       title: 'Suspend a player',
-      help: 'With a match, in the place of what its cards say; else from now on.',
+      help: 'Choose a match to replace the suspension from its cards. Without a match, the suspension starts with the club’s next match that has no result.',
       submit: 'Decide'
     },
     'team.fine': { title: 'Fine a club', help: 'The ledger of the club shows it.', submit: 'Decide' },

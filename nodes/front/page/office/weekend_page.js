@@ -27,129 +27,133 @@ import { read } from '../data.js';
 import { crest, empty, heading, icon, instead, progress } from '../pieces.js';
 import { leaguePath, replace, toLeague } from '../route.js';
 import { day, shortName } from '../words.js';
-import { isOfficial, me, pyramidOf } from './catalogue.js';
+import { accountsOf, isOfficial, me, pyramidOf } from './catalogue.js';
 import { deskOf, saidOf, words } from './desk.js';
 import { MatchMenu } from './match_menu.js';
 import { aboutOf, expected, isOpen, move, recordScore, takeBack } from './matches.js';
 import { drop, latest, lost, refusal, send } from './outbox.js';
+import { goalBoxes, ScoreTyping } from './score_typing.js';
 import { Tasks } from './tasks.js';
 import { texts } from './texts.js';
-import { currentWeek, missing, usualTime, weeksOf } from './weeks.js';
-
-/** How long somebody may go on typing before a result leaves. */
-const typingMs = 700;
-const correctingMs = 2500;
-/** How long somebody may take to go back and type the second digit of ten goals or more. */
-const secondDigitMs = 20000;
-
-/** @returns {HTMLInputElement[]} */
-const places = () => Array.from(document.querySelectorAll('input.goals'));
-
-/** From the hosts to the visitors, and from there to the next match without a result. */
-function goOn(from) {
-  const all = places();
-  const at = all.indexOf(from);
-  const next = at % 2 ? all.slice(at + 1).find(x => !x.value) : all[at + 1];
-  if (next) next.focus();
-  else from.blur();
-}
+import { mayDiscard, unsaved } from './unsaved.js';
+import { currentWeek, missing, today, usualTime, weeksOf } from './weeks.js';
 
 /** Up and down, as in a table. */
 function goBeside(from, rows) {
-  const all = places();
+  const all = goalBoxes();
   all[all.indexOf(from) + 2 * rows]?.focus();
 }
 
+/** A button that leaves the focus, and a phone's keyboard, in the goal box. */
+const rowButton = (text, onClick, kind = '') =>
+  button(
+    {
+      type: 'button',
+      class: classes('button small', kind),
+      key: text,
+      onMouseDown: event => event.preventDefault(),
+      onClick
+    },
+    text
+  );
+
 const counted = score => (score && (score.award ?? 'BY_GOALS') === 'BY_GOALS' ? score : null);
+
+/**
+ * The match whose box had the focus last. It keeps its button when the focus leaves, or the page
+ * would shift under the finger that is tapping something else.
+ * @type {MatchRow | null}
+ */
+let currentRow = null;
+
+/** @param {Element | null} question */
+function reveal(question) {
+  question?.scrollIntoView({ block: 'nearest' });
+}
 
 class MatchRow extends Component {
   constructor(properties) {
     super(properties);
     this.state = { menu: false };
-    /** What is being typed, until it is sent. */
-    this.typed = { home: null, away: null };
-    this.timer = 0;
-    /** Where a digit was typed last, and until when another one belongs to it. */
-    this.lastDigit = { side: '', until: 0 };
+    this.typing = new ScoreTyping({
+      recorded: () => counted(this.match.score),
+      isInFuture: () => this.match.date > today(),
+      box: side => document.querySelector(`#goals-${this.match.number}-${side}`),
+      record: ({ home, away }) =>
+        send(recordScore(this.props.where, this.match, this.props.names, home, away)),
+      withdraw: () => send(takeBack(this.props.where, this.match, this.props.names)),
+      redraw: () => this.setState({})
+    });
+    this.flush = () => this.typing.flush();
+  }
+
+  componentDidMount() {
+    addEventListener('pagehide', this.flush);
+    // A phone may end a hidden page without another event.
+    document.addEventListener('visibilitychange', this.flush);
   }
 
   componentWillUnmount() {
-    clearTimeout(this.timer);
-    this.save(false);
+    removeEventListener('pagehide', this.flush);
+    document.removeEventListener('visibilitychange', this.flush);
+    this.flush();
+    this.typing.stopWaiting();
   }
 
   get match() {
     return expected(this.props.where, this.props.match);
   }
 
-  /** What stands in a place: what is being typed, else what is recorded. */
-  value(side) {
-    return this.typed[side] ?? String(counted(this.match.score)?.[side] ?? '');
-  }
-
-  type(side, event) {
-    const place = event.currentTarget;
-    const digits = place.value.replace(/\D/gu, '').slice(0, 2);
-    place.value = digits;
-    this.typed[side] = digits;
-    this.setState({});
-    clearTimeout(this.timer);
-    // Of a correction the other side may follow.
-    const pause = counted(this.match.score) ? correctingMs : typingMs;
-    this.timer = setTimeout(() => this.save(false), pause);
-    if (event.inputType?.startsWith('delete') || !digits) return;
-    this.lastDigit = { side, until: Date.now() + secondDigitMs };
-    goOn(place);
-  }
-
-  /** Another digit takes the place of what stands there, unless it is the second of ten or more. */
-  enter(side, event) {
-    const place = event.currentTarget;
-    const { lastDigit } = this;
-    const isSecond =
-      lastDigit.side === side && Date.now() < lastDigit.until && place.value.length === 1;
-    const choose = () => (isSecond ? place.setSelectionRange(1, 1) : place.select());
-    choose();
+  /** The next digit replaces what is in the box. */
+  enter(event) {
+    const box = event.currentTarget;
+    const { value } = box;
+    for (const row of [currentRow, this]) row?.setState({});
+    currentRow = this;
+    box.select();
     // A finger puts the cursor somewhere after this.
-    setTimeout(() => document.activeElement === place && choose());
+    setTimeout(() => document.activeElement === box && box.value === value && box.select());
   }
 
-  key(event) {
+  key(side, event) {
     const steps = { ArrowDown: 1, ArrowUp: -1 };
-    if (event.key === 'Enter') {
-      this.save(true);
-      goOn(event.currentTarget);
-    } else if (steps[event.key]) {
-      event.preventDefault();
-      goBeside(event.currentTarget, steps[event.key]);
-    } else if (event.key === 'Escape') {
-      clearTimeout(this.timer);
-      this.settle();
-    }
+    if (!steps[event.key]) return this.typing.key(side, event);
+    event.preventDefault();
+    return goBeside(event.currentTarget, steps[event.key]);
   }
 
-  settle() {
-    this.typed = { home: null, away: null };
-    this.setState({});
+  /** What has to be settled before the typed result is saved. */
+  question() {
+    const { typing, match } = this;
+    const { score, question } = typing;
+    if (!question || !score) return null;
+    const save = texts.weekend.saveAllTheSame;
+    return div(
+      { class: 'entry-question', role: 'alert', key: question, ref: reveal },
+      strong({}, texts.weekend.notSavedYet),
+      question === 'future'
+        ? [
+            p({ key: 'p' }, texts.weekend.inFuture(day(match.date))),
+            rowButton(save(score), () => typing.save(true), 'main'),
+            rowButton(texts.weekend.cancel, () => typing.cancel())
+          ]
+        : [
+            p({ key: 'p' }, texts.weekend.whichScore),
+            ...typing.longScores().map(x => rowButton(save(x), () => typing.keepLong(x))),
+            rowButton(save(score), () => typing.keepShort())
+          ]
+    );
   }
 
-  /** With `leaves` somebody is done with this match: two empty places take its result back. */
-  save(leaves) {
-    clearTimeout(this.timer);
-    if (this.typed.home === null && this.typed.away === null) return;
-    const { where, names } = this.props;
-    const match = this.match;
-    const [home, away] = [this.value('home'), this.value('away')];
-    const recorded = counted(match.score);
-    if (home === '' && away === '') {
-      if (!leaves) return;
-      if (recorded) send(takeBack(where, match, names));
-      this.settle();
-    } else if (home !== '' && away !== '') {
-      if (Number(home) !== recorded?.home || Number(away) !== recorded?.away)
-        send(recordScore(where, match, names, Number(home), Number(away)));
-      this.settle();
-    }
+  /** The way to ten goals or more, shown at the match that is being typed. */
+  longScore() {
+    const { typing } = this;
+    if (typing.question) return null;
+    if (typing.isLong)
+      return typing.score && typing.isTyped
+        ? rowButton(texts.weekend.saveAllTheSame(typing.score), () => typing.save(), 'main')
+        : span({}, texts.weekend.typeBoth);
+    return currentRow === this && rowButton(texts.weekend.tenOrMore, () => typing.beginLong());
   }
 
   goals(side) {
@@ -163,13 +167,12 @@ class MatchRow extends Component {
       type: 'text',
       inputmode: 'numeric',
       autocomplete: 'off',
-      maxlength: 2,
       enterkeyhint: 'next',
-      value: this.value(side),
+      value: this.typing.value(side),
       'aria-label': texts.weekend.goalsOf(names.get(match[side]), names.get(match[other])),
-      onFocus: event => this.enter(side, event),
-      onInput: event => this.type(side, event),
-      onKeyDown: event => this.key(event)
+      onFocus: event => this.enter(event),
+      onInput: event => this.typing.input(side, event),
+      onKeyDown: event => this.key(side, event)
     });
   }
 
@@ -211,8 +214,7 @@ class MatchRow extends Component {
         { class: 'entry-waits' },
         lost() ? texts.weekend.waitsHere : texts.weekend.isSaved
       );
-    const one = this.typed.home !== null || this.typed.away !== null;
-    if (one && [this.value('home'), this.value('away')].filter(x => x === '').length === 1)
+    if (this.typing.isHalf && !this.typing.isLong)
       return span({ class: 'entry-half' }, texts.weekend.oneSide);
     const state = match.state ?? 'SCHEDULED';
     if (match.score && !counted(match.score))
@@ -268,8 +270,9 @@ class MatchRow extends Component {
     return li(
       {
         class: classes('entry', match.score && 'played', menu && 'chosen'),
+        ...unsaved(this.typing.isUnsaved),
         onFocusOut: event => {
-          if (!event.currentTarget.contains(event.relatedTarget)) this.save(true);
+          if (!event.currentTarget.contains(event.relatedTarget)) this.typing.leave();
         }
       },
       span({ class: 'entry-time' }, match.time),
@@ -289,11 +292,14 @@ class MatchRow extends Component {
           class: 'icon-button more-button',
           'aria-expanded': String(menu),
           'aria-label': texts.weekend.more(name),
-          onClick: () => this.setState({ menu: !menu })
+          onClick: event => {
+            if (mayDiscard(event.currentTarget.closest('.entry').querySelector('.match-menu')))
+              this.setState({ menu: !menu });
+          }
         },
         icon('M5 12h.01', 'M12 12h.01', 'M19 12h.01')
       ),
-      div({ class: 'entry-status' }, this.status(), contact),
+      div({ class: 'entry-status' }, this.question() ?? this.status(), this.longScore(), contact),
       menu &&
         el(MatchMenu, {
           where,
@@ -316,8 +322,7 @@ function reach(contact) {
 
 /** Whom to ask for a result: who has the account of the hosts. */
 function whomToAsk(where) {
-  const path = `/v1/accounts?pyramid=${encodeURIComponent(pyramidOf(where.league))}`;
-  const known = isOfficial(me(), where.league) ? read(path).data : null;
+  const known = isOfficial(me(), where.league) ? accountsOf(pyramidOf(where.league)).data : null;
   return match => {
     const holder = known?.accounts.find(
       x => x.role === 'TEAM_OWNER' && x.teams.includes(match.home)
@@ -468,6 +473,7 @@ export function WeekendPage({ where }) {
         ),
       postponed > 0 &&
         p({ class: 'hint' }, a({ href: toLeague(where, 'mend') }, texts.weekend.needDays(postponed))),
+      p({ class: 'quiet keys' }, texts.weekend.keys),
       ...[...days].map(([date, matches]) =>
         section(
           { class: 'card entries', key: date, 'aria-label': day(date) },
@@ -480,8 +486,7 @@ export function WeekendPage({ where }) {
           { class: 'card entries' },
           h2({ class: 'day' }, texts.weekend.undated),
           ul({}, ...undated.map(row))
-        ),
-      p({ class: 'quiet keys' }, texts.weekend.keys)
+        )
     ),
     el(SmallTable, { where })
   );

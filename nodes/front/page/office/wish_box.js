@@ -12,6 +12,7 @@ import {
   ul
 } from '../elements.js';
 import { icon } from '../pieces.js';
+import { note } from './audience.js';
 import { texts } from './texts.js';
 import { optional, wishKinds } from './wishes.js';
 
@@ -47,16 +48,32 @@ export class WishBox extends Component {
     return wishes;
   }
 
+  /** @param {Element} within Any element of this box. */
+  addOrComplain(within) {
+    const wrong = within.closest('.wishes')?.querySelector(':invalid');
+    if (wrong) /** @type {HTMLInputElement} */ (wrong).reportValidity();
+    else this.add();
+  }
+
+  /** Whether any field of the current kind is filled in. */
+  isBegun() {
+    const { kind, values } = this.state;
+    return wishKinds[kind].fields.some(x => values[x]?.trim());
+  }
+
   field(name) {
     const { values } = this.state;
     const properties = {
       name: 'wish-' + name,
       value: values[name] ?? '',
+      // The surrounding form refuses a half-filled wish instead of dropping it.
+      required: this.isBegun() && !optional.has(name),
+      min: name === 'last' ? values.date : undefined,
       onInput: event => this.setState({ values: { ...values, [name]: event.currentTarget.value } }),
       onKeyDown: event => {
         if (event.key !== 'Enter') return;
         event.preventDefault();
-        this.add();
+        this.addOrComplain(event.currentTarget);
       }
     };
     return label(
@@ -72,7 +89,8 @@ export class WishBox extends Component {
               ...(name === 'weekday'
                 ? texts.wishes.weekdays.map((x, key) => option({ value: String(key), key }, x))
                 : this.props.clubs.map(x => option({ value: x, key: x }, x)))
-            )
+            ),
+      isText(name) && note(name === 'ground' ? texts.audience.PUBLIC_VALUE : texts.audience.draftOnly)
     );
   }
 
@@ -111,7 +129,15 @@ export class WishBox extends Component {
         )
       ),
       div({ class: 'pair' }, ...wishKinds[kind].fields.map(x => this.field(x))),
-      button({ type: 'button', class: 'button', onClick: () => this.add() }, texts.wishes.take)
+      button(
+        { type: 'button', class: 'button', onClick: x => this.addOrComplain(x.currentTarget) },
+        texts.wishes.take
+      ),
+      this.isBegun() &&
+        button(
+          { type: 'button', class: 'link', onClick: () => this.setState({ values: {} }) },
+          texts.wishes.clear
+        )
     );
   }
 }

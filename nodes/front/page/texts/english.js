@@ -39,6 +39,8 @@ export const english = {
     scorers: 'Scorers',
     office: 'Office',
     league: 'League',
+    moreLeagues: 'Not all leagues are listed',
+    moreLeaguesHelp: path => `Add the season to the address, as in ${path}/2026-27.`,
     season: 'Season',
     offline: 'Offline',
     lost: 'The connection is lost',

@@ -45,6 +45,8 @@ export const german = {
     scorers: 'Torjäger',
     office: 'Verwaltung',
     league: 'Liga',
+    moreLeagues: 'Nicht alle Ligen sind aufgeführt',
+    moreLeaguesHelp: path => `Bitte die Saison an die Adresse anhängen, etwa ${path}/2026-27.`,
     season: 'Saison',
     offline: 'Offline',
     lost: 'Die Verbindung ist unterbrochen',

@@ -1,0 +1,77 @@
+// The key of a new league. The list of leagues only suggests one; the server decides who gets it.
+import { read } from '../data.js';
+import { leagueOf, me, pyramidOfAccount } from './catalogue.js';
+import { ask, send } from './outbox.js';
+import { texts } from './texts.js';
+
+/** Keys that are tried before the user is asked for another name. */
+const mostAttempts = 50;
+
+/** The keys of the leagues that this page knows. */
+export const listedKeys = () =>
+  new Set((read('/v1/leagues').data?.leagues ?? []).map(x => x.league));
+
+/**
+ * The first key for a new league that does not seem to be taken. The administrator of a pyramid
+ * creates leagues of that pyramid.
+ * @param {string} wanted
+ * @param {string[]} refused Keys that the server has refused.
+ */
+export function suggestKey(wanted, refused = []) {
+  const taken = new Set([...listedKeys(), ...refused]);
+  const pyramid = pyramidOfAccount(me()?.account ?? '');
+  const first = pyramid || wanted;
+  if (!taken.has(first) && !(pyramid && taken.has(`${pyramid}.1`))) return first;
+  for (let i = pyramid ? 1 : 2; ; ++i) {
+    const key = pyramid ? `${pyramid}.${i}` : `${wanted}-${i}`;
+    if (!taken.has(key)) return key;
+  }
+}
+
+/**
+ * @typedef {object} NewLeague
+ * @property {string} attempt Drawn once for this league, so that a retry gets the same key.
+ * @property {string[]} names Of its teams.
+ */
+
+/**
+ * Reserves one key. The error code is "already-exists" when it is taken.
+ * @param {string} key
+ * @param {NewLeague} league
+ */
+export async function reserveKey(key, { attempt, names }) {
+  const path = leagueOf({ league: key });
+  const outcome = await send({
+    method: 'POST',
+    path: path + 'reservation',
+    body: { attempt, names },
+    label: texts.newLeague.title
+  });
+  if (outcome.body.code !== 'unsupported') return outcome;
+  // A cluster takes no reservations until its upgrade is finished. Asking is the next best thing.
+  const found = await ask({ method: 'GET', path: path + 'teams' });
+  if (!found.ok && found.status !== 404) return found;
+  return found.body.season
+    ? { ok: false, status: 409, body: { code: 'already-exists' } }
+    : { ...found, ok: true };
+}
+
+/**
+ * Reserves the first key that is free.
+ * @param {string} wanted
+ * @param {NewLeague} league
+ * @param {string} [earlier] What an interrupted attempt reserved.
+ * @returns {Promise<{key?: string, wrong?: string}>}
+ */
+export async function reserveFreeKey(wanted, league, earlier) {
+  /** @type {string[]} */
+  const refused = [];
+  for (let key = earlier || suggestKey(wanted); refused.length < mostAttempts; ) {
+    const outcome = await reserveKey(key, league);
+    if (outcome.ok) return { key };
+    if (outcome.body.code !== 'already-exists') return { wrong: outcome.body.detail };
+    refused.push(key);
+    key = suggestKey(wanted, refused);
+  }
+  return { wrong: texts.newLeague.nameTaken };
+}
