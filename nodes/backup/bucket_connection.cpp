@@ -166,7 +166,8 @@ bucket_connection::outcome bucket_connection::attempt(const bucket_request& what
   };
   const byte_sink on_header = [&out](std::string_view line) {
     constexpr std::string_view name = "x-amz-bucket-region:";
-    if (line.size() > name.size() && ::strncasecmp(line.data(), name.data(), name.size()) == 0)
+    if (::strcasecmp(std::string{line.substr(0, name.size())}.c_str(), std::string{name}.c_str())
+        == 0)
       out.region = line.substr(name.size());
     return true;
   };
