@@ -119,8 +119,10 @@ void log_conflicts::hear(uint32_t node, const News& news, const replica_historie
     const auto difference = compare_logs(here->second, there);
     if (difference)
       result.differences[partition] = *difference;
-    if (there.log.committed < here->second.log.committed
-        && !(difference && difference->is_committed_there))
+    const auto& log = there.log;
+    const auto has_less = log.committed < here->second.log.committed
+                          && !(difference && difference->is_committed_there);
+    if (has_less || (!log.leaderships.empty() && log.committed < log.leaderships.back().first))
       result.behind_in.push_back(partition);
   }
   record(node, own, theirs, accepts);

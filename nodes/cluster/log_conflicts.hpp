@@ -65,7 +65,8 @@ public:
   /// those that are committed here. This node then has to give up its data.
   std::optional<uint32_t> outvoted_in(size_t replicas) const;
 
-  /// Whether `node` is known to lack committed entries of this node without contradicting them.
+  /// Whether `node` has committed less than this node, or nothing in its newest term. Even if it
+  /// leads the partition, this node's data may still be needed.
   bool is_behind(uint32_t node, uint32_t partition) const;
 
   /// What the open conflicts are and what to do, without a final full stop; empty without any.

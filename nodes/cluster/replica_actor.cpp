@@ -173,6 +173,7 @@ void replica_actor::start_core(consensus::stored_state stored) {
 void replica_actor::leave_core(const refusal& why) {
   if (std::exchange(leading_, false))
     environment_->runtime->follow(partition_, why);
+  publish_history();
   core_.reset();
   drop_queue();
   held_.clear();
@@ -283,6 +284,7 @@ void replica_actor::settle() {
   if (!core_)
     return;
   notice_role();
+  publish_new_leadership();
   propose_queued();
   if (core_)
     apply();
@@ -458,15 +460,31 @@ void replica_actor::add_commit_index(storage::write_batch& batch) {
   batch.put_replica(group_, committed_field, encode_applied(committed));
 }
 
-/// Lets the node tell others what is committed here, and stores the last commit of a quiet log.
-void replica_actor::publish_history() {
-  if (!keeps_history())
+/// Lets the node tell others what is committed here.
+void replica_actor::publish_history() const {
+  if (core_ && keeps_history())
+    environment_->histories->note(partition_, {core_->history(), core_->term()});
+}
+
+/// Logs can only start to differ with a new leader. Its first entry and its first commit are
+/// published at once, so that a node that connects a moment later is compared with them.
+void replica_actor::publish_new_leadership() {
+  const auto& history = core_->history();
+  if (history.leaderships.empty())
     return;
-  environment_->histories->note(partition_, {core_->history(), core_->term()});
-  if (const auto leader = core_->refused_leader();
-      std::exchange(refused_leader_, leader) != leader && leader != 0)
+  const auto& newest = history.leaderships.back();
+  const std::pair state{newest.term, history.committed >= newest.first};
+  if (std::exchange(published_leadership_, state) != state)
+    publish_history();
+}
+
+/// Stores the last commit of a quiet log, among other things.
+void replica_actor::maintain_history() {
+  publish_history();
+  const auto refused = core_->refused_leader();
+  if (std::exchange(refused_leader_, refused) != refused && refused != 0)
     spdlog::error("partition {}: this node does not follow node {}, which lacks committed entries",
-                  partition_, consensus::node_of(leader));
+                  partition_, consensus::node_of(refused));
   storage::write_batch batch;
   add_commit_index(batch);
   if (!batch.empty())
@@ -480,7 +498,7 @@ bool replica_actor::obey_conflicts() {
     return false;
   }
   if (core_)
-    publish_history();
+    maintain_history();
   if (!core_)
     return true;
   stopped_by_conflict_ = true;
@@ -841,9 +859,9 @@ void replica_actor::unpacked() {
 void replica_actor::dissolve_all() {
   spdlog::info("partition {}: the replica leaves this node", partition_);
   environment_->reaches->forget(partition_);
-  environment_->histories->forget(partition_);
   stopped_by_conflict_ = false;
   leave_core({UNAVAILABLE, "Partition " + group_ + " has left this node."});
+  environment_->histories->forget(partition_);
   transfer_.dissolve();
   unpack();
 }
@@ -919,7 +937,7 @@ void replica_actor::upkeep() {
   if (transfer_.is_fetching())
     go_on_fetching();
   if (core_)
-    publish_history();
+    maintain_history();
   if (!core_)
     return;
   mark_content();

@@ -31,6 +31,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace touchline::cluster {
@@ -160,7 +161,9 @@ private:
   /// A node that is alone has nobody to compare its log with.
   bool keeps_history() const { return options_.core.leader_mark != 0; }
   void add_commit_index(storage::write_batch& batch);
-  void publish_history();
+  void publish_history() const;
+  void publish_new_leadership();
+  void maintain_history();
   /// Stops or resumes the replica as the node's conflicts demand. True while it is stopped.
   bool obey_conflicts();
 
@@ -226,6 +229,8 @@ private:
   /// See log_conflicts.
   bool stopped_by_conflict_ = false;
   consensus::server_id refused_leader_ = 0;
+  /// The term of the newest entry, and whether an entry of that term is committed.
+  std::pair<uint64_t, bool> published_leadership_;
   /// The commit index that was last handed to the writer.
   uint64_t written_commit_ = 0;
 
