@@ -5,6 +5,7 @@
 #include "nodes/cluster/cluster_map.hpp"
 #include "nodes/cluster/directory_life.hpp"
 #include "nodes/cluster/directory_rows.hpp"
+#include "nodes/cluster/log_conflicts.hpp"
 #include "nodes/cluster/log_reach.hpp"
 #include "nodes/cluster/store_query.hpp"
 #include "nodes/cluster/stored_content.hpp"
@@ -179,11 +180,27 @@ tl::expected<void, std::string> survivors::add(const fs::path& directory, const 
   reaches.put_into(out.life);
   out.life.set_node(out.node);
   out.others = cluster::known_lives{*stored}.all();
+  out.histories = cluster::read_histories(*stored);
+  if (auto agreed = check_agreement(out); !agreed)
+    return agreed;
   auto content = cluster::with_logs(stored);
   if (!content)
     return tl::unexpected{content.error()};
   out.content = std::move(*content);
   all_.push_back(std::move(out));
+  return {};
+}
+
+/// Taking the log that came furthest would drop the other one's acknowledged commands unasked.
+tl::expected<void, std::string> survivors::check_agreement(const survivor& added) const {
+  for (auto& earlier : all_)
+    for (auto& [partition, history] : added.histories)
+      if (const auto other = earlier.histories.find(partition); other != earlier.histories.end())
+        if (const auto x = cluster::compare_logs(history, other->second); x && x->is_conflict)
+          return tl::unexpected{
+            "Nodes " + std::to_string(earlier.node) + " and " + std::to_string(added.node)
+            + " disagree about committed entries of partition " + std::to_string(partition)
+            + ". Name only the directories of the side that you want to keep."};
   return {};
 }
 

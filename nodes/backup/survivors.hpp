@@ -3,6 +3,7 @@
 
 #include "nodes/backup/league_records.hpp"
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/log_histories.hpp"
 #include "nodes/records/directory_copy.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "storage/store.hpp"
@@ -43,7 +44,7 @@ struct partition_remains {
 class survivors {
 public:
   /// The copies go beside `work`. One sentence when a directory is none, is in use or of another
-  /// cluster, or when a partition is in none of them.
+  /// cluster, when two disagree about committed entries, or when a partition is in none of them.
   static tl::expected<std::unique_ptr<survivors>, std::string> open(
     const std::vector<std::filesystem::path>& directories, const std::filesystem::path& work);
 
@@ -72,11 +73,13 @@ private:
     /// How far it came, and the others as far as it has heard.
     cluster::Life life;
     std::vector<cluster::Life> others;
+    cluster::replica_histories histories;
   };
 
   survivors() = default;
   tl::expected<void, std::string> add(const std::filesystem::path& directory,
                                       const std::filesystem::path& copy);
+  tl::expected<void, std::string> check_agreement(const survivor& added) const;
   tl::expected<void, std::string> compare();
 
   std::vector<survivor> all_;

@@ -2,12 +2,14 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/runtime/placement.hpp"
 #include "storage/lmdb_store.hpp"
 #include "tests/cluster/recording_client.hpp"
 #include "tests/free_port.hpp"
 
 #include <filesystem>
 #include <fstream>
+#include <optional>
 
 using namespace touchline::testing;
 namespace fs = std::filesystem;
@@ -49,7 +51,119 @@ std::string trouble_of(const real_cluster& cluster, uint32_t node) {
   return {};
 }
 
+/// Nodes 2 and 3 acknowledge commands while node 1 is down, and lose power. Node 2 comes back from
+/// an image of its running disk and goes on with node 1. Then node 3 returns.
+struct cluster_in_conflict {
+  real_cluster cluster;
+  /// Acknowledged by nodes 2 and 3 after the image was made, and by nodes 1 and 2 after the cut.
+  std::optional<recording_client> before_cut;
+  std::optional<recording_client> after_cut;
+
+  cluster_in_conflict() {
+    cluster.start_all();
+    BOOST_TEST(cluster.stop(1) == 0);
+    cluster.require_healthy({2, 3});
+    cluster.pause(2);
+    const disk_image old{cluster, 2};
+    cluster.resume(2);
+    write(before_cut, "before");
+    cluster.require_applied();
+    cluster.kill(2);
+    cluster.kill(3);
+    old.restore();
+    cluster.start(1);
+    cluster.start(2);
+    cluster.require_healthy({1, 2});
+    write(after_cut, "after");
+    cluster.start(3);
+    for (uint32_t node : {1U, 2U, 3U})
+      require_conflict_at(node);
+  }
+
+  void write(std::optional<recording_client>& client, const std::string& league) const {
+    client.emplace(cluster, league);
+    BOOST_TEST_REQUIRE(client->gets(some_commands), last_words(cluster, 3));
+    client->stop();
+  }
+
+  void require_conflict_at(uint32_t node) const {
+    const auto is_shown = [&] {
+      auto found = cluster.nodes_now();
+      for (auto& x : found["nodes"])
+        for (auto& trouble : x["troubles"])
+          if (x["node"] == node && trouble["kind"] == "conflict")
+            return true;
+      return false;
+    };
+    BOOST_TEST_REQUIRE(eventually(is_shown), last_words(cluster, 3));
+  }
+
+  uint32_t partition_of(const recording_client& client) const {
+    return touchline::actors::partition_of(client.entity(), cluster_shape{}.partitions);
+  }
+};
+
+void check_refused(const finished& x, const std::string& text) {
+  BOOST_TEST(x.status == 1);
+  BOOST_TEST(x.err.find(text) != std::string::npos, x.out << x.err);
+}
+
 } // namespace
+
+BOOST_FIXTURE_TEST_CASE(commands_that_the_majority_lost_stop_their_partitions_and_can_be_recovered,
+                        cluster_in_conflict) {
+  BOOST_TEST(eventually([&] { return cluster.shows("node 3 has committed entries"); }));
+  BOOST_TEST(eventually([&] { return cluster.shows("that nodes 1 and 2 lack"); }));
+  BOOST_TEST(cluster.has_said(1, "is stopped because its replicas disagree"));
+  BOOST_TEST(cluster.leader(partition_of(*before_cut)) == 0u);
+  check_refused(cluster.ask({"audit"}), "while a conflict is open");
+  // The majority remembers the conflict without the node that showed it.
+  for (uint32_t node : {3U, 2U, 1U})
+    cluster.stop(node);
+  cluster.start(1);
+  cluster.start(2);
+  require_conflict_at(1);
+  require_conflict_at(2);
+  BOOST_TEST(cluster.leader(partition_of(*before_cut)) == 0u);
+  cluster.stop(1);
+  cluster.stop(2);
+
+  const work_folder folder;
+  const auto one = cluster.data_directory(1).string();
+  const auto three = cluster.data_directory(3).string();
+  const auto made = cluster.folder() / "made";
+  check_refused(run(folder, {"audit", "--data-dir", one}), "while a conflict is open");
+  check_refused(run(folder, {"recover", one, three, "--into", made, "--yes"}),
+                "Nodes 1 and 3 disagree");
+  const auto recovered = run(folder, {"recover", three, "--into", made, "--yes"});
+  BOOST_TEST_REQUIRE(recovered.status == 0, recovered.err);
+  for (uint32_t node : {1U, 2U, 3U})
+    cluster.wipe(node);
+  fs::rename(made, three);
+  for (uint32_t node : {3U, 2U, 1U})
+    cluster.start(node);
+  cluster.require_healthy();
+  before_cut->check_records();
+  BOOST_TEST(cluster.ask({"audit"}).status == 0);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_conflict_ends_when_an_operator_accepts_the_loss, cluster_in_conflict) {
+  BOOST_TEST(!fs::exists(cluster.data_directory(3) / "aside"));
+  cluster.stop(1);
+  cluster.start(1, {"--accept-loss"});
+  BOOST_TEST_REQUIRE(
+    eventually([&] { return fs::exists(cluster.data_directory(3) / "aside" / "data.mdb"); }),
+    last_words(cluster, 3));
+  cluster.require_applied();
+  after_cut->check_records();
+  BOOST_TEST((recording_client{cluster, "later"}.gets(some_commands)));
+  BOOST_TEST(eventually([&] { return !cluster.shows("conflict"); }));
+  BOOST_TEST(cluster.ask({"audit"}).status == 0);
+  // What was given up can still be read.
+  const auto aside = run(
+    work_folder{}, {"export", "-", "--data-dir", (cluster.data_directory(3) / "aside").string()});
+  BOOST_TEST(aside.out.find(before_cut->entity()) != std::string::npos, aside.err);
+}
 
 BOOST_FIXTURE_TEST_CASE(an_old_image_of_a_disk_votes_for_nobody_and_gets_everything_anew,
                         used_cluster) {
@@ -137,6 +251,10 @@ BOOST_FIXTURE_TEST_CASE(nobody_votes_for_images_of_different_ages_until_an_opera
                       && cluster.has_said(2, "older than it was");
              }),
              last_words(cluster, 3));
+  for (const auto* way_on : {"touchline recover", "--accept-loss"}) {
+    BOOST_TEST(cluster.has_said(1, way_on));
+    BOOST_TEST(trouble_of(cluster, 1).find(way_on) != std::string::npos);
+  }
   for (uint32_t node : {1U, 2U, 3U})
     cluster.stop(node);
   for (uint32_t node : {1U, 2U, 3U})

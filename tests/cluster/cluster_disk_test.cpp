@@ -122,6 +122,24 @@ BOOST_AUTO_TEST_CASE(a_node_that_is_killed_with_a_full_disk_comes_back_when_ther
   x.writer->ends_sound(some_commands);
 }
 
+BOOST_AUTO_TEST_CASE(a_node_that_is_started_on_a_full_disk_waits_for_room,
+                     *boost::unit_test::precondition(has_mounts)
+                       * boost::unit_test::label("cluster_full_disk_test")) {
+  cluster_with_a_small_disk x;
+  x.runs_out_of_room();
+  x.cluster.kill(x.full);
+  const auto logged = x.cluster.log(x.full).size();
+  x.cluster.start(x.full);
+  BOOST_TEST_REQUIRE(eventually([&] {
+                       return x.cluster.log(x.full).find("until there is room", logged)
+                              != std::string::npos;
+                     }),
+                     last_words(x.cluster, 3));
+  x.disk.make_room();
+  x.cluster.require_healthy();
+  x.writer->ends_sound(some_commands);
+}
+
 BOOST_AUTO_TEST_CASE(a_node_whose_disk_fails_takes_no_part_and_says_so) {
   constexpr uint32_t broken = 2;
   constexpr uint64_t bytes = 32'768;
@@ -138,7 +156,10 @@ BOOST_AUTO_TEST_CASE(a_node_whose_disk_fails_takes_no_part_and_says_so) {
   });
   BOOST_TEST(told, cluster.ask({"nodes"}).out << cluster.ask({"partitions"}).out
                                               << last_words(cluster, 3));
-  BOOST_TEST(why.find("File too large") != std::string::npos, why);
+  // LMDB reports a write that crosses the limit, and so succeeds in part, as EIO.
+  BOOST_TEST((why.find("File too large") != std::string::npos
+              || why.find("Input/output error") != std::string::npos),
+             why);
   BOOST_TEST(cluster.has_said(broken, "takes no part any more"), last_words(cluster, 3));
   BOOST_TEST(writer.gets(some_commands), last_words(cluster, 3));
   for (uint32_t partition = 0; partition < 4; ++partition)
