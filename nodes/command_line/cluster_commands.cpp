@@ -194,8 +194,6 @@ std::vector<std::string> command_of(const cluster_arguments& args, uint32_t id) 
                                   args.config_file, "--id", std::to_string(id)};
   if (args.unsafe_plain_text)
     result.emplace_back(unsafe_option);
-  if (args.accept_loss)
-    result.emplace_back("--accept-loss");
   return result;
 }
 
@@ -205,9 +203,13 @@ int launch_cluster(const cluster_arguments& args) {
     return fail(described.error());
   const auto& cluster = *described->config.cluster;
   launch_options options;
+  // A node that is restarted much later must not accept a loss that nobody has seen.
+  std::vector<std::string> once;
+  if (args.accept_loss)
+    once.emplace_back("--accept-loss");
   for (auto& node : cluster.nodes)
     if (args.only.empty() || std::ranges::find(args.only, node.id) != args.only.end())
-      options.nodes.push_back({node.name(), command_of(args, node.id)});
+      options.nodes.push_back({node.name(), command_of(args, node.id), once});
   options.drain_ms = cluster.drain_timeout_ms;
   options.colours = ::isatty(STDOUT_FILENO) == 1
                     && !std::getenv("NO_COLOR"); // NOLINT(concurrency-mt-unsafe): one thread

@@ -106,6 +106,7 @@ struct child {
   marked_lines lines;
   pid_t pid = -1;
   owned_descriptor output;
+  bool was_started = false;
   int64_t started_ms = 0;
   /// The delay before the next start, should it die now.
   int64_t delay_ms = 0;
@@ -228,6 +229,8 @@ private:
     owned_descriptor write_end{ends[1]};
     ::fcntl(read_end.get(), F_SETFL, O_NONBLOCK);
     auto command = x.what->command;
+    if (!x.was_started)
+      command.insert(command.end(), x.what->first_arguments.begin(), x.what->first_arguments.end());
     std::vector<char*> arguments;
     for (auto& argument : command)
       arguments.push_back(argument.data());
@@ -241,6 +244,7 @@ private:
     // Both sides, as nobody knows who is first.
     ::setpgid(pid, pid);
     x.pid = pid;
+    x.was_started = true;
     x.output = std::move(read_end);
     say(x.what->name + " is process " + std::to_string(pid) + '.');
     return true;

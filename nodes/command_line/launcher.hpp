@@ -14,6 +14,8 @@ struct launched_node {
   std::string name;
   /// Path of the program, and its arguments.
   std::vector<std::string> command;
+  /// Further arguments for the first start only, not for a restart.
+  std::vector<std::string> first_arguments = {};
 };
 
 /// What to start, and for how long to wait for what.

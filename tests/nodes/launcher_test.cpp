@@ -99,6 +99,13 @@ BOOST_AUTO_TEST_CASE(every_line_is_marked_with_its_node_and_nothing_is_lost) {
     BOOST_TEST(x.count(line) == 1, line << "is not in\n" << x.output());
 }
 
+BOOST_AUTO_TEST_CASE(arguments_for_the_first_start_are_not_given_to_a_restart) {
+  launched x{{"echo started as $0; [ $0 != first ]"},
+             [](auto& options) { options.nodes[0].first_arguments = {"first"}; }};
+  BOOST_TEST(x.says("started as /bin/sh"), x.output());
+  BOOST_TEST(x.count("started as first") == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(much_output_arrives_complete_and_in_order) {
   launched x{{"i=0; while [ $i -lt 20000 ]; do echo line $i; i=$((i+1)); done; printf end"}};
   BOOST_TEST(x.wait() == 0);
