@@ -20,7 +20,8 @@ constexpr uint64_t max_steps_at_once = 1'000'000;
 
 constexpr size_t max_problems = 20;
 
-constexpr int64_t watch_us = 400 * millisecond;
+/// Not a multiple of the replicas' upkeep, which writes: only idle disks are looked at.
+constexpr int64_t watch_us = 370 * millisecond;
 
 } // namespace
 

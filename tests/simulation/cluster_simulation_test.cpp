@@ -343,6 +343,24 @@ BOOST_AUTO_TEST_CASE(an_old_image_that_nobody_looks_at_loses_acknowledged_comman
   BOOST_TEST(!x.cluster.problems().empty());
 }
 
+BOOST_AUTO_TEST_CASE(the_image_of_a_running_node_loses_commands_unless_histories_are_compared) {
+  spdlog::set_level(spdlog::level::off);
+  int losses = 0;
+  int conflicts = 0;
+  for (uint64_t seed = 1; seed <= 10; ++seed) {
+    const auto unprotected = run_seed(seed, 3, false).problems;
+    if (!unprotected.empty() && unprotected.front().find("is gone") != std::string::npos) {
+      BOOST_TEST_MESSAGE("seed " << seed << ": " << unprotected.front());
+      ++losses;
+    }
+    const auto outcome = run_seed(seed, 3);
+    BOOST_TEST(outcome.problems.empty());
+    conflicts += outcome.had_conflict ? 1 : 0;
+  }
+  BOOST_TEST(losses > 0);
+  BOOST_TEST(conflicts > 0);
+}
+
 /// Or the seeds would not show that members keep what others count on.
 BOOST_AUTO_TEST_CASE(a_node_that_gives_up_committed_entries_is_noticed) {
   played_cluster x;
@@ -446,8 +464,9 @@ BOOST_AUTO_TEST_CASE(a_partition_that_begins_anew_on_its_leader_loses_nothing) {
 }
 
 BOOST_AUTO_TEST_CASE(a_new_member_does_not_wait_for_the_upkeep_at_each_of_its_steps) {
-  const auto virtual_time_to_join = [](int64_t step_ms) {
+  const auto virtual_time_to_join = [](int64_t step_ms, uint64_t seed) {
     cluster_options options;
+    options.seed = seed;
     options.replica.step_ms = step_ms;
     played_cluster x{options};
     BOOST_TEST_REQUIRE(x.cluster.run_until([&] { return x.cluster.is_whole(); }, 10 * second));
@@ -459,6 +478,12 @@ BOOST_AUTO_TEST_CASE(a_new_member_does_not_wait_for_the_upkeep_at_each_of_its_st
     return x.cluster.now_us() - began_us;
   };
   const cluster::replica_options usual;
-  BOOST_TEST(virtual_time_to_join(usual.step_ms) + usual.upkeep_ms * millisecond
-             < virtual_time_to_join(usual.upkeep_ms));
+  // One run depends on how long before its next upkeep each leader hears of the new member.
+  constexpr int64_t runs = 8;
+  int64_t saved_us = 0;
+  for (uint64_t seed = 1; seed <= runs; ++seed)
+    saved_us
+      += virtual_time_to_join(usual.upkeep_ms, seed) - virtual_time_to_join(usual.step_ms, seed);
+  BOOST_TEST_MESSAGE("saved on average: " << saved_us / runs << " us");
+  BOOST_TEST(saved_us / runs > usual.upkeep_ms * millisecond);
 }
