@@ -120,7 +120,8 @@ BOOST_AUTO_TEST_CASE(a_shared_directory_and_the_other_files_in_it_keep_their_per
 }
 
 BOOST_AUTO_TEST_CASE(what_root_restores_or_backs_up_belongs_to_the_owner_of_the_folder,
-                     *boost::unit_test::precondition(can_change_owners)) {
+                     *boost::unit_test::precondition(can_change_owners)
+                       * boost::unit_test::label("backup_owner_test")) {
   const work_folder roots;
   const auto data = roots / "data";
   add_team(data, "a");

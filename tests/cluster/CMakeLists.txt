@@ -26,8 +26,6 @@ touchline_tests(backup_tests
   LABELS cluster
   TIMEOUT 600)
 
-set_tests_properties(bucket_test PROPERTIES SKIP_REGULAR_EXPRESSION "this suite needs SeaweedFS")
-
 # The program of a version that is still to come, for upgrades.
 add_executable(touchline_next next_version.cpp)
 target_link_libraries(touchline_next PRIVATE touchline_command_line touchline_allocator touchline_warnings)

@@ -4,6 +4,7 @@
 
 #include "tests/eventually.hpp"
 #include "tests/free_port.hpp"
+#include "tests/needs.hpp"
 #include "tests/nodes/process.hpp"
 
 #include <filesystem>
@@ -78,16 +79,15 @@ std::string out(words arguments) {
   return x.out;
 }
 
+bool has_object_store() {
+  return !object_store_program().empty();
+}
+
 } // namespace
 
-BOOST_AUTO_TEST_CASE(backups_in_a_bucket_are_added_to_listed_checked_and_restored) {
-  const auto program = object_store_program();
-  if (program.empty()) {
-    BOOST_TEST_MESSAGE("skipped: there is no weed; setup/seaweedfs installs it");
-    std::puts("this suite needs SeaweedFS");
-    return;
-  }
-  const object_store store{program};
+BOOST_AUTO_TEST_CASE(backups_in_a_bucket_are_added_to_listed_checked_and_restored,
+                     *needs("SeaweedFS, which setup/seaweedfs installs", has_object_store)) {
+  const object_store store{object_store_program()};
   work_folder folder;
   const auto data = folder / "data";
   const std::string place = "s3://league/every night/of the year";

@@ -8,6 +8,7 @@
 
 #include <fcntl.h>
 #include <lmdb.h>
+#include <sys/fsuid.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -211,11 +212,14 @@ BOOST_AUTO_TEST_CASE(a_directory_that_is_a_file_is_refused) {
 BOOST_AUTO_TEST_CASE(a_directory_that_nobody_can_write_to_is_refused) {
   // Root may write anywhere but here.
   BOOST_TEST((refusal("/proc/self/touchline").code == error_code::unwritable));
-  if (::geteuid() == 0)
-    return;
   const temporary_folder folder;
   fs::permissions(folder.path(), fs::perms::owner_read | fs::perms::owner_exec);
-  BOOST_TEST((refusal(folder.path()).code == error_code::unwritable));
+  // Permissions do not bind root, so root opens it as another user. Others stay who they are.
+  constexpr uid_t nobody = 65'534;
+  const auto own = static_cast<uid_t>(::setfsuid(nobody));
+  const auto opened = lmdb_store::open(options_for(folder.path()));
+  ::setfsuid(own);
+  BOOST_TEST((!opened && opened.error().code == error_code::unwritable));
   fs::permissions(folder.path(), fs::perms::owner_all);
 }
 
