@@ -48,7 +48,13 @@ const languages = {
   Java: ['java', ['--version'], [path.join(here, 'clients/Client.java')]]
 };
 
-for (const [language, [command, version, program]] of Object.entries(languages))
+// ./test does not install .NET or Java. CTest runs each of them as a test of its own, so that
+// skipping one hides no other result.
+const only = process.env.TOUCHLINE_CLIENT;
+
+for (const [language, [command, version, program]] of Object.entries(languages).filter(
+  ([name]) => name === (only ?? 'Python')
+))
   test(`a program in ${language} logs in, makes a team and imports a season`, async t => {
     if (!(await has(command, ...version))) return t.skip(`there is no ${command}`);
     const env = { ...process.env, DOTNET_CLI_TELEMETRY_OPTOUT: '1', DOTNET_NOLOGO: '1' };
