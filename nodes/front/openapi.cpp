@@ -66,6 +66,9 @@ public:
       properties[field.name()] = of_field(field);
       if (auto text = text_of_field(field); !text.empty())
         properties[field.name()]["description"] = text;
+      if (field.options().HasExtension(visibility))
+        properties[field.name()]["x-visibility"]
+          = Visibility_Name(field.options().GetExtension(visibility));
     }
     json out{{"type", "object"}, {"properties", std::move(properties)}};
     for (auto name : nodes::needed_fields(type))

@@ -353,6 +353,7 @@ test('every free-text field says who will see it', async () => {
   const page = await asBoss(`/league/${league}/now/office`);
   await page.waitForSelector('text=Deduct or give points');
   const forms = await page.$$eval('.actions a', all => all.map(x => x.pathname.split('/now/')[1]));
+  assert.ok(!forms.includes('do/league.reserve'), 'reservations are not for people');
   const more = ['do/account.create', 'do/result.create/number=1', 'do/fixture.update/number=1'];
   const notes = new Map();
   for (const name of [...forms, ...more, 'do/team.update/team=ash', 'office', 'accounts', 'site']) {

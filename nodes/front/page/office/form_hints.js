@@ -67,6 +67,7 @@ const hints = {
   'team.withdraw': { needs: 'team' },
   'team.merge': { needs: 'team duplicate' },
   'team.create': { needs: 'name', unasked: 'team squad' },
+  'text.strike': { needs: 'text' },
   'team.fine': { needs: 'amount' },
   'fixture.add': { needs: 'home away' },
   'fixture.update': { unasked: 'home away' },

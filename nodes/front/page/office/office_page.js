@@ -31,6 +31,7 @@ const elsewhere = new Set([
   'account.setpassword',
   'token.revoke',
   'league.configure',
+  'league.reserve',
   'site.update',
   'person.hide',
   'pyramid.create',

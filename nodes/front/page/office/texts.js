@@ -71,6 +71,7 @@ export const texts = {
         'team.fine.reason':
           'Only the club and the league’s administrators see this, unless the league shows finances.',
         'person.hide.name': administrators,
+        'text.strike.text': administrators,
         'account.create.account': account,
         'account.create.name': account,
         'account.update.name': account,
@@ -743,6 +744,10 @@ export const texts = {
       short: 'Hide',
       submit: 'Take out'
     },
+    'text.strike': {
+      title: 'Remove a published text',
+      help: 'Hides a reason or note, or part of one, wherever it is published.'
+    },
     'transfer.in': { title: 'A player comes', help: 'From outside the league.' },
     'transfer.out': {
       title: 'A player goes',
@@ -777,6 +782,8 @@ export const texts = {
     'score.away': 'Goals of the visitors',
     'sponsor.create.team': 'Club (empty for the whole league)',
     'team.merge.team': 'The club that stays',
+    'text.strike.restore': 'Publish this text again',
+    'text.strike.text': 'Text, exactly as it is published',
     'transfer.out.shirt_number': 'Player',
     'windows.from': 'Opens each year on (month-day, as 06-15)',
     'windows.to': 'Closes after (month-day, as 08-31)',
