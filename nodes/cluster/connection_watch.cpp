@@ -81,9 +81,9 @@ public:
     for (auto handle : all.connections())
       if (!all.ctx.contains(handle)) {
         auto known = speechless_.find(handle);
-        auto since_ms = known == speechless_.end() ? now : known->second;
-        still.emplace(handle, since_ms);
-        if (now - since_ms > milliseconds{options_.handshake_ms})
+        auto first_seen = known == speechless_.end() ? now : known->second;
+        still.emplace(handle, first_seen);
+        if (now - first_seen > milliseconds{options_.handshake_ms})
           out.push_back(handle);
       }
     speechless_ = std::move(still);

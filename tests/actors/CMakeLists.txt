@@ -8,6 +8,8 @@ touchline_tests(contexts_tests BATCH 12
 # Tells Boost.Test how to compare, which cannot be said within a namespace.
 touchline_test(transfer_saga_test SOURCES transfer_saga_test.cpp LINKS touchline_actors)
 
+touchline_test(revision_test SOURCES revision_test.cpp LINKS touchline_cluster)
+
 # A season with its match desk.
 touchline_tests(match_desk_tests
   TESTS league_reservations_test match_desk_test match_sheets_test

@@ -147,19 +147,38 @@ BOOST_AUTO_TEST_CASE(removals_are_remembered_up_to_a_bound) {
   BOOST_TEST(map.removed_size() == 256);
   BOOST_TEST(is_removed(map, node_of(3, 399)));
 }
-BOOST_AUTO_TEST_CASE(new_messages_wait_for_the_last_node_and_for_the_operator) {
-  auto map = map_of(3);
-  Node upgraded;
-  for (uint32_t id = 1; id <= 3; ++id) {
-    upgraded = *find_node(map, id);
-    upgraded.set_messages(100);
-    auto early = with_finished_upgrade(map, upgraded);
-    BOOST_TEST_REQUIRE(!early.has_value());
-    BOOST_TEST(early.error().text.starts_with("Node " + std::to_string(id)));
-    map = *with_node(std::move(map), upgraded, false);
-    BOOST_TEST(messages_in_use(map) == 64U);
+
+BOOST_AUTO_TEST_CASE(a_new_revision_waits_for_the_last_node_and_for_the_operator) {
+  for (const uint32_t before : {1U, 2U}) {
+    BOOST_TEST_INFO_SCOPE("from revision " << before);
+    // As the release wrote it.
+    auto map = map_of(3);
+    map.clear_revision();
+    map.set_messages(before == 1 ? 0 : 149);
+    for (auto& node : *map.mutable_node())
+      node.set_version(before == 1 ? "0.1.0" : "0.2.0");
+    Node upgraded;
+    for (uint32_t id = 1; id <= 3; ++id) {
+      upgraded = *find_node(map, id);
+      upgraded.set_version("0.3.0");
+      auto early = with_finished_upgrade(map, upgraded);
+      BOOST_TEST_REQUIRE(!early.has_value());
+      BOOST_TEST(early.error().text.starts_with("Node " + std::to_string(id)));
+      map = *with_node(std::move(map), upgraded, false);
+      BOOST_TEST(revision_in_use(map) == before);
+      BOOST_TEST(required_revision(map) <= before);
+    }
+    map = with_finished_upgrade(map, upgraded).value();
+    BOOST_TEST(revision_in_use(map) == 3U);
+    BOOST_TEST(required_revision(map) == 3U);
+    BOOST_TEST(with_finished_upgrade(map, upgraded)->version() == map.version());
   }
-  map = with_finished_upgrade(map, upgraded).value();
-  BOOST_TEST(messages_in_use(map) == 100U);
-  BOOST_TEST(with_finished_upgrade(map, upgraded)->version() == map.version());
+}
+
+BOOST_AUTO_TEST_CASE(a_new_cluster_uses_its_founders_revision_and_rejects_older_nodes) {
+  auto founder = node_of(1);
+  founder.set_version("0.3.0");
+  const auto map = newborn_map("trial", 3, partitions, founder, "key");
+  BOOST_TEST(revision_in_use(map) == 3U);
+  BOOST_TEST(required_revision(map) == 3U);
 }
