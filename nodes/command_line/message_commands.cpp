@@ -27,7 +27,8 @@ int send_message(const common_options& options, const std::string& name,
     return fail(name
                 + " carries secrets, and arguments are seen by others; use `touchline account`, "
                   "which reads passwords from the terminal.");
-  auto message = make_message(*info, fields);
+  std::vector<std::string> warnings;
+  auto message = make_message(*info, fields, &warnings);
   if (!message)
     return fail(message.error());
   if (info->mode != message_mode::read && id.empty())
@@ -44,11 +45,12 @@ int send_message(const common_options& options, const std::string& name,
   // a moment is enough to find it done, as a rule.
   constexpr int64_t moment_ms = 500;
   (*session)->access().settle(options.connect ? moment_ms : actors::client_options{}.deadline_ms);
-  if (auto body = body_of(reply, *info); !body.is_null())
-    std::cout << body.dump(2) << '\n';
-  else
-    std::cout << json{{"id", id}, {"position", reply.position}, {"repeated", reply.repeated}}.dump(
-      2) << '\n';
+  auto body = body_of(reply, *info);
+  if (body.is_null())
+    body = {{"id", id}, {"position", reply.position}, {"repeated", reply.repeated}};
+  if (!warnings.empty())
+    body["warnings"] = warnings;
+  std::cout << body.dump(2) << '\n';
   return 0;
 }
 

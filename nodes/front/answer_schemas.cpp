@@ -71,8 +71,15 @@ json problem_schema() {
   return out;
 }
 
+json warnings_schema() {
+  return list_of(text("A number that was missing from the body and was read as 0."));
+}
+
 json accepted_schema() {
-  return object_of({{"id", text()}, {"flow", text("Where to see what became of it.")}});
+  return object_of({{"id", text()},
+                    {"flow", text("Where to see what became of it.")},
+                    {"warnings", warnings_schema()}},
+                   {"warnings"});
 }
 
 json token_schema() {
@@ -426,7 +433,8 @@ json answer_schemas() {
   return {
     {"Problem", problem_schema()},
     {"Accepted", accepted_schema()},
-    {"Committed", object_of({{"id", text("Of the command.")}})},
+    {"Committed",
+     object_of({{"id", text("Of the command.")}, {"warnings", warnings_schema()}}, {"warnings"})},
     {"Holder", object_of({{"account", text()}})},
     {"Token", token_schema()},
     {"Season", season_schema()},

@@ -233,6 +233,8 @@ struct front_service::exchange {
   bool is_conditional = false;
   /// The command is sent under an id that is the account's alone.
   bool has_own_id = false;
+  /// About the command's body, for the reply.
+  std::vector<std::string> warnings = {};
 
   /// Once.
   void respond(http_response out) {
@@ -1039,7 +1041,7 @@ void front_service::begin_message(const shared_exchange& x) {
   x->trace.begin(x->request.header("traceparent"));
   if (!credential_fields(info.number).empty())
     return begin_credentials(x);
-  auto message = read_message(x->where, x->request);
+  auto message = read_message(x->where, x->request, &x->warnings);
   if (!message)
     return x->refuse(message.error());
   x->message = std::move(*message);
@@ -1198,7 +1200,7 @@ void front_service::finish_message(const shared_exchange& x, const answer& reply
     return finish_with_stamp(x, reply);
   if (what.info->mode == message_mode::read)
     return finish_read(x, reply);
-  auto out = response_of({what, *x->message, reply}, routes_);
+  auto out = response_of({what, *x->message, reply}, routes_, x->warnings);
   // What changes rights is heeded here at once.
   if (what.info->number == number_of<TokenRevoke>)
     gate_.forget(static_cast<const TokenRevoke&>(*x->message).account());

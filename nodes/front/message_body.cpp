@@ -164,7 +164,8 @@ tl::expected<void, problem> parse_body(const std::string& body, Message& out) {
 
 /// A body without one of the values that nobody may forget says what its sender never meant.
 /// A message with a mask learns which fields were written.
-tl::expected<void, problem> check_whole(const std::string& body, Message& message) {
+tl::expected<void, problem> check_whole(const std::string& body, Message& message,
+                                        std::vector<std::string>* warnings) {
   static const auto needing = [] {
     std::set<const google::protobuf::Descriptor*> out;
     for (auto& info : catalogue_data::messages())
@@ -177,7 +178,7 @@ tl::expected<void, problem> check_whole(const std::string& body, Message& messag
   // A command with nothing in its body may need something as well.
   auto said = body.empty() ? nlohmann::json::object() : nlohmann::json::parse(body, nullptr, false);
   nodes::mask_written_fields(said, message);
-  auto missing = nodes::find_missing(said, *message.GetDescriptor());
+  auto missing = nodes::find_missing(said, *message.GetDescriptor(), warnings);
   return missing ? wrong(0, missing->text, missing->path) : tl::expected<void, problem>{};
 }
 
@@ -273,7 +274,8 @@ tl::expected<void, problem> check_content_type(const http_request& request) {
 }
 
 tl::expected<std::shared_ptr<Message>, problem> read_message(const route_match& where,
-                                                             const http_request& request) {
+                                                             const http_request& request,
+                                                             std::vector<std::string>* warnings) {
   const auto& info = *where.found->info;
   std::shared_ptr<Message> out{
     MessageFactory::generated_factory()->GetPrototype(info.descriptor)->New()};
@@ -287,7 +289,9 @@ tl::expected<std::shared_ptr<Message>, problem> read_message(const route_match& 
       return tl::unexpected{type.error()};
     if (auto parsed = parse_body(request.body, *out); !parsed)
       return tl::unexpected{parsed.error()};
-    if (auto whole = check_whole(request.body, *out); !whole)
+    // RFC 7240. Forms ask for it, because there an empty box is a mistake.
+    const auto is_strict = request.header("prefer").find("handling=strict") != std::string::npos;
+    if (auto whole = check_whole(request.body, *out, is_strict ? nullptr : warnings); !whole)
       return tl::unexpected{whole.error()};
     if (!parameters->empty())
       return wrong(0, "The fields of a command belong into its body.",

@@ -10,6 +10,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace google::protobuf {
 class Message;
@@ -19,9 +20,12 @@ namespace touchline::front {
 
 /// The message that a request stands for: its body as JSON, the fields of its path, and, for a
 /// read, the parameters of its query. The problem names the field that is wrong: unknown, of
-/// another type, not UTF-8, or another in the body than in the path.
+/// another type, not UTF-8, or another in the body than in the path. With `warnings`, omitted
+/// zeros are accepted (nodes/records/needed_fields.hpp), unless the request has the header
+/// "Prefer: handling=strict".
 tl::expected<std::shared_ptr<google::protobuf::Message>, problem> read_message(
-  const route_match& where, const http_request& request);
+  const route_match& where, const http_request& request,
+  std::vector<std::string>* warnings = nullptr);
 
 /// What is wrong with the Content-Type of a request, if it has a body: 415.
 tl::expected<void, problem> check_content_type(const http_request& request);

@@ -234,8 +234,10 @@ json command_responses(const route& x, const route_table& routes, schema_set& sc
   json done{{"description", "Committed."}, {"content", content(answer_schema(*x.info, schemas))}};
   if (!credential_fields(x.info->number).empty())
     return {{"200", std::move(done)}, {"default", refused()}};
-  done["headers"] = headers({{"Idempotency-Key", "Of the request, or the one that was drawn."},
-                             {"Idempotency-Replayed", "true when it had taken effect before."}});
+  done["headers"] = headers(
+    {{"Idempotency-Key", "Of the request, or the one that was drawn."},
+     {"Idempotency-Replayed", "true when it had taken effect before."},
+     {"Touchline-Warning", "Numbers that were missing from the body and were read as 0."}});
   const auto* status = "200";
   if (x.info->mode == message_mode::asynchronous) {
     status = "202";
@@ -245,6 +247,7 @@ json command_responses(const route& x, const route_table& routes, schema_set& sc
       schema = schemas.of_fields(*x.info->reply_descriptor, {});
       for (const auto* name : {"id", "flow"})
         schema["properties"][name] = {{"type", "string"}};
+      schema["properties"]["warnings"] = {{"type", "array"}, {"items", {{"type", "string"}}}};
       schema["required"] = {"id", "flow"};
     }
     done["content"] = content(std::move(schema));

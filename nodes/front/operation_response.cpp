@@ -98,7 +98,8 @@ tl::expected<std::string, problem> text_of_read(const answered_operation& x) {
   return x.shown->text(*body, x.stamp_ms);
 }
 
-http_response response_of(const answered_operation& x, const route_table& routes) {
+http_response response_of(const answered_operation& x, const route_table& routes,
+                          const std::vector<std::string>& warnings) {
   const auto& info = *x.what.info;
   auto body = body_of_answer(info, x.reply);
   http_response out;
@@ -106,10 +107,18 @@ http_response response_of(const answered_operation& x, const route_table& routes
   out.set("Cache-Control", "no-store");
   if (x.reply.repeated)
     out.set("Idempotency-Replayed", "true");
+  nlohmann::json said{{"id", x.reply.id}};
+  if (!warnings.empty()) {
+    said["warnings"] = warnings;
+    std::string line;
+    for (const auto& warning : warnings)
+      line += (line.empty() ? "" : " ") + warning;
+    out.set("Touchline-Warning", line);
+  }
   if (info.mode == message_mode::asynchronous) {
     out.status = accepted;
     out.set("Location", flow_url(x.reply.id));
-    nlohmann::json said{{"id", x.reply.id}, {"flow", flow_url(x.reply.id)}};
+    said["flow"] = flow_url(x.reply.id);
     if (body)
       said.update(nlohmann::json::parse(nodes::message_json(*body)));
     out.body = said.dump();
@@ -118,7 +127,7 @@ http_response response_of(const answered_operation& x, const route_table& routes
       out.status = created;
       out.set("Location", filled(*made, body.get(), x.message));
     }
-    out.body = body ? nodes::message_json(*body) : nlohmann::json{{"id", x.reply.id}}.dump();
+    out.body = body ? nodes::message_json(*body) : said.dump();
   }
   out.set("Content-Type", "application/json");
   return out;

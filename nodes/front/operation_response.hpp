@@ -13,6 +13,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace touchline::front {
 
@@ -48,8 +49,10 @@ const route* find_made(const route& x, const route_table& routes);
 /// The body of the response to a read, in the form that was asked for.
 tl::expected<std::string, problem> text_of_read(const answered_operation& x);
 
-/// The response of a command that was not refused.
-http_response response_of(const answered_operation& x, const route_table& routes);
+/// The response of a command that was not refused. Warnings go into the header Touchline-Warning,
+/// and into the body unless that is a Protobuf message, whose parsers reject unknown fields.
+http_response response_of(const answered_operation& x, const route_table& routes,
+                          const std::vector<std::string>& warnings = {});
 
 /// The response to a read, with an ETag: to be kept and asked about each time, by a cache that
 /// several share as well when everybody may read it.

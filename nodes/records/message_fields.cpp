@@ -325,7 +325,8 @@ std::vector<std::string> values_of(const FieldDescriptor& field) {
 }
 
 tl::expected<std::unique_ptr<Message>, std::string> make_message(
-  const message_info& info, const std::vector<std::string>& fields) {
+  const message_info& info, const std::vector<std::string>& fields,
+  std::vector<std::string>* warnings) {
   auto message = parse_message(info.number, {});
   std::set<std::string> given;
   for (auto& text : fields) {
@@ -345,7 +346,7 @@ tl::expected<std::unique_ptr<Message>, std::string> make_message(
   }
   const auto said = json_of_fields(fields);
   mask_written_fields(said, *message);
-  if (auto missing = find_missing(said, *info.descriptor))
+  if (auto missing = find_missing(said, *info.descriptor, warnings))
     return tl::unexpected{missing->text};
   if (auto wrong = check_time_zones(*message))
     return tl::unexpected{*wrong};

@@ -24,9 +24,11 @@ inline constexpr int max_list_elements = 1'000;
 /// by name (`score.award=TO_HOME`), elements of lists by their place from 0 (`goals.0.minute=12`)
 /// or one after another (`teams=a teams=b`, `teams=a,b`), and JSON for whole parts
 /// (`score='{"home":2}'`). One sentence that says what would be right when a name, a value or what
-/// names the receiver does not fit.
+/// names the receiver does not fit. With `warnings`, omitted zeros are accepted
+/// (needed_fields.hpp).
 tl::expected<std::unique_ptr<google::protobuf::Message>, std::string> make_message(
-  const message_info& info, const std::vector<std::string>& fields);
+  const message_info& info, const std::vector<std::string>& fields,
+  std::vector<std::string>* warnings = nullptr);
 
 /// What a value of a field is, for people: "a whole number from 0", "GK, DF or MF", "text".
 std::string describe_value(const google::protobuf::FieldDescriptor& field);

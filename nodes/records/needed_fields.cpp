@@ -19,19 +19,21 @@ using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 using nlohmann::json;
 
-/// A score has rules of its own (check_score).
 struct needed {
   std::string_view type;
+  /// Missing ones are always refused.
   std::vector<std::string_view> fields;
+  /// Numbers that programs written for 0.1.0 omit when they are 0.
+  std::vector<std::string_view> numbers = {};
 };
 
 const std::vector<needed>& all_needed() {
-  static const std::vector<needed> all{{"Deduction", {"points"}},
+  static const std::vector<needed> all{{"Deduction", {}, {"points"}},
                                        {"FixtureRequestAnswer", {"granted"}},
-                                       {"Money", {"minor_units", "currency"}},
+                                       {"Money", {"currency"}, {"minor_units"}},
                                        {"Points", {"win", "draw"}},
-                                       {"PositionBonus", {"from", "to", "minor_units"}},
-                                       {"Score", {}},
+                                       {"PositionBonus", {"from", "to"}, {"minor_units"}},
+                                       {"Score", {}, {"home", "away"}},
                                        {"SeasonClose", {"how"}},
                                        {"TableAdjust", {"points"}}};
   return all;
@@ -56,44 +58,82 @@ const json* find_value(const json& said, const FieldDescriptor& field) {
   return nullptr;
 }
 
-std::optional<missing_field> find_missing(const json& said, const Descriptor& type,
-                                          const std::string& path);
+/// One pass over what somebody wrote.
+class search {
+public:
+  explicit search(std::vector<std::string>* warnings) : warnings_{warnings} {}
 
-std::optional<missing_field> find_in_part(const json& said, const FieldDescriptor& field,
+  std::optional<missing_field> in_message(const json& said, const Descriptor& type,
                                           const std::string& path) {
-  if (!field.is_repeated())
-    return find_missing(said, *field.message_type(), path);
-  // Typed ones have their places as names.
-  if (said.is_structured())
-    for (const auto& [place, part] : said.items())
-      if (auto found = find_missing(part, *field.message_type(), (path + '.').append(place)))
-        return found;
-  return std::nullopt;
-}
-
-std::optional<missing_field> find_missing(const json& said, const Descriptor& type,
-                                          const std::string& path) {
-  // What is of another type is refused elsewhere.
-  if (!said.is_object())
+    // What is of another type is refused elsewhere.
+    if (!said.is_object())
+      return std::nullopt;
+    const auto prefix = path.empty() ? std::string{} : path + '.';
+    if (auto found = in_numbers(said, type, path, prefix))
+      return found;
+    for (auto name : needed_fields(type))
+      if (const auto* field = type.FindFieldByName(std::string{name}); !find_value(said, *field))
+        return missing(*field, prefix);
+    for (int i = 0; i < type.field_count(); ++i)
+      if (const auto& field = *type.field(i); field.message_type() && !field.is_map())
+        if (const auto* value = find_value(said, field))
+          if (auto found = in_part(*value, field, prefix + field.name()))
+            return found;
     return std::nullopt;
-  if (type.name() == "Score")
-    if (auto why = check_score(said))
-      return missing_field{path, *why};
-  const auto prefix = path.empty() ? std::string{} : path + '.';
-  for (auto name : needed_fields(type))
-    if (const auto* field = type.FindFieldByName(std::string{name}); !find_value(said, *field))
-      return missing_field{prefix + field->name(),
-                           prefix + field->name() + " is missing; say it, also when it is "
-                             + (field->type() == FieldDescriptor::TYPE_BOOL ? "false."
-                                : field->enum_type()                        ? "the usual one."
-                                                                            : "0.")};
-  for (int i = 0; i < type.field_count(); ++i)
-    if (const auto& field = *type.field(i); field.message_type() && !field.is_map())
-      if (const auto* value = find_value(said, field))
-        if (auto found = find_in_part(*value, field, prefix + field.name()))
+  }
+
+private:
+  static missing_field missing(const FieldDescriptor& field, const std::string& prefix) {
+    return {prefix + field.name(), prefix + field.name() + " is missing; say it, also when it is "
+                                     + (field.type() == FieldDescriptor::TYPE_BOOL ? "false."
+                                        : field.enum_type() ? "the usual one."
+                                                            : "0.")};
+  }
+
+  std::optional<missing_field> in_numbers(const json& said, const Descriptor& type,
+                                          const std::string& path, const std::string& prefix) {
+    const auto rule = std::ranges::find(all_needed(), type.name(), &needed::type);
+    if (rule == all_needed().end())
+      return std::nullopt;
+    if (type.name() == "Score") {
+      const auto why = check_score(said);
+      if (!why)
+        return std::nullopt;
+      if (!warnings_)
+        return missing_field{path, *why};
+    }
+    for (auto name : rule->numbers) {
+      const auto& field = *type.FindFieldByName(std::string{name});
+      if (find_value(said, field))
+        continue;
+      if (!warnings_)
+        return missing(field, prefix);
+      warn(prefix + field.name() + " is missing and was read as 0.");
+    }
+    return std::nullopt;
+  }
+
+  std::optional<missing_field> in_part(const json& said, const FieldDescriptor& field,
+                                       const std::string& path) {
+    if (!field.is_repeated())
+      return in_message(said, *field.message_type(), path);
+    // Typed ones have their places as names.
+    if (said.is_structured())
+      for (const auto& [place, part] : said.items())
+        if (auto found = in_message(part, *field.message_type(), (path + '.').append(place)))
           return found;
-  return std::nullopt;
-}
+    return std::nullopt;
+  }
+
+  void warn(std::string text) {
+    if (warnings_->size() < max_warnings)
+      warnings_->push_back(std::move(text));
+    else
+      warnings_->back() = "More numbers are missing and were read as 0.";
+  }
+
+  std::vector<std::string>* warnings_;
+};
 
 } // namespace
 
@@ -127,8 +167,9 @@ void mask_written_fields(const json& said, google::protobuf::Message& message) {
   }
 }
 
-std::optional<missing_field> find_missing(const json& said, const Descriptor& type) {
-  return find_missing(said, type, {});
+std::optional<missing_field> find_missing(const json& said, const Descriptor& type,
+                                          std::vector<std::string>* warnings) {
+  return search{warnings}.in_message(said, type, {});
 }
 
 json json_of_fields(const std::vector<std::string>& fields) {

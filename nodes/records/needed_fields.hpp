@@ -17,6 +17,9 @@ class Message;
 
 namespace touchline::nodes {
 
+/// Warnings about one message. The last one says so when there would be more.
+inline constexpr size_t max_warnings = 10;
+
 /// The fields that a message of this type always has when it is written.
 std::span<const std::string_view> needed_fields(const google::protobuf::Descriptor& type);
 
@@ -31,8 +34,12 @@ struct missing_field {
 };
 
 /// The first of them that is missing in what somebody wrote for a message of this type, as JSON.
+///
+/// Protobuf's JSON printers omit zeros, and 0.1.0 accepted that. With `warnings`, an omitted number
+/// in a type of 0.1.0 therefore counts as 0 and adds a sentence there, up to `max_warnings`.
 std::optional<missing_field> find_missing(const nlohmann::json& said,
-                                          const google::protobuf::Descriptor& type);
+                                          const google::protobuf::Descriptor& type,
+                                          std::vector<std::string>* warnings = nullptr);
 
 /// Gives a message that has a `mask` (messages/field_mask.hpp) the fields that somebody wrote of
 /// its part, unless he wrote a mask too.

@@ -66,7 +66,8 @@ result send(session& with, const invocation& how) {
   if (!info)
     return tl::unexpected{info.error()};
   std::vector<std::string> fields(how.arguments.begin() + 1, how.arguments.end());
-  auto message = nodes::make_message(**info, fields);
+  std::vector<std::string> warnings;
+  auto message = nodes::make_message(**info, fields, &warnings);
   if (!message)
     return tl::unexpected{message.error()};
   auto is_read = (*info)->mode == message_mode::read;
@@ -89,7 +90,11 @@ result send(session& with, const invocation& how) {
     data["position"] = reply.position;
     data["repeated"] = reply.repeated;
   }
+  if (!warnings.empty())
+    data["warnings"] = warnings;
   report out{std::move(data)};
+  for (const auto& warning : warnings)
+    out.after += "Warning: " + warning + '\n';
   constexpr int indent = 2;
   if (!body.is_null())
     out.before = body.dump(indent) + '\n';

@@ -364,11 +364,40 @@ BOOST_AUTO_TEST_CASE(the_table_has_a_result_as_soon_as_it_was_acknowledged) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(zeros_that_protobuf_printers_omit_are_accepted_with_a_warning) {
+  club_site site;
+  site.make_season();
+  auto reply = site.admin("POST", season + "/results", R"({"number": 1, "score": {"home": 2}})");
+  BOOST_TEST_REQUIRE(reply.status == 202, reply.body);
+  const std::string warning = "score.away is missing and was read as 0.";
+  BOOST_TEST(json::parse(reply.body)["warnings"] == json::array({warning}));
+  BOOST_TEST(reply.header("touchline-warning") == warning);
+  reply = site.admin("POST", season + "/results", R"({"number": 2, "score": {}})");
+  BOOST_TEST(json::parse(reply.body)["warnings"].size() == 2U, reply.body);
+  reply
+    = site.admin("POST", season + "/results", R"({"number": 3, "score": {"home": 0, "away": 0}})");
+  BOOST_TEST(!json::parse(reply.body).contains("warnings"), reply.body);
+  const auto fixtures = json::parse(site.admin("GET", season + "/fixtures").body)["fixtures"];
+  BOOST_TEST(fixtures[0]["score"]["home"] == 2);
+  BOOST_TEST(fixtures[0]["score"]["away"] == 0);
+  BOOST_TEST(fixtures[1]["score"]["home"] == 0);
+
+  reply = site.admin("POST", "/v1/leagues/en.1/sponsors",
+                     R"({"sponsor": "s", "name": "S",
+                         "amount_per_season": {"minorUnits": "5", "currency": "EUR"},
+                         "bonuses": [{"from": 2, "to": 3}]})");
+  BOOST_TEST(reply.header("touchline-warning")
+               == "bonuses.0.minor_units is missing and was read as 0.",
+             reply.body);
+  // No client of 0.1.0 sends this, so a missing value stays a mistake.
+  BOOST_TEST(site.admin("POST", season + "/requests/1/answer", "{}").status == 422);
+}
+
 BOOST_AUTO_TEST_CASE(what_somebody_forgot_is_not_taken_for_nothing) {
   club_site site;
   site.make_season();
   auto missing = [&](const std::string& path, const std::string& body) {
-    auto reply = site.admin("POST", path, body);
+    auto reply = site.admin("POST", path, body, {{"Prefer", "handling=strict"}});
     BOOST_TEST(reply.status == 422, path << ' ' << reply.body);
     return json::parse(reply.body).value("field", std::string{});
   };

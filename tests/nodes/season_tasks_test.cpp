@@ -151,9 +151,8 @@ BOOST_AUTO_TEST_CASE(a_match_is_moved_awarded_broken_off_replayed_and_taken_back
   who.decides({"fixture.update", "number=5", "date=2027-01-09"});
   who.decides({"result.create", "number=5", "score.home=0", "score.away=2"});
   BOOST_TEST(who.table() == "Ash 6, Bay 0, Cob 0");
-  auto one_side = who.is_refused(
-    {"result.create", "league=park-league", "season=2026-27", "number=6", "score.home=5"});
-  BOOST_TEST(contains(one_side, "away"), one_side);
+  auto one_side = who.decides({"result.create", "number=6", "score.home=5"});
+  BOOST_TEST(one_side["warnings"] == json::array({"score.away is missing and was read as 0."}));
 }
 
 BOOST_AUTO_TEST_CASE(points_are_taken_a_club_leaves_and_the_table_says_why) {
