@@ -69,6 +69,12 @@ groups:
         annotations:
           summary: "Two processes run as the node {{ $labels.instance }}."
           description: "The second one is turned away. Stop it; it runs on a copy of the data directory."
+      - alert: TwoClusters
+        expr: touchline_troubles{trouble="other-cluster"} > 0
+        labels: {severity: page}
+        annotations:
+          summary: "Peers of {{ $labels.instance }} belong to another cluster of the same name."
+          description: "touchline nodes says which. Restart the nodes of the cluster you do not want with empty data directories."
       - alert: ClocksDiffer
         expr: touchline_troubles{trouble="clocks-differ"} > 0
         for: 10s

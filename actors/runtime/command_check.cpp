@@ -78,6 +78,17 @@ constexpr std::string_view of_another = "\" was used by another account for a co
 
 } // namespace
 
+std::optional<refusal> check_suspension(const router& routes, uint32_t number) {
+  auto why = routes.suspension();
+  if (why.empty())
+    return std::nullopt;
+  const auto& info = *catalogue_data::find(number);
+  const auto& context = info.receivers.front().context;
+  if (info.mode == message_mode::read || context == "identity" || context == "operations")
+    return std::nullopt;
+  return refusal{UNAVAILABLE, std::move(why)};
+}
+
 refusal id_of_another_account(const std::string& id) {
   return {CONFLICT, "The command id \"" + id + std::string{of_another}};
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/runtime/entity.hpp"
+#include "actors/runtime/router.hpp"
 #include "messages/error.hpp"
 #include "messages/header.hpp"
 
@@ -17,6 +18,10 @@ namespace touchline::actors {
 /// Why the message `number` of the catalogue is refused, whoever sends it; nothing if it is sound.
 std::optional<refusal> check_command(const entity_kinds& kinds, const header& head, uint32_t number,
                                      const google::protobuf::Message& body);
+
+/// Refuses a command while the node is suspended. Reads, sign-ins and operators' actions pass, so
+/// that an operator can look into the cause.
+std::optional<refusal> check_suspension(const router& routes, uint32_t number);
 
 /// Refuses an id that another account has used for a command of its own. Whoever keeps ids apart
 /// for accounts sends the command again under an id that is the account's.

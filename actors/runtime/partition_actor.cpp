@@ -208,6 +208,8 @@ void partition_actor::receive(caf::message content) {
     auto refused
       = check_command(*environment_.entities->kinds, head, number, *body_of_message(content));
     if (!refused)
+      refused = check_suspension(*environment_.entities->routes, number);
+    if (!refused)
       refused = check_room(number);
     if (refused) {
       if (refused->code == OVERLOADED) {

@@ -19,6 +19,7 @@ touchline_room(cluster HEADERS actor OPTIMIZED some
     disk_watch.cpp
     failed_reply.cpp
     founded_directory.cpp
+    known_peers.cpp
     lag_watch.cpp
     log_conflicts.cpp
     log_extent.cpp
@@ -44,6 +45,7 @@ touchline_room(cluster HEADERS actor OPTIMIZED some
     replicated_log.cpp
     sending_window.cpp
     shown_certificate.cpp
+    split_watch.cpp
     stall_watch.cpp
     store_query.cpp
     store_reader.cpp

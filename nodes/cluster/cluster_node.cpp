@@ -4,9 +4,11 @@
 #include "actors/runtime/placement.hpp"
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/catalogue.hpp"
+#include "messages/revision.hpp"
 #include "nodes/cluster/backup_age.hpp"
 #include "nodes/cluster/connector.hpp"
 #include "nodes/cluster/directory_rows.hpp"
+#include "nodes/cluster/known_peers.hpp"
 #include "nodes/cluster/network.hpp"
 #include "nodes/cluster/node_actor.hpp"
 #include "nodes/cluster/stall_watch.hpp"
@@ -226,6 +228,11 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   cluster::ClusterMap map;
   if (!*stored || !map.ParseFromString((*stored)->bytes))
     return {};
+  if (map.revision() > current_revision)
+    return tl::unexpected<refusal>{
+      {CONFLICT, "The data directory " + data_directory_.string()
+                   + " is in use by a newer version than " + self_->version()
+                   + ". Install the newer version again, or restore a backup of this version."}};
   auto name = setup.id == 0 ? std::string{} : setup.config.cluster->name;
   if (map.cluster() == name)
     return {};
@@ -375,6 +382,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
       env.authority_file = tls->ca;
       env.certificates.insert(env.certificates.end(), {tls->ca, tls->certificate_of(setup.id)});
     }
+    env.peer_files = cluster::peer_files(setup.config_file, data_directory_, setup.id);
     env.replication = config.cluster->replicas;
     for (auto& node : config.cluster->nodes)
       if (node.id != setup.id && node.hosts_partitions) {

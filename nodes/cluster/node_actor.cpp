@@ -56,6 +56,7 @@ node_actor::node_actor(caf::actor_config& config, std::shared_ptr<node_environme
   : event_based_actor{config},
     environment_{std::move(environment)},
     directory_{this, environment_},
+    former_peers_{environment_->peer_files, environment_->cluster, environment_->founders},
     leaders_(environment_->partitions),
     watch_{environment_->certificates} {}
 
@@ -130,7 +131,7 @@ std::string node_actor::why_not(const wire_hello& x) const {
            + "; correct cluster.name or the address";
   if (x.node == environment_->self.id())
     return "this node has the id " + std::to_string(x.node) + " as well; give one of them another";
-  if (x.birth != 0 && map_.birth() != 0 && x.birth != map_.birth())
+  if (is_of_other_cluster(x.birth))
     return "it belongs to another cluster of the same name, founded at another time; one of the "
            "two "
            "has data directories that are not its own";
@@ -141,6 +142,15 @@ std::string node_actor::why_not(const wire_hello& x) const {
     return "it has " + std::to_string(x.partitions) + " partitions and this node "
            + std::to_string(environment_->partitions) + "; set touchline.partitions to be the same";
   return {};
+}
+
+bool node_actor::is_of_other_cluster(uint64_t birth) const {
+  return birth != 0 && map_.birth() != 0 && birth != map_.birth();
+}
+
+void node_actor::note_rejection(const peer_identity& who) {
+  if (who.node != 0 && who.cluster == environment_->cluster && is_of_other_cluster(who.birth))
+    split_.note_other_cluster(who.node, now_ms());
 }
 
 caf::result<wire_welcome> node_actor::greet(const wire_hello& x) {
@@ -176,6 +186,8 @@ wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong) 
   out.birth = map_.birth();
   out.refused = wrong.empty() ? why_not(x) : wrong;
   peer_identity who{x.cluster, x.node, x.incarnation, x.version, x.partitions, x.birth};
+  if (wrong.empty())
+    note_rejection(who);
   if (!out.refused.empty())
     spdlog::warn("{} was turned away: {}", who.name(), out.refused);
   // Without a connection it is a program that only wants to know who is there.
@@ -194,9 +206,11 @@ void node_actor::peer_came(const peer_up& x) {
   hello.birth = x.who.birth;
   if (auto wrong = why_not(hello); !wrong.empty()) {
     spdlog::warn("{} was turned away: {}", x.who.name(), wrong);
+    note_rejection(x.who);
     send_exit(x.connection, caf::exit_reason::user_shutdown);
     return;
   }
+  split_.note_connected(x.who.node);
   known_peer peer{x.who, x.connection};
   peer.in_cluster = x.who.birth != 0;
   peer.since_ms = now_ms();
@@ -275,7 +289,7 @@ void node_actor::peer_went(const peer_down& x) {
   auto at = std::ranges::find_if(
     peers_, [&](auto& peer) { return peer.connection.address() == x.connection; });
   if (at == peers_.end())
-    return;
+    return note_rejection(x.who);
   const auto waited = at->waits;
   peers_.erase(at);
   if (x.who.node == 0 || waited)
@@ -304,6 +318,8 @@ void node_actor::take_news(const news_input& x) {
     return;
   if (directory_.hear(x.who, x.news, !peer->waits))
     stand_apart();
+  if (!x.news.turned_away().empty())
+    split_.note_duplicate(now_ms());
   if (x.news.has_twin() || !x.news.turned_away().empty())
     return;
   peer->map_version = x.news.map_version();
@@ -521,6 +537,15 @@ void node_actor::found_cluster() {
     told_waiting_ms_ = now_ms();
     spdlog::info("{}", what);
   };
+  if (former_peers_.forbid_founding()) {
+    // With --join the operator has said whom to call.
+    if (!environment_->joins)
+      connect_to(former_peers_.addresses());
+    say("the data directory is empty, but this node has had peers: waiting to join them. To start "
+        "a new, empty cluster instead, delete "
+        + former_peers_.file().string() + " and restart the node");
+    return;
+  }
   if (environment_->joins || !self.hosts()) {
     say("waiting for a node of the cluster to answer");
     return;
@@ -603,6 +628,7 @@ void node_actor::take_map(ClusterMap map) {
   if (map_.birth() != 0 && map.birth() != map_.birth())
     return;
   map_ = std::move(map);
+  former_peers_.record(map_, environment_->self.id());
   environment_->connections->birth = map_.birth();
   environment_->identity_key = map_.identity_key();
   if (!environment_->alone)
@@ -624,14 +650,18 @@ void node_actor::act_by_map() {
   for (auto& node : map_.node())
     if (node.id() < self.id() || (has_moved && node.id() != self.id()))
       others.push_back({node.id(), node.host(), static_cast<uint16_t>(node.port())});
+  connect_to(std::move(others));
+  for (auto& [partition, replica] : environment_->replicas->all())
+    send(replica, place_replicas{servers_of(map_, partition)});
+}
+
+void node_actor::connect_to(std::vector<node_address> others) {
   // Nodes of the configuration may be about to join, or have moved as well.
   for (auto& founder : environment_->founder_addresses)
-    if (founder.node < self.id() && std::ranges::count(others, founder) == 0)
+    if (founder.node < environment_->self.id() && std::ranges::count(others, founder) == 0)
       others.push_back(founder);
   if (environment_->connect_to)
     environment_->connect_to(std::move(others));
-  for (auto& [partition, replica] : environment_->replicas->all())
-    send(replica, place_replicas{servers_of(map_, partition)});
 }
 
 /// Asks to be in the map as it is now: new, emptied, moved, or of another version.
@@ -1003,6 +1033,12 @@ void node_actor::watch() {
                     environment_->time->now_ms()};
   seen.has_twin = directory_.has_twin();
   seen.conflicts = directory_.conflicts();
+  split_.expire(now);
+  seen.other_cluster = split_.trouble();
+  auto& routes = environment_->runtime->routes();
+  if (auto why = split_.why_unready(static_cast<size_t>(map_.node_size()));
+      why != routes.suspension())
+    routes.set_suspension(std::move(why));
   for (auto& peer : peers_)
     if (peer.who.node != 0)
       seen.others.push_back({peer.who.node, peer.ahead_ms, peer.write_ms});

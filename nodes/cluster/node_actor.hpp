@@ -5,9 +5,11 @@
 
 #include "nodes/cluster/cluster_map.hpp"
 #include "nodes/cluster/directory_watch.hpp"
+#include "nodes/cluster/known_peers.hpp"
 #include "nodes/cluster/node_environment.hpp"
 #include "nodes/cluster/node_messages.hpp"
 #include "nodes/cluster/node_watch.hpp"
+#include "nodes/cluster/split_watch.hpp"
 
 #include <caf/event_based_actor.hpp>
 
@@ -66,6 +68,8 @@ private:
   caf::result<wire_welcome> greet(const wire_hello& x);
   wire_welcome welcome(const wire_hello& x, const std::string& wrong);
   std::string why_not(const wire_hello& x) const;
+  bool is_of_other_cluster(uint64_t birth) const;
+  void note_rejection(const peer_identity& who);
   std::string host_of(uint32_t node) const;
   void peer_came(const peer_up& x);
   void peer_went(const peer_down& x);
@@ -103,6 +107,7 @@ private:
   void read_map();
   void take_map(ClusterMap map);
   void act_by_map();
+  void connect_to(std::vector<node_address> others);
   void join();
   caf::result<Reply> change_map(tl::expected<ClusterMap, refusal> next);
   void answer_wishes();
@@ -133,6 +138,8 @@ private:
   /// Reads the store for others.
   caf::actor reader_;
   directory_watch directory_;
+  known_peers former_peers_;
+  split_watch split_;
   std::vector<known_peer> peers_;
   std::vector<leadership> leaders_;
   std::map<uint32_t, replica_news> replica_states_;

@@ -34,6 +34,8 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   if (x.has_twin)
     found.push_back(make_trouble(
       twin_trouble, x.self, "two processes run as " + node_text(x.self) + ": stop one of them"));
+  if (!x.other_cluster.empty())
+    found.push_back(make_trouble(other_cluster_trouble, x.self, x.other_cluster));
   if (yields_)
     found.push_back(make_trouble(disk_trouble, x.self,
                                  "a write on the disk of " + node_text(x.self) + " takes "

@@ -39,6 +39,8 @@ struct seen_cluster {
   bool has_twin = false;
   /// The open conflicts over committed entries; empty without any.
   std::string conflicts = {};
+  /// Which peers belong to another cluster; empty when none do.
+  std::string other_cluster = {};
 };
 
 /// How far clocks may differ.

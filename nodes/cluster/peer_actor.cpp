@@ -156,6 +156,9 @@ void peer_actor::welcomed(const wire_welcome& x) {
   who_ = {x.cluster, x.node, x.incarnation, x.version, x.partitions, x.birth};
   if (!x.refused.empty()) {
     spdlog::warn("{} turned this process away: {}", who_.name(), x.refused);
+    // The connection never became active, so `end` tells nobody.
+    if (hello_.node != 0)
+      anon_send(environment_->owner, peer_down{who_, address(), x.refused});
     end(x.refused);
     return;
   }

@@ -151,6 +151,7 @@ int start_node(const cluster_arguments& args) {
   auto beside = mail::mail_beside_node(
     described->config.mail, front::front_beside_node(described->config, id, described->served));
   cluster_node_options options{std::move(described->config), id, std::nullopt, std::move(beside)};
+  options.config_file = args.config_file;
   options.backups = std::move(described->backups);
   if (!args.join.empty())
     options.join = args.join;

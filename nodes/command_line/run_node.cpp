@@ -135,6 +135,7 @@ int run_node(const cluster_node_options& options) {
   }
   cluster_node_setup setup{options.config, options.id, std::nullopt};
   setup.certificates = options.certificates;
+  setup.config_file = options.config_file;
   setup.open_whole_store = std::bind_front(connect_to_store, std::cref(options));
   if (options.join) {
     auto seed = parse_host_port(*options.join);

@@ -284,6 +284,7 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
     limiter_{config.rate},
     letters_{rate_options{1, letters_at_once}},
     is_stalled_{around.is_stalled},
+    node_routes_{around.routes},
     reads_{std::make_unique<async_client>(league.system(), league.routes(), time_, config.client)},
     commands_{around.routes
                 ? std::make_unique<async_client>(*around.node, *around.routes, time_, config.client)
@@ -454,6 +455,8 @@ void front_service::serve_readiness(const shared_exchange& x) {
     return unready("This front is about to end.");
   if (is_stalled_ && is_stalled_())
     return unready("Nothing moves in this node: its disk does not answer.");
+  if (auto why = node_routes_ ? node_routes_->suspension() : ""; !why.empty())
+    return unready(why);
   if (auto why = league_.failure())
     return unready(why->text);
   if (auto partition = league_.partition_without_leader())

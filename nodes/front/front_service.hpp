@@ -178,6 +178,7 @@ private:
   rate_limiter letters_;
   std::function<server_statistics()> server_;
   const std::function<bool()> is_stalled_;
+  const actors::router* const node_routes_;
   std::atomic<bool> draining_ = false;
   std::unique_ptr<async_client> reads_;
   /// Null where both go the same way.

@@ -25,7 +25,7 @@ target_link_libraries(touchline_served_cluster PUBLIC touchline_real_cluster tou
   PRIVATE touchline_warnings Boost::unit_test_framework)
 
 touchline_tests(front_program_tests
-  TESTS front_cluster_test front_forecast_test front_haproxy_test front_mishaps_test front_prometheus_test front_terminal_test front_traces_test
+  TESTS front_cluster_test front_forecast_test front_haproxy_test front_mishaps_test front_prometheus_test front_split_test front_terminal_test front_traces_test
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/../shell/pseudo_terminal.cpp
   APART front_frozen_disk_test
   LINKS touchline_served_cluster touchline_front

@@ -191,6 +191,20 @@ tests:
               summary: "Some nodes lack acknowledged commands, and partitions are stopped."
               description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/cluster.md."
 
+  - name: a second cluster of the same name pages at once
+    interval: 15s
+    input_series:
+      - series: 'touchline_troubles{instance="one", trouble="other-cluster"}'
+        values: 0 1 1
+    alert_rule_test:
+      - eval_time: 15s
+        alertname: TwoClusters
+        exp_alerts:
+          - exp_labels: {instance: one, trouble: other-cluster, severity: page}
+            exp_annotations:
+              summary: "Peers of one belong to another cluster of the same name."
+              description: "touchline nodes says which. Restart the nodes of the cluster you do not want with empty data directories."
+
   - name: messages set aside page somebody, and old ones do not
     interval: 15s
     input_series:
