@@ -288,6 +288,29 @@ test('somebody who wants to be on no page is on none, and the result stays', asy
   await visitor.context().close();
 });
 
+test('the league removes a published text, and publishes it again', async () => {
+  const season = 'leagues/girls-north/seasons/2026-27';
+  await send('POST', `${season}/adjustments`, { team: 'fir', points: -1, reason: 'Kim was late' });
+  const isPublished = async () =>
+    (await (await fetch(`${front.base}/v1/${season}/minutes`)).text()).includes('Kim was late');
+  await eventually(isPublished, 'the reason is published');
+  const page = await browser.open({ viewport: sizes.phone });
+  await page.goto(front.base + '/#/account');
+  await page.fill('input[name=account]', 'erika');
+  await page.fill('input[name=password]', password);
+  await page.keyboard.press('Enter');
+  await page.waitForSelector('a[aria-label="Account erika"]');
+  await go(page, `${girls}/site`);
+  await page.fill('input[name=text]', 'Kim was late');
+  await page.getByRole('button', { name: 'Remove text' }).click();
+  await page.getByRole('button', { name: 'Publish again' }).waitFor();
+  assert.equal(await isPublished(), false);
+  await checkPage(page, 'site-struck-phone', { whole: true });
+  await page.getByRole('button', { name: 'Publish again' }).click();
+  await eventually(isPublished, 'the reason is published again');
+  await page.context().close();
+});
+
 test('it is printed as a programme', async () => {
   const page = await browser.open({ viewport: sizes.phone, colorScheme: 'dark' });
   for (const [name, where, pages] of [

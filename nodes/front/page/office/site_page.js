@@ -220,6 +220,53 @@ class People extends Sender {
   }
 }
 
+/** Removes a published reason or ground, and lists the texts that were removed. */
+class StruckTexts extends Sender {
+  /** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */
+  async strike(event) {
+    event.preventDefault();
+    const field = /** @type {HTMLInputElement} */ (event.currentTarget.elements.namedItem('text'));
+    if (await this.send('struck-texts', { text: field.value.trim() }, 'POST')) field.value = '';
+  }
+
+  /** @param {{where: {league: string}}} properties */
+  render({ where }) {
+    const words = texts.site.struck;
+    /** @type {string[]} */
+    const struck = read(leagueOf(where) + 'hidden-people').data?.struck ?? [];
+    const restore = text => this.send('struck-texts', { text, restore: true }, 'POST');
+    return section(
+      { class: 'card stack', 'aria-label': words.title },
+      h2({}, words.title),
+      p({ class: 'quiet' }, words.help),
+      form(
+        { class: 'stack', onSubmit: x => this.strike(x) },
+        label(
+          { class: 'field' },
+          span({}, words.text),
+          input({ name: 'text', required: true, minlength: 3, maxlength: 500, autocomplete: 'off' })
+        ),
+        button({ type: 'submit', class: 'button main' }, words.remove)
+      ),
+      this.said(),
+      struck.length > 0 &&
+        ul(
+          { class: 'plain' },
+          ...struck.map(text =>
+            li(
+              { key: text },
+              `${text} `,
+              button(
+                { type: 'button', class: 'button small', onClick: () => restore(text) },
+                words.restore
+              )
+            )
+          )
+        )
+    );
+  }
+}
+
 export function SitePage({ where }) {
   const source = read(leagueOf(where) + 'site');
   const missing = instead(source, texts.site.theSite, 6);
@@ -228,7 +275,8 @@ export function SitePage({ where }) {
     heading(texts.site.title),
     missing ?? [
       el(Look, { key: 'look', where, site: source.data }),
-      el(People, { key: 'people', where, site: source.data })
+      el(People, { key: 'people', where, site: source.data }),
+      el(StruckTexts, { key: 'struck', where })
     ]
   );
 }

@@ -634,6 +634,13 @@ export const texts = {
       SHORT_NAMES: 'first names: Anna B.',
       NO_NAMES: 'nothing'
     },
+    struck: {
+      title: 'Published text',
+      help: 'Remove a reason or a ground from all public pages, files and calendars, past ones included. Administrators still see it.',
+      text: 'Text to remove, exactly as it is published',
+      remove: 'Remove text',
+      restore: 'Publish again'
+    },
     peopleHelp:
       'Dates of birth and wages are for the club and the league. Whoever does not want to be seen is taken out of squads, scorers and results; the results stay.',
     hide: 'Take somebody out: the name, as squads and results have it',
