@@ -1,6 +1,5 @@
 #include "actors/team_manager/league_reservations.hpp"
 
-#include "actors/team_manager/team_manager.hpp"
 #include "messages/text.hpp"
 
 #include <algorithm>
@@ -58,8 +57,8 @@ std::optional<refusal> check_key_is_free(const TeamManagerState& pyramid,
 
 } // namespace
 
-decided<TeamManagerEvent> team_manager::decide(const TeamManagerState& pyramid,
-                                               const LeagueReserve& message, const header& head) {
+decided<TeamManagerEvent> reserve_league(const TeamManagerState& pyramid,
+                                         const LeagueReserve& message, const header& head) {
   for (auto& wrong : {check_key("The league's key", message.league()),
                       check_key("The attempt", message.attempt())})
     if (wrong)

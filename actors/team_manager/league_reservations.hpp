@@ -2,7 +2,9 @@
 // creators from sending theirs to the same league.
 #pragma once
 
+#include "actors/runtime/decision.hpp"
 #include "actors/team_manager/team_manager.pb.h"
+#include "messages/teams.hpp"
 
 #include <cstdint>
 #include <string>
@@ -13,6 +15,10 @@ namespace touchline::actors {
 inline constexpr int64_t reservation_ms = 3'600'000;
 /// Reservations that one pyramid holds at the same time.
 inline constexpr int max_reservations = 1'024;
+
+/// The team manager's decision about `league.reserve`.
+decided<TeamManagerEvent> reserve_league(const TeamManagerState& pyramid,
+                                         const LeagueReserve& message, const header& head);
 
 /// Stores a reservation, replacing the league's previous one, and drops those that have expired.
 void store_reservation(const LeagueReservation& reservation, TeamManagerState& pyramid);

@@ -499,6 +499,11 @@ decided<event> team_manager::decide(const state& now, const SquadChanged& messag
   return result;
 }
 
+decided<event> team_manager::decide(const state& now, const LeagueReserve& message,
+                                    const header& head) {
+  return reserve_league(now, message, head);
+}
+
 decided<event> team_manager::decide(const state& now, const InfoPlayerTransferredIn& message,
                                     const header&) {
   decision<event> result;

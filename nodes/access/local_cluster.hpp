@@ -4,6 +4,7 @@
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/configuration/connection.hpp"
 
+#include <filesystem>
 #include <optional>
 
 namespace touchline::nodes {
@@ -12,7 +13,13 @@ namespace touchline::nodes {
 /// client-NAME.pem, beside the authority's.
 inline constexpr const char* operator_client = "operator";
 
-/// The files of that certificate; nothing when they are not there or this user may not read them.
+/// The folder in which `touchline setup` keeps the certificates of a configuration.
+inline std::filesystem::path certificates_beside(const std::filesystem::path& config_file) {
+  return config_file.parent_path() / "certs";
+}
+
+/// The files of the administrator's certificate; nothing when they are not there or this user may
+/// not read them.
 std::optional<tls_files> find_operator_certificate(const tls_configuration& tls);
 
 /// The nodes of the configuration's cluster, this machine's first, and an operator's credentials:

@@ -1,6 +1,6 @@
 #include "nodes/command_line/page_setup.hpp"
 
-#include "nodes/command_line/server_setup.hpp"
+#include "nodes/access/local_cluster.hpp"
 #include "nodes/command_line/service_user.hpp"
 #include "nodes/command_line/settings_text.hpp"
 #include "nodes/configuration/configuration.hpp"

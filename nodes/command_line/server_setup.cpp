@@ -308,10 +308,6 @@ uint32_t id_for(const cluster::ClusterMap& map, const std::string& host, uint16_
 
 } // namespace
 
-fs::path certificates_beside(const fs::path& config_file) {
-  return config_file.parent_path() / "certs";
-}
-
 tl::expected<made_server, std::string> found_server(const server_request& request) {
   auto present = read_present(request.config_file);
   if (!present)

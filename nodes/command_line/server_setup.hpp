@@ -64,7 +64,4 @@ tl::expected<made_server, std::string> join_server(const server_request& request
                                                    const host_port& member,
                                                    const std::string& code);
 
-/// The folder of the certificates that belong to a configuration.
-std::filesystem::path certificates_beside(const std::filesystem::path& config_file);
-
 } // namespace touchline::nodes

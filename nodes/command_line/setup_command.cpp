@@ -1,6 +1,7 @@
 #include "nodes/command_line/setup_command.hpp"
 
 #include "nodes/access/common_options.hpp"
+#include "nodes/access/local_cluster.hpp"
 #include "nodes/command_line/installed_file.hpp"
 #include "nodes/command_line/page_setup.hpp"
 #include "nodes/command_line/server_setup.hpp"
