@@ -81,11 +81,18 @@ std::optional<log_difference> compare_logs(const replica_history& here,
     return std::nullopt;
   log_difference out;
   out.index = *index;
-  out.id = hash_of(*index, *here.log.at(*index)) + hash_of(*index, *there.log.at(*index));
+  const auto& ours = *here.log.at(*index);
+  const auto& theirs = *there.log.at(*index);
+  out.id = hash_of(*index, ours) + hash_of(*index, theirs);
   out.is_committed_here = here.log.committed >= *index;
   out.is_committed_there = there.log.committed >= *index;
-  out.is_conflict = (out.is_committed_here && (out.is_committed_there || must_contain(there, here)))
-                    || (out.is_committed_there && must_contain(here, there));
+  out.is_same_term = ours.term == theirs.term;
+  out.loses_tie = out.is_same_term && !out.is_committed_here
+                  && (out.is_committed_there || ours.mark < theirs.mark);
+  out.is_conflict
+    = out.is_same_term
+      || (out.is_committed_here && (out.is_committed_there || must_contain(there, here)))
+      || (out.is_committed_there && must_contain(here, there));
   return out;
 }
 
@@ -110,7 +117,7 @@ void log_conflicts::hear(uint32_t node, const News& news, const replica_historie
   for (auto& x : news.conflict())
     learn(x, accepts);
   std::erase_if(compared_, [now_ms](auto& x) { return now_ms - x.second.heard_ms > silence_ms; });
-  auto& result = compared_[node] = {now_ms, news.quarantined(), {}, {}};
+  auto& result = compared_[node] = {now_ms, news.quarantined(), {}, {}, {}};
   const auto theirs = histories_in(news);
   for (auto& [partition, there] : theirs) {
     const auto here = own.find(partition);
@@ -120,6 +127,7 @@ void log_conflicts::hear(uint32_t node, const News& news, const replica_historie
     if (difference)
       result.differences[partition] = *difference;
     const auto& log = there.log;
+    result.last_entries[partition] = log.last;
     const auto has_less = log.committed < here->second.log.committed
                           && !(difference && difference->is_committed_there);
     if (has_less || (!log.leaderships.empty() && log.committed < log.leaderships.back().first))
@@ -219,8 +227,9 @@ bool log_conflicts::stops(uint32_t partition) const {
   const auto contradicts = [partition](auto& node) {
     const auto& x = node.second;
     const auto at = x.differences.find(partition);
-    return !x.is_quarantined && at != x.differences.end() && at->second.is_committed_here
-           && at->second.is_committed_there;
+    return !x.is_quarantined && at != x.differences.end()
+           && (at->second.is_same_term
+               || (at->second.is_committed_here && at->second.is_committed_there));
   };
   return std::ranges::any_of(conflicts_, is_open) || std::ranges::any_of(compared_, contradicts);
 }
@@ -228,22 +237,44 @@ bool log_conflicts::stops(uint32_t partition) const {
 std::optional<uint32_t> log_conflicts::outvoted_in(size_t replicas) const {
   if (has_open())
     return std::nullopt;
+  // One of the two nodes is reset for such a difference anyway; a tie must not reset the other.
+  const auto is_settled_by_majority
+    = [](auto& x) { return x.second.is_committed_here && x.second.is_committed_there; };
   struct tally {
     size_t against = 0;
     bool is_conflict = false;
   };
   std::map<uint32_t, tally> tallies;
   for (auto& [node, compared] : compared_)
-    for (auto& [partition, x] : compared.differences)
-      if (x.is_committed_here) {
+    for (auto& [partition, x] : compared.differences) {
+      if (x.loses_tie && !compared.is_quarantined
+          && std::ranges::none_of(compared.differences, is_settled_by_majority)
+          && lacks_majority(partition, x.index, replicas))
+        return partition;
+      if (x.is_committed_here || x.is_same_term) {
         auto& sum = tallies[partition];
         ++sum.against;
         sum.is_conflict = sum.is_conflict || x.is_conflict;
       }
+    }
   for (auto& [partition, sum] : tallies)
     if (sum.is_conflict && 2 * sum.against > replicas)
       return partition;
   return std::nullopt;
+}
+
+bool log_conflicts::lacks_majority(uint32_t partition, uint64_t index, size_t replicas) const {
+  size_t heard = 1;
+  size_t agreeing = 1;
+  for (auto& [node, x] : compared_)
+    if (const auto last = x.last_entries.find(partition); last != x.last_entries.end()) {
+      ++heard;
+      const auto difference = x.differences.find(partition);
+      if (last->second >= index
+          && (difference == x.differences.end() || difference->second.index > index))
+        ++agreeing;
+    }
+  return heard >= replicas && 2 * agreeing <= replicas;
 }
 
 bool log_conflicts::is_behind(uint32_t node, uint32_t partition) const {

@@ -30,7 +30,12 @@ struct log_difference {
   /// Whether each replica knows its entry at `index` to be committed.
   bool is_committed_here = false;
   bool is_committed_there = false;
-  /// Committed entries were lost. Otherwise this may be the uncommitted end of a log.
+  /// Two leaders had the same term. Raft takes their entries for equal, and cannot repair the logs.
+  bool is_same_term = false;
+  /// Which of those two logs gives way if neither is on a majority.
+  bool loses_tie = false;
+  /// A node has lost committed entries or a vote. Otherwise this may be the uncommitted end of a
+  /// log.
   bool is_conflict = false;
 };
 
@@ -62,7 +67,7 @@ public:
   bool stops(uint32_t partition) const;
 
   /// A partition in which the loss was accepted and a majority of `replicas` has other entries than
-  /// those that are committed here. This node then has to give up its data.
+  /// this node, or it loses a tie. This node then has to give up its data.
   std::optional<uint32_t> outvoted_in(size_t replicas) const;
 
   /// Whether `node` has committed less than this node, or nothing in its newest term. Even if it
@@ -79,6 +84,7 @@ private:
     bool is_quarantined = false;
     /// By partition.
     std::map<uint32_t, log_difference> differences;
+    std::map<uint32_t, uint64_t> last_entries;
     std::vector<uint32_t> behind_in;
   };
 
@@ -86,6 +92,8 @@ private:
               bool accepts);
   /// The stored conflict; null if there is no room for it.
   LogConflict* learn(const LogConflict& conflict, bool accepts);
+  /// Whether this node's entry at `index` is known not to be on a majority.
+  bool lacks_majority(uint32_t partition, uint64_t index, size_t replicas) const;
   std::vector<uint32_t> nodes_with(uint32_t partition, uint64_t id) const;
 
   uint32_t self_;

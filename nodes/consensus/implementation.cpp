@@ -431,10 +431,12 @@ bool implementation::contradicts_history(const message& incoming) const {
   if (append == nullptr)
     return false;
   auto index = append->prev_index;
-  return history.is_contradicted_by(index, append->prev_term)
-         || std::ranges::any_of(append->entries, [&](auto& x) {
-              return history.is_contradicted_by(++index, x.term, mark_of(x));
-            });
+  if (history.is_contradicted_by(index, append->prev_term))
+    return true;
+  return std::ranges::any_of(append->entries, [&](auto& x) {
+    ++index;
+    return history.is_contradicted_by(index, x.term, mark_of(x));
+  });
 }
 
 replica_facts implementation::facts(const message& incoming) const {

@@ -83,3 +83,19 @@ BOOST_AUTO_TEST_CASE(accepting_a_loss_covers_that_conflict_and_no_later_one) {
   accepted.hear(1, gossip_with({{0, new_log(8, 8, 31)}}), own, accepting_ms);
   BOOST_TEST((accepted.has_open() && !accepted.outvoted_in(3)));
 }
+
+BOOST_AUTO_TEST_CASE(of_two_leaders_of_one_term_without_a_majority_the_uncommitted_one_gives_way) {
+  const memory_store store;
+  const replica_histories committed{{0, new_log(9, 9, 30)}};
+  const replica_histories uncommitted{{0, new_log(6, 8, 31)}};
+  const auto neither = gossip_with({{0, old_log(6, 6)}});
+  log_conflicts loser{3, store, true, 0};
+  loser.hear(2, gossip_with(committed), uncommitted, 0);
+  BOOST_TEST((loser.stops(0) && !loser.outvoted_in(3)));
+  loser.hear(1, neither, uncommitted, 0);
+  BOOST_TEST(loser.outvoted_in(3).has_value());
+  log_conflicts winner{2, store, true, 0};
+  winner.hear(3, gossip_with(uncommitted), committed, 0);
+  winner.hear(1, neither, committed, 0);
+  BOOST_TEST((winner.stops(0) && !winner.outvoted_in(3)));
+}
