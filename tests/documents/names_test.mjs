@@ -143,7 +143,7 @@ test('commands of examples exist, with their options', () => {
   const wrong = pages.flatMap(page =>
     blocksOf(read(page)).flatMap(({ line, content }) =>
       content.split('\n').flatMap((text, i) =>
-        [...text.matchAll(/(?:^|[ (])((?:\.\/run|build\/touchline|touchline) [a-z].*)/g)]
+        [...text.matchAll(/(?:^|(?<!-u)[ (])((?:\.\/run|build\/touchline|touchline) [a-z].*)/g)]
           .map(x => wrongCommand(x[1]))
           .filter(x => x)
           .map(x => `${page}:${line + i}: ${x}`)
