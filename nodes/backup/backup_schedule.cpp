@@ -127,7 +127,7 @@ backup_result<void> backup_schedule::back_up_if_due() {
 backup_result<void> backup_schedule::check_now_and_then(const backup_place& place,
                                                         const backup_series& series,
                                                         const optional_key& key) {
-  // Leftovers are deleted only while the backup that replaces them is intact.
+  // In a folder, this also guards the leftovers that a merged backup replaces.
   if (!place.is_local() || (now_ms() < next_check_ms_ && series.leftovers.empty()))
     return {};
   next_check_ms_ = 0;
@@ -153,6 +153,18 @@ backup_result<void> backup_schedule::merge_and_clean(backup_place& place, const 
   }
   if (!series)
     return tl::unexpected{series.error()};
+  if (series->leftovers.empty())
+    return {};
+  // An upload that failed its read-back is in the bucket too, and must not replace good backups.
+  if (const auto& merged = series->usable.front(); !place.is_local() && merged.name != verified_) {
+    // Another node may have replaced it already. The next backup looks again.
+    if (!place.download({merged}))
+      return {};
+    if (auto sound = check_checksums({merged}, key, stop_); !sound)
+      return backup_failure(sound.error() + " Delete " + merged.name
+                            + ": the backups that it replaces are still there.");
+    verified_ = merged.name;
+  }
   const auto removed = remove_leftovers(place, *series, key);
   if (!removed && !has_reported_leftovers_ && !ending_)
     spdlog::warn("replaced backups stay in {}, which affects neither backups nor restores: {}",

@@ -52,6 +52,8 @@ private:
   std::int64_t patient_until_ms_ = 0;
   std::int64_t next_check_ms_ = 0;
   index_cache indexes_;
+  /// The merged backup in a bucket whose checksums were read last.
+  std::string verified_;
   /// Logged once, because a key that may not delete is refused every time.
   bool has_reported_leftovers_ = false;
   std::uint64_t failures_ = 0;

@@ -157,6 +157,27 @@ BOOST_AUTO_TEST_CASE(a_key_that_may_not_delete_blocks_neither_backups_nor_restor
   BOOST_TEST(restored_events() == events);
 }
 
+BOOST_AUTO_TEST_CASE(a_merged_backup_that_was_stored_damaged_replaces_nothing) {
+  const faulty_bucket store;
+  store.fail(R"([{"method": "PUT", "name": "merged", "action": "corrupt"}])");
+  real_cluster cluster{one_node};
+  cluster.start_all();
+  BOOST_TEST(cluster.ask({"send", "team.create", "league=x.1", "name=A", "--id", "a"}).status == 0);
+  cluster.stop(1);
+  schedule_backups(cluster, place);
+  cluster.start(1);
+  wait_for_backup(cluster, 6);
+  BOOST_TEST(cluster.stop(1) == 0);
+  BOOST_TEST(
+    std::ranges::count_if(store.requests(), [](const json& x) { return x["method"] == "DELETE"; })
+    == 0);
+  BOOST_TEST(cluster.has_said(1, "the backups that it replaces are still there"), cluster.log(1));
+  for (const auto& object : store.objects())
+    if (object.filename().string().find("merged") != std::string::npos)
+      fs::remove(object);
+  BOOST_TEST(restored_events().find("team.create") != std::string::npos);
+}
+
 BOOST_AUTO_TEST_CASE(requests_are_retried_after_server_errors_and_lost_connections) {
   const faulty_bucket store;
   const small_league league;

@@ -14,7 +14,8 @@ FOLDER/faults is a JSON list. The first entry that matches a request decides wha
   status, code, message, headers   answer with this error
   action         "drop": close without an answer; "cut": close in the middle of the body;
                  "store-and-drop": lose the answer to a PUT; "hang": never answer;
-                 "rival": another writer stores the object first
+                 "rival": another writer stores the object first; "corrupt": change a byte
+                 of the stored object
 """
 
 import base64
@@ -95,7 +96,10 @@ class Handler(BaseHTTPRequestHandler):
         if not name:
             return self.listing(url.query)
         if self.command == "PUT":
-            return self.put(objects / name, body)
+            answer = self.put(objects / name, body)
+            if fault.get("action") == "corrupt":
+                (objects / name).write_bytes(body[:60] + bytes([body[60] ^ 1]) + body[61:])
+            return answer
         if self.command == "DELETE":
             (objects / name).unlink(missing_ok=True)
             return 204, b""
