@@ -65,7 +65,10 @@ decided<event> match_desk::decide(const state& now, const RefereeAnswer& message
 
 decided<event> match_desk::decide(const state& now, const RefereeGet& message, const header&) {
   RefereeMatches reply;
-  const auto suspended = suspensions_of(now);
+  // A referee learns that a player is suspended, but not why.
+  auto suspended = suspensions_of(now);
+  for (auto& x : suspended)
+    x.clear_reason();
   reply.set_cards(rules_of(now).cards());
   for (auto& match : now.matches()) {
     const auto& asked = match.appointment();

@@ -311,7 +311,8 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   made.set_date(message.number() > 0
                   ? now.matches(static_cast<int>(message.number()) - 1).fixture().date()
                   : day_of(head.time_ms));
-  if (message.number() == 0 && head.allows(3))
+  // During an upgrade a command that needs the exemption is refused, instead of recorded wrongly.
+  if (message.number() == 0 && (head.allows(3) || !is_inherited))
     exempt_played_matches(now, made);
   decision<event> result;
   result.answer_with(made);

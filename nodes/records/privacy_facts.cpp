@@ -107,11 +107,15 @@ std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(
   return summarise(seasons_, address, [](const Record& record, season_facts& out) {
     const auto events = events_in<actors::FixtureManagerEvent>(record);
     add_copies(events, out.copied);
-    for (const auto& event : events)
+    for (const auto& event : events) {
       if (event.has_generated())
         out.status = season_status::live;
       else if (event.removed())
         out.status = season_status::removed;
+      for (const auto* teams : {&event.generated().teams(), &event.changed().joined()})
+        for (const auto& team : *teams)
+          out.teams.insert(team.team());
+    }
   });
 }
 
@@ -178,13 +182,17 @@ std::optional<entity_standing> privacy_facts::standing_of_team(const std::string
     team = state->details();
   }
   const auto league = team.league().empty() ? pyramid_of_address(address) : team.league();
-  auto out = team.season().empty() ? entity_standing{false, std::make_shared<copied_reasons>()}
-                                   : standing_of_season(league + '/' + team.season());
-  const auto removed = out ? is_removed(league) : std::nullopt;
-  if (!out || !removed)
+  const auto removed = is_removed(league);
+  if (!removed)
     return std::nullopt;
-  out->is_removed = *removed;
-  return out;
+  if (team.season().empty())
+    return entity_standing{*removed, std::make_shared<copied_reasons>()};
+  const auto season = season_at(season_prefix + league + '/' + team.season());
+  if (!season)
+    return std::nullopt;
+  if (!season->teams.contains(team_of_address(address)))
+    return entity_standing{*removed};
+  return entity_standing{*removed, {season, &season->copied}};
 }
 
 std::optional<entity_standing> privacy_facts::standing_of(const std::string& address) {

@@ -13,6 +13,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace touchline::nodes {
@@ -31,7 +32,8 @@ struct entity_standing {
   /// Its season is removed; for a team, all seasons of its league; for other entities, all seasons
   /// of the pyramid. A league that never had a season is not removed.
   bool is_removed = false;
-  /// Of its season; for a team, of the season that it plays. Null for other entities.
+  /// Of its season; for a team, of the season that it plays. Null for other entities, and for a
+  /// team that has moved to another division but still lists its old matches.
   std::shared_ptr<const copied_reasons> copied = {};
 };
 
@@ -71,6 +73,7 @@ private:
   struct season_facts {
     season_status status = season_status::never_made;
     copied_reasons copied;
+    std::set<std::string> teams;
   };
 
   template <class Value, class Add>

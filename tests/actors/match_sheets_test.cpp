@@ -158,6 +158,16 @@ BOOST_AUTO_TEST_CASE(who_was_sent_off_misses_the_next_match_and_is_named_when_li
   BOOST_TEST(season.open().suspensions_size() == 0);
 }
 
+BOOST_AUTO_TEST_CASE(a_referee_sees_that_a_player_is_suspended_but_not_why) {
+  strict_league season;
+  season.to_desk(strict_league::cards(1, {{"anna", RED}}));
+  season.appoint(2, "en/rita");
+  season.line_up("ash", 2, {"anna"});
+  const auto seen = season.of_referee("en/rita");
+  BOOST_TEST_REQUIRE(seen.line_ups_size() == 1);
+  BOOST_TEST(seen.line_ups(0).players(0).barred() == "suspended");
+}
+
 BOOST_AUTO_TEST_CASE(yellow_cards_add_up_and_a_card_that_was_wrong_leaves_nothing_behind) {
   strict_league season;
   DeskUpdate rules;
