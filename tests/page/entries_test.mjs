@@ -177,6 +177,17 @@ test('a dash, a pasted score and "10 or more goals" give long scores', async () 
   await waitForScores(league, '12-0 3-14 21-10');
 });
 
+test('a space settles nothing, and a dash joins any two digits', async () => {
+  const spaced = await typeOnWeekend('12 0');
+  await spaced.page.click('text=Save 12–0');
+  await waitForScores(spaced.league, '12-0 _ _');
+  const twenty = await typeOnWeekend('20-0 2-3-4-0');
+  await waitForScores(twenty.league, '20-0 2-3 4-0');
+  const both = await typeOnWeekend('12-10');
+  await both.page.click('text=Save 12–10');
+  await waitForScores(both.league, '12-10 _ _');
+});
+
 test('a result in the future is saved only after a question', async () => {
   const { league, page } = await typeOnWeekend('3040', { days: 120 });
   const [first, second] = [0, 1].map(x => page.locator('.entry').nth(x));

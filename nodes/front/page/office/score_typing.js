@@ -43,6 +43,12 @@ function moveOn(from) {
 /** @type {ScoreTyping | null} The match whose result the next digit may still belong to. */
 let undecided = null;
 
+/**
+ * The match that two digits without a dash have just filled.
+ * @type {{of: ScoreTyping, digits: string, until: number} | null}
+ */
+let justFilled = null;
+
 export class ScoreTyping {
   /** @param {Row} row */
   constructor(row) {
@@ -51,6 +57,8 @@ export class ScoreTyping {
     this.typed = { home: null, away: null };
     /** Boxes take two digits, and the focus stays where it is. */
     this.isLong = false;
+    /** The home team's goals were ended with a dash. */
+    this.hasDash = false;
     /** @type {'' | 'digits' | 'future'} What the user is asked. */
     this.question = '';
     /** @type {{digit: string, box: HTMLInputElement, of: ScoreTyping} | null} The third digit. */
@@ -105,6 +113,12 @@ export class ScoreTyping {
     const isDeleting = Boolean(event.inputType?.startsWith('delete'));
     const whole = /^\s*(\d{1,2})\s*[-–: ]\s*(\d{1,2})\s*$/u.exec(box.value);
     const digits = box.value.replace(/\D/gu, '').slice(0, 2);
+    // A space may stand within a score or between two, so it settles nothing.
+    if (event.data === ' ') {
+      box.value = digits;
+      return undefined;
+    }
+    justFilled = null;
     const before = undecided;
     const isNextDigit = !isDeleting && !whole && digits.length === (before === this ? 2 : 1);
     if (before && !before.extra && isNextDigit) {
@@ -135,8 +149,11 @@ export class ScoreTyping {
     const mayGrow =
       isTyping &&
       side === 'away' &&
-      digits.every(x => x.length === 1) &&
+      digits[0] !== '' &&
+      digits[1].length === 1 &&
       [this.typed.home, this.typed.away].includes('1');
+    if (isTyping && side === 'away' && !this.hasDash && this.typed.home && digits.join('').length === 2)
+      justFilled = { of: this, digits: digits.join(''), until: Date.now() + waitMs };
     if (mayGrow) {
       undecided = this;
       this.wait(waitMs);
@@ -155,6 +172,7 @@ export class ScoreTyping {
    */
   key(side, event) {
     const box = /** @type {HTMLInputElement} */ (event.currentTarget);
+    if (['Enter', 'Escape', 'Tab'].includes(event.key)) justFilled = null;
     if (event.key === 'Enter') {
       if (undecided && undecided !== this && !undecided.extra) return undecided.keepShort();
       if (side === 'home' && this.isLong) return moveOn(box);
@@ -164,16 +182,24 @@ export class ScoreTyping {
       this.cancel();
     } else if (['-', '–', ':'].includes(event.key)) {
       event.preventDefault();
-      if (undecided?.typed.home === '1' && !undecided.extra) undecided.joinHomeDigits();
-      else if (side === 'home' && this.typed.home) moveOn(box);
+      if (justFilled && Date.now() <= justFilled.until) {
+        justFilled.of.joinHomeDigits(justFilled.digits);
+      } else if (this.typed.home) {
+        this.hasDash = true;
+        if (side === 'home') moveOn(box);
+      }
     }
     return undefined;
   }
 
-  /** "12-": both digits were the home team's. */
-  joinHomeDigits() {
+  /**
+   * "12-": both digits were the home team's. "2-0" of "20-" has been sent, and is corrected.
+   * @param {string} digits
+   */
+  joinHomeDigits(digits) {
+    justFilled = null;
     this.stopWaiting();
-    this.typed = { home: this.value('home') + this.value('away'), away: '' };
+    this.typed = { home: digits, away: '' };
     this.row.redraw();
     const away = this.row.box('away');
     if (away) away.value = '';
@@ -280,6 +306,7 @@ export class ScoreTyping {
     this.stopWaiting();
     this.typed = { home: null, away: null };
     this.isLong = false;
+    this.hasDash = false;
     this.row.redraw();
   }
 }
