@@ -160,10 +160,11 @@ test('the table changes while a season is played, without being loaded again', a
     window.sameDocument = true;
   });
   assert.equal(await page.locator('.league-table tbody tr').count(), 20);
-  const before = await resultsOf(page);
   const points = async () => (await page.locator('td.points').allTextContents()).map(Number);
   const sum = list => list.reduce((x, y) => x + y, 0);
   const earned = sum(await points());
+  // After the points, so that the five results come after them however slow the machine is.
+  const before = await resultsOf(page);
   await eventually(async () => (await resultsOf(page)) >= before + 5, 'five more results');
   assert.ok(sum(await points()) > earned, 'points come with the results');
   assert.ok(await page.evaluate(() => window.sameDocument), 'it is still the same document');

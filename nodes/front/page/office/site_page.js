@@ -20,7 +20,7 @@ import { postSecret } from '../account.js';
 import { read, refreshLeague } from '../data.js';
 import { heading, instead } from '../pieces.js';
 import { leaguePath } from '../route.js';
-import { audienceNote } from './audience.js';
+import { audienceNote, note } from './audience.js';
 import { texts } from './texts.js';
 
 const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
@@ -244,7 +244,8 @@ class StruckTexts extends Sender {
         label(
           { class: 'field' },
           span({}, words.text),
-          input({ name: 'text', required: true, minlength: 3, maxlength: 500, autocomplete: 'off' })
+          input({ name: 'text', required: true, minlength: 3, maxlength: 500, autocomplete: 'off' }),
+          note(texts.audience.administrators)
         ),
         button({ type: 'submit', class: 'button main' }, words.remove)
       ),
