@@ -56,8 +56,10 @@ void remove_others_permissions(const fs::path& path, int flags) {
 }
 
 void restrict_files(const fs::path& directory) {
+  // No version made the key readable. If it is, it may have leaked, so opening it is refused.
   for (const auto& entry : touchline_entries(directory))
-    remove_others_permissions(entry, O_NOFOLLOW);
+    if (entry.filename() != "identity.key")
+      remove_others_permissions(entry, O_NOFOLLOW);
 }
 
 std::error_code create_directory(const fs::path& path, mode_t mode, new_owner owner) {
