@@ -71,10 +71,6 @@ json problem_schema() {
   return out;
 }
 
-json warnings_schema() {
-  return list_of(text("A number that was missing from the body and was read as 0."));
-}
-
 json accepted_schema() {
   return object_of({{"id", text()},
                     {"flow", text("Where to see what became of it.")},
@@ -428,6 +424,12 @@ json flows_schema() {
 }
 
 } // namespace
+
+json warnings_schema() {
+  auto out = list_of(text());
+  out["description"] = "Numbers that were missing from the body and were read as 0.";
+  return out;
+}
 
 json answer_schemas() {
   return {

@@ -9,4 +9,7 @@ namespace touchline::front {
 /// does not require it.
 nlohmann::json answer_schemas();
 
+/// The field `warnings` of the reply to a command.
+nlohmann::json warnings_schema();
+
 } // namespace touchline::front

@@ -247,7 +247,7 @@ json command_responses(const route& x, const route_table& routes, schema_set& sc
       schema = schemas.of_fields(*x.info->reply_descriptor, {});
       for (const auto* name : {"id", "flow"})
         schema["properties"][name] = {{"type", "string"}};
-      schema["properties"]["warnings"] = {{"type", "array"}, {"items", {{"type", "string"}}}};
+      schema["properties"]["warnings"] = warnings_schema();
       schema["required"] = {"id", "flow"};
     }
     done["content"] = content(std::move(schema));

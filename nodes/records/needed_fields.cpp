@@ -32,7 +32,7 @@ const std::vector<needed>& all_needed() {
                                        {"FixtureRequestAnswer", {"granted"}},
                                        {"Money", {"currency"}, {"minor_units"}},
                                        {"Points", {"win", "draw"}},
-                                       {"PositionBonus", {"from", "to"}, {"minor_units"}},
+                                       {"PositionBonus", {"from", "to", "minor_units"}},
                                        {"Score", {}, {"home", "away"}},
                                        {"SeasonClose", {"how"}},
                                        {"TableAdjust", {"points"}}};

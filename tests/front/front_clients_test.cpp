@@ -381,14 +381,6 @@ BOOST_AUTO_TEST_CASE(zeros_that_protobuf_printers_omit_are_accepted_with_a_warni
   BOOST_TEST(fixtures[0]["score"]["home"] == 2);
   BOOST_TEST(fixtures[0]["score"]["away"] == 0);
   BOOST_TEST(fixtures[1]["score"]["home"] == 0);
-
-  reply = site.admin("POST", "/v1/leagues/en.1/sponsors",
-                     R"({"sponsor": "s", "name": "S",
-                         "amount_per_season": {"minorUnits": "5", "currency": "EUR"},
-                         "bonuses": [{"from": 2, "to": 3}]})");
-  BOOST_TEST(reply.header("touchline-warning")
-               == "bonuses.0.minor_units is missing and was read as 0.",
-             reply.body);
   // No client of 0.1.0 sends this, so a missing value stays a mistake.
   BOOST_TEST(site.admin("POST", season + "/requests/1/answer", "{}").status == 422);
 }

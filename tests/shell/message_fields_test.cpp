@@ -70,6 +70,25 @@ BOOST_AUTO_TEST_CASE(a_score_has_both_sides_or_is_an_award) {
   BOOST_TEST(refusal_of("result.create", result_with({"abandoned=to-be-replayed"})) == "");
 }
 
+BOOST_AUTO_TEST_CASE(omitted_zeros_are_accepted_with_a_bounded_list_of_warnings) {
+  const auto warnings_of = [](const char* name, const list& fields) {
+    list warnings;
+    const auto message = nodes::make_message(*catalogue_data::find(name), fields, &warnings);
+    BOOST_TEST_REQUIRE(message.has_value(), message.error());
+    return warnings;
+  };
+  const auto free
+    = warnings_of("transfer.in", {"league=en.1", "team=a", R"(fee={"currency":"GBP"})"});
+  BOOST_TEST(free == list{"fee.minor_units is missing and was read as 0."},
+             boost::test_tools::per_element());
+  list season{"league=en.1", "season=2026"};
+  for (int i = 0; i < 20; ++i)
+    season.push_back("rules.deductions." + std::to_string(i) + ".team=a");
+  const auto many = warnings_of("fixturelist.generate", season);
+  BOOST_TEST_REQUIRE(many.size() == 10U);
+  BOOST_TEST(many.back() == "More numbers are missing and were read as 0.");
+}
+
 BOOST_AUTO_TEST_CASE(lists_of_values_are_given_one_by_one_or_with_commas) {
   list fields{"account=en/x", "role=TEAM_OWNER", "teams=a,b", "teams=c"};
   auto x = made<AccountCreate>("account.create", fields);
