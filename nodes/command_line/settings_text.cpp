@@ -68,8 +68,9 @@ std::string entry_setting(const std::string& key, const caf::config_value& value
 void flatten_setting(const std::string& path, const caf::config_value& value,
                      std::map<std::string, std::string>& out) {
   if (const auto* entries = caf::get_if<caf::settings>(&value)) {
+    const auto prefix = path.empty() ? path : path + '.';
     for (auto& [key, x] : *entries)
-      flatten_setting((path.empty() ? path : path + '.') + key, x, out);
+      flatten_setting(prefix + key, x, out);
   } else if (const auto* list = caf::get_if<caf::config_value::list>(&value)) {
     for (size_t i = 0; i < list->size(); ++i)
       flatten_setting(path + '[' + std::to_string(i + 1) + ']', (*list)[i], out);
@@ -116,8 +117,8 @@ std::vector<std::string> changed_settings(const caf::settings& before, const caf
   for (auto& [key, value] : old_values) {
     const auto at = new_values.find(key);
     if (at == new_values.end() || at->second != value)
-      out.push_back(key + ": " + value + " -> "
-                    + (at == new_values.end() ? "not set" : at->second));
+      out.emplace_back(key).append(": ").append(value).append(" -> ").append(
+        at == new_values.end() ? "not set" : at->second);
   }
   return out;
 }

@@ -138,8 +138,8 @@ void ask(guarded_client& client, std::shared_ptr<Get> get, Done done) {
 
 /// The same, with only what a visitor may see of the answer.
 template <class Reply, class Get, class Done>
-void ask_as_visitor(guarded_client& client, publications& published, std::shared_ptr<Get> get,
-                    Done done) {
+void ask_as_visitor(guarded_client& client, publications& published,
+                    const std::shared_ptr<Get>& get, const Done& done) {
   const auto address = published_address(*catalogue_data::find(number_of<Get>), *get);
   published.find_filter(address, *Reply::descriptor(),
                         [&client, address, get, done](const publication& rules) {
@@ -149,7 +149,7 @@ void ask_as_visitor(guarded_client& client, publications& published, std::shared
                             done(x);
                           });
                         });
-}
+} // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 
 } // namespace
 
@@ -335,10 +335,10 @@ void page_heads::find_content(const page_address& where, const page_head& known,
   };
   if (is_about_matches)
     ask_as_visitor<FixtureList>(client_, published_, fill(std::make_shared<FixtureListGet>()),
-                                std::move(finish));
+                                finish);
   else
     ask_as_visitor<LeagueTable>(client_, published_, fill(std::make_shared<LeagueTableGet>()),
-                                std::move(finish));
+                                finish);
 }
 
 } // namespace touchline::front

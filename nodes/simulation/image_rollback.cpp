@@ -39,6 +39,7 @@ struct probe {
 
 using probes = std::vector<std::shared_ptr<probe>>;
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void send_probe(simulated_cluster& cluster, const std::shared_ptr<probe>& x, const header& head,
                 const std::shared_ptr<const TeamCreate>& body) {
   if (x->acknowledged_us || x->is_abandoned)
@@ -51,6 +52,7 @@ void send_probe(simulated_cluster& cluster, const std::shared_ptr<probe>& x, con
   cluster.after(200 * millisecond,
                 [&cluster, x, head, body] { send_probe(cluster, x, head, body); });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 bool is_applied(const storage::store& disk, const probe& x) {
   return disk.last_position(x.address).value_or(0) > 0;

@@ -463,7 +463,8 @@ BOOST_AUTO_TEST_CASE(the_index_of_a_file_of_any_size_is_found_with_three_reads_a
                                                    {9, large, 3},
                                                    {large, large, 3}}) {
     const auto index = '<' + std::string(index_bytes, 'i') + '>';
-    const auto file = head + std::string(records, 'r') + index + tail(head.size() + records);
+    auto file = head;
+    file.append(records, 'r').append(index).append(tail(head.size() + records));
     int reads = 0;
     const auto found = nodes::index_alone(file.size(), [&](uint64_t begin, uint64_t end) {
       ++reads;

@@ -309,7 +309,7 @@ BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_listens_without_certificates_when_to
                      *needs("an address beyond loopback", has_address_beyond_loopback)
                        * boost::unit_test::label("cluster_beyond_loopback_test")) {
   const auto host = address_beyond_loopback();
-  real_cluster cluster{{.host_of = [&](uint32_t) { return host; }}};
+  real_cluster cluster{{.host_of = [](uint32_t) { return address_beyond_loopback(); }}};
   cluster.start(1, {"--unsafe-plain-text-beyond-loopback"});
   BOOST_TEST(eventually([&] { return cluster.has_said(1, "listens on " + host); }), cluster.log(1));
 }

@@ -138,7 +138,8 @@ BOOST_AUTO_TEST_CASE(a_list_of_leagues_that_reaches_its_limit_says_so) {
   club_site site;
   front::league_list list{site.node.league(), 2};
   const auto read = [&list] {
-    return json::parse(list.get(std::chrono::steady_clock::now(), [](auto&) { return true; }).value());
+    return json::parse(
+      list.get(std::chrono::steady_clock::now(), [](auto&) { return true; }).value());
   };
   site.make_season("a.1");
   site.make_season("b.1");

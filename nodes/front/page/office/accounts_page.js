@@ -282,14 +282,15 @@ export function AccountsPage({ where }) {
   const pyramid = pyramidOf(where.league);
   const own = accountsOf(pyramid);
   const missing = instead(own, texts.accounts.theAccounts, 6);
-  if (missing) return div({}, heading(texts.accounts.title), missing);
+  if (missing || !own.data) return div({}, heading(texts.accounts.title), missing);
   // Those of no league are for who belongs to none.
   const isGeneral = !me()?.account.includes('/');
   const others = isGeneral
     ? (read('/v1/accounts').data?.accounts ?? []).filter(x => !x.account.includes('/'))
     : [];
   const teams = read(leaguePath(where) + 'fixtures').data?.teams ?? [];
-  const holderOf = team => own.data.accounts.find(x => x.teams.includes(team));
+  const { accounts: ofLeague } = own.data;
+  const holderOf = team => ofLeague.find(x => x.teams.includes(team));
   const clubs = teams
     .map(x => ({ ...x, account: holderOf(x.team)?.account, isIn: holderOf(x.team)?.active }))
     .filter(x => !x.isIn);
