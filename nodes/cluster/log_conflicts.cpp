@@ -19,6 +19,10 @@ constexpr std::string_view conflicts_row = "log-conflicts";
 /// A node that has sent no gossip for so long is compared again before its replicas are heard.
 constexpr int64_t silence_ms = 5'000;
 
+/// Entries that are in flight when a tie is found may still give one side a majority. A tie is
+/// decided only by gossip that is so much newer, or both sides could give up their data.
+constexpr int64_t tie_settling_ms = 1'500;
+
 /// A description gives details for so many conflicts; the log has all of them.
 constexpr size_t described_conflicts = 4;
 
@@ -117,7 +121,9 @@ void log_conflicts::hear(uint32_t node, const News& news, const replica_historie
   for (auto& x : news.conflict())
     learn(x, accepts);
   std::erase_if(compared_, [now_ms](auto& x) { return now_ms - x.second.heard_ms > silence_ms; });
-  auto& result = compared_[node] = {now_ms, news.quarantined(), {}, {}, {}};
+  auto& result = compared_[node];
+  const auto tie_since_ms = result.tie_since_ms.value_or(now_ms);
+  result = {now_ms, news.quarantined(), {}, {}, {}, {}};
   const auto theirs = histories_in(news);
   for (auto& [partition, there] : theirs) {
     const auto here = own.find(partition);
@@ -126,6 +132,8 @@ void log_conflicts::hear(uint32_t node, const News& news, const replica_historie
     const auto difference = compare_logs(here->second, there);
     if (difference)
       result.differences[partition] = *difference;
+    if (difference && difference->loses_tie)
+      result.tie_since_ms = tie_since_ms;
     const auto& log = there.log;
     result.last_entries[partition] = log.last;
     const auto has_less = log.committed < here->second.log.committed
@@ -249,7 +257,7 @@ std::optional<uint32_t> log_conflicts::outvoted_in(size_t replicas) const {
     for (auto& [partition, x] : compared.differences) {
       if (x.loses_tie && !compared.is_quarantined
           && std::ranges::none_of(compared.differences, is_settled_by_majority)
-          && lacks_majority(partition, x.index, replicas))
+          && lacks_majority(partition, x.index, replicas, *compared.tie_since_ms + tie_settling_ms))
         return partition;
       if (x.is_committed_here || x.is_same_term) {
         auto& sum = tallies[partition];
@@ -263,11 +271,13 @@ std::optional<uint32_t> log_conflicts::outvoted_in(size_t replicas) const {
   return std::nullopt;
 }
 
-bool log_conflicts::lacks_majority(uint32_t partition, uint64_t index, size_t replicas) const {
+bool log_conflicts::lacks_majority(uint32_t partition, uint64_t index, size_t replicas,
+                                   int64_t since_ms) const {
   size_t heard = 1;
   size_t agreeing = 1;
   for (auto& [node, x] : compared_)
-    if (const auto last = x.last_entries.find(partition); last != x.last_entries.end()) {
+    if (const auto last = x.last_entries.find(partition);
+        last != x.last_entries.end() && x.heard_ms >= since_ms) {
       ++heard;
       const auto difference = x.differences.find(partition);
       if (last->second >= index

@@ -86,14 +86,17 @@ private:
     std::map<uint32_t, log_difference> differences;
     std::map<uint32_t, uint64_t> last_entries;
     std::vector<uint32_t> behind_in;
+    /// When this node first found that it loses a tie against that one.
+    std::optional<int64_t> tie_since_ms;
   };
 
   void record(uint32_t node, const replica_histories& own, const replica_histories& theirs,
               bool accepts);
   /// The stored conflict; null if there is no room for it.
   LogConflict* learn(const LogConflict& conflict, bool accepts);
-  /// Whether this node's entry at `index` is known not to be on a majority.
-  bool lacks_majority(uint32_t partition, uint64_t index, size_t replicas) const;
+  /// Whether this node's entry at `index` is known not to be on a majority, by gossip that was
+  /// heard at `since_ms` or later.
+  bool lacks_majority(uint32_t partition, uint64_t index, size_t replicas, int64_t since_ms) const;
   std::vector<uint32_t> nodes_with(uint32_t partition, uint64_t id) const;
 
   uint32_t self_;

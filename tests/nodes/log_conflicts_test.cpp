@@ -93,9 +93,19 @@ BOOST_AUTO_TEST_CASE(of_two_leaders_of_one_term_without_a_majority_the_uncommitt
   loser.hear(2, gossip_with(committed), uncommitted, 0);
   BOOST_TEST((loser.stops(0) && !loser.outvoted_in(3)));
   loser.hear(1, neither, uncommitted, 0);
+  // Node 1 may have taken this node's entries since it sent that. Node 2 would then give way too.
+  BOOST_TEST(!loser.outvoted_in(3));
+  constexpr int64_t later_ms = 2'000;
+  loser.hear(2, gossip_with(committed), uncommitted, later_ms);
+  BOOST_TEST(!loser.outvoted_in(3));
+  loser.hear(1, neither, uncommitted, later_ms);
   BOOST_TEST(loser.outvoted_in(3).has_value());
+  loser.hear(1, gossip_with(uncommitted), uncommitted, later_ms);
+  BOOST_TEST(!loser.outvoted_in(3));
   log_conflicts winner{2, store, true, 0};
-  winner.hear(3, gossip_with(uncommitted), committed, 0);
-  winner.hear(1, neither, committed, 0);
+  for (const auto now_ms : {int64_t{0}, later_ms}) {
+    winner.hear(3, gossip_with(uncommitted), committed, now_ms);
+    winner.hear(1, neither, committed, now_ms);
+  }
   BOOST_TEST((winner.stops(0) && !winner.outvoted_in(3)));
 }
