@@ -227,12 +227,13 @@ BOOST_AUTO_TEST_CASE(a_node_backs_its_cluster_up_by_itself_and_keeps_as_many_as_
   };
   BOOST_TEST(eventually([&] {
                auto all = newest();
-               return !all.empty() && all.back()["number"] >= 6;
+               return !all.empty() && all.back()["number"] >= 6 && all.size() <= 2;
              }),
              node.error_so_far());
   node.send(SIGTERM);
   BOOST_TEST(node.wait().status == 0);
-  BOOST_TEST(newest().size() <= 2u);
+  // The node may have been stopped between a backup and the merge that follows it.
+  BOOST_TEST(newest().size() <= 4u);
   auto copy = league.folder / "copy";
   league.out({"restore", league.backups, "--data-dir", copy});
   BOOST_TEST((league.events(copy) == league.events(league.data)));
