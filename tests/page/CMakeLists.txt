@@ -26,3 +26,8 @@ touchline_node_test(public_site_test page/site_test.mjs
 touchline_node_test(office_year_test page/office_year_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS cluster page)
+touchline_node_test(upgrade_page_test page/upgrade_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS cluster page)
+# The stored cluster has fixed ports, which another test could take.
+set_tests_properties(upgrade_page_test PROPERTIES RUN_SERIAL TRUE)

@@ -30,9 +30,9 @@ export class RealCluster {
     this.running = new Set();
   }
 
-  /** Starts nodes 1 to `count`, each with a front. */
-  async start(count) {
-    this.ports = await freePorts(count, 0);
+  /** Starts nodes 1 to `count`, each with a front, on `ports` or on free ones. */
+  async start(count, ports) {
+    this.ports = ports ?? (await freePorts(count, 0));
     // A front's port is a prefix and the id of its node.
     this.fronts = await freePorts(count, 1);
     const prefix = (this.fronts[0] - 1) / 10;
