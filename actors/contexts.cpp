@@ -7,7 +7,7 @@
 #include "actors/mail_manager/mail_manager.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/operations/operations.hpp"
-#include "actors/runtime/context.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 #include "actors/site/site.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 #include "actors/stats_manager/stats_manager.hpp"

@@ -1,7 +1,7 @@
 #include "actors/scorers.hpp"
 
 #include "actors/season_rules.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 namespace touchline::actors {
 

@@ -1,7 +1,7 @@
 #include "actors/season_rules.hpp"
 
 #include "league/fixture_list.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <google/protobuf/util/message_differencer.h>
 

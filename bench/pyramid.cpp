@@ -3,8 +3,8 @@
 //
 //   bench_pyramid [SEASONS] [SEED]
 #include "bench/bench_node.hpp"
-#include "nodes/seasons/progress.hpp"
-#include "nodes/seasons/pyramid_player.hpp"
+#include "server/seasons/progress.hpp"
+#include "server/simulation/pyramid_player.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 //
 //   bench_season_replay [SEASONS]
 #include "bench/bench_node.hpp"
-#include "nodes/seasons/season_importer.hpp"
-#include "nodes/seasons/season_messages.hpp"
+#include "server/imports/season_importer.hpp"
+#include "server/seasons/season_messages.hpp"
 
 #include <algorithm>
 #include <vector>

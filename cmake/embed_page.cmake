@@ -1,6 +1,6 @@
 # Makes one C++ source of the files of the front's page:
 #
-#   cmake -D FOLDER=nodes/front/page -D OUTPUT=page_content.cpp -D FILES="app.js;..." [-D GZIP=...] [-D ESBUILD=...] -P embed_page.cmake
+#   cmake -D FOLDER=web -D OUTPUT=page_content.cpp -D FILES="app.js;..." [-D GZIP=...] [-D ESBUILD=...] -P embed_page.cmake
 #
 # FILES are relative to FOLDER. The same files give the same source. With GZIP each file is there compressed as well, unless that
 # saves nothing. With ESBUILD the page loads packed files; its sources are there to be read.
@@ -54,7 +54,7 @@ foreach(name IN LISTS FILES)
   math(EXPR number "${number} + 1")
 endforeach()
 
-file(WRITE ${OUTPUT} "// Made of nodes/front/page by cmake/embed_page.cmake.
+file(WRITE ${OUTPUT} "// Made of web by cmake/embed_page.cmake.
 #include \"nodes/front/page_files.hpp\"
 
 #pragma GCC diagnostic ignored \"-Woverlength-strings\"

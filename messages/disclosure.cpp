@@ -1,6 +1,6 @@
 #include "messages/disclosure.hpp"
 
-#include "messages/account_name.hpp"
+#include "messages/runtime/account_name.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

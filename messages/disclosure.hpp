@@ -2,8 +2,8 @@
 // it shows to whom; this is the one place that reads both, for every way out.
 #pragma once
 
-#include "messages/accounts.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/values.hpp"
 
 #include <optional>

@@ -2,8 +2,8 @@
 // alike, so the message has a `mask` of those that it means.
 #pragma once
 
-#include "messages/error.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/error.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <google/protobuf/util/field_mask_util.h>
 #include <tl/expected.hpp>

@@ -1,6 +1,6 @@
 #include "messages/people.hpp"
 
-#include "messages/account_name.hpp"
+#include "messages/runtime/account_name.hpp"
 #include "messages/disclosure.hpp"
 
 #include <google/protobuf/descriptor.h>

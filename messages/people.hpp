@@ -2,8 +2,8 @@
 // them is not to be seen at all; this is the one place that knows where messages have their names.
 #pragma once
 
-#include "messages/accounts.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/site.hpp"
 
 #include <map>

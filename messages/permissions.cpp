@@ -1,9 +1,9 @@
 #include "messages/permissions.hpp"
 
-#include "messages/account_name.hpp"
-#include "messages/catalogue_options.pb.h"
+#include "messages/runtime/account_name.hpp"
+#include "touchline/options.pb.h"
 #include "messages/sponsors.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "messages/transfers.hpp"
 
 #include <google/protobuf/descriptor.h>

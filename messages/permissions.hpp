@@ -2,9 +2,9 @@
 // that reads it.
 #pragma once
 
-#include "messages/accounts.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/error.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/error.hpp"
 
 #include <optional>
 

@@ -1,8 +1,8 @@
 // Who may read free text. Text is private unless the catalogue declares its field public.
 #pragma once
 
-#include "messages/accounts.hpp"
-#include "messages/catalogue_options.pb.h"
+#include "messages/runtime/accounts.hpp"
+#include "touchline/options.pb.h"
 #include "messages/site.hpp"
 
 #include <cstdint>

@@ -6,7 +6,7 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/match_name.hpp"
 #include "actors/season_rules.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <map>

@@ -6,9 +6,9 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
 #include "league/fixture_list.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/revision.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/revision.hpp"
+#include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 
 #include <algorithm>

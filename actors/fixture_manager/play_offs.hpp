@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 #include "messages/values.hpp"
 
 #include <tl/expected.hpp>

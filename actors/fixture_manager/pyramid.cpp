@@ -1,7 +1,7 @@
 #include "actors/fixture_manager/pyramid.hpp"
 
 #include "actors/fixture_manager/pyramid_plan.hpp"
-#include "messages/revision.hpp"
+#include "messages/runtime/revision.hpp"
 #include "messages/values.hpp"
 
 #include <algorithm>

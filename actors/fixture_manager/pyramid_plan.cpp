@@ -6,7 +6,7 @@
 #include "league/fixture_list.hpp"
 #include "league/rules.hpp"
 #include "league/season_label.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <set>

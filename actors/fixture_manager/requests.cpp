@@ -2,7 +2,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/season_rules.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 

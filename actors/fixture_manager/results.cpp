@@ -6,8 +6,8 @@
 #include "actors/match_name.hpp"
 #include "actors/scorers.hpp"
 #include "actors/season_rules.hpp"
-#include "messages/revision.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/revision.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include "actors/match_name.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/field_mask.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <map>

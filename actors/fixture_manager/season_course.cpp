@@ -4,7 +4,7 @@
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/season_rules.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <map>

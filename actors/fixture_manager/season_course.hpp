@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "messages/fixtures.hpp"
 
 #include <tl/expected.hpp>

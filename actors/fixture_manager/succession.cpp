@@ -5,9 +5,9 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
 #include "league/season_label.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/teams.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <array>

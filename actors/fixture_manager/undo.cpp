@@ -4,7 +4,7 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/teams.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,10 +1,10 @@
 #include "actors/identity/identity.hpp"
 
-#include "actors/identity/account_mail.hpp"
-#include "messages/account_name.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/operations.hpp"
-#include "messages/text.hpp"
+#include "actors/league_accounts/account_mail.hpp"
+#include "messages/runtime/account_name.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/operations.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,5 +1,5 @@
 // One account: what its holder may do, the hash of the password, open tokens. Address:
-// identity/ACCOUNT, with ACCOUNT as in messages/account_name.hpp.
+// identity/ACCOUNT, with ACCOUNT as in messages/runtime/account_name.hpp.
 //
 // Neither passwords nor keys come here. Who talks to a person derives a proof from the password
 // (nodes/security/password.hpp) and signs what this entity grants
@@ -8,8 +8,8 @@
 
 #include "actors/identity/identity.pb.h"
 #include "actors/identity/password_costs.hpp"
-#include "actors/runtime/decision.hpp"
-#include "messages/accounts.hpp"
+#include "touchline/entity.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/mail.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"

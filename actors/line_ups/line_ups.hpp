@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/line_ups/line_ups.pb.h"
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "messages/match_sheets.hpp"
 
 namespace touchline::actors {

@@ -1,7 +1,7 @@
 #include "actors/mail_manager/mail_manager.hpp"
 
 #include "actors/calendar.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <chrono>

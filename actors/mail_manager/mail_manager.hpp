@@ -1,14 +1,14 @@
 // The mail of a pyramid: who gets what, and the letters that wait until a mail server has taken
 // them. Address: mail-manager/PYRAMID, and mail-manager/_ for accounts of no pyramid. Nothing is
 // sent here: who sends takes one letter at a time and reports what became of it
-// (nodes/mail/mail_sender.hpp).
+// (server/mail/mail_sender.hpp).
 #pragma once
 
 #include "actors/mail_manager/mail_manager.pb.h"
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/mail.hpp"
-#include "messages/operations.hpp"
+#include "messages/runtime/operations.hpp"
 
 #include <cstdint>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "messages/match_sheets.hpp"
 
 namespace touchline::actors {

@@ -6,7 +6,7 @@
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/suspensions.hpp"
 #include "actors/team_manager/squad_rules.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <map>

@@ -4,8 +4,8 @@
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/match_desk/suspensions.hpp"
-#include "messages/account_name.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/account_name.hpp"
+#include "messages/runtime/text.hpp"
 
 namespace touchline::actors {
 

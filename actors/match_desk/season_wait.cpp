@@ -1,7 +1,7 @@
 #include "actors/match_desk/desk_commands.hpp"
 
 #include "actors/match_desk/match_desk.hpp"
-#include "messages/codec.hpp"
+#include "messages/runtime/codec.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -7,7 +7,7 @@
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/match_desk/suspensions.hpp"
 #include "actors/match_name.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <set>

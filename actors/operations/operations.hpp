@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/operations/operations.pb.h"
-#include "actors/runtime/decision.hpp"
-#include "messages/operations.hpp"
+#include "touchline/entity.hpp"
+#include "messages/runtime/operations.hpp"
 
 namespace touchline::actors {
 

@@ -1,8 +1,8 @@
 #include "actors/runtime/client.hpp"
 
-#include "messages/catalogue.hpp"
-#include "messages/codec.hpp"
-#include "messages/trace_context.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/trace_context.hpp"
 
 #include <caf/after.hpp>
 

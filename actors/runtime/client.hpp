@@ -3,9 +3,9 @@
 #pragma once
 
 #include "actors/runtime/message_sender.hpp"
-#include "messages/header.hpp"
-#include "messages/message_type.hpp"
-#include "messages/record.pb.h"
+#include "messages/runtime/header.hpp"
+#include "messages/runtime/message_type.hpp"
+#include "messages/runtime/record.pb.h"
 
 #include <caf/scoped_actor.hpp>
 

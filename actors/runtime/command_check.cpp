@@ -1,9 +1,9 @@
 #include "actors/runtime/command_check.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/text.hpp"
-#include "messages/trace_context.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/text.hpp"
+#include "messages/runtime/trace_context.hpp"
 
 #include <algorithm>
 #include <string>

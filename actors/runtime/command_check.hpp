@@ -4,8 +4,8 @@
 
 #include "actors/runtime/entity.hpp"
 #include "actors/runtime/router.hpp"
-#include "messages/error.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/error.hpp"
+#include "messages/runtime/header.hpp"
 
 #include <google/protobuf/message.h>
 

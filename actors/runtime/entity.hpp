@@ -2,7 +2,7 @@
 // a context becomes one through context_entity (context.hpp).
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 
 #include <memory>
 #include <string>

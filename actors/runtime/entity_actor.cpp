@@ -4,10 +4,10 @@
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/revision_gate.hpp"
 #include "actors/runtime/storage_refusal.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/codec.hpp"
-#include "messages/redact.hpp"
-#include "messages/revision.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/redact.hpp"
+#include "messages/runtime/revision.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/runtime/failure_history.hpp"
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 namespace touchline::actors {
 

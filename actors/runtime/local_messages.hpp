@@ -6,8 +6,8 @@
 #include "actors/runtime/inspection.hpp"
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/side_reads.hpp"
-#include "messages/error.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/error.hpp"
+#include "messages/runtime/header.hpp"
 #include "storage/write_batch.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>

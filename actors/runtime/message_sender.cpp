@@ -1,7 +1,7 @@
 #include "actors/runtime/message_sender.hpp"
 
-#include "messages/catalogue.hpp"
-#include "messages/codec.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -6,7 +6,7 @@
 
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/router.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/header.hpp"
 
 #include <caf/message.hpp>
 #include <google/protobuf/message.h>

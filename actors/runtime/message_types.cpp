@@ -1,7 +1,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/runtime.hpp"
-#include "messages/codec.hpp"
-#include "messages/type_id_block.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/type_id_block.hpp"
 
 #include <caf/init_global_meta_objects.hpp>
 

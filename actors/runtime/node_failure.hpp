@@ -1,7 +1,7 @@
 // Why a node cannot go on, and the watch over the actors without which it cannot.
 #pragma once
 
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 
 #include <caf/actor.hpp>
 

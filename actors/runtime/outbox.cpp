@@ -1,6 +1,6 @@
 #include "actors/runtime/outbox.hpp"
 
-#include "messages/trace_context.hpp"
+#include "messages/runtime/trace_context.hpp"
 
 #include <algorithm>
 

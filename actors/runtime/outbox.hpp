@@ -4,7 +4,7 @@
 #pragma once
 
 #include "actors/runtime/overdue_flows.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/header.hpp"
 
 #include <deque>
 #include <map>

@@ -3,11 +3,11 @@
 #include "actors/runtime/command_check.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/storage_refusal.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/codec.hpp"
-#include "messages/log_context.hpp"
-#include "messages/operations.hpp"
-#include "messages/trace_context.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/log_context.hpp"
+#include "messages/runtime/operations.hpp"
+#include "messages/runtime/trace_context.hpp"
 
 #include <caf/send.hpp>
 

@@ -1,7 +1,7 @@
 // How a partition answers what an operator asks and tells it.
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partition_actor.hpp"
-#include "messages/address_pattern.hpp"
+#include "messages/runtime/address_pattern.hpp"
 
 #include <spdlog/spdlog.h>
 

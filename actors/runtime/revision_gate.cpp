@@ -1,7 +1,7 @@
 #include "actors/runtime/revision_gate.hpp"
 
-#include "messages/catalogue.hpp"
-#include "messages/revision.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/revision.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "actors/runtime/runtime_metrics.hpp"
 
 #include "actors/runtime/duration_buckets.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/telemetry/metric_registry.hpp>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/runtime/router.hpp"
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 
 #include <caf/message.hpp>
 #include <tl/expected.hpp>

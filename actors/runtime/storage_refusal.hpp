@@ -1,7 +1,7 @@
 // The errors of the storage room in the words of the catalogue's list.
 #pragma once
 
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 #include "storage/error.hpp"
 
 namespace touchline::actors {

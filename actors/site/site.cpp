@@ -2,7 +2,7 @@
 
 #include "actors/site/crest_image.hpp"
 #include "messages/people.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 

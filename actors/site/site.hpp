@@ -3,7 +3,7 @@
 // nobody is to see.
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "actors/site/site.pb.h"
 #include "messages/site.hpp"
 

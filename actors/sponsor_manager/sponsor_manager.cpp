@@ -1,8 +1,8 @@
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 
 #include "actors/calendar.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 
 #include <google/protobuf/util/message_differencer.h>

@@ -2,7 +2,7 @@
 // whom. Address: sponsor-manager/PYRAMID.
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "actors/sponsor_manager/sponsor_manager.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/sponsors.hpp"

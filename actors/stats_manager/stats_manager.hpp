@@ -2,7 +2,7 @@
 // transfers. Play-offs count for none of them. Address: stats-manager/LEAGUE/SEASON.
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/forecasts.hpp"

@@ -1,6 +1,6 @@
 #include "actors/team_manager/league_reservations.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <utility>

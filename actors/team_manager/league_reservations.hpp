@@ -2,7 +2,7 @@
 // creators from sending theirs to the same league.
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/teams.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/team_manager/squad.hpp"
 
 #include "actors/team_manager/team_limits.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 #include "actors/team_manager/squad_rules.hpp"
 
 #include "actors/calendar.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <array>

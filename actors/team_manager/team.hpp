@@ -1,7 +1,7 @@
 // One team: its names, its squad, its money, and its part in transfers. Address: team/PYRAMID/TEAM.
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_limits.hpp"
 #include "actors/team_manager/team_manager.pb.h"

@@ -1,6 +1,6 @@
 // Names under which teams stand in files.
 #include "actors/team_manager/team_manager.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // their squads. Address: team-manager/PYRAMID.
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/fixtures.hpp"

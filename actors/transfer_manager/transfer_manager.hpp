@@ -2,9 +2,9 @@
 // transfer-manager/PYRAMID. What one transfer goes through is in transfer_saga.hpp.
 #pragma once
 
-#include "actors/runtime/decision.hpp"
+#include "touchline/entity.hpp"
 #include "actors/transfer_manager/transfer_manager.pb.h"
-#include "messages/operations.hpp"
+#include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 

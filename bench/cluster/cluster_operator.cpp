@@ -8,7 +8,7 @@
 #include "messages/teams.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/access/cluster_questions.hpp"
 
 #include <nlohmann/json.hpp>

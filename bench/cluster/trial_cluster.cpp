@@ -1,7 +1,7 @@
 #include "bench/cluster/trial_cluster.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 #include <cstdlib>
 #include <fstream>

@@ -1,7 +1,7 @@
 #include "league/files/web_page.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/text_encoding.hpp"
+#include "text/text_encoding.hpp"
 
 #include <algorithm>
 #include <map>

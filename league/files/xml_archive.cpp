@@ -1,6 +1,6 @@
 #include "league/files/xml_archive.hpp"
 
-#include "league/files/text_encoding.hpp"
+#include "text/text_encoding.hpp"
 
 #include <algorithm>
 

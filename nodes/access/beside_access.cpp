@@ -1,8 +1,8 @@
 #include "nodes/access/beside_access.hpp"
 
 #include "actors/runtime/clock.hpp"
-#include "messages/catalogue_options.pb.h"
-#include "nodes/cluster/operator_gate.hpp"
+#include "touchline/options.pb.h"
+#include "nodes/cluster/admin/operator_gate.hpp"
 
 #include <utility>
 

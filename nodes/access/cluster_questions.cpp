@@ -2,7 +2,7 @@
 
 #include "actors/runtime/clock.hpp"
 #include "nodes/access/membership_report.hpp"
-#include "nodes/cluster/operator_gate.hpp"
+#include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/security/authentication.hpp"
 
 #include <utility>

@@ -2,8 +2,8 @@
 // and its tests use them, and know nothing of how nodes find the answers.
 #pragma once
 
-#include "messages/accounts.hpp"
-#include "messages/error.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/error.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/cluster/cluster.pb.h"
 

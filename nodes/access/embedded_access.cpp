@@ -1,7 +1,7 @@
 #include "nodes/access/embedded_access.hpp"
 
-#include "nodes/cluster/operator_questions.hpp"
-#include "nodes/cluster/replica_state.hpp"
+#include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/cluster/replicas/replica_state.hpp"
 
 namespace touchline::nodes {
 

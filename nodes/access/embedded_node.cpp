@@ -1,6 +1,6 @@
 #include "nodes/access/embedded_node.hpp"
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 #include <cstdio>
 

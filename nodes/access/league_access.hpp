@@ -4,8 +4,8 @@
 
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/router.hpp"
-#include "messages/error.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/error.hpp"
+#include "messages/runtime/header.hpp"
 #include "nodes/security/authentication.hpp"
 #include "storage/store.hpp"
 

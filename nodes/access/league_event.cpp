@@ -1,6 +1,6 @@
 #include "nodes/access/league_event.hpp"
 
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 
 #include <nlohmann/json.hpp>
 

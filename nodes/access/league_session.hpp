@@ -1,8 +1,8 @@
 // The client of one command, and on whose behalf it sends.
 #pragma once
 
-#include "messages/accounts.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/security/authentication.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/embedded_access.hpp"
-#include "nodes/cluster/stored_content.hpp"
+#include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/records/stored_state.hpp"
 
 namespace touchline::nodes {

@@ -1,7 +1,7 @@
 // How what is read of a cluster's stores is asked for.
 #pragma once
 
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 #include "nodes/cluster/store_query.pb.h"
 
 #include <tl/expected.hpp>

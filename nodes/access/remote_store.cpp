@@ -1,7 +1,7 @@
 #include "nodes/access/remote_store.hpp"
 
 #include "actors/runtime/placement.hpp"
-#include "nodes/cluster/store_query.hpp"
+#include "nodes/cluster/admin/store_query.hpp"
 
 #include <algorithm>
 

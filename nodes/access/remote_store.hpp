@@ -2,7 +2,7 @@
 // about, each list is put together from those of all partitions.
 #pragma once
 
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 #include "nodes/access/read_ahead.hpp"
 #include "nodes/access/read_channel.hpp"
 #include "nodes/cluster/store_query.pb.h"

@@ -5,7 +5,7 @@
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/merge_old.hpp"
 #include "nodes/backup/new_backup.hpp"
-#include "nodes/cluster/backup_age.hpp"
+#include "nodes/cluster/health/backup_age.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,6 +1,6 @@
 #include "nodes/backup/bucket_connection.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <curl/curl.h>
 #include <pugixml.hpp>

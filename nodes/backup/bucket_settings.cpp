@@ -1,6 +1,6 @@
 #include "nodes/backup/bucket_settings.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,7 +1,7 @@
 #include "nodes/backup/entity_rebuild.hpp"
 
 #include "actors/contexts.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 #include <utility>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/runtime/entity.hpp"
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 #include "storage/write_batch.hpp"
 
 #include <tl/expected.hpp>

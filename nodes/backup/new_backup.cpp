@@ -2,13 +2,13 @@
 
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/placement.hpp"
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 #include "nodes/backup/backup_file.hpp"
 #include "nodes/backup/merged_backups.hpp"
-#include "nodes/cluster/cluster_map.hpp"
-#include "nodes/cluster/directory_rows.hpp"
-#include "nodes/cluster/query_answer.hpp"
-#include "nodes/cluster/replica_state.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/admin/query_answer.hpp"
+#include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
 
 #include <sodium.h>

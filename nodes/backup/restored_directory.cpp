@@ -1,6 +1,6 @@
 #include "nodes/backup/restored_directory.hpp"
 
-#include "nodes/cluster/founded_directory.hpp"
+#include "nodes/cluster/membership/founded_directory.hpp"
 #include "storage/data_directory.hpp"
 #include "storage/private_files.hpp"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodes/backup/league_rebuild.hpp"
-#include "nodes/records/audit.hpp"
+#include "server/history/audit.hpp"
 #include "nodes/security/identity_key.hpp"
 
 #include <tl/expected.hpp>

@@ -1,14 +1,14 @@
 #include "nodes/backup/survivors.hpp"
 
 #include "actors/runtime/placement.hpp"
-#include "messages/record.pb.h"
-#include "nodes/cluster/cluster_map.hpp"
-#include "nodes/cluster/directory_life.hpp"
-#include "nodes/cluster/directory_rows.hpp"
-#include "nodes/cluster/log_conflicts.hpp"
-#include "nodes/cluster/log_reach.hpp"
-#include "nodes/cluster/store_query.hpp"
-#include "nodes/cluster/stored_content.hpp"
+#include "messages/runtime/record.pb.h"
+#include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/directory_life.hpp"
+#include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/replicas/log_conflicts.hpp"
+#include "nodes/cluster/replicas/log_reach.hpp"
+#include "nodes/cluster/admin/store_query.hpp"
+#include "nodes/cluster/replicas/stored_content.hpp"
 #include "storage/lmdb_store.hpp"
 
 #include <algorithm>

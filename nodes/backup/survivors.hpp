@@ -3,7 +3,7 @@
 
 #include "nodes/backup/league_records.hpp"
 #include "nodes/cluster/cluster.pb.h"
-#include "nodes/cluster/log_histories.hpp"
+#include "nodes/cluster/replicas/log_histories.hpp"
 #include "nodes/records/directory_copy.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "storage/store.hpp"

@@ -5,9 +5,9 @@
 
 #include "actors/contexts.hpp"
 #include "actors/runtime/runtime.hpp"
-#include "nodes/cluster/node_address.hpp"
+#include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/configuration/configuration.hpp"
-#include "nodes/forecasts/whole_store_opener.hpp"
+#include "server/forecasts/whole_store_opener.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/telemetry/processor_load.hpp"
 #include "storage/lmdb_store.hpp"

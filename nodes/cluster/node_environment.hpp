@@ -2,10 +2,10 @@
 // says.
 #pragma once
 
-#include "nodes/cluster/leader_watch.hpp"
-#include "nodes/cluster/node_address.hpp"
-#include "nodes/cluster/peer_actor.hpp"
-#include "nodes/cluster/replica_actor.hpp"
+#include "nodes/cluster/replicas/leader_watch.hpp"
+#include "nodes/cluster/peers/node_address.hpp"
+#include "nodes/cluster/peers/peer_actor.hpp"
+#include "nodes/cluster/replicas/replica_actor.hpp"
 
 #include <atomic>
 #include <filesystem>

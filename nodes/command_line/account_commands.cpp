@@ -1,4 +1,4 @@
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/message_json.hpp"

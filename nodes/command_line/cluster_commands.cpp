@@ -8,7 +8,7 @@
 #include "nodes/command_line/run_node.hpp"
 #include "nodes/command_line/service_notice.hpp"
 #include "nodes/front/front_role.hpp"
-#include "nodes/mail/mail_role.hpp"
+#include "server/mail/mail_role.hpp"
 #include "nodes/security/certificates.hpp"
 
 #include <CLI/CLI.hpp>

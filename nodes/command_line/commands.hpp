@@ -4,10 +4,10 @@
 #pragma once
 
 #include "nodes/access/common_options.hpp"
-#include "nodes/configuration/pyramid_configuration.hpp"
-#include "nodes/seasons/season_guest.hpp"
-#include "nodes/seasons/season_plan.hpp"
-#include "nodes/seasons/season_update.hpp"
+#include "server/settings/pyramid_configuration.hpp"
+#include "server/seasons/season_guest.hpp"
+#include "server/seasons/season_plan.hpp"
+#include "server/imports/season_update.hpp"
 #include "nodes/security/account_roles.hpp"
 
 #include <filesystem>

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "nodes/configuration/configuration.hpp"
-#include "nodes/configuration/pyramid_configuration.hpp"
+#include "server/settings/pyramid_configuration.hpp"
 #include "nodes/configuration/settings_file.hpp"
-#include "nodes/seasons/table_format.hpp"
+#include "server/seasons/table_format.hpp"
 
 #include <cstdint>
 #include <filesystem>

@@ -5,7 +5,7 @@
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
-#include "nodes/mail/mail_sender.hpp"
+#include "server/mail/mail_sender.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
 
 #include <spdlog/spdlog.h>

@@ -1,6 +1,6 @@
 // send, history, export, dead-letters, flows, flow, catalogue, audit.
 #include "nodes/command_line/command_line.hpp"
-#include "nodes/command_line/event_export.hpp"
+#include "server/commands/event_export.hpp"
 
 #include <memory>
 

@@ -1,8 +1,8 @@
 #include "nodes/command_line/membership_commands.hpp"
 
-#include "messages/revision.hpp"
+#include "messages/runtime/revision.hpp"
 #include "nodes/access/membership_report.hpp"
-#include "nodes/cluster/cluster_map.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/telemetry/program_version.hpp"
 
 #include <nlohmann/json.hpp>

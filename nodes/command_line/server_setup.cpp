@@ -1,6 +1,6 @@
 #include "nodes/command_line/server_setup.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/access/local_cluster.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/command_line/config_check.hpp"
@@ -8,7 +8,7 @@
 #include "nodes/command_line/service_user.hpp"
 #include "nodes/command_line/settings_text.hpp"
 #include "nodes/configuration/whole_file.hpp"
-#include "nodes/front/first_account.hpp"
+#include "nodes/front/accounts/first_account.hpp"
 #include "nodes/security/certificates.hpp"
 #include "nodes/security/identity_key.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/configuration/cluster_configuration.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 

@@ -1,9 +1,9 @@
 #include "nodes/configuration/configuration.hpp"
 
 #include "actors/team_manager/squad_rules.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/nearest_name.hpp"
-#include "nodes/configuration/windows_section.hpp"
+#include "server/settings/windows_section.hpp"
 
 #include <caf/config_value.hpp>
 

@@ -1,6 +1,6 @@
 #include "nodes/configuration/log_settings.hpp"
 
-#include "messages/log_context.hpp"
+#include "messages/runtime/log_context.hpp"
 
 #include <spdlog/formatter.h>
 #include <spdlog/sinks/base_sink.h>

@@ -1,7 +1,7 @@
 #include "nodes/configuration/mail_settings.hpp"
 
-#include "messages/mail_address.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/mail_address.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/settings_section.hpp"
 

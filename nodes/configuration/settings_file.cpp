@@ -1,7 +1,7 @@
 #include "nodes/configuration/settings_file.hpp"
 
 #include "actors/runtime/runtime.hpp"
-#include "league/files/text_encoding.hpp"
+#include "text/text_encoding.hpp"
 
 #include <caf/actor_system_config.hpp>
 #include <caf/message.hpp>

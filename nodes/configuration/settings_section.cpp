@@ -1,6 +1,6 @@
 #include "nodes/configuration/settings_section.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 
 #include <caf/config_value.hpp>

@@ -58,7 +58,7 @@ int main(int count, char** arguments) {
   }
   std::ofstream out{arguments[2]};
   out << "// Made from the .proto files of the catalogue by field_texts_generator.\n"
-         "#include \"nodes/front/field_texts.hpp\"\n\nnamespace touchline::front {\n\n"
+         "#include \"nodes/front/api/field_texts.hpp\"\n\nnamespace touchline::front {\n\n"
          "std::span<const written_text> written_texts() {\n"
          "  static constexpr written_text all[] = {\n";
   for (auto& [field, text] : texts)

@@ -4,7 +4,7 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/front/front_service.hpp"
-#include "nodes/front/http_server.hpp"
+#include "nodes/front/http/http_server.hpp"
 
 #include <atomic>
 #include <memory>

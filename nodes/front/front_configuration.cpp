@@ -2,7 +2,7 @@
 
 #include "nodes/configuration/cluster_configuration.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <map>

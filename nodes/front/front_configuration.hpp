@@ -3,12 +3,12 @@
 
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/settings_file.hpp"
-#include "nodes/front/async_client.hpp"
-#include "nodes/front/circuit_breaker.hpp"
-#include "nodes/front/event_options.hpp"
-#include "nodes/front/http_server.hpp"
-#include "nodes/front/network_list.hpp"
-#include "nodes/front/rate_limiter.hpp"
+#include "nodes/front/client/async_client.hpp"
+#include "nodes/front/client/circuit_breaker.hpp"
+#include "nodes/front/events/event_options.hpp"
+#include "nodes/front/http/http_server.hpp"
+#include "nodes/front/http/network_list.hpp"
+#include "nodes/front/http/rate_limiter.hpp"
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 #include "nodes/front/page_files.hpp"
 
-#include "nodes/front/entity_tag.hpp"
-#include "nodes/front/packed_text.hpp"
+#include "nodes/front/http/entity_tag.hpp"
+#include "nodes/front/http/packed_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
-// The page that a person's browser gets: files of nodes/front/page, within the program since it was
+// The page that a person's browser gets: files of web, within the program since it was
 // built.
 #pragma once
 
-#include "nodes/front/http_message.hpp"
+#include "nodes/front/http/http_message.hpp"
 
 #include <span>
 #include <string>

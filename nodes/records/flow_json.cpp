@@ -1,6 +1,6 @@
 #include "nodes/records/flow_json.hpp"
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 #include <algorithm>
 

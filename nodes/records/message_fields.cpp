@@ -1,10 +1,10 @@
 #include "nodes/records/message_fields.hpp"
 
-#include "messages/codec.hpp"
-#include "messages/redact.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/redact.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/nearest_name.hpp"
-#include "nodes/records/kick_off.hpp"
+#include "server/history/kick_off.hpp"
 #include "nodes/records/needed_fields.hpp"
 
 #include <google/protobuf/descriptor.h>

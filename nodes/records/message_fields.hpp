@@ -1,7 +1,7 @@
 // Messages of the catalogue from field=value, as people type them.
 #pragma once
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 #include <tl/expected.hpp>
 

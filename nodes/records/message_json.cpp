@@ -1,6 +1,6 @@
 #include "nodes/records/message_json.hpp"
 
-#include "messages/redact.hpp"
+#include "messages/runtime/redact.hpp"
 
 #include <google/protobuf/util/json_util.h>
 

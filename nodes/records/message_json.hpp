@@ -1,8 +1,8 @@
 // Messages of the catalogue as JSON, without their secrets.
 #pragma once
 
-#include "messages/catalogue.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/header.hpp"
 
 #include <optional>
 #include <string>

@@ -1,8 +1,8 @@
 #include "nodes/records/reading_check.hpp"
 
 #include "actors/contexts.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/record.pb.h"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/record.pb.h"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/whole_stream.hpp"
 

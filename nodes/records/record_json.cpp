@@ -1,8 +1,8 @@
 #include "nodes/records/record_json.hpp"
 
 #include "actors/contexts.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/codec.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
 #include "nodes/records/message_json.hpp"
 
 namespace touchline::nodes {

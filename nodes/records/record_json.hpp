@@ -1,7 +1,7 @@
 // Records and dead letters as JSON: what was handled, who caused it, what followed.
 #pragma once
 
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 
 #include <nlohmann/json.hpp>
 

@@ -1,8 +1,8 @@
 #include "nodes/records/state_replay.hpp"
 
 #include "actors/contexts.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/record.pb.h"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/record.pb.h"
 
 #include <algorithm>
 #include <utility>

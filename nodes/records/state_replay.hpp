@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/runtime/entity.hpp"
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 #include "storage/store.hpp"
 
 #include <tl/expected.hpp>

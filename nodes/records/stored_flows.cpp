@@ -2,8 +2,8 @@
 
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/outbox.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/header.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 #include <algorithm>

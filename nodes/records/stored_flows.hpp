@@ -2,7 +2,7 @@
 // waits. Reads the store and changes nothing.
 #pragma once
 
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 #include "storage/store.hpp"
 
 #include <cstdint>

@@ -2,7 +2,7 @@
 // last committed record.
 #pragma once
 
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "storage/lmdb_store.hpp"
 

@@ -1,7 +1,7 @@
 // The roles of accounts and certificates by name.
 #pragma once
 
-#include "messages/catalogue_options.pb.h"
+#include "touchline/options.pb.h"
 
 #include <array>
 #include <string_view>

@@ -1,7 +1,7 @@
 #include "nodes/security/authentication.hpp"
 
 #include "actors/identity/identity.hpp"
-#include "messages/account_name.hpp"
+#include "messages/runtime/account_name.hpp"
 #include "nodes/security/base64.hpp"
 
 #include <charconv>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/password.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/security/certificate_check.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/security/certificate_chain.hpp"
 #include "nodes/security/readable_file.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/security/certificate_proof.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/security/account_roles.hpp"
 #include "nodes/security/certificate_chain.hpp"
 

@@ -3,8 +3,8 @@
 // known to TLS only.
 #pragma once
 
-#include "messages/catalogue_options.pb.h"
-#include "messages/error.hpp"
+#include "touchline/options.pb.h"
+#include "messages/runtime/error.hpp"
 
 #include <tl/expected.hpp>
 

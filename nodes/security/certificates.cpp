@@ -1,6 +1,6 @@
 #include "nodes/security/certificates.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/security/account_roles.hpp"
 #include "nodes/security/base64.hpp"

@@ -2,7 +2,7 @@
 // signed with it.
 #pragma once
 
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 
 #include <tl/expected.hpp>
 

@@ -2,7 +2,7 @@
 // in the directory: whoever may read that owns what is there.
 #pragma once
 
-#include "messages/error.hpp"
+#include "messages/runtime/error.hpp"
 #include "nodes/configuration/host_port.hpp"
 
 #include <tl/expected.hpp>

@@ -1,7 +1,7 @@
 #include "nodes/security/password.hpp"
 
 #include "actors/identity/identity.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <sodium.h>
 

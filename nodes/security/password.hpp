@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/identity/password_costs.hpp"
-#include "messages/accounts.hpp"
-#include "messages/error.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/error.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,5 +1,5 @@
 // actors, inspect, at, supervisors, metrics, tail, restart, passivate, log-level, snapshot.
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 #include "nodes/access/operator_report.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/record_json.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/shell/command.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 
 #include <algorithm>

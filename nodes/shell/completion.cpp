@@ -1,6 +1,6 @@
 #include "nodes/shell/completion.hpp"
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/records/message_fields.hpp"
 
 #include <google/protobuf/descriptor.h>

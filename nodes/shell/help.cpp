@@ -1,9 +1,9 @@
 #include "nodes/shell/help.hpp"
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/message_fields.hpp"
-#include "nodes/shell/message_examples.hpp"
+#include "server/shell/message_examples.hpp"
 
 #include <google/protobuf/descriptor.h>
 

@@ -1,7 +1,7 @@
 #include "nodes/shell/history_file.hpp"
 
-#include "messages/catalogue.hpp"
-#include "messages/redact.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/redact.hpp"
 #include "nodes/shell/words.hpp"
 
 #include <algorithm>

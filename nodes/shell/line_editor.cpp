@@ -1,6 +1,6 @@
 #include "nodes/shell/line_editor.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/shell/terminal.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // history, flows, flow, dead-letters.
 #include "actors/runtime/clock.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/records/flow_json.hpp"
-#include "nodes/records/minute_book.hpp"
+#include "server/history/minute_book.hpp"
 #include "nodes/records/record_json.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/flow_drawing.hpp"

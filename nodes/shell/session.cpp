@@ -4,7 +4,7 @@
 #include "messages/permissions.hpp"
 #include "messages/teams.hpp"
 #include "nodes/access/membership_report.hpp"
-#include "nodes/records/known_seasons.hpp"
+#include "server/history/known_seasons.hpp"
 #include "nodes/security/authentication.hpp"
 #include "nodes/shell/terminal.hpp"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/accounts.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/access/cluster_questions.hpp"
 #include "nodes/access/common_options.hpp"
 #include "nodes/access/connect_access.hpp"

@@ -2,9 +2,9 @@
 
 #include "actors/season_rules.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 #include "messages/tables.hpp"
-#include "nodes/records/audit.hpp"
+#include "server/history/audit.hpp"
 #include "nodes/records/stored_state.hpp"
 
 #include <limits>

@@ -1,7 +1,7 @@
 // What must hold when a simulated cluster has come to rest, whatever happened before.
 #pragma once
 
-#include "nodes/simulation/league_workload.hpp"
+#include "server/simulation/league_workload.hpp"
 #include "nodes/simulation/simulated_cluster.hpp"
 
 namespace touchline::simulated {

@@ -1,9 +1,9 @@
 #include "nodes/simulation/image_rollback.hpp"
 
 #include "actors/runtime/placement.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/teams.hpp"
-#include "nodes/cluster/log_conflicts.hpp"
+#include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
 
 #include <caf/send.hpp>

@@ -1,6 +1,6 @@
 #include "nodes/simulation/misfortune.hpp"
 
-#include "nodes/cluster/directory_life.hpp"
+#include "nodes/cluster/membership/directory_life.hpp"
 
 #include <array>
 #include <vector>

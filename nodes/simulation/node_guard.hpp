@@ -3,8 +3,8 @@
 // away from every vote.
 #pragma once
 
-#include "nodes/cluster/directory_watch.hpp"
-#include "nodes/cluster/node_messages.hpp"
+#include "nodes/cluster/membership/directory_watch.hpp"
+#include "nodes/cluster/membership/node_messages.hpp"
 
 #include <caf/event_based_actor.hpp>
 

@@ -1,7 +1,7 @@
 #include "nodes/simulation/simulated_cluster.hpp"
 
 #include "actors/runtime/local_messages.hpp"
-#include "nodes/cluster/network.hpp"
+#include "nodes/cluster/peers/network.hpp"
 
 #include <caf/send.hpp>
 

@@ -2,7 +2,7 @@
 
 #include "actors/contexts.hpp"
 #include "actors/runtime/local_messages.hpp"
-#include "messages/codec.hpp"
+#include "messages/runtime/codec.hpp"
 #include "nodes/simulation/node_guard.hpp"
 
 #include <caf/event_based_actor.hpp>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "actors/runtime/runtime.hpp"
-#include "nodes/cluster/replica_actor.hpp"
+#include "nodes/cluster/replicas/replica_actor.hpp"
 #include "nodes/simulation/simulated_clock.hpp"
 #include "nodes/simulation/simulated_network.hpp"
 #include "storage/memory_store.hpp"

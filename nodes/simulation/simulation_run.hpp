@@ -2,7 +2,7 @@
 // mended and everything must be right.
 #pragma once
 
-#include "nodes/simulation/league_workload.hpp"
+#include "server/simulation/league_workload.hpp"
 #include "nodes/simulation/simulated_cluster.hpp"
 
 #include <cstdint>

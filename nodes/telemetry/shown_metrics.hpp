@@ -21,7 +21,7 @@ void show_gauge(caf::actor_system& system, std::string_view name, std::string_vi
 void show_gauge(caf::actor_system& system, uint32_t partition, std::string_view name,
                 std::string_view help, uint64_t value);
 
-/// Sets how many troubles of a kind there are (see nodes/cluster/troubles.hpp).
+/// Sets how many troubles of a kind there are (see nodes/cluster/health/troubles.hpp).
 void show_trouble(caf::actor_system& system, std::string_view kind, int64_t count);
 
 /// Lets a counter grow to a value. For one thread at a time.

@@ -1,6 +1,6 @@
 #include "nodes/telemetry/span_exporter.hpp"
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/telemetry/otlp_json.hpp"
 
 #include <caf/actor_system.hpp>

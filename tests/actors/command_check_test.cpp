@@ -1,7 +1,7 @@
 // What is wrong with a command, without an actor.
 #include "actors/contexts.hpp"
 #include "actors/runtime/command_check.hpp"
-#include "messages/message_type.hpp"
+#include "messages/runtime/message_type.hpp"
 #include "messages/teams.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -3,10 +3,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/identity/account_mail.hpp"
+#include "actors/league_accounts/account_mail.hpp"
 #include "actors/identity/identity.hpp"
-#include "actors/runtime/context.hpp"
-#include "messages/accounts.hpp"
+#include "touchline/detail/entity_adapter.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/mail.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"

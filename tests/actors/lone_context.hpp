@@ -4,9 +4,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/decision.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/message_type.hpp"
+#include "touchline/entity.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/message_type.hpp"
 
 #include <string>
 #include <vector>

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/operations/operations.hpp"
-#include "messages/operations.hpp"
+#include "messages/runtime/operations.hpp"
 #include "tests/actors/lone_context.hpp"
 
 using namespace touchline;

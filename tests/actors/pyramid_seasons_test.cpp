@@ -5,7 +5,7 @@
 
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/pyramid.hpp"
-#include "actors/runtime/context.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 #include "actors/stats_manager/stats_manager.hpp"
 #include "league/counter_draw.hpp"

@@ -8,9 +8,9 @@
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/catalogue.pb.h"
 #include "messages/catalogue_types.hpp"
-#include "messages/codec.hpp"
-#include "messages/record.pb.h"
-#include "messages/revision.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/record.pb.h"
+#include "messages/runtime/revision.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "tests/actors/test_node.hpp"
 
@@ -57,7 +57,7 @@ void add_message(schema& out, const pb::Descriptor& type) {
 }
 
 void add_file(schema& out, const pb::FileDescriptor& file) {
-  if (file.name().starts_with("google/") || file.name() == "messages/catalogue_options.proto")
+  if (file.name().starts_with("google/") || file.name() == "touchline/options.proto")
     return;
   for (int i = 0; i < file.dependency_count(); ++i)
     add_file(out, *file.dependency(i));

@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 #include <lmdb.h>
 
-#include "actors/runtime/context.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"

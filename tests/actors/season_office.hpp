@@ -4,7 +4,7 @@
 
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/match_desk/match_desk.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "tests/actors/lone_context.hpp"
 
 #include <deque>

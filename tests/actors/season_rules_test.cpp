@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/season_rules.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 
 #include <limits>

@@ -6,7 +6,7 @@
 #include "actors/team_manager/team_manager.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/teams.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 #include "tests/actors/lone_context.hpp"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"

@@ -6,8 +6,8 @@
 
 #include "actors/team_manager/team.hpp"
 #include "actors/transfer_manager/transfer_manager.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/operations.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 #include "messages/values.hpp"

@@ -4,7 +4,7 @@
 
 #include "actors/runtime/clock.hpp"
 #include "nodes/backup/piece_file.hpp"
-#include "nodes/cluster/directory_life.hpp"
+#include "nodes/cluster/membership/directory_life.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "storage/layout.hpp"
 #include "storage/lmdb_store.hpp"

@@ -3,7 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 #include "nodes/backup/entity_rebuild.hpp"
 #include "nodes/backup/league_rebuild.hpp"
 #include "nodes/records/stored_flows.hpp"

@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/runtime.hpp"
-#include "nodes/cluster/connector.hpp"
-#include "nodes/cluster/network.hpp"
+#include "nodes/cluster/peers/connector.hpp"
+#include "nodes/cluster/peers/network.hpp"
 #include "nodes/configuration/connection.hpp"
 #include "tests/cluster/recording_client.hpp"
 #include "tests/cluster/slow_link.hpp"

@@ -6,7 +6,7 @@
 #include "actors/runtime/runtime.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
-#include "nodes/front/async_client.hpp"
+#include "nodes/front/client/async_client.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

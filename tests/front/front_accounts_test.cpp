@@ -4,8 +4,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/identity/identity.hpp"
-#include "messages/record.pb.h"
-#include "nodes/front/shown_leagues.hpp"
+#include "messages/runtime/record.pb.h"
+#include "server/routes/shown_leagues.hpp"
 #include "tests/front/served_node.hpp"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/accounts.hpp"
-#include "messages/catalogue.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
 #include "tests/front/served_node.hpp"

@@ -3,8 +3,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/catalogue_options.pb.h"
-#include "nodes/front/league_list.hpp"
+#include "touchline/options.pb.h"
+#include "server/routes/league_list.hpp"
 #include "tests/front/served_node.hpp"
 #include "tests/front/tls_visitor.hpp"
 

@@ -3,7 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/catalogue_options.pb.h"
+#include "touchline/options.pb.h"
 #include "tests/front/served_node.hpp"
 
 #include <atomic>

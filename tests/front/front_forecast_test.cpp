@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/forecasts/forecast_queue.hpp"
+#include "server/forecasts/forecast_queue.hpp"
 #include "tests/front/served_cluster.hpp"
 
 #include <nlohmann/json.hpp>

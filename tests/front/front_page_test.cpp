@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/catalogue_options.pb.h"
+#include "touchline/options.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/values.hpp"
 #include "nodes/front/page_files.hpp"
-#include "nodes/front/page_head.hpp"
-#include "nodes/front/positions.hpp"
+#include "server/routes/page_head.hpp"
+#include "server/exports/positions.hpp"
 #include "tests/front/served_node.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/trace_context.hpp"
+#include "messages/runtime/trace_context.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
 #include "tests/front/served_cluster.hpp"
 #include "tests/front/trace_collector.hpp"

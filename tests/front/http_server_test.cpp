@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/front/http_server.hpp"
+#include "nodes/front/http/http_server.hpp"
 #include "tests/eventually.hpp"
 #include "tests/front/http_client.hpp"
 #include "tests/front/tls_visitor.hpp"

@@ -3,7 +3,7 @@
 
 #include "tests/front/served_cluster.hpp"
 
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/security/authentication.hpp"
 #include "tests/free_port.hpp"

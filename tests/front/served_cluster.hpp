@@ -1,7 +1,7 @@
 // A real cluster whose nodes have the role "front".
 #pragma once
 
-#include "messages/catalogue_options.pb.h"
+#include "touchline/options.pb.h"
 #include "tests/cluster/real_cluster.hpp"
 #include "tests/front/http_client.hpp"
 

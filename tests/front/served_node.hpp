@@ -1,7 +1,7 @@
 // A node of this process that is served over HTTP, with accounts of each kind.
 #pragma once
 
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/front/front.hpp"
 #include "tests/front/http_client.hpp"

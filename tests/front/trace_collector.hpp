@@ -1,7 +1,7 @@
 // What stands where operators have an OpenTelemetry collector: takes OTLP over HTTP.
 #pragma once
 
-#include "nodes/front/http_server.hpp"
+#include "nodes/front/http/http_server.hpp"
 
 #include <nlohmann/json.hpp>
 

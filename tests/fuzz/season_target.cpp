@@ -1,7 +1,7 @@
 // Files of seasons in every format, as they are posted and as files.
-#include "messages/header.hpp"
-#include "messages/text.hpp"
-#include "nodes/front/season_import.hpp"
+#include "messages/runtime/header.hpp"
+#include "messages/runtime/text.hpp"
+#include "server/routes/season_import.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,8 +1,8 @@
 #include "tests/fuzz/small_league.hpp"
 
 #include "actors/contexts.hpp"
-#include "messages/codec.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/text.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
 
 #include <google/protobuf/text_format.h>

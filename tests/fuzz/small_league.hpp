@@ -1,8 +1,8 @@
 // Entities of every context without actors and without a disk: decides what a message would change.
 #pragma once
 
-#include "messages/catalogue.hpp"
-#include "messages/header.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/header.hpp"
 
 #include <map>
 #include <string>

@@ -1,5 +1,5 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/files/text_encoding.hpp"
+#include "text/text_encoding.hpp"
 
 #include <boost/test/unit_test.hpp>
 

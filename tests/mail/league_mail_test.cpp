@@ -4,7 +4,7 @@
 
 #include "messages/mail.hpp"
 #include "nodes/cluster/cluster_node.hpp"
-#include "nodes/mail/mail_sender.hpp"
+#include "server/mail/mail_sender.hpp"
 #include "tests/actors/test_node.hpp"
 #include "tests/mail/mail_server.hpp"
 

@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/mail/header_text.hpp"
-#include "nodes/mail/letter.hpp"
-#include "nodes/mail/subscription_key.hpp"
+#include "server/mail/header_text.hpp"
+#include "server/mail/letter.hpp"
+#include "server/mail/subscription_key.hpp"
 
 #include <array>
 #include <sstream>

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/mail/smtp_connection.hpp"
+#include "server/mail/smtp_connection.hpp"
 #include "tests/free_port.hpp"
 #include "tests/mail/mail_server.hpp"
 

@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/account_name.hpp"
+#include "messages/runtime/account_name.hpp"
 
 using namespace touchline;
 

@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/address_pattern.hpp"
+#include "messages/runtime/address_pattern.hpp"
 
 #include <string>
 

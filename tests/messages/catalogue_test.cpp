@@ -1,9 +1,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/catalogue.hpp"
-#include "messages/catalogue_document.hpp"
-#include "messages/codec.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/catalogue_document.hpp"
+#include "messages/runtime/codec.hpp"
 #include "messages/teams.hpp"
 
 #include <google/protobuf/descriptor.h>

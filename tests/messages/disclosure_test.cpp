@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"

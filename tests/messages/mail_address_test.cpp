@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/mail_address.hpp"
+#include "messages/runtime/mail_address.hpp"
 
 #include <string>
 

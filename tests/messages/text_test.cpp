@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/teams.hpp"
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 
 using namespace touchline;
 

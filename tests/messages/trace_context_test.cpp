@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/header.hpp"
-#include "messages/trace_context.hpp"
+#include "messages/runtime/header.hpp"
+#include "messages/runtime/trace_context.hpp"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/publication.hpp"

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/identity/identity.hpp"
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/security/authentication.hpp"
 #include "tests/actors/test_node.hpp"
 

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/cluster/cluster_map.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
 
 #include <algorithm>
 #include <map>

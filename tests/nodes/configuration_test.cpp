@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/cluster/network.hpp"
+#include "nodes/cluster/peers/network.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "tests/temporary_folder.hpp"
 

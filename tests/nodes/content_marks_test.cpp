@@ -1,5 +1,5 @@
 // Whether replicas hold the same, from what their nodes tell each other.
-#include "nodes/cluster/content_marks.hpp"
+#include "nodes/cluster/replicas/content_marks.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/cluster/credential_issuer.hpp"
-#include "nodes/cluster/operator_gate.hpp"
+#include "nodes/cluster/admin/credential_issuer.hpp"
+#include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/security/authentication.hpp"
 
 #include <string>

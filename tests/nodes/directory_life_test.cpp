@@ -1,5 +1,5 @@
 // Which data directory is the one that the others know, without a node.
-#include "nodes/cluster/directory_life.hpp"
+#include "nodes/cluster/membership/directory_life.hpp"
 #include "storage/memory_store.hpp"
 
 #include <boost/test/unit_test.hpp>

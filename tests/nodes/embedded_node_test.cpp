@@ -4,7 +4,7 @@
 #include "actors/runtime/client.hpp"
 #include "messages/teams.hpp"
 #include "nodes/access/embedded_node.hpp"
-#include "nodes/cluster/connector.hpp"
+#include "nodes/cluster/peers/connector.hpp"
 #include "nodes/security/node_door.hpp"
 #include "tests/eventually.hpp"
 #include "tests/temporary_folder.hpp"

@@ -1,5 +1,5 @@
 // Whose turn it is for a forecast, without a thread.
-#include "nodes/forecasts/forecast_queue.hpp"
+#include "server/forecasts/forecast_queue.hpp"
 
 #include <boost/test/unit_test.hpp>
 

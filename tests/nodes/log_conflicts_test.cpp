@@ -1,5 +1,5 @@
 // What a node concludes from the log histories of others, without a cluster.
-#include "nodes/cluster/log_conflicts.hpp"
+#include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "storage/memory_store.hpp"
 
 #include <boost/test/unit_test.hpp>

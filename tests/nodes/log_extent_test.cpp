@@ -1,5 +1,5 @@
 // How long a replica keeps its log, without a replica.
-#include "nodes/cluster/log_extent.hpp"
+#include "nodes/cluster/replicas/log_extent.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // The log of a process as a file: JSON lines that machines can read, rotated within bounds.
 #include <boost/test/unit_test.hpp>
 
-#include "messages/log_context.hpp"
+#include "messages/runtime/log_context.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "tests/free_port.hpp"
 #include "tests/nodes/process.hpp"

@@ -1,5 +1,5 @@
 // How a group gets the members that the cluster wants, without a replica.
-#include "nodes/cluster/member_steps.hpp"
+#include "nodes/cluster/replicas/member_steps.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/seasons.hpp"
-#include "nodes/records/known_seasons.hpp"
-#include "nodes/records/minute_book.hpp"
+#include "server/history/known_seasons.hpp"
+#include "server/history/minute_book.hpp"
 #include "tests/actors/test_node.hpp"
 
 using namespace touchline;

@@ -3,11 +3,11 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/placement.hpp"
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/sponsors.hpp"
-#include "nodes/cluster/operator_gate.hpp"
-#include "nodes/cluster/operator_questions.hpp"
-#include "nodes/cluster/replica_state.hpp"
+#include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/records/state_replay.hpp"
 #include "nodes/security/certificate_proof.hpp"
 #include "tests/actors/test_node.hpp"

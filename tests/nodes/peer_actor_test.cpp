@@ -1,9 +1,9 @@
 // One end of a connection, with the test as the other end.
-#include "nodes/cluster/peer_actor.hpp"
+#include "nodes/cluster/peers/peer_actor.hpp"
 
 #include "actors/runtime/local_messages.hpp"
 #include "messages/teams.hpp"
-#include "nodes/cluster/network.hpp"
+#include "nodes/cluster/peers/network.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // What a connection sends when, without a connection.
-#include "nodes/cluster/peer_outbox.hpp"
+#include "nodes/cluster/peers/peer_outbox.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/accounts.hpp"
-#include "messages/operations.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
-#include "nodes/cluster/failed_reply.hpp"
-#include "nodes/cluster/operator_gate.hpp"
-#include "nodes/cluster/program_rights.hpp"
+#include "nodes/cluster/admin/failed_reply.hpp"
+#include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/cluster/peers/program_rights.hpp"
 
 #include <string>
 #include <utility>

@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/configuration/configuration.hpp"
-#include "nodes/configuration/pyramid_configuration.hpp"
+#include "server/settings/pyramid_configuration.hpp"
 #include "tests/nodes/pyramid_file.hpp"
 
 using namespace touchline;

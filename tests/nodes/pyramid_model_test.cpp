@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/values.hpp"
-#include "nodes/seasons/pyramid_model.hpp"
+#include "server/simulation/pyramid_model.hpp"
 #include "tests/nodes/pyramid_file.hpp"
 
 #include <set>

@@ -1,7 +1,7 @@
 // What a program does not understand of what another version of it has stored.
 #include <boost/test/unit_test.hpp>
 
-#include "messages/record.pb.h"
+#include "messages/runtime/record.pb.h"
 #include "nodes/records/reading_check.hpp"
 #include "storage/memory_store.hpp"
 

@@ -5,8 +5,8 @@
 
 #include "actors/runtime/placement.hpp"
 #include "nodes/access/remote_store.hpp"
-#include "nodes/cluster/query_answer.hpp"
-#include "nodes/cluster/store_query.hpp"
+#include "nodes/cluster/admin/query_answer.hpp"
+#include "nodes/cluster/admin/store_query.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <algorithm>

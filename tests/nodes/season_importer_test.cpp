@@ -4,8 +4,8 @@
 
 #include "actors/season_rules.hpp"
 #include "nodes/access/embedded_access.hpp"
-#include "nodes/front/league_text.hpp"
-#include "nodes/seasons/season_importer.hpp"
+#include "server/exports/league_text.hpp"
+#include "server/imports/season_importer.hpp"
 #include "tests/temporary_folder.hpp"
 
 #include <google/protobuf/util/json_util.h>

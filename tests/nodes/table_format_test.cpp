@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/tables.hpp"
-#include "nodes/seasons/table_format.hpp"
+#include "server/seasons/table_format.hpp"
 
 using namespace touchline;
 using namespace touchline::nodes;

@@ -2,10 +2,10 @@
 // without a leader, and that each trouble is told once.
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/cluster/disk_watch.hpp"
-#include "nodes/cluster/lag_watch.hpp"
-#include "nodes/cluster/leader_watch.hpp"
-#include "nodes/cluster/troubles.hpp"
+#include "nodes/cluster/health/disk_watch.hpp"
+#include "nodes/cluster/replicas/lag_watch.hpp"
+#include "nodes/cluster/replicas/leader_watch.hpp"
+#include "nodes/cluster/health/troubles.hpp"
 #include "nodes/telemetry/process_limits.hpp"
 #include "storage/writer.hpp"
 #include "tests/temporary_folder.hpp"

@@ -3,9 +3,9 @@
 // makes of it was recorded.
 #pragma once
 
-#include "messages/catalogue.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/cluster.pb.h"
-#include "nodes/cluster/wire.hpp"
+#include "nodes/cluster/peers/wire.hpp"
 #include "nodes/consensus/message.hpp"
 
 #include <caf/actor_system.hpp>

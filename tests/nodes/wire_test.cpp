@@ -4,11 +4,11 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/runtime.hpp"
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/fixtures.hpp"
-#include "nodes/cluster/network.hpp"
-#include "nodes/cluster/wire.hpp"
-#include "nodes/cluster/wire_origin.hpp"
+#include "nodes/cluster/peers/network.hpp"
+#include "nodes/cluster/peers/wire.hpp"
+#include "nodes/cluster/peers/wire_origin.hpp"
 #include "tests/nodes/process.hpp"
 #include "tests/nodes/wire_samples.hpp"
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { missingInScript, missingInStyle, oldestSafari } from './old_browsers.mjs';
 
-const folder = new URL('../../nodes/front/page/', import.meta.url);
+const folder = new URL('../../web/', import.meta.url);
 const filesIn = at =>
   readdirSync(new URL(at, folder), { withFileTypes: true }).flatMap(x =>
     x.isDirectory() ? filesIn(`${at}${x.name}/`) : [at + x.name]

@@ -1,6 +1,6 @@
 #include "tests/properties/league_node.hpp"
 
-#include "messages/codec.hpp"
+#include "messages/runtime/codec.hpp"
 #include "tests/properties/league_model.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // callers send twice; and an operator who mends it.
 #pragma once
 
-#include "messages/message_type.hpp"
+#include "messages/runtime/message_type.hpp"
 #include "tests/actors/test_node.hpp"
 #include "tests/properties/script.hpp"
 

@@ -3,7 +3,7 @@
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
 #include "messages/transfers.hpp"
-#include "nodes/records/audit.hpp"
+#include "server/history/audit.hpp"
 #include "tests/properties/stored_streams.hpp"
 
 #include <algorithm>

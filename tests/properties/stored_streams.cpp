@@ -2,10 +2,10 @@
 
 #include "actors/contexts.hpp"
 #include "actors/runtime/entity.hpp"
-#include "messages/catalogue.hpp"
-#include "messages/codec.hpp"
-#include "messages/header.hpp"
-#include "messages/record.pb.h"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/header.hpp"
+#include "messages/runtime/record.pb.h"
 #include "nodes/records/stored_state.hpp"
 
 #include <google/protobuf/message.h>

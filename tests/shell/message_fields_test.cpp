@@ -1,12 +1,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/accounts.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/teams.hpp"
 #include "messages/values.hpp"
 #include "nodes/records/message_fields.hpp"
-#include "nodes/shell/message_examples.hpp"
+#include "server/shell/message_examples.hpp"
 #include "nodes/shell/words.hpp"
 
 using namespace touchline;

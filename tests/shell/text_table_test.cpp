@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/text.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/shell/report.hpp"
 
 #include <sstream>

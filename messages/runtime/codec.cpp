@@ -1,0 +1,130 @@
+#include "messages/runtime/codec.hpp"
+
+#include "messages/runtime/inspect_protobuf.hpp"
+#include "messages/runtime/message_table.hpp"
+#include "messages/runtime/message_type.hpp"
+
+#include <caf/binary_deserializer.hpp>
+#include <caf/binary_serializer.hpp>
+#include <caf/deserializer.hpp>
+#include <caf/detail/meta_object.hpp>
+#include <caf/detail/stringification_inspector.hpp>
+#include <caf/serializer.hpp>
+
+#include <cassert>
+#include <new>
+#include <ranges>
+#include <vector>
+
+#include <google/protobuf/io/coded_stream.h>
+#include <google/protobuf/io/zero_copy_stream_impl_lite.h>
+#include <xxhash.h>
+
+namespace touchline {
+
+namespace {
+
+/// Null for a number that no message has.
+const message_type* find_type(uint32_t number) {
+  static const auto by_number = [] {
+    std::vector<const message_type*> out(message_types().back().number + 1);
+    for (const auto& type : message_types())
+      out[type.number] = &type;
+    return out;
+  }();
+  return number < by_number.size() ? by_number[number] : nullptr;
+}
+
+/// A message of any type begins with Protobuf's base class, so that one function serves all.
+google::protobuf::Message& body_at(void* place) {
+  return *std::launder(static_cast<google::protobuf::Message*>(place));
+}
+
+const google::protobuf::Message& body_at(const void* place) {
+  return *std::launder(static_cast<const google::protobuf::Message*>(place));
+}
+
+template <class Inspector, class Place>
+bool inspect_at(Inspector& f, Place* place) {
+  return inspect_bytes(f, body_at(place));
+}
+
+void destroy_at_place(void* place) noexcept {
+  std::destroy_at(&body_at(place));
+}
+
+void stringify_at(std::string& out, const void* place) {
+  caf::detail::stringification_inspector f{out};
+  static_cast<void>(inspect_at(f, place));
+}
+
+} // namespace
+
+void register_catalogue_types() {
+  // The last one first, so that CAF's table grows once.
+  for (const auto& type : message_types() | std::views::reverse) {
+    assert(dynamic_cast<const void*>(type.prototype) == type.prototype);
+    const caf::detail::meta_object meta{{type.name.data(), type.name.size()},
+                                        type.padded_size,
+                                        destroy_at_place,
+                                        type.construct,
+                                        type.copy,
+                                        inspect_at<caf::binary_serializer, const void>,
+                                        inspect_at<caf::binary_deserializer, void>,
+                                        inspect_at<caf::serializer, const void>,
+                                        inspect_at<caf::deserializer, void>,
+                                        stringify_at};
+    caf::detail::set_global_meta_objects(type.with_header.back(), {&meta, 1});
+  }
+}
+
+std::unique_ptr<google::protobuf::Message> parse_message(uint32_t number, std::string_view bytes) {
+  const auto* type = find_type(number);
+  if (!type)
+    return nullptr;
+  std::unique_ptr<google::protobuf::Message> result{type->prototype->New()};
+  if (!result->ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+    return nullptr;
+  return result;
+}
+
+caf::message to_caf_message(header head, uint32_t number, const google::protobuf::Message& body) {
+  const auto& type = *find_type(number);
+  assert(typeid(body) == typeid(*type.prototype));
+  auto data
+    = caf::detail::message_data::make_uninitialized(caf::type_id_list{type.with_header.data()});
+  type.copy(data->stepwise_init(data->storage(), std::move(head)), &body);
+  data->inc_constructed_elements();
+  return caf::message{caf::message::data_ptr{data.release(), false}};
+}
+
+std::string stable_bytes(const google::protobuf::Message& x) {
+  std::string out;
+  {
+    google::protobuf::io::StringOutputStream stream{&out};
+    google::protobuf::io::CodedOutputStream coded{&stream};
+    coded.SetSerializationDeterministic(true);
+    x.SerializeToCodedStream(&coded);
+  }
+  return out;
+}
+
+uint64_t content_hash(uint32_t number, const google::protobuf::Message& body) {
+  auto bytes = stable_bytes(body);
+  return XXH3_64bits_withSeed(bytes.data(), bytes.size(), number);
+}
+
+uint32_t number_of_message(const caf::message& x) {
+  auto types_in = x.types();
+  if (types_in.size() != 2 || types_in[0] != caf::type_id_v<header>)
+    return 0;
+  auto id = types_in[1];
+  auto number = id > before_first_message_id ? uint32_t{id} - before_first_message_id : 0;
+  return find_type(number) ? number : 0;
+}
+
+const google::protobuf::Message* body_of_message(const caf::message& x) {
+  return number_of_message(x) == 0 ? nullptr : &body_at(x.cdata().at(1));
+}
+
+} // namespace touchline

@@ -1,0 +1,52 @@
+// Revisions of the catalogue. Each release that adds messages, fields or enum values has one, and
+// each addition declares it with `since`. Older nodes skip what they do not know, so a cluster uses
+// a revision only after `touchline upgrade finish` (docs/upgrading.md).
+#pragma once
+
+#include "messages/runtime/error.hpp"
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace google::protobuf {
+class Descriptor;
+class EnumValueDescriptor;
+class FieldDescriptor;
+class Message;
+} // namespace google::protobuf
+
+namespace touchline {
+
+/// The first version of each revision, from revision 1 on.
+inline constexpr std::array<std::string_view, 3> revision_versions{"0.1.0", "0.2.0", "0.3.0"};
+
+/// The revision of everything that declares no `since`.
+inline constexpr uint32_t first_revision = 1;
+
+/// The newest revision that this program knows.
+inline constexpr uint32_t current_revision = revision_versions.size();
+
+/// The revision that a program of this version understands, up to `current_revision`.
+uint32_t revision_of_version(std::string_view version);
+
+/// The first version of a revision from `first_revision` to `current_revision`.
+std::string version_of_revision(uint32_t revision);
+
+/// The revision that added a message of the catalogue, a field or an enum value.
+uint32_t added_in(const google::protobuf::Descriptor& message);
+uint32_t added_in(const google::protobuf::FieldDescriptor& field);
+uint32_t added_in(const google::protobuf::EnumValueDescriptor& value);
+
+/// The first thing in a message that a node of `revision` would misread, at any depth:
+/// "fixture.update", or "the field abandoned of result.create". Empty when there is none.
+std::string unknown_at(uint32_t revision, const google::protobuf::Message& message);
+
+/// The same for an event, or a message from one entity to another.
+std::string unknown_effect_at(uint32_t revision, const google::protobuf::Message& effect);
+
+/// The refusal of something that the cluster's revision does not have.
+refusal needs_finished_upgrade(std::string_view what);
+
+} // namespace touchline

@@ -1,0 +1,343 @@
+#include "nodes/cluster/admin/node_inspection.hpp"
+
+#include "actors/runtime/local_messages.hpp"
+#include "nodes/cluster/admin/failed_reply.hpp"
+#include "nodes/cluster/membership/node_messages.hpp"
+#include "nodes/cluster/health/node_metrics.hpp"
+#include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/records/message_json.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <utility>
+
+namespace touchline::cluster {
+
+Reply no_leader(uint32_t partition) {
+  return failed(UNAVAILABLE, "Partition " + std::to_string(partition)
+                               + " has no leader that this node reaches: an election is under "
+                                 "way, or no majority of its replicas is there.");
+}
+
+std::string address_of(const AdminRequest& x) {
+  if (x.has_inspect())
+    return x.inspect().address();
+  return x.has_order() ? x.order().address() : std::string{};
+}
+
+node_inspection::node_inspection(caf::event_based_actor* self,
+                                 std::shared_ptr<node_environment> environment, caf::actor node)
+  : self_{self},
+    environment_{std::move(environment)},
+    node_{std::move(node)} {}
+
+void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
+  auto partition = routes().index_of(address_of(x));
+  if (!address_of(x).empty() && !routes().here(partition)) {
+    then(no_leader(partition));
+    return;
+  }
+  Reply reply;
+  switch (x.question_case()) {
+    case AdminRequest::kActors:
+      return list(x.actors(), then);
+    case AdminRequest::kSupervisors:
+      return show_supervisors(then);
+    case AdminRequest::kInspect:
+      return inspect(x.inspect(), then);
+    case AdminRequest::kTail:
+      return tail(x.tail(), then);
+    case AdminRequest::kOrder:
+      return carry_out(x.order(), then);
+    case AdminRequest::kSnapshot:
+      return snapshot(then);
+    case AdminRequest::kStatuses:
+      return show_status(then);
+    case AdminRequest::kMetrics:
+      *reply.mutable_admin()->mutable_metrics()
+        = collect_metrics(self_->home_system(), x.metrics().pattern(), self_id());
+      break;
+    case AdminRequest::kLogLevel:
+      reply = set_log_level(x.log_level());
+      break;
+    default:
+      reply = failed(UNSUPPORTED, "This version of the node does not know the question.");
+  }
+  then(std::move(reply));
+}
+
+void node_inspection::show_status(const reply_callback& then) {
+  serve_request question;
+  question.body.set_status(true);
+  question.admitted = true;
+  ask(node_, std::move(question))
+    .then(
+      [then](Reply& own) {
+        Reply reply;
+        *reply.mutable_admin()->mutable_statuses()->add_node() = std::move(*own.mutable_status());
+        then(std::move(reply));
+      },
+      [then](const caf::error&) {
+        then(failed(UNAVAILABLE, "The node is busy or stopping; ask again a little later."));
+      });
+}
+
+std::vector<uint32_t> node_inspection::led() const {
+  std::vector<uint32_t> out;
+  for (uint32_t i = 0; i < environment_->partitions; ++i)
+    if (routes().here(i))
+      out.push_back(i);
+  return out;
+}
+
+void node_inspection::list(const ActorsQuery& query, const reply_callback& then) {
+  struct listing {
+    size_t open = 1;
+    std::map<uint32_t, actors::entity_rows> rows;
+  };
+  auto all = std::make_shared<listing>();
+  auto close = [this, all, query, then] {
+    if (--all->open > 0)
+      return;
+    Reply reply;
+    *reply.mutable_admin()->mutable_actors()
+      = list_entities(*environment_->store, query, all->rows, environment_->partitions, self_id());
+    then(std::move(reply));
+  };
+  for (auto partition : led()) {
+    ++all->open;
+    ask(routes().here(partition),
+        actors::entity_rows_query{{}, query.pattern(), query.after(), page_limit(query)})
+      .then(
+        [all, close, partition](actors::entity_rows& x) {
+          all->rows[partition] = std::move(x);
+          close();
+        },
+        [close](const caf::error&) { close(); });
+  }
+  close();
+}
+
+void node_inspection::show_supervisors(const reply_callback& then) {
+  auto tree = std::make_shared<NodeSupervisor>();
+  tree->set_node(self_id());
+  const auto& failures = environment_->runtime->failures();
+  tree->set_failures(failures.total());
+  for (auto& x : failures.newest()) {
+    auto& out = *tree->add_failure();
+    out.set_time_ms(x.time_ms);
+    out.set_partition(x.partition);
+    out.set_address(x.address);
+    out.set_text(x.text);
+  }
+  auto open = std::make_shared<size_t>(1);
+  auto close = [tree, open, then] {
+    if (--*open > 0)
+      return;
+    std::ranges::sort(*tree->mutable_partition(), {}, [](auto& x) { return x.partition(); });
+    Reply reply;
+    *reply.mutable_admin()->mutable_supervisors()->add_node() = std::move(*tree);
+    then(std::move(reply));
+  };
+  for (auto& [partition, replica] : environment_->replicas->all()) {
+    auto here = routes().here(partition);
+    // One that is led elsewhere is shown when it has failed here.
+    if (!here && failures.of_partition(partition) == 0)
+      continue;
+    if (!here) {
+      add_partition(*tree, partition, nullptr);
+      continue;
+    }
+    ++*open;
+    ask(here, actors::census_query{})
+      .then(
+        [this, tree, close, i = partition](const actors::census& x) {
+          add_partition(*tree, i, &x);
+          close();
+        },
+        [this, tree, close, i = partition](const caf::error&) {
+          add_partition(*tree, i, nullptr);
+          close();
+        });
+  }
+  close();
+}
+
+void node_inspection::add_partition(NodeSupervisor& out, uint32_t partition,
+                                    const actors::census* found) const {
+  const auto& failures = environment_->runtime->failures();
+  auto& x = *out.add_partition();
+  x.set_partition(partition);
+  x.set_running(found != nullptr);
+  x.set_restarts(failures.of_partition(partition));
+  auto restarts = failures.of_entities(partition);
+  for (auto& kind : environment_->runtime->kinds().all()) {
+    auto active
+      = found ? found->active.find(kind.name) : std::map<std::string, uint64_t>::const_iterator{};
+    auto count = found && active != found->active.end() ? active->second : 0;
+    auto& entry = *x.add_kind();
+    entry.set_kind(kind.name);
+    entry.set_active(count);
+    entry.set_restarts(restarts[kind.name]);
+    x.set_entity_restarts(x.entity_restarts() + entry.restarts());
+  }
+  if (found)
+    x.set_up_ms(static_cast<uint64_t>(found->up_ms));
+}
+
+/// Reads what was committed before the question.
+void node_inspection::inspect(const InspectQuery& query, const reply_callback& then) {
+  auto partition = routes().index_of(query.address());
+  auto replica = environment_->replicas->at(partition);
+  if (!replica) {
+    then(no_leader(partition));
+    return;
+  }
+  auto look = [this, query, then] {
+    auto begun
+      = nodes::state_replay::begin(*environment_->store, query.address(), query.position());
+    if (!begun)
+      then(failed(begun.error()));
+    else
+      replay(std::shared_ptr<nodes::state_replay>{std::move(*begun)}, then);
+  };
+  // What is there already needs no look at what was just committed.
+  if (query.position() > 0
+      && environment_->store->last_position(query.address()).value_or(0) >= query.position()) {
+    look();
+    return;
+  }
+  ask(replica, read_point_query{})
+    .then(
+      [look, then](const refusal& ready) {
+        if (ready.code == OK)
+          look();
+        else
+          then(failed(ready));
+      },
+      [then](const caf::error&) {
+        then(failed(UNAVAILABLE, "The partition did not answer; ask again."));
+      });
+}
+
+/// A few records, and then whatever else waits.
+void node_inspection::replay(const std::shared_ptr<nodes::state_replay>& state,
+                             const reply_callback& then) {
+  auto at_end = state->step();
+  if (!at_end)
+    then(failed(at_end.error()));
+  else if (*at_end && state->position() == 0)
+    then(failed(NOT_FOUND, "There is no entity " + state->address() + "."));
+  else if (*at_end)
+    add_row(state, then);
+  else
+    self_->run_delayed(std::chrono::milliseconds{0}, [this, state, then] { replay(state, then); });
+}
+
+void node_inspection::add_row(const std::shared_ptr<nodes::state_replay>& state,
+                              const reply_callback& then) {
+  auto partition = routes().index_of(state->address());
+  auto with_row = [this, state, then, partition](const actors::entity_rows& found) {
+    Reply reply;
+    auto& out = *reply.mutable_admin()->mutable_inspection();
+    const auto& store = *environment_->store;
+    *out.mutable_actor()
+      = found.rows.empty() ? passive_row(
+          state->address(), store.last_position(state->address()).value_or(0), partition, self_id())
+                           : to_row(store, found.rows.front(), partition, self_id());
+    out.set_position(state->position());
+    out.set_state(nodes::to_json(state->state().state_message()).dump());
+    then(std::move(reply));
+  };
+  auto here = routes().here(partition);
+  if (!here) {
+    with_row({});
+    return;
+  }
+  ask(here, actors::entity_rows_query{state->address(), {}, {}, 1})
+    .then(with_row, [with_row](const caf::error&) { with_row({}); });
+}
+
+/// The replicas say how far their logs are committed; what is in them is read here.
+void node_inspection::tail(const TailQuery& query, const reply_callback& then) {
+  struct indexes {
+    size_t open = 1;
+    std::map<uint32_t, uint64_t> committed;
+  };
+  auto all = std::make_shared<indexes>();
+  auto close = [this, all, query, then] {
+    if (--all->open > 0)
+      return;
+    Reply reply;
+    *reply.mutable_admin()->mutable_tail()
+      = read_tail(*environment_->store, query, all->committed, environment_->partitions);
+    then(std::move(reply));
+  };
+  for (auto partition : led()) {
+    ++all->open;
+    ask(environment_->replicas->at(partition), replica_status_query{})
+      .then(
+        [all, close](const ReplicaStatus& x) {
+          if (x.role() == "leader")
+            all->committed[x.partition()] = std::min(x.commit_index(), x.readable_index());
+          close();
+        },
+        [close](const caf::error&) { close(); });
+  }
+  close();
+}
+
+void node_inspection::carry_out(const EntityOrder& order, const reply_callback& then) {
+  auto here = routes().here(routes().index_of(order.address()));
+  auto answered = [then](const answer& x) { then(x.ok() ? Reply{} : failed(x.code, x.text)); };
+  auto lost = [then](const caf::error&) {
+    then(failed(DEADLINE_EXCEEDED, "The partition did not answer in time; whether it was done is "
+                                   "unknown, look it up."));
+  };
+  if (order.what() == EntityOrder::RESTART)
+    ask(here, actors::restart_request{order.address()}).then(answered, lost);
+  else
+    ask(here, actors::passivate_entity{order.address()}).then(answered, lost);
+}
+
+void node_inspection::snapshot(const reply_callback& then) {
+  auto open = std::make_shared<size_t>(1);
+  auto begun = std::make_shared<SnapshotBegun>();
+  auto close = [open, begun, then] {
+    if (--*open > 0)
+      return;
+    Reply reply;
+    *reply.mutable_admin()->mutable_snapshot() = *begun;
+    then(std::move(reply));
+  };
+  for (auto partition : led()) {
+    ++*open;
+    ask(routes().here(partition), actors::snapshot_all{})
+      .then(
+        [begun, close](uint64_t entities) {
+          begun->set_entities(begun->entities() + entities);
+          close();
+        },
+        [close](const caf::error&) { close(); });
+  }
+  for (auto& [partition, replica] : environment_->replicas->all()) {
+    self_->send(replica, cut_log{});
+    begun->set_logs(begun->logs() + 1);
+  }
+  close();
+}
+
+Reply node_inspection::set_log_level(const LogLevel& x) const {
+  auto level = spdlog::level::from_str(x.level());
+  // What it does not know it takes for "off".
+  if (level == spdlog::level::off && x.level() != "off")
+    return failed(INVALID_ARGUMENT, "A level is trace, debug, info, warning, error or off, not \""
+                                      + x.level().substr(0, 32) + "\".");
+  spdlog::set_level(level);
+  return Reply{};
+}
+
+} // namespace touchline::cluster

@@ -1,0 +1,169 @@
+// The node itself, as the others see it: greets whoever connects, knows the map and who leads what,
+// keeps its replicas in step with the map, answers questions. On the node that leads partition 0 it
+// is the controller as well: the only one who changes the map.
+#pragma once
+
+#include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/directory_watch.hpp"
+#include "nodes/cluster/peers/known_peers.hpp"
+#include "nodes/cluster/node_environment.hpp"
+#include "nodes/cluster/membership/node_messages.hpp"
+#include "nodes/cluster/health/node_watch.hpp"
+#include "nodes/cluster/membership/split_watch.hpp"
+
+#include <caf/event_based_actor.hpp>
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace touchline::cluster {
+
+/// The actor of a node. See the head of this file.
+class node_actor : public caf::event_based_actor {
+public:
+  node_actor(caf::actor_config& config, std::shared_ptr<node_environment> environment);
+
+  caf::behavior make_behavior() override;
+  void on_exit() override;
+
+  const char* name() const override { return "touchline.node"; }
+
+private:
+  struct known_peer {
+    peer_identity who;
+    caf::actor connection;
+    uint64_t map_version = 0;
+    /// Whether it belongs to a cluster already, when it is a node.
+    bool in_cluster = false;
+    int64_t told_ms = 0;
+    int64_t since_ms = 0;
+    /// It has told its news.
+    bool is_known = false;
+    /// Of its life; 0 for an older version, which tells none.
+    uint64_t mark = 0;
+    /// Another connection is the node's: one of the two has to go.
+    bool waits = false;
+    /// How far its clock is ahead of this node's, when it is, and what a write on its disk takes.
+    int64_t ahead_ms = 0;
+    uint32_t write_ms = 0;
+    std::vector<uint32_t> leaderless = {};
+  };
+
+  struct leadership {
+    uint64_t term = 0;
+    uint32_t node = 0;
+  };
+
+  /// A change of the map that its controller has asked for.
+  struct waiting_wish {
+    uint64_t version = 0;
+    caf::response_promise promise;
+    int64_t until_ms = 0;
+  };
+
+  // -- connections --------------------------------------------------------------------------------
+
+  caf::result<wire_welcome> greet(const wire_hello& x);
+  wire_welcome welcome(const wire_hello& x, const std::string& wrong);
+  std::string why_not(const wire_hello& x) const;
+  bool is_of_other_cluster(uint64_t birth) const;
+  void note_rejection(const peer_identity& who);
+  std::string host_of(uint32_t node) const;
+  void peer_came(const peer_up& x);
+  void peer_went(const peer_down& x);
+  void let_in(const caf::actor& connection);
+  void admit_replicas_of(const known_peer& peer);
+  void settle_rivalries();
+  void turn_away(known_peer& peer);
+  void take_news(const news_input& x);
+  void stand_apart();
+  void spread_news(bool everything);
+  News news_for(const known_peer& peer) const;
+
+  // -- leaders ------------------------------------------------------------------------------------
+
+  void replica_said(const replica_news& x);
+  void show(const replica_news& x);
+  void learn_leader(uint32_t partition, uint64_t term, uint32_t node);
+  void route(uint32_t partition);
+  refusal no_leader(uint32_t partition) const;
+  void refuse(const caf::message& content);
+  bool is_controller() const;
+  bool is_led(uint32_t partition) const;
+  bool has_successor(uint32_t partition) const;
+
+  // -- what is wrong ------------------------------------------------------------------------------
+
+  void watch();
+  void yield_leadership(bool yields);
+
+  // -- the map ------------------------------------------------------------------------------------
+
+  void tick();
+  void found_cluster();
+  void finish_founding();
+  void read_map();
+  void take_map(ClusterMap map);
+  void act_by_map();
+  void connect_to(std::vector<node_address> others);
+  void join();
+  caf::result<Reply> change_map(tl::expected<ClusterMap, refusal> next);
+  void answer_wishes();
+  void end_when_removed();
+  bool is_gone(uint32_t node, uint32_t incarnation) const;
+
+  // -- replicas -----------------------------------------------------------------------------------
+
+  void start_replica(uint32_t partition);
+  void start_stored_replicas();
+  void dissolve_superfluous();
+
+  // -- questions ----------------------------------------------------------------------------------
+
+  caf::result<Reply> serve(const serve_request& x);
+  bool is_for_desk(const serve_request& x) const;
+  caf::result<Reply> serve_partition(const PartitionQuery& x);
+  caf::result<Reply> serve_status();
+  caf::result<Reply> serve_activity(int64_t begun_until_ms);
+  caf::result<Reply> to_controller(const Request& x);
+  caf::result<uint32_t> drain();
+
+  int64_t now_ms() const { return environment_->time->steady_ms(); }
+
+  std::shared_ptr<node_environment> environment_;
+  /// Serves operators.
+  caf::actor desk_;
+  /// Reads the store for others.
+  caf::actor reader_;
+  directory_watch directory_;
+  known_peers former_peers_;
+  split_watch split_;
+  std::vector<known_peer> peers_;
+  std::vector<leadership> leaders_;
+  std::map<uint32_t, replica_news> replica_states_;
+  ClusterMap map_;
+  /// A cluster that is being born: its first rows are on their way to the disk.
+  struct founding {
+    ClusterMap map;
+    /// How often the writer had failed before.
+    uint64_t failed_before = 0;
+  };
+  std::optional<founding> founding_;
+  uint64_t proposed_version_ = 0;
+  int64_t proposed_ms_ = 0;
+  std::vector<waiting_wish> wishes_;
+  uint8_t generation_ = 0;
+  bool leaders_changed_ = false;
+  int64_t next_join_ms_ = 0;
+  int64_t asked_members_ms_ = 0;
+  int64_t told_waiting_ms_ = 0;
+  node_watch watch_;
+  int64_t watched_ms_ = 0;
+  /// Leadership is not for this node: its disk is slow, or it ends.
+  bool yields_ = false;
+  bool ends_ = false;
+};
+
+} // namespace touchline::cluster

@@ -1,0 +1,75 @@
+#include "nodes/cluster/peers/wire_origin.hpp"
+
+#include "messages/runtime/accounts.hpp"
+#include "messages/runtime/revision.hpp"
+
+#include <google/protobuf/io/coded_stream.h>
+#include <google/protobuf/io/zero_copy_stream_impl_lite.h>
+#include <google/protobuf/message.h>
+#include <google/protobuf/unknown_field_set.h>
+
+namespace touchline::cluster {
+
+namespace {
+
+/// The largest number that a field may have.
+constexpr int origin_field = (1 << 29) - 1;
+constexpr uint32_t length_delimited = 2;
+
+/// What a program of the first release means by what it leaves out.
+void complete(google::protobuf::Message& body) {
+  auto* update = dynamic_cast<AccountUpdate*>(&body);
+  if (update && !update->has_suspended())
+    update->set_suspended(false);
+}
+
+} // namespace
+
+void add_origin(const origin& by, std::string& body) {
+  if (!by.is_known())
+    return;
+  auto bytes = to_stored(by).SerializeAsString();
+  google::protobuf::io::StringOutputStream stream{&body};
+  google::protobuf::io::CodedOutputStream out{&stream};
+  out.WriteTag(static_cast<uint32_t>(origin_field) << 3 | length_delimited);
+  out.WriteVarint32(static_cast<uint32_t>(bytes.size()));
+  out.WriteString(bytes);
+}
+
+origin take_origin(google::protobuf::Message& body) {
+  origin out;
+  const auto& access = *body.GetReflection();
+  if (access.GetUnknownFields(body).empty()) {
+    complete(body);
+    return out;
+  }
+  auto& unknown = *access.MutableUnknownFields(&body);
+  for (int i = 0; i < unknown.field_count(); ++i) {
+    const auto& field = unknown.field(i);
+    Origin stored;
+    if (field.number() == origin_field
+        && field.type() == google::protobuf::UnknownField::TYPE_LENGTH_DELIMITED
+        && stored.ParseFromString(field.length_delimited()))
+      out = to_origin(stored);
+  }
+  unknown.DeleteByNumber(origin_field);
+  if (!out.is_known())
+    complete(body);
+  return out;
+}
+
+std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
+                               bool is_command) {
+  if (revision >= current_revision)
+    return {};
+  if (auto unknown = is_command ? unknown_at(revision, body) : unknown_effect_at(revision, body);
+      !unknown.empty())
+    return "does not know " + unknown;
+  const auto* update
+    = revision == first_revision ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
+  return update && !update->has_suspended()
+           ? "would end the account's suspension unless the message says whether it is suspended"
+           : "";
+}
+
+} // namespace touchline::cluster

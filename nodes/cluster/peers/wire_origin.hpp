@@ -1,0 +1,30 @@
+// Who sent a command, on its way between processes. The shape of a header does not change; what it
+// cannot hold travels in the body, as a field that no message has. A process that does not know it
+// leaves it alone.
+#pragma once
+
+#include "messages/runtime/header.hpp"
+
+#include <cstdint>
+#include <string>
+
+namespace google::protobuf {
+class Message;
+} // namespace google::protobuf
+
+namespace touchline::cluster {
+
+/// Adds who sent a message to its serialized body; nothing when nobody is known.
+void add_origin(const origin& by, std::string& body);
+
+/// Takes it out of a message again. Nobody when it has none: it comes from a program of the first
+/// release then, whose account.update says "not suspended" by leaving it out, and is made to say
+/// so.
+origin take_origin(google::protobuf::Message& body);
+
+/// Why a node of `revision` must not get this message, as the words that follow "an older version,
+/// which "; empty when it may.
+std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
+                               bool is_command);
+
+} // namespace touchline::cluster

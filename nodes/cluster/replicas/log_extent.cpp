@@ -1,0 +1,72 @@
+#include "nodes/cluster/replicas/log_extent.hpp"
+
+#include <algorithm>
+#include <cassert>
+
+namespace touchline::cluster {
+
+void log_extent::reset(uint64_t first, const std::vector<uint32_t>& entry_bytes) {
+  first_ = first;
+  entry_bytes_.assign(entry_bytes.begin(), entry_bytes.end());
+  bytes_ = bytes_from(first);
+}
+
+size_t log_extent::bytes_from(uint64_t index) const {
+  size_t bytes = 0;
+  for (auto i = std::max(index, first_) - first_; i < entry_bytes_.size(); ++i)
+    bytes += entry_bytes_[static_cast<size_t>(i)];
+  return bytes;
+}
+
+void log_extent::append(uint64_t index, size_t bytes) {
+  // A log without entries begins wherever the next one is: behind a snapshot, for one.
+  if (entry_bytes_.empty())
+    first_ = index;
+  assert(index == end());
+  entry_bytes_.push_back(static_cast<uint32_t>(bytes));
+  bytes_ += bytes;
+}
+
+void log_extent::truncate(uint64_t index) {
+  while (!entry_bytes_.empty() && end() > index) {
+    bytes_ -= entry_bytes_.back();
+    entry_bytes_.pop_back();
+  }
+}
+
+void log_extent::cut(uint64_t index) {
+  assert(first_ <= index && index <= end());
+  for (; first_ < index; ++first_) {
+    bytes_ -= entry_bytes_.front();
+    entry_bytes_.pop_front();
+  }
+  assert(bytes_ == bytes_from(first_));
+}
+
+std::optional<uint64_t> log_extent::first_kept(uint64_t applied,
+                                               const std::vector<uint64_t>& wanted,
+                                               uint64_t offered, bool at_once) const {
+  if (applied < first_
+      || (!at_once && applied - first_ + 1 <= options_.max_log_entries
+          && bytes_ <= options_.max_log_bytes))
+    return std::nullopt;
+  auto last_of = [applied](uint64_t entries) { return applied - std::min(applied, entries) + 1; };
+  auto from = last_of(std::min(options_.trailing_entries, options_.max_kept_entries));
+  auto least = std::max(first_, last_of(options_.max_kept_entries));
+  for (auto index : wanted)
+    if (index < from && index >= least && bytes_from(index) <= options_.max_kept_log_bytes)
+      from = index;
+  // By bytes the trailing entries may be too many as well.
+  while (from <= applied && bytes_from(from) > options_.max_kept_log_bytes)
+    from += (applied - from) / 2 + 1;
+  // Without these it would have to copy all of the content again.
+  if (offered > 0 && offered < from && offered >= last_of(options_.max_offered_entries)
+      && bytes_from(offered) <= options_.max_offered_log_bytes)
+    from = std::max(first_, offered);
+  // Little is not worth a transaction.
+  if (from <= first_ + (at_once ? 0 : options_.trailing_entries / 4))
+    return std::nullopt;
+  return from;
+}
+
+} // namespace touchline::cluster

@@ -1,0 +1,55 @@
+// How long a replica keeps its log: the sizes of the entries in it, and which of them may go. Knows
+// no actor, no disk and no clock.
+#pragma once
+
+#include "nodes/cluster/replicas/replica_options.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <vector>
+
+namespace touchline::cluster {
+
+/// The entries in the log of one replica.
+class log_extent {
+public:
+  /// Of `options` those bounds that are about the length of the log.
+  explicit log_extent(const replica_options& options) : options_{options} {}
+
+  /// The log is another one: it begins at `first` and has entries of so many bytes.
+  void reset(uint64_t first, const std::vector<uint32_t>& entry_bytes = {});
+
+  /// The first entry, and the one after the last; the same when there is none.
+  uint64_t first() const noexcept { return first_; }
+  uint64_t end() const noexcept { return first_ + entry_bytes_.size(); }
+
+  /// Of all entries, and of those from `index` on.
+  size_t bytes() const noexcept { return bytes_; }
+  size_t bytes_from(uint64_t index) const;
+
+  /// There is a next entry.
+  void append(uint64_t index, size_t bytes);
+
+  /// The entries from `index` on are gone.
+  void truncate(uint64_t index);
+
+  /// The entries before `index` are gone.
+  void cut(uint64_t index);
+
+  /// The first entry to keep when the log is to be cut now. The content has everything up to
+  /// `applied`; `wanted` are entries from which on others may still ask for the log. Whoever copies
+  /// the content will ask from `offered` on; 0 for nobody. `at_once`: also when it is not too long.
+  std::optional<uint64_t> first_kept(uint64_t applied, const std::vector<uint64_t>& wanted,
+                                     uint64_t offered, bool at_once) const;
+
+private:
+  replica_options options_;
+  uint64_t first_ = 1;
+  std::deque<uint32_t> entry_bytes_;
+  /// The sum of `entry_bytes_`.
+  size_t bytes_ = 0;
+};
+
+} // namespace touchline::cluster

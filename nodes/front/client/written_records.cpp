@@ -1,0 +1,63 @@
+#include "nodes/front/client/written_records.hpp"
+
+#include "actors/runtime/clock.hpp"
+#include "actors/runtime/inspection.hpp"
+#include "actors/runtime/local_messages.hpp"
+
+#include <caf/scoped_actor.hpp>
+
+#include <chrono>
+#include <limits>
+#include <thread>
+
+namespace touchline::front {
+
+namespace {
+
+constexpr std::chrono::milliseconds patience{max_wait_for_records_ms};
+
+/// True as well when the store does not answer: whoever reads it next says so.
+bool is_written(const storage::store& store, const actors::entity_row& x) {
+  auto last = store.last_position(x.address);
+  return !last || *last >= x.position;
+}
+
+/// Entities that are not in memory have written everything.
+void wait_for(nodes::league_access& league, const caf::actor& partition,
+              const actors::entity_rows_query& query) {
+  // Another node's, whose store is read through it.
+  if (!partition)
+    return;
+  const auto& time = actors::system_clock();
+  const auto deadline = time.steady_ms() + max_wait_for_records_ms;
+  caf::scoped_actor self{league.system()};
+  actors::entity_rows found;
+  self->request(partition, patience, query)
+    .receive([&found](const actors::entity_rows& x) { found = x; }, [](const caf::error&) {});
+  for (auto& x : found.rows)
+    while (!is_written(league.store(), x) && time.steady_ms() < deadline) {
+      // A partition that is asked so writes at once, unless it has more to do.
+      self->request(partition, patience, actors::activity_query{})
+        .receive([](const actors::activity&) {}, [](const caf::error&) {});
+      std::this_thread::sleep_for(std::chrono::milliseconds{1});
+    }
+}
+
+} // namespace
+
+void wait_for_records(nodes::league_access& league, const std::string& address) {
+  const auto& routes = league.routes();
+  wait_for(league, routes.here(routes.index_of(address)), {address, {}, {}, 1});
+}
+
+void wait_for_records_of_kind(nodes::league_access& league, const std::string& kind) {
+  const auto& routes = league.routes();
+  for (uint32_t i = 0; i < routes.partitions(); ++i)
+    wait_for(league, routes.here(i), {{}, kind + "/*", {}, std::numeric_limits<size_t>::max()});
+}
+
+void wait_for_all_records(nodes::league_access& league) {
+  wait_for_records_of_kind(league, "*");
+}
+
+} // namespace touchline::front

@@ -1,0 +1,105 @@
+#include "nodes/front/http/http_reading.hpp"
+
+#include <boost/beast/core/error.hpp>
+#include <boost/beast/http/error.hpp>
+
+namespace touchline::front {
+
+namespace beast = boost::beast;
+namespace http = beast::http;
+
+namespace {
+
+constexpr unsigned bad_request = 400;
+/// As Boost.Beast writes versions.
+constexpr unsigned http_1_1 = 11;
+
+std::optional<problem> check_host(const http::request_header<>& head) {
+  if (head.version() < http_1_1 || head.count(http::field::host) == 1)
+    return std::nullopt;
+  problem out;
+  out.status = bad_request;
+  out.detail = "A request names its host once, as in \"Host: league.example\".";
+  out.field = "Host";
+  return out;
+}
+
+/// Where a host stands before the path, as proxies write it (RFC 9112, 3.2.2), what is behind it.
+std::string path_and_query(std::string_view target) {
+  for (std::string_view scheme : {"http://", "https://"}) {
+    const auto begin = target.substr(0, scheme.size());
+    if (!beast::iequals({begin.data(), begin.size()}, {scheme.data(), scheme.size()}))
+      continue;
+    auto end = target.find_first_of("/?", scheme.size());
+    auto rest = end == std::string_view::npos ? std::string_view{} : target.substr(end);
+    return (rest.starts_with('/') ? "" : "/") + std::string{rest};
+  }
+  return std::string{target};
+}
+
+} // namespace
+
+void set_limits(request_parser& parser, const server_limits& limits) {
+  parser.header_limit(static_cast<uint32_t>(limits.header_bytes));
+  parser.body_limit(limits.body_bytes);
+}
+
+std::optional<problem> check_head(const request_parser& parser) {
+  const auto& head = parser.get();
+  const auto coding = head.find(http::field::transfer_encoding);
+  if (coding == head.end()
+      || (head.version() >= http_1_1 && beast::iequals(coding->value(), "chunked")))
+    return check_host(head);
+  problem out;
+  out.status = bad_request;
+  out.detail = "A body comes with its length or in chunks: Transfer-Encoding is chunked, of "
+               "HTTP/1.1, and nothing else.";
+  out.field = "Transfer-Encoding";
+  return out;
+}
+
+http_request to_request(http::request<http::string_body>&& read, const std::string& peer) {
+  http_request out;
+  out.method = std::string{read.method_string()};
+  out.path = path_and_query({read.target().data(), read.target().size()});
+  if (auto question = out.path.find('?'); question != std::string::npos) {
+    out.query = out.path.substr(question + 1);
+    out.path.resize(question);
+  }
+  for (auto& field : read) {
+    auto name = std::string{field.name_string()};
+    for (auto& c : name)
+      c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
+    auto& value = out.headers[name];
+    if (!value.empty())
+      value += ", ";
+    value.append(field.value().data(), field.value().size());
+  }
+  out.body = std::move(read.body());
+  out.peer = peer;
+  return out;
+}
+
+problem problem_of_bytes(const boost::system::error_code& wrong) {
+  problem out;
+  out.status = bad_request;
+  out.detail = "This is no request of HTTP/1.1 (" + wrong.message() + ").";
+  if (wrong == http::error::header_limit) {
+    constexpr unsigned header_too_large = 431;
+    out.status = header_too_large;
+    out.code = TOO_LARGE;
+    out.detail = "The headers of the request are too large.";
+  } else if (wrong == http::error::body_limit) {
+    out.status = 0;
+    out.code = TOO_LARGE;
+    out.detail = "The body of the request is too large.";
+  } else if (wrong == beast::error::timeout) {
+    constexpr unsigned request_timeout = 408;
+    out.status = request_timeout;
+    out.code = DEADLINE_EXCEEDED;
+    out.detail = "The request did not come to its end in time.";
+  }
+  return out;
+}
+
+} // namespace touchline::front

@@ -1,0 +1,66 @@
+#include "nodes/front/http/problem.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace touchline::front {
+
+unsigned http_status(ErrorCode code) {
+  const auto* value = ErrorCode_descriptor()->FindValueByNumber(static_cast<int>(code));
+  constexpr unsigned internal_error = 500;
+  return value ? value->options().GetExtension(error).http_status() : internal_error;
+}
+
+namespace {
+
+/// The same for all problems of a type (RFC 9457, 3.1.3): "invalid-argument" is "Invalid argument".
+std::string title_of(std::string code) {
+  std::ranges::replace(code, '-', ' ');
+  code.front() = static_cast<char>(code.front() - 'a' + 'A');
+  return code;
+}
+
+} // namespace
+
+http_response response_of(const problem& what) {
+  http_response out;
+  out.status = what.status == 0 ? http_status(what.code) : what.status;
+  auto code = std::string{error_name(what.code)};
+  nlohmann::json body{{"type", "urn:touchline:error:" + code},
+                      {"title", title_of(code)},
+                      {"status", out.status},
+                      {"detail", what.detail},
+                      {"code", code}};
+  if (!what.field.empty())
+    body["field"] = what.field;
+  // What a client sent may be quoted in it and need not be UTF-8.
+  out.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  out.set("Content-Type", "application/problem+json");
+  out.set("Cache-Control", "no-store");
+  constexpr unsigned unauthorized = 401;
+  if (out.status == unauthorized)
+    out.set("WWW-Authenticate", "Bearer realm=\"touchline\"");
+  constexpr int64_t second_ms = 1'000;
+  if (what.retry_after_ms > 0 || is_retryable(what.code))
+    out.set("Retry-After", std::to_string(std::max<int64_t>(1, (what.retry_after_ms + second_ms - 1)
+                                                                 / second_ms)));
+  return out;
+}
+
+problem problem_of(const refusal& why) {
+  problem out;
+  out.code = why.code;
+  out.detail = why.text;
+  return out;
+}
+
+problem wrong(ErrorCode code, std::string detail, std::string field) {
+  problem out;
+  out.code = code;
+  out.detail = std::move(detail);
+  out.field = std::move(field);
+  return out;
+}
+
+} // namespace touchline::front

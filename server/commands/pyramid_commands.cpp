@@ -1,0 +1,53 @@
+#include "nodes/access/league_access.hpp"
+#include "nodes/access/open_access.hpp"
+#include "nodes/command_line/commands.hpp"
+#include "server/seasons/progress.hpp"
+#include "server/simulation/pyramid_player.hpp"
+#include "nodes/telemetry/resident_memory.hpp"
+
+#include "actors/runtime/clock.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <iomanip>
+#include <iostream>
+#include <sstream>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// How fast it went, for people.
+std::string speed(uint32_t seasons, uint32_t matches, int64_t elapsed_ms) {
+  auto seconds = static_cast<double>(std::max<int64_t>(elapsed_ms, 1)) / 1000;
+  std::ostringstream out;
+  out << std::fixed << "Matches played now              " << matches
+      << "\nSeasons a second                " << std::setprecision(2) << seasons / seconds
+      << "\nResident memory                 " << std::setprecision(0) << resident_mib() << " MiB\n";
+  return out.str();
+}
+
+} // namespace
+
+int simulate_pyramid(const common_options& options, const pyramid_configuration& config,
+                     const simulation& what) {
+  if (auto wrong = check_seasons(config, what.seasons))
+    return fail(*wrong);
+  if (auto model = pyramid_model::make(config, what.seed); !model)
+    return fail(model.error());
+  auto began_ms = actors::system_clock().steady_ms();
+  auto access = open_access(options);
+  if (!access)
+    return fail(access.error().text);
+  progress display{stderr};
+  auto played = play_pyramid(**access, config, what, options.pace, display);
+  if (!played)
+    return fail(played.error().text);
+  std::cerr << (*access)->summary()
+            << speed(what.seasons, played->played_now,
+                     actors::system_clock().steady_ms() - began_ms);
+  std::cout << format_seasons(played->seasons, options.format) << std::flush;
+  return std::cout ? 0 : fail("Standard output cannot be written.");
+}
+
+} // namespace touchline::nodes

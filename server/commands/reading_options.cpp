@@ -1,0 +1,121 @@
+#include "server/commands/reading_options.hpp"
+
+#include "messages/runtime/catalogue.hpp"
+#include "messages/seasons.hpp"
+#include "nodes/records/message_fields.hpp"
+
+#include <charconv>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// The largest file of rules, in bytes.
+constexpr std::uintmax_t max_rules_bytes = 1 << 20;
+
+/// NAME=VALUE; the last equals sign counts, as a name may have one.
+bool parse_pairs(const std::vector<std::string>& texts, const char* option,
+                 std::map<std::string, std::string>& into) {
+  for (auto& text : texts) {
+    const auto equals = text.rfind('=');
+    if (equals == 0 || equals == std::string::npos) {
+      fail(std::string{option} + " takes two names with = between them, not \"" + text + "\".");
+      return false;
+    }
+    into[text.substr(0, equals)] = text.substr(equals + 1);
+  }
+  return true;
+}
+
+} // namespace
+
+void add_reading(CLI::App& command, arguments& args) {
+  command.add_option("--name", args.choice.reading.name,
+                     "League and season, as \"Sunday League 2026/27\" (default: from the file)");
+  command.add_option(
+    "--rules", args.choice.rules.rule_set,
+    "england, spain, italy, germany, france or standard (default: from the file's name)");
+  command
+    .add_option("--meetings", args.choice.reading.meetings,
+                "How often every two teams meet, 1 to 4 (default: as the matches tell, 2 at least)")
+    ->check(CLI::Range(1, 4));
+  command.add_option("--dates", args.dates, "What stands first in 05/09/2026: day or month")
+    ->check(CLI::IsMember({"day", "month"}));
+  command
+    .add_option("--column", args.columns,
+                "WHAT=HEADING: how the file calls a column, as home=\"Club A\"")
+    ->take_all()
+    ->expected(1)
+    ->allow_extra_args(false);
+}
+
+void add_deductions(CLI::App& command, arguments& args) {
+  command.add_option("--deduct", args.deductions, "TEAM=POINTS: take points from a team")
+    ->take_all()
+    ->expected(1)
+    ->allow_extra_args(false);
+}
+
+// The last equals sign counts, as a name may have one.
+bool parse_deductions(arguments& args) {
+  for (auto& text : args.deductions) {
+    auto equals = text.rfind('=');
+    int points = 0;
+    auto begin = text.data() + (equals == std::string::npos ? text.size() : equals + 1);
+    auto end = text.data() + text.size();
+    auto [stop, error] = std::from_chars(begin, end, points);
+    if (equals == 0 || error != std::errc{} || stop != end || points < 1) {
+      fail("--deduct takes TEAM=POINTS with a whole number of points above 0, not \"" + text
+           + "\".");
+      return false;
+    }
+    args.choice.rules.deductions.emplace_back(text.substr(0, equals), points);
+  }
+  return true;
+}
+
+void allow_rules_file(CLI::App& command) {
+  command.get_option("--rules")->description(
+    "england, spain, italy, germany, france, standard, or a file with rules that are "
+    "written out (default: from the file's name)");
+}
+
+bool parse_rules(arguments& args) {
+  auto& chosen = args.choice.rules.rule_set;
+  if (chosen.find_first_of("./") == std::string::npos)
+    return true;
+  std::error_code failed;
+  const auto bytes = std::filesystem::file_size(chosen, failed);
+  std::ifstream in{chosen, std::ios::binary};
+  if (failed || !in || bytes > max_rules_bytes) {
+    fail("The file of rules " + chosen
+         + " cannot be read; --rules takes the name of a rule set, or a file of at most 1 MiB.");
+    return false;
+  }
+  const std::string text{std::istreambuf_iterator<char>{in}, {}};
+  auto made = make_message(*catalogue_data::find("season.update"),
+                           {"league=a", "season=a", "rules=" + text});
+  if (!made) {
+    fail(chosen + " has no rules as JSON, as in {\"rule_set\": \"standard\", \"relegated\": 1}: "
+         + made.error());
+    return false;
+  }
+  args.choice.written_rules = dynamic_cast<const SeasonUpdate&>(**made).rules();
+  chosen = args.choice.written_rules->rule_set();
+  if (args.choice.reading.meetings == 0)
+    args.choice.reading.meetings = args.choice.written_rules->meetings();
+  return true;
+}
+
+bool parse_reading(arguments& args) {
+  if (!args.dates.empty())
+    args.choice.reading.order
+      = args.dates == "day" ? league::day_order::day_first : league::day_order::month_first;
+  return parse_pairs(args.columns, "--column", args.choice.reading.columns)
+         && parse_pairs(args.teams, "--team", args.choice.teams);
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,104 @@
+#include "server/exports/renderings.hpp"
+
+#include "league/files/csv_style.hpp"
+#include "messages/tables.hpp"
+#include "messages/runtime/text.hpp"
+#include "server/exports/league_text.hpp"
+#include "server/exports/positions.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <utility>
+
+namespace touchline::front {
+
+namespace {
+
+using google::protobuf::Message;
+using text_result = tl::expected<std::string, problem>;
+
+constexpr const char* csv_type = "text/csv; charset=utf-8; header=present";
+constexpr const char* xlsx_type
+  = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+/// Nothing for programs.
+tl::expected<std::optional<league::csv_style>, problem> style_of(const std::string& locale) {
+  if (locale.empty())
+    return std::nullopt;
+  auto style = league::csv_style_of(locale);
+  if (style)
+    return style;
+  problem why;
+  why.detail = "The parameter locale names a language and a country, as in de-AT, not "
+               + excerpt(locale) + '.';
+  why.field = "locale";
+  return tl::unexpected{std::move(why)};
+}
+
+} // namespace
+
+rendering as_positions() {
+  return {"application/json", [](const Message& x, int64_t) {
+            return text_result{positions_json(static_cast<const FixtureList&>(x)).dump()};
+          }};
+}
+
+tl::expected<rendering, problem> as_table_csv(const std::string& locale) {
+  return style_of(locale).map([&locale](const std::optional<league::csv_style>& style) {
+    return rendering{csv_type,
+                     [style](const Message& x, int64_t) {
+                       return text_result{table_csv(static_cast<const LeagueTable&>(x), style)};
+                     },
+                     false, locale};
+  });
+}
+
+tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool played_only) {
+  return style_of(locale).map([&](const std::optional<league::csv_style>& style) {
+    return rendering{csv_type,
+                     [style, played_only](const Message& x, int64_t) {
+                       return text_result{
+                         fixtures_csv(static_cast<const FixtureList&>(x), played_only, style)};
+                     },
+                     false, locale};
+  });
+}
+
+rendering as_table_workbook() {
+  return {xlsx_type, [](const Message& x, int64_t) {
+            return text_result{table_workbook(static_cast<const LeagueTable&>(x))};
+          }};
+}
+
+rendering as_fixtures_workbook() {
+  return {xlsx_type, [](const Message& x, int64_t) {
+            return text_result{fixtures_workbook(static_cast<const FixtureList&>(x))};
+          }};
+}
+
+rendering as_calendar(const std::string& team, grounds_function grounds) {
+  return {"text/calendar; charset=utf-8",
+          [team, grounds = std::move(grounds)](const Message& x, int64_t stamp_ms) -> text_result {
+            const auto& list = static_cast<const FixtureList&>(x);
+            auto out = season_calendar(list, team, stamp_ms, grounds(list, team));
+            if (out)
+              return *out;
+            problem why;
+            why.code = NOT_FOUND;
+            why.detail = team.empty()
+                           ? "The season has no fixtures."
+                           : "The team " + excerpt(team) + " has no fixtures in the season.";
+            return tl::unexpected{std::move(why)};
+          },
+          true};
+}
+
+std::optional<rendering> csv_of(uint32_t number) {
+  if (number == number_of<LeagueTableGet>)
+    return as_table_csv({}).value();
+  if (number == number_of<FixtureListGet>)
+    return as_fixtures_csv({}, false).value();
+  return std::nullopt;
+}
+
+} // namespace touchline::front

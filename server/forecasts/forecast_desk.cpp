@@ -1,0 +1,173 @@
+#include "server/forecasts/forecast_desk.hpp"
+
+#include "messages/runtime/codec.hpp"
+#include "server/forecasts/forecast_answer.hpp"
+#include "server/forecasts/league_material.hpp"
+#include "nodes/telemetry/shown_metrics.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <exception>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+actors::side_result refused_forecast(ErrorCode code, std::string text) {
+  return tl::unexpected{refusal{code, std::move(text)}};
+}
+
+actors::side_result node_is_ending() {
+  return refused_forecast(UNAVAILABLE, "The node that makes the forecast is ending; ask again.");
+}
+
+/// Null when the read is forecast.quality.
+const ForecastGet* as_forecast_get(const actors::side_read& read) {
+  return dynamic_cast<const ForecastGet*>(body_of_message(read.content));
+}
+
+/// The keys of the league and of the season that a read is about.
+std::pair<std::string, std::string> season_of(const actors::side_read& read) {
+  if (const auto* get = as_forecast_get(read))
+    return {get->league(), get->season()};
+  const auto& quality = read.content.get_as<ForecastQualityGet>(1);
+  return {quality.league(), quality.season()};
+}
+
+actors::side_result make_answer(const actors::side_read& read, const forecast_material& from) {
+  const auto* asked = as_forecast_get(read);
+  if (!asked)
+    return to_message(forecast::evaluate(from.seasons)).SerializeAsString();
+  auto question = read_question(*asked, from);
+  if (!question)
+    return refused_forecast(INVALID_ARGUMENT, question.error());
+  auto found = forecast::forecast_season(*question);
+  if (!found)
+    return refused_forecast(INVALID_ARGUMENT, found.error());
+  return to_message(*question, *found).SerializeAsString();
+}
+
+} // namespace
+
+forecast_desk::forecast_desk(caf::actor_system& system, whole_store_opener open_store)
+  : system_{system},
+    open_store_{std::move(open_store)} {
+  show_metrics();
+}
+
+forecast_desk::~forecast_desk() {
+  close();
+}
+
+void forecast_desk::take(actors::side_read read) {
+  const auto* get = as_forecast_get(read);
+  const auto is_plain = get && get->after().empty() && get->if__size() == 0 && !get->has_days()
+                        && !get->has_runs() && !get->has_seed();
+  auto question = (get ? "forecast " : "quality ") + stable_bytes(*body_of_message(read.content));
+  std::unique_lock guard{mutex_};
+  if (ending_) {
+    guard.unlock();
+    return read.done(node_is_ending());
+  }
+  const auto is_taken = waiting_.add(std::move(question), is_plain, read);
+  refused_ += is_taken ? 0 : 1;
+  show_metrics();
+  if (!thread_.joinable())
+    thread_ = std::thread{[this] { run(); }};
+  guard.unlock();
+  if (is_taken)
+    came_.notify_one();
+  else
+    read.done(tl::unexpected{actors::too_many_side_reads()});
+}
+
+void forecast_desk::close() {
+  {
+    const std::scoped_lock guard{mutex_};
+    ending_ = true;
+  }
+  came_.notify_one();
+  if (thread_.joinable())
+    thread_.join();
+}
+
+void forecast_desk::run() {
+  std::unique_lock guard{mutex_};
+  for (;;) {
+    came_.wait(guard, [this] { return ending_ || waiting_.size() > 0; });
+    if (waiting_.size() == 0)
+      break;
+    const auto asked = waiting_.next();
+    const auto arrivals = waiting_.arrivals();
+    show_metrics();
+    guard.unlock();
+    actors::side_result result;
+    try {
+      result = ending_ ? node_is_ending() : answer_to(asked, arrivals);
+    } catch (const std::exception& failure) {
+      spdlog::error("a forecast failed: {}", failure.what());
+      result = refused_forecast(HANDLER_FAILED, "The forecast failed; the node's log says why.");
+    }
+    for (const auto& caller : asked.callers)
+      caller.done(result);
+    guard.lock();
+  }
+  guard.unlock();
+  store_.reset();
+}
+
+actors::side_result forecast_desk::answer_to(const turn& asked, std::uint64_t arrivals) {
+  const auto& first = asked.callers.front();
+  // So that a long line is soon short again, and nobody's forecast is made after he has left.
+  give_up_at_ = asked.callers.back().arrived + std::chrono::milliseconds{forecast_patience_ms};
+  if (std::chrono::steady_clock::now() > give_up_at_.load()) {
+    const std::scoped_lock guard{mutex_};
+    refused_ += asked.callers.size();
+    show_metrics();
+    return tl::unexpected{actors::too_many_side_reads()};
+  }
+  const auto keys = season_of(first);
+  // Who asks after a result was acknowledged must find it: nothing read before that will do.
+  if (!last_ || last_->keys != keys || last_->arrivals < asked.newest) {
+    auto read = read_season(keys, *first.routes);
+    if (!read)
+      return tl::unexpected{read.error()};
+    last_ = {keys, arrivals, std::move(*read)};
+  }
+  const auto& material = last_->material;
+  if (const auto* known = kept_.find(asked.question); known && known->content == material.content)
+    return known->bytes;
+  auto made = make_answer(first, material);
+  if (made && asked.question.size() + made->size() <= max_kept_forecast_bytes)
+    kept_.put(asked.question, {material.content, *made});
+  const std::scoped_lock guard{mutex_};
+  made_ += made ? 1U : 0U;
+  show_metrics();
+  return made;
+}
+
+tl::expected<forecast_material, refusal> forecast_desk::read_season(const season_keys& keys,
+                                                                    const actors::router& routes) {
+  const auto stop
+    = [this] { return ending_ || std::chrono::steady_clock::now() > give_up_at_.load(); };
+  if (!store_) {
+    auto opened = open_store_(stop);
+    if (!opened)
+      return tl::unexpected{refusal{UNAVAILABLE, opened.error().text}};
+    store_ = std::move(*opened);
+  }
+  actors::client client{system_, routes, actors::system_clock()};
+  return read_forecast_material({client, *store_, stop}, keys.first, keys.second);
+}
+
+/// With the lock held.
+void forecast_desk::show_metrics() const {
+  show_gauge(system_, "waiting-forecasts", "Different forecasts that wait to be made.",
+             waiting_.size());
+  show_total(system_, "forecasts", "Forecasts that were made, not those that were kept.", made_);
+  show_total(system_, "refused-forecasts", "Forecasts that were refused because too many waited.",
+             refused_);
+}
+
+} // namespace touchline::nodes

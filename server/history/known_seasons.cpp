@@ -1,0 +1,54 @@
+#include "server/history/known_seasons.hpp"
+
+#include "actors/fixture_manager/fixture_manager.pb.h"
+#include "messages/runtime/record.pb.h"
+
+namespace touchline::nodes {
+
+namespace {
+
+/// Records without a fact that may follow one another at the end of a season.
+constexpr uint64_t max_silent_records = 16;
+
+} // namespace
+
+storage::result<bool> has_season(const storage::store& from, const std::string& address) {
+  auto last = from.last_position(address);
+  if (!last)
+    return tl::unexpected{last.error()};
+  // The newest fact says it.
+  for (auto position = *last; position > 0; --position) {
+    if (*last - position >= max_silent_records)
+      return true;
+    auto bytes = from.read_record(address, position);
+    if (!bytes)
+      return tl::unexpected{bytes.error()};
+    Record record;
+    if (!*bytes || !record.ParseFromString(**bytes))
+      return true;
+    if (record.event().empty())
+      continue;
+    actors::FixtureManagerEvent fact;
+    return !fact.ParseFromString(*record.event().rbegin()) || !fact.removed();
+  }
+  return false;
+}
+
+storage::result<std::vector<std::string>> seasons_of(const storage::store& from,
+                                                     const std::string& league, std::size_t limit) {
+  const auto prefix = "fixture-manager/" + league + '/';
+  auto addresses = from.addresses(prefix, {}, limit);
+  if (!addresses)
+    return addresses;
+  std::vector<std::string> out;
+  for (auto& address : *addresses) {
+    auto exists = has_season(from, address);
+    if (!exists)
+      return tl::unexpected{exists.error()};
+    if (*exists)
+      out.push_back(address.substr(prefix.size()));
+  }
+  return out;
+}
+
+} // namespace touchline::nodes

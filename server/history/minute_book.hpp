@@ -1,0 +1,54 @@
+// What happened in a season, as its secretary would write it down: who, when, what and why. Made of
+// the season's records, which nobody changes afterwards.
+#pragma once
+
+#include "messages/runtime/record.pb.h"
+#include "storage/store.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// The most entries of one answer.
+inline constexpr std::size_t max_minutes = 1'000;
+
+/// One entry.
+struct minute {
+  /// Of the record; several entries may share it.
+  std::uint64_t position = 0;
+  std::int64_t handled_ms = 0;
+  /// Who caused it; nobody when it followed from something else.
+  Origin by;
+  /// "Ash against Elm was moved from 2026-12-13 to 2026-12-20 20:00."
+  std::string text;
+  /// As it was given; empty for none.
+  std::string reason;
+  /// Number of the match; 0 when it is about none.
+  std::uint32_t match = 0;
+  /// Keys of those whom it is about; none for the whole season.
+  std::vector<std::string> teams;
+  /// Only these teams and the league's administrators may read the reason.
+  bool has_private_reason = false;
+};
+
+/// Which entries are wanted.
+struct minute_filter {
+  /// Number of a match; 0 for all.
+  std::uint32_t match = 0;
+  /// Key of a team; empty for all.
+  std::string team = {};
+  /// Only those of earlier records; 0 for the newest.
+  std::uint64_t before = 0;
+  std::size_t limit = max_minutes;
+};
+
+/// The newest entries of a season, the newest last. `address` is that of its fixture manager.
+storage::result<std::deque<minute>> read_minutes(const storage::store& from,
+                                                 const std::string& address,
+                                                 const minute_filter& wanted);
+
+} // namespace touchline::nodes

@@ -1,0 +1,238 @@
+#include "server/history/privacy_facts.hpp"
+
+#include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/identity/identity.pb.h"
+#include "actors/team_manager/team_manager.pb.h"
+#include "actors/transfer_manager/transfer_manager.pb.h"
+#include "messages/disclosure.hpp"
+#include "messages/runtime/text.hpp"
+#include "messages/transfers.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "nodes/records/whole_stream.hpp"
+
+#include <vector>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr const char* season_prefix = "fixture-manager/";
+
+template <class Event>
+std::vector<Event> events_in(const Record& record) {
+  std::vector<Event> out;
+  for (const auto& bytes : record.event())
+    if (!out.emplace_back().ParseFromString(bytes))
+      out.pop_back();
+  return out;
+}
+
+void add_copies(const std::vector<actors::FixtureManagerEvent>& events, copied_reasons& out) {
+  for (const auto& answered : events) {
+    const auto& request = answered.requested();
+    if (request.state() != GRANTED || request.reason().empty())
+      continue;
+    for (const auto& event : events)
+      for (const auto& match : event.changed().fixtures())
+        if (match.reason() == request.reason())
+          out.emplace(match.number(), match.reason());
+  }
+}
+
+void add_to_career(const Player& player, const std::string& team, player_careers& out) {
+  if (player.player().empty() || team.empty() || out.size() > max_careers)
+    return;
+  auto& path = out[player.player()];
+  path.teams.insert(team);
+  if (!player.name().empty())
+    path.names.insert(player.name());
+}
+
+/// A transfer counts from its first record, which is committed before the buyer shows the player.
+void add_transfers(const Record& record, player_careers& out) {
+  for (const auto& event : events_in<actors::TransferManagerEvent>(record)) {
+    const auto& details = event.begun().details();
+    add_to_career(details.player(), details.from_team(), out);
+    add_to_career(details.player(), details.to_team(), out);
+    add_to_career(event.confirmed().player(), event.confirmed().team(), out);
+  }
+  for (const auto& sent : record.outgoing())
+    if (TransferSign sign;
+        sent.message() == number_of<TransferSign> && sign.ParseFromString(sent.body()))
+      add_to_career(sign.player(), sign.team(), out);
+}
+
+} // namespace
+
+void add_copied_reasons(const Record& record, copied_reasons& out) {
+  add_copies(events_in<actors::FixtureManagerEvent>(record), out);
+}
+
+std::string league_address(const std::string& league) {
+  return "league/" + league;
+}
+
+/// Null when the stream cannot be read.
+template <class Value, class Add>
+std::shared_ptr<const Value> privacy_facts::summarise(summaries<Value>& cache,
+                                                      const std::string& address, Add add) {
+  if (before_reading_)
+    before_reading_(address);
+  const auto last = from_.last_position(address);
+  if (!last)
+    return nullptr;
+  const auto* cached = cache.find(address);
+  // A stream is shorter than before when a partition was recovered from an earlier copy.
+  auto known = cached && cached->position <= *last ? *cached : summary<Value>{};
+  if (known.position == *last)
+    return known.value;
+  auto value = std::make_shared<Value>(*known.value);
+  bool is_readable = true;
+  const auto done = read_whole_stream(
+    from_, address, known.position + 1, [&](uint64_t position, std::string_view bytes) {
+      Record record;
+      is_readable = record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+      if (is_readable)
+        add(record, *value);
+      known.position = position;
+      return is_readable;
+    });
+  if (!done || !is_readable)
+    return nullptr;
+  return cache.put(address, {known.position, std::move(value)}).value;
+}
+
+std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(
+  const std::string& address) {
+  return summarise(seasons_, address, [](const Record& record, season_facts& out) {
+    const auto events = events_in<actors::FixtureManagerEvent>(record);
+    add_copies(events, out.copied);
+    for (const auto& event : events) {
+      if (event.has_generated())
+        out.status = season_status::live;
+      else if (event.removed())
+        out.status = season_status::removed;
+      for (const auto* teams : {&event.generated().teams(), &event.changed().joined()})
+        for (const auto& team : *teams)
+          out.teams.insert(team.team());
+    }
+  });
+}
+
+/// Live if any season of the league or pyramid is live, else removed if any was removed.
+std::optional<privacy_facts::season_status> privacy_facts::status_of(const std::string& key,
+                                                                     bool is_pyramid) {
+  const auto scope = is_pyramid ? key : key + '/';
+  if (const auto* address = live_seasons_.find(scope)) {
+    const auto season = season_at(*address);
+    if (!season)
+      return std::nullopt;
+    if (season->status == season_status::live)
+      return season_status::live;
+  }
+  auto status = season_status::never_made;
+  for (const char separator : std::string_view{is_pyramid ? "/." : "/"}) {
+    const auto addresses = addresses_with(from_, season_prefix + key + separator);
+    if (!addresses)
+      return std::nullopt;
+    for (auto at = addresses->rbegin(); at != addresses->rend(); ++at) {
+      if (is_pyramid && pyramid_of_address(*at) != key)
+        continue;
+      const auto season = season_at(*at);
+      if (!season)
+        return std::nullopt;
+      if (season->status == season_status::live) {
+        live_seasons_.put(scope, *at);
+        return season_status::live;
+      }
+      if (season->status == season_status::removed)
+        status = season_status::removed;
+    }
+  }
+  return status;
+}
+
+/// A league key without any season stands for its pyramid.
+std::optional<bool> privacy_facts::is_removed(const std::string& league) {
+  auto status = status_of(league, false);
+  if (status == season_status::never_made)
+    status = status_of(std::string{pyramid_of(league)}, true);
+  return status ? std::optional{*status == season_status::removed} : std::nullopt;
+}
+
+/// `key` is "league/season".
+std::optional<entity_standing> privacy_facts::standing_of_season(const std::string& key) {
+  const auto season = season_at(season_prefix + key);
+  if (!season)
+    return std::nullopt;
+  return entity_standing{season->status == season_status::removed, {season, &season->copied}};
+}
+
+std::optional<entity_standing> privacy_facts::standing_of_team(const std::string& address) {
+  if (before_reading_)
+    before_reading_(address);
+  const auto last = from_.last_position(address);
+  if (!last)
+    return std::nullopt;
+  TeamDetails team;
+  if (*last > 0) {
+    auto state = read_state_of<actors::TeamState>(from_, address);
+    if (!state)
+      return std::nullopt;
+    team = state->details();
+  }
+  const auto league = team.league().empty() ? pyramid_of_address(address) : team.league();
+  const auto removed = is_removed(league);
+  if (!removed)
+    return std::nullopt;
+  if (team.season().empty())
+    return entity_standing{*removed, std::make_shared<copied_reasons>()};
+  const auto season = season_at(season_prefix + league + '/' + team.season());
+  if (!season)
+    return std::nullopt;
+  if (!season->teams.contains(team_of_address(address)))
+    return entity_standing{*removed};
+  return entity_standing{*removed, {season, &season->copied}};
+}
+
+std::optional<entity_standing> privacy_facts::standing_of(const std::string& address) {
+  const auto kind = kind_of(address);
+  const auto key = address.substr(std::min(kind.size() + 1, address.size()));
+  const auto slash = key.find('/');
+  // Nothing is stored under invalid keys. The entity's own refusal says what is wrong with them.
+  if (check_key("", key.substr(0, slash))
+      || (slash != std::string::npos && check_key("", key.substr(slash + 1))))
+    return entity_standing{};
+  if (kind == "team")
+    return standing_of_team(address);
+  if (slash != std::string::npos)
+    return standing_of_season(key);
+  if (address == league_address(key)) {
+    const auto removed = is_removed(key);
+    return removed ? std::optional{entity_standing{*removed}} : std::nullopt;
+  }
+  const auto status = status_of(key, true);
+  return status ? std::optional{entity_standing{*status == season_status::removed}} : std::nullopt;
+}
+
+std::optional<std::shared_ptr<const player_careers>> privacy_facts::careers_of(
+  const std::string& pyramid) {
+  auto careers = summarise(careers_, "transfer-manager/" + pyramid, add_transfers);
+  if (!careers)
+    return std::nullopt;
+  if (careers->size() > max_careers)
+    careers.reset();
+  return careers;
+}
+
+std::optional<int64_t> privacy_facts::invited_ms(const std::string& account) {
+  const auto time
+    = summarise(invitations_, "identity/" + account, [](const Record& record, int64_t& out) {
+        for (const auto& event : events_in<actors::IdentityEvent>(record))
+          if (event.has_created() || event.has_invited())
+            out = record.cause().time_ms();
+      });
+  return time ? std::optional{*time} : std::nullopt;
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,148 @@
+#include "server/imports/fixture_matching.hpp"
+
+#include "actors/calendar.hpp"
+#include "actors/season_rules.hpp"
+#include "server/imports/import_rules.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <limits>
+#include <map>
+
+namespace touchline::nodes {
+
+namespace {
+
+using league::season_match;
+using team_pair = std::pair<std::string, std::string>;
+
+/// Two teams do not meet twice at one ground within so many days.
+constexpr int64_t same_weekend = 3;
+
+/// From the nearest of the days that a fixture has or had.
+int64_t days_apart(const season_match& match, const Fixture& x) {
+  auto least = std::numeric_limits<int64_t>::max();
+  const auto day = actors::parse_date(match.date.to_string());
+  for (auto& text : {x.date(), x.postponed_from(), x.listed().substr(0, x.listed().find('|'))})
+    if (const auto other = actors::parse_date(text); day && other)
+      least = std::min<int64_t>(
+        least, std::abs((std::chrono::sys_days{*day} - std::chrono::sys_days{*other}).count()));
+  return least;
+}
+
+class fixture_matcher {
+public:
+  fixture_matcher(const league::season_file& file, std::span<const Fixture> fixtures)
+    : file_{file},
+      fixtures_{fixtures},
+      found_(file.matches.size()) {
+    for (size_t i = 0; i < fixtures.size(); ++i)
+      if (const auto& x = fixtures[i]; !x.play_off() && x.state() != REMOVED) {
+        free_[{x.home(), x.away()}].push_back(i);
+        ++met_[std::minmax(x.home(), x.away())];
+      }
+    for (auto& x : file.matches)
+      if (x.date) {
+        const auto day = x.date.to_string();
+        first_day_ = first_day_.empty() ? day : std::min(first_day_, day);
+        last_day_ = std::max(last_day_, day);
+      }
+  }
+
+  /// The surest signs first.
+  std::vector<std::optional<size_t>> match(const SeasonRules& rules) {
+    const auto is_divided = rules.has_split() && !rules.groups().empty();
+    take(hosts::same, [](auto& match, auto& x) {
+      return match.date ? days_apart(match, x) == 0 : x.date().empty();
+    });
+    take(hosts::other,
+         [](auto& match, auto& x) { return x.has_score() && x.date() == match.date.to_string(); });
+    take(hosts::same, [](auto& match, auto& x) {
+      return days_apart(match, x) <= same_weekend
+             || (match.round_number && match.round == x.round());
+    });
+    // A file that spans the day of a played match, and does not have it there, has it elsewhere.
+    take(hosts::same, [this](auto& match, auto& x) {
+      return match.counts() && x.has_score() && x.date() >= first_day_ && x.date() <= last_day_;
+    });
+    take(hosts::same, [](auto&, auto& x) { return !x.has_score(); });
+    take(hosts::other, [&](auto& match, auto& x) {
+      return !x.has_score() && (days_apart(match, x) == 0 || (is_divided && x.revision() == 0));
+    });
+    // While the two have meetings left, a match on another day is one of those.
+    const auto meetings = meetings_of(rules);
+    take(hosts::same, [&](auto&, auto& x) {
+      return meetings <= 2 || met_[std::minmax(x.home(), x.away())] >= meetings;
+    });
+    return std::move(found_);
+  }
+
+private:
+  enum class hosts : uint8_t { same, other };
+
+  /// Gives each match that has none the nearest free fixture that fits.
+  template <class Test>
+  void take(hosts at, const Test& fits) {
+    for (size_t i = 0; i < found_.size(); ++i) {
+      if (found_[i])
+        continue;
+      const auto& match = file_.matches[i];
+      team_pair teams{file_.teams[match.home].key, file_.teams[match.away].key};
+      if (at == hosts::other)
+        std::swap(teams.first, teams.second);
+      auto& places = free_[teams];
+      auto& best = found_[i];
+      for (const auto place : places)
+        if (fits(match, fixtures_[place])
+            && (!best || days_apart(match, fixtures_[place]) < days_apart(match, fixtures_[*best])))
+          best = place;
+      if (best)
+        std::erase(places, *best);
+    }
+  }
+
+  const league::season_file& file_;
+  std::span<const Fixture> fixtures_;
+  std::vector<std::optional<size_t>> found_;
+  std::map<team_pair, std::vector<size_t>> free_;
+  std::map<team_pair, uint32_t> met_;
+  std::string first_day_;
+  std::string last_day_;
+};
+
+} // namespace
+
+std::vector<std::optional<size_t>> match_fixtures(const league::season_file& file,
+                                                  std::span<const Fixture> fixtures,
+                                                  const SeasonRules& rules) {
+  return fixture_matcher{file, fixtures}.match(rules);
+}
+
+std::vector<std::string> missing_matches(std::span<const Fixture> fixtures,
+                                         const FixtureList& season) {
+  const auto& rules = season.rules();
+  if (rules.points_per_game() || rules.ending() != PLAYED_OUT || !rules.groups().empty())
+    return {};
+  std::map<team_pair, uint32_t> hosted;
+  for (auto& x : fixtures)
+    if (!x.play_off() && x.state() != REMOVED)
+      ++hosted[{x.home(), x.away()}];
+  std::vector<std::string> out;
+  constexpr size_t few = 5;
+  for (auto& home : season.teams())
+    for (auto& away : season.teams()) {
+      if (&home == &away || actors::is_expelled(rules, home.team())
+          || actors::is_expelled(rules, away.team()))
+        continue;
+      auto& here = hosted[{home.team(), away.team()}];
+      const auto there = hosted[{away.team(), home.team()}];
+      for (; here + there < meetings_of(rules) && 2 * here < meetings_of(rules); ++here) {
+        out.push_back(home.name() + " – " + away.name());
+        if (out.size() > few || out.size() * few > fixtures.size())
+          return {};
+      }
+    }
+  return out;
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,306 @@
+#include "server/imports/rules_update.hpp"
+
+#include "actors/season_rules.hpp"
+#include "league/fixture_list.hpp"
+#include "server/imports/import_rules.hpp"
+#include "server/imports/season_split.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+class rules_planner {
+public:
+  rules_planner(league::season_file& file, const known_season& known, const import_choice& choice,
+                FixtureList& season, season_update& out)
+    : file_{file},
+      known_{known},
+      choice_{choice},
+      season_{season},
+      rules_{*season.mutable_rules()},
+      out_{out} {}
+
+  void plan() {
+    take_export();
+    parts_ = split_parts(file_);
+    read_points();
+    if (known_.list) {
+      tell_other_rules();
+      plan_meetings();
+      readmit_teams();
+    } else if (choice_.written_rules) {
+      rules_ = with_season(*choice_.written_rules, rules_);
+    }
+    if (!parts_.empty())
+      plan_split();
+    if (known_.list && rules_.SerializeAsString() != known_.list->rules().SerializeAsString())
+      send_rules(rules_);
+    plan_points();
+    if (exported_)
+      plan_decisions();
+  }
+
+private:
+  void note(std::string sentence) { out_.report.notes.push_back(std::move(sentence)); }
+
+  std::string name_of(const std::string& team) const {
+    const auto index = actors::index_of_team(season_.teams(), team);
+    return index ? season_.teams(*index).name() : team;
+  }
+
+  void send_rules(const SeasonRules& rules) {
+    auto& message = out_.rules.emplace_back();
+    message.set_season(out_.season);
+    *message.mutable_rules() = without_decisions(rules);
+  }
+
+  // -- the rules ----------------------------------------------------------------------------------
+
+  /// What the caller says goes before what the file does.
+  void take_export() {
+    if (file_.exported.empty())
+      return;
+    const auto list = read_exported(file_);
+    if (!list)
+      return note("The rules in the file are left out. " + list.error());
+    exported_ = list->rules();
+    rewind_decisions(*exported_, file_);
+    if (choice_.reading.meetings == 0)
+      file_.meetings = meetings_of(*exported_);
+    if (known_.list)
+      return;
+    auto own = without_decisions(*exported_);
+    if (!choice_.rules.rule_set.empty())
+      own.set_rule_set(rules_.rule_set());
+    if (choice_.reading.meetings > 0)
+      own.set_meetings(rules_.meetings());
+    if (!rules_.deductions().empty())
+      *own.mutable_deductions() = rules_.deductions();
+    own.set_points_per_game(own.points_per_game() || rules_.points_per_game());
+    rules_ = std::move(own);
+    // Lots are drawn by the places of teams in the list.
+    const auto place = [&list](const TeamRef* x) {
+      return actors::index_of_team(list->teams(), x->team()).value_or(league::max_teams);
+    };
+    auto& teams = *season_.mutable_teams();
+    std::stable_sort(teams.pointer_begin(), teams.pointer_end(),
+                     [&place](auto* a, auto* b) { return place(a) < place(b); });
+  }
+
+  void tell_other_rules() {
+    const auto& chosen = choice_.rules.rule_set;
+    auto written = choice_.written_rules;
+    if (!written && !chosen.empty() && chosen != rules_.rule_set())
+      return note("The season stays under the rules " + rules_.rule_set()
+                  + "; season.update gives it others.");
+    if (!written && exported_) {
+      written = without_decisions(*exported_);
+      written->set_pyramid(rules_.pyramid());
+      written->set_simulation_model(rules_.simulation_model());
+    }
+    if (!written)
+      return;
+    if (auto others = actors::changed_rules(rules_, with_season(*written, rules_)); !others.empty())
+      note("The season keeps its rules, which are others than those of the file: " + others
+           + ". season.update gives it others.");
+  }
+
+  /// How often teams meet may show in the course of a season.
+  void plan_meetings() {
+    const auto meetings = static_cast<uint32_t>(file_.meetings);
+    std::set<std::pair<league::team_index, league::team_index>> pairs;
+    for (auto& x : file_.matches)
+      pairs.insert(std::minmax(x.home, x.away));
+    const auto shows_more = meetings > meetings_of(rules_) && pairs.size() < file_.matches.size();
+    if (meetings == meetings_of(rules_) || rules_.has_split()
+        || (!shows_more && choice_.reading.meetings == 0 && parts_.empty()))
+      return;
+    rules_.set_meetings(meetings);
+    note("Every two teams meet " + std::to_string(meetings) + " times.");
+  }
+
+  /// Teams that left the table when their import was taken back come again with their matches.
+  void readmit_teams() {
+    auto& expelled = *rules_.mutable_expelled();
+    const auto is_back = [this](const std::string& team) {
+      return std::ranges::count(file_.teams, team, &league::season_team::key) > 0
+             && std::ranges::none_of(
+               season_.fixtures(),
+               [&team](auto& x) { return x.home() == team || x.away() == team; })
+             && known_.imports && std::ranges::any_of(known_.imports->fixtures(), [&team](auto& x) {
+                  return x.home() == team || x.away() == team;
+                });
+    };
+    expelled.erase(std::remove_if(expelled.begin(), expelled.end(), is_back), expelled.end());
+  }
+
+  // -- a split ------------------------------------------------------------------------------------
+
+  bool waits_for_split() const {
+    return !parts_.empty() && rules_.has_split() && rules_.groups().empty();
+  }
+
+  void plan_split() {
+    const auto is_halved
+      = choice_.points_halved
+        || (choice_.written_rules && choice_.written_rules->split().points_halved());
+    auto at_split = season_;
+    for (auto& x : points_)
+      if (!has_points(x))
+        *at_split.mutable_rules()->add_adjustments() = x;
+    if (!rules_.has_split())
+      divide(find_split_rule(at_split), is_halved);
+    for (auto& group : rules_.groups())
+      if (!exported_ && std::ranges::any_of(group.teams(), [&](auto& x) {
+            return part_of(x) != part_of(group.teams(0));
+          }))
+        note("The file divides the league otherwise than the season does, which keeps its "
+             + group.name() + '.');
+    if (rules_.split().points_halved() || !later_points_.empty())
+      return;
+    if (is_halved && season_.teams_size() <= static_cast<int>(league::max_teams))
+      later_points_ = halved_points(file_, at_split);
+    else if (!exported_
+             && std::ranges::count(rules_.adjustments(), halving_reason, &Adjustment::reason) == 0)
+      note("The file does not say whether points are halved at the split; all of them go on. If "
+           "the league halves them, the table and its champion may be wrong: import the file with "
+           "points_halved, a parameter over HTTP and a field of split in a file of --rules.");
+  }
+
+  /// Where nobody has chosen the tie-breaks, the parts of teams that were level show them.
+  tl::expected<Split, std::string> find_split_rule(FixtureList season) {
+    auto split = split_rule(file_, season);
+    if (split || rules_.rule_set() != "standard" || !rules_.tie_breaks().empty()
+        || !choice_.rules.rule_set.empty())
+      return split;
+    for (const auto first : {WINS, HEAD_TO_HEAD_POINTS}) {
+      season.mutable_rules()->clear_tie_breaks();
+      for (const auto x : {first, GOAL_DIFFERENCE, GOALS_FOR})
+        season.mutable_rules()->add_tie_breaks(x);
+      if (auto other = split_rule(file_, season)) {
+        *rules_.mutable_tie_breaks() = season.rules().tie_breaks();
+        note(std::string{first == WINS ? "Wins" : "Head-to-head points"}
+             + " count before goal difference: so the table gives the parts that the file has.");
+        return other;
+      }
+    }
+    return split;
+  }
+
+  size_t part_of(const std::string& team) const {
+    const auto at = parts_.find(team);
+    return at == parts_.end() ? 0 : at->second;
+  }
+
+  void divide(const tl::expected<Split, std::string>& split, bool is_halved) {
+    if (!split)
+      return note("The file divides the league, but " + split.error()
+                  + ". All matches count in one table, where a team of a lower part may stand "
+                    "above one of a higher part.");
+    // A season is divided at the moment at which it would end: one that is over has to go on first.
+    if (known_.imports && known_.imports->over()) {
+      auto longer = rules_;
+      longer.set_meetings(league::max_meetings);
+      send_rules(longer);
+    }
+    *rules_.mutable_split() = *split;
+    rules_.mutable_split()->set_points_halved(is_halved);
+    std::string sizes;
+    for (auto size : split->sizes())
+      sizes += (sizes.empty() ? "" : " and ") + std::to_string(size);
+    note("The league is divided into parts of " + sizes
+         + " teams, which stand one above the other.");
+  }
+
+  // -- what the league decided --------------------------------------------------------------------
+
+  void read_points() {
+    std::vector<Adjustment> all;
+    if (exported_)
+      all.assign(exported_->adjustments().begin(), exported_->adjustments().end());
+    for (auto& x : choice_.points)
+      if (const auto team = file_.find_team(x.team)) {
+        auto& entry = all.emplace_back();
+        entry.set_team(file_.teams[*team].key);
+        entry.set_points(x.points);
+        entry.set_date(x.date);
+        entry.set_reason(x.reason);
+      }
+    std::set<std::string> halved;
+    for (auto& x : all) {
+      if (x.reason() == halving_reason)
+        halved.insert(x.team());
+      (halved.contains(x.team()) ? later_points_ : points_).push_back(x);
+    }
+  }
+
+  bool has_points(const Adjustment& x) const {
+    return (x.reason() == halving_reason && rules_.split().points_halved())
+           || std::ranges::any_of(
+             rules_.adjustments(),
+             [&x](auto& y) { return x.SerializeAsString() == y.SerializeAsString(); })
+           || std::ranges::any_of(rules_.deductions(), [&x](auto& y) {
+                return y.team() == x.team() && -static_cast<int>(y.points()) == x.points()
+                       && x.date().empty() && x.reason().empty();
+              });
+  }
+
+  /// What the league has said already it does not say again.
+  void plan_points() {
+    if (!waits_for_split())
+      points_.insert(points_.end(), later_points_.begin(), later_points_.end());
+    for (auto& x : points_) {
+      if (has_points(x))
+        continue;
+      auto& message = out_.adjustments.emplace_back();
+      message.set_team(x.team());
+      message.set_points(x.points());
+      message.set_date(x.date());
+      message.set_reason(x.reason());
+      const league::point_decision told{x.team(), x.points(), x.date(), x.reason()};
+      note("Points of " + name_of(x.team()) + ": " + league::point_text({&told, 1}) + '.');
+    }
+  }
+
+  void plan_decisions() {
+    for (auto& x : exported_->withdrawn()) {
+      if (std::ranges::count(rules_.withdrawn(), x.team(), &Withdrawal::team) > 0
+          || (waits_for_split() && parts_.contains(x.team())))
+        continue;
+      auto& message = out_.leaving.emplace_back();
+      message.set_team(x.team());
+      message.set_results_stand(x.results_stand());
+      message.set_date(x.date());
+      message.set_reason(x.reason());
+      note(name_of(x.team()) + " withdraws, as the file says.");
+    }
+    if (exported_->ending() == PLAYED_OUT || season_.complete() || waits_for_split())
+      return;
+    out_.end.emplace().set_how(exported_->ending());
+    out_.end->set_reason(exported_->ending_reason());
+    note("The season ends before its last match, as the file says.");
+  }
+
+  league::season_file& file_;
+  const known_season& known_;
+  const import_choice& choice_;
+  FixtureList& season_;
+  SeasonRules& rules_;
+  season_update& out_;
+  std::optional<SeasonRules> exported_;
+  std::map<std::string, size_t> parts_;
+  std::vector<Adjustment> points_;
+  std::vector<Adjustment> later_points_; // the halving at a split, and what follows it
+};
+
+} // namespace
+
+void plan_rules(league::season_file& file, const known_season& known, const import_choice& choice,
+                FixtureList& season, season_update& plan) {
+  rules_planner{file, known, choice, season, plan}.plan();
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,482 @@
+#include "server/imports/season_importer.hpp"
+
+#include "actors/season_rules.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include <xxhash.h>
+
+namespace touchline::nodes {
+
+namespace {
+
+std::string digits_of(uint64_t number) {
+  constexpr std::string_view digits = "0123456789abcdef";
+  std::string out;
+  for (size_t i = 0; i < 16; ++i)
+    out += digits[number >> (4 * i) & 0xf];
+  return out;
+}
+
+/// The id of an import: the same file says the same.
+std::string id_of(const league::season_file& file) {
+  std::string text = file.league + '|' + file.season + file.exported;
+  for (auto& x : file.matches) {
+    text += '|' + file.teams[x.home].name + '|' + file.teams[x.away].name + '|' + x.date.to_string()
+            + '|' + x.time + '|' + std::to_string(static_cast<int>(x.status));
+    if (x.full_time)
+      text += '|' + std::to_string(x.full_time->home) + '-' + std::to_string(x.full_time->away);
+  }
+  return digits_of(XXH3_64bits(text.data(), text.size()));
+}
+
+/// What was said of a match at one time may be said again at another, and is another command then.
+std::string scope_of(const std::string& season, const known_season& known) {
+  uint64_t changes = 0;
+  if (!known.imports)
+    return season + "/0";
+  for (auto& x : known.imports->fixtures())
+    changes += 1 + x.revision();
+  const auto undone = known.imports->undone_imports();
+  const auto removals = known.imports->removals();
+  return season + '/' + std::to_string(changes)
+         + (removals > 0 ? '/' + std::to_string(removals) : std::string{})
+         + (undone > 0 ? "/undone-" + std::to_string(undone) : std::string{});
+}
+
+/// What the league has refused did not happen to the match.
+void tell_refusal(uint32_t number, const std::string& label, const std::string& why,
+                  season_update& plan) {
+  auto& report = plan.report;
+  // The file's word is new again next time.
+  auto& said = *plan.said.mutable_said();
+  if (auto at = std::ranges::find(said, number, &Fixture::number); at != said.end())
+    said.erase(at);
+  for (auto* list : {&report.moved, &report.called_off, &report.results, &report.corrected})
+    std::erase_if(*list, [number](auto& x) { return x.number == number; });
+  report.left_out.push_back({league::import_code::in_doubt, label + ": " + why, 0, 0, label, why});
+}
+
+/// Adds what a further plan of an import did. The first one has only announced the matches after a
+/// split, and how the league had drawn them is of no interest.
+void add_report(const season_update& next, update_report& to) {
+  const auto is_announced = [](const match_change& x) { return x.number == 0; };
+  const auto add
+    = [](auto& list, const auto& more) { list.insert(list.end(), more.begin(), more.end()); };
+  if (const auto count = std::erase_if(to.new_matches, is_announced); count > 0) {
+    add(to.new_matches, next.after_split);
+    if (next.after_split.empty())
+      to.notes.push_back(
+        std::to_string(count)
+        + " matches after the split are left out until all matches before it are decided.");
+  }
+  add(to.results, next.report.results);
+  std::erase_if(to.results, is_announced);
+  for (auto& x : next.report.called_off)
+    if (std::ranges::count(next.removed, x.number, &FixtureRemove::number) == 0)
+      to.called_off.push_back(x);
+  for (auto& x : next.report.left_out)
+    if (std::ranges::count(to.left_out, x.message, &league::import_error::message) == 0)
+      to.left_out.push_back(x);
+  for (auto& x : next.report.notes)
+    if (std::ranges::count(to.notes, x) == 0)
+      to.notes.push_back(x);
+}
+
+/// Whether there will be something to take back.
+bool changes_season(const season_update& plan) {
+  return !plan.record.before().empty() || !plan.record.added().empty() || !plan.rules.empty()
+         || !plan.adjustments.empty() || !plan.leaving.empty() || plan.end;
+}
+
+Aliases without_aliases(const Teams& teams) {
+  Aliases out;
+  for (auto& x : teams.teams()) {
+    auto& names = *out.add_teams();
+    names.set_team(x.team());
+    names.set_name(x.name());
+  }
+  return out;
+}
+
+} // namespace
+
+season_importer::season_importer(league_access& access, double per_second, progress& display,
+                                 std::function<bool()> stop)
+  : access_{access},
+    client_{access},
+    pace_{per_second},
+    display_{display},
+    stop_{std::move(stop)} {}
+
+template <class Message>
+void season_importer::send(const season_update& plan, Message message) {
+  message.set_league(plan.league);
+  client_.send(scope_, std::move(message));
+}
+
+template <class Message>
+void season_importer::remember(const season_update& plan, Message message) {
+  message.set_league(plan.league);
+  client_.post(scope_, std::move(message), [this](const answer& reply) {
+    if (reply.code == UNSUPPORTED)
+      is_upgrading_ = true;
+    else if (!reply.ok())
+      client_.fail({reply.code, reply.text});
+  });
+}
+
+template <class Message>
+void season_importer::send_match(season_update& plan, Message message, const std::string& label) {
+  message.set_league(plan.league);
+  message.set_season(plan.season);
+  // Points are about a team, and no match.
+  uint32_t number = 0;
+  if constexpr (requires { message.number(); })
+    number = message.number();
+  // The previous release knows a match by its teams.
+  if constexpr (std::is_same_v<Message, ResultCreate> || std::is_same_v<Message, ResultCorrect>)
+    if (is_upgrading_ && !message.home().empty())
+      message.clear_number();
+  client_.post(scope_, std::move(message), [this, &plan, label, number](const answer& reply) {
+    if (reply.code == UNAVAILABLE || reply.code == OVERLOADED)
+      client_.fail({reply.code, reply.text});
+    else if (!reply.ok())
+      tell_refusal(number, label, reply.text, plan);
+    display_.advance(label);
+  });
+}
+
+template <class Message>
+void season_importer::send_each(season_update& plan, const std::vector<Message>& messages) {
+  for (auto& x : messages)
+    send_match(plan, x, "match " + std::to_string(x.number()));
+  client_.wait();
+}
+
+tl::expected<known_season, refusal> season_importer::read_known(const std::string& league,
+                                                                const std::string& season) {
+  known_season out;
+  auto read = [this](auto message, auto& into) -> tl::expected<void, refusal> {
+    using reply = typename std::decay_t<decltype(into)>::value_type;
+    auto answer = client_.read<reply>(std::move(message));
+    if (answer)
+      into = std::move(*answer);
+    else if (answer.error().code == UNSUPPORTED)
+      is_upgrading_ = true;
+    else if (answer.error().code != NOT_FOUND)
+      return tl::unexpected{answer.error()};
+    return {};
+  };
+  AliasList teams;
+  teams.set_league(league);
+  if (auto done = read(std::move(teams), out.teams); !done)
+    return tl::unexpected{done.error()};
+  FixtureListGet list;
+  list.set_league(league);
+  list.set_season(season);
+  if (auto done = read(std::move(list), out.list); !done)
+    return tl::unexpected{done.error()};
+  ImportList imports;
+  imports.set_league(league);
+  imports.set_season(season);
+  if (auto done = read(std::move(imports), out.imports); !done)
+    return tl::unexpected{done.error()};
+  if (!is_upgrading_)
+    return out;
+  // A leader of the previous release has neither aliases nor imports.
+  if (out.list && !out.imports)
+    *out.imports.emplace().mutable_fixtures() = out.list->fixtures();
+  TeamList members;
+  members.set_league(league);
+  std::optional<Teams> named;
+  if (auto done = read(std::move(members), named); !done)
+    return tl::unexpected{done.error()};
+  if (named)
+    out.teams = without_aliases(*named);
+  return out;
+}
+
+tl::expected<season_update, refusal> season_importer::preview(const league::season_file& file,
+                                                              const import_choice& choice,
+                                                              const std::string& file_name) {
+  auto target = target_of(file, choice);
+  if (!target)
+    return tl::unexpected{refusal{INVALID_ARGUMENT, target.error()}};
+  auto known = read_known(target->league, target->season);
+  if (!known)
+    return tl::unexpected{known.error()};
+  scope_ = scope_of(target->season, *known);
+  auto plan = plan_update(file, *target, *known, choice, id_of(file), file_name);
+  if (known->list)
+    *plan.record.mutable_rules_before() = known->list->rules();
+  return plan;
+}
+
+tl::expected<season_update, refusal> season_importer::import(const league::season_file& file,
+                                                             const import_choice& choice,
+                                                             const std::string& file_name) {
+  auto plan = preview(file, choice, file_name);
+  if (!plan || !plan->report.questions.empty())
+    return plan;
+  return carry_out(std::move(*plan), file, choice);
+}
+
+tl::expected<season_update, refusal> season_importer::carry_out(season_update plan,
+                                                                const league::season_file& file,
+                                                                const import_choice& choice) {
+  if (auto done = send_plan(plan); !done)
+    return tl::unexpected{done.error()};
+  // The new teams are the league's now.
+  auto again = choice;
+  std::erase_if(again.teams, [](auto& x) { return x.second.empty(); });
+  while (plan.goes_on) {
+    auto next = preview(file, again, plan.record.file());
+    if (!next)
+      return next;
+    const auto has_drawn = next->fixtures_before > plan.fixtures_after;
+    if (has_drawn) {
+      // What the league drew came with this import, and goes with it.
+      for (auto number = plan.fixtures_after + 1; number <= next->fixtures_before; ++number)
+        next->record.add_added(number);
+      if (auto done = send_plan(*next); !done)
+        return tl::unexpected{done.error()};
+    } else {
+      *next = {};
+    }
+    add_report(*next, plan.report);
+    plan.results.insert(plan.results.end(), next->results.begin(), next->results.end());
+    plan.fixtures_after = next->fixtures_after;
+    plan.goes_on = next->goes_on;
+  }
+  return plan;
+}
+
+tl::expected<void, refusal> season_importer::send_plan(season_update& plan) {
+  if (auto done = open(plan); !done)
+    return done;
+  if (auto done = send_matches(plan); !done)
+    return done;
+  if (is_upgrading_ && !plan.is_empty())
+    plan.report.notes.emplace_back(
+      "This import cannot be taken back as a whole: the upgrade of the cluster is not finished.");
+  return client_.settle();
+}
+
+tl::expected<played_season, refusal> season_importer::replay(
+  const league::season_file& file, const import_choice& choice, const std::string& file_name,
+  const std::vector<SponsorCreate>& sponsors, const LeagueRules& rules) {
+  auto under_rules = choice;
+  under_rules.own_league = true;
+  auto plan = preview(file, under_rules, file_name);
+  if (!plan)
+    return tl::unexpected{plan.error()};
+  if (!plan->report.questions.empty())
+    return tl::unexpected{refusal{INVALID_ARGUMENT, plan->report.questions.front()}};
+  if (plan->other_result && !choice.keep_recorded)
+    return tl::unexpected{*plan->other_result};
+  if (auto done = prepare(plan->league, sponsors, rules); !done)
+    return tl::unexpected{done.error()};
+  auto update = carry_out(std::move(*plan), file, under_rules);
+  if (!update)
+    return tl::unexpected{update.error()};
+  played_season out;
+  out.played_now = static_cast<uint32_t>(update->results.size());
+  out.recorded_before = update->report.known_results;
+  out.report = std::move(update->report);
+  LeagueTableGet table;
+  table.set_league(update->league);
+  table.set_season(update->season);
+  auto rows = client_.read<LeagueTable>(std::move(table));
+  SponsorList deals;
+  deals.set_league(update->league);
+  auto paid = client_.read<Sponsors>(std::move(deals));
+  if (!rows || !paid)
+    return tl::unexpected{rows ? paid.error() : rows.error()};
+  out.table = std::move(*rows);
+  out.sponsors = std::move(*paid);
+  return out;
+}
+
+tl::expected<void, refusal> season_importer::prepare(const std::string& league,
+                                                     const std::vector<SponsorCreate>& sponsors,
+                                                     const LeagueRules& rules) {
+  for (auto message : sponsors) {
+    message.set_league(league);
+    client_.post(league, std::move(message), [this](const answer& reply) {
+      // A league that has played before has its sponsors.
+      if (!reply.ok() && reply.code != ALREADY_EXISTS)
+        client_.fail({reply.code, reply.text});
+    });
+  }
+  if (auto done = client_.finish(); !done)
+    return done;
+  TeamList query;
+  query.set_league(league);
+  auto known = client_.read<Teams>(std::move(query));
+  if (!known && known.error().code != NOT_FOUND)
+    return tl::unexpected{known.error()};
+  if (known && known->rules().SerializeAsString() == rules.SerializeAsString())
+    return {};
+  LeagueConfigure message;
+  message.set_league(league);
+  *message.mutable_rules() = rules;
+  client_.send(league, std::move(message));
+  return client_.finish();
+}
+
+/// Teams, the list, and what the season was before.
+tl::expected<void, refusal> season_importer::open(const season_update& plan) {
+  for (auto& x : plan.teams)
+    send(plan, x);
+  if (auto done = client_.finish(); !done)
+    return done;
+  for (auto& x : plan.aliases)
+    remember(plan, x);
+  if (auto done = client_.finish(); !done)
+    return done;
+  for (auto& x : plan.rules) {
+    send(plan, x);
+    if (auto done = client_.finish(); !done)
+      return done;
+  }
+  if (plan.list)
+    send(plan, *plan.list);
+  if (auto done = client_.finish(); !done)
+    return done;
+  // New matches get their numbers one after the other.
+  for (auto x : plan.additions) {
+    x.set_season(plan.season);
+    send(plan, std::move(x));
+    if (auto done = client_.finish(); !done)
+      return done;
+  }
+  if (changes_season(plan)) {
+    auto record = plan.record;
+    record.set_season(plan.season);
+    remember(plan, std::move(record));
+  }
+  return client_.finish();
+}
+
+tl::expected<void, refusal> season_importer::send_matches(season_update& plan) {
+  std::map<uint32_t, std::string> labels;
+  for (auto* list : {&plan.report.results, &plan.report.corrected, &plan.report.called_off})
+    for (auto& x : *list)
+      labels[x.number] = x.match + (x.after.empty() ? "" : ' ' + x.after);
+  const auto count = plan.results.size() + plan.corrections.size() + plan.called_off.size()
+                     + plan.adjustments.size() + plan.withdrawn.size() + plan.removed.size()
+                     + plan.moves.size() + plan.leaving.size() + (plan.end ? 1 : 0);
+  display_.begin(plan.league_name + ' ' + plan.season,
+                 plan.report.known_results + static_cast<uint32_t>(count),
+                 plan.report.known_results);
+  pace_.begin();
+  send_each(plan, plan.withdrawn);
+  send_each(plan, plan.removed);
+  send_each(plan, plan.moves);
+  for (auto& x : plan.adjustments)
+    send_match(plan, x, "points of " + x.team());
+  for (auto& x : plan.called_off)
+    send_match(plan, x, labels[x.number()]);
+  for (auto& x : plan.corrections)
+    send_match(plan, x, labels[x.number()]);
+  uint32_t sent = 0;
+  for (auto& x : plan.results) {
+    // Shows each match as it is played rather than when the window is full.
+    if (pace_.is_bounded())
+      client_.wait();
+    auto is_told_to_stop = [this] { return stop_ && stop_(); };
+    pace_.wait(sent, [&] { return access_.failure().has_value() || is_told_to_stop(); });
+    if (is_told_to_stop()) {
+      client_.wait();
+      client_.fail({UNAVAILABLE, "The import was stopped; the same command goes on where it was."});
+    }
+    if (client_.failed())
+      break;
+    send_match(plan, x, labels[x.number()]);
+    ++sent;
+  }
+  client_.wait();
+  for (auto& x : plan.leaving) {
+    send_match(plan, x, "withdrawal of " + x.team());
+    client_.wait();
+  }
+  if (plan.end)
+    send_match(plan, *plan.end, "end of the season");
+  auto done = client_.finish();
+  display_.end();
+  if (!done || (plan.said.said().empty() && !changes_season(plan)))
+    return done;
+  // The last result may divide the league, a moment after it is answered.
+  if (auto settled = client_.settle(); !settled)
+    return settled;
+  auto said = plan.said;
+  said.set_finished(true);
+  said.set_season(plan.season);
+  remember(plan, std::move(said));
+  return client_.finish();
+}
+
+tl::expected<update_report, refusal> season_importer::undo(const std::string& league,
+                                                           const std::string& season,
+                                                           const std::string& import) {
+  auto known = read_known(league, season);
+  if (!known)
+    return tl::unexpected{known.error()};
+  if (!known->list || !known->imports || known->imports->imports().empty())
+    return tl::unexpected{refusal{NOT_FOUND, "The season " + season + " of " + league
+                                               + " has no import that could be taken back."}};
+  const auto& all = known->imports->imports();
+  auto at
+    = import.empty() ? std::prev(all.end()) : std::ranges::find(all, import, &SeasonImport::import);
+  if (at == all.end())
+    return tl::unexpected{refusal{NOT_FOUND, "The season " + season + " of " + league
+                                               + " has no import " + import + '.'}};
+  if (auto lost = check_undo(*known->imports, known->list->rules(), *at))
+    return tl::unexpected{*lost};
+  scope_ = scope_of(season, *known);
+  if (at->has_rules_before() && at->rules_before().ending() == PLAYED_OUT
+      && at->rules_after().ending() != PLAYED_OUT && known->list->rules().ending() != PLAYED_OUT) {
+    SeasonReopen reopen;
+    reopen.set_league(league);
+    reopen.set_season(season);
+    client_.send(scope_, std::move(reopen));
+    if (auto done = client_.finish(); !done)
+      return tl::unexpected{done.error()};
+    auto reopened = read_known(league, season);
+    if (!reopened)
+      return tl::unexpected{reopened.error()};
+    if (reopened->imports)
+      *known->imports->mutable_fixtures() = reopened->imports->fixtures();
+  }
+  season_update plan = plan_undo(*known->imports, *known->list, *at);
+  plan.league = league;
+  plan.season = season;
+  if (plan.removal) {
+    send_match(plan, *plan.removal, "the season");
+  } else {
+    send_each(plan, plan.withdrawn);
+    send_each(plan, plan.restored);
+    send_each(plan, plan.moves);
+    send_each(plan, plan.corrections);
+    send_each(plan, plan.results);
+    send_each(plan, plan.removed);
+    // A team with a match that stays is still in the table.
+    if (!plan.report.left_out.empty())
+      plan.report.notes.clear();
+    else if (!plan.rules.empty())
+      send_match(plan, plan.rules.front(), "teams without a match");
+    client_.wait();
+    auto record = plan.said;
+    record.set_season(season);
+    send(plan, std::move(record));
+  }
+  if (auto done = client_.finish(); !done)
+    return tl::unexpected{done.error()};
+  if (auto done = client_.settle(); !done)
+    return tl::unexpected{done.error()};
+  return std::move(plan.report);
+}
+
+} // namespace touchline::nodes

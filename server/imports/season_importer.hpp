@@ -1,0 +1,96 @@
+// Brings a season up to date from a file: reads what the league knows, and says to it what the file
+// has more.
+#pragma once
+
+#include "messages/runtime/header.hpp"
+#include "nodes/access/league_access.hpp"
+#include "server/seasons/pace.hpp"
+#include "server/seasons/progress.hpp"
+#include "server/seasons/season_client.hpp"
+#include "server/imports/season_player.hpp"
+#include "server/imports/season_update.hpp"
+
+#include <tl/expected.hpp>
+
+#include <functional>
+#include <string>
+
+namespace touchline::nodes {
+
+/// Imports seasons into a league system, one after the other. What was recorded before, in this
+/// process or an earlier one, is found and not said again: an import that was interrupted goes on
+/// when it is started again.
+class season_importer {
+public:
+  /// `per_second`: results per second at most; 0 for as fast as it goes. Once `stop` says so no
+  /// more are sent, and the import ends with UNAVAILABLE.
+  season_importer(league_access& access, double per_second, progress& display,
+                  std::function<bool()> stop = {});
+
+  /// Records say from now on that this one sent what follows.
+  void speak_for(origin who) { client_.speak_for(std::move(who)); }
+
+  /// What an import would do. Changes nothing.
+  tl::expected<season_update, refusal> preview(const league::season_file& file,
+                                               const import_choice& choice,
+                                               const std::string& file_name);
+
+  /// Does it, and waits until all of it came to rest. What the league refuses of single matches is
+  /// in the report. Does nothing while there is a question.
+  tl::expected<season_update, refusal> import(const league::season_file& file,
+                                              const import_choice& choice,
+                                              const std::string& file_name);
+
+  /// Plays a season that was played: its sponsors and the rules of its squads first, then the
+  /// import. Changes nothing when the league has another result than the file, unless the choice is
+  /// to keep it.
+  tl::expected<played_season, refusal> replay(const league::season_file& file,
+                                              const import_choice& choice,
+                                              const std::string& file_name,
+                                              const std::vector<SponsorCreate>& sponsors,
+                                              const LeagueRules& rules);
+
+  /// Takes an import back: matches are as they were before it, as far as nobody has changed them
+  /// since. The newest one when `import` is empty.
+  tl::expected<update_report, refusal> undo(const std::string& league, const std::string& season,
+                                            const std::string& import);
+
+private:
+  tl::expected<void, refusal> prepare(const std::string& league,
+                                      const std::vector<SponsorCreate>& sponsors,
+                                      const LeagueRules& rules);
+  tl::expected<known_season, refusal> read_known(const std::string& league,
+                                                 const std::string& season);
+  /// The plan, and those that follow it.
+  tl::expected<season_update, refusal> carry_out(season_update plan,
+                                                 const league::season_file& file,
+                                                 const import_choice& choice);
+  tl::expected<void, refusal> send_plan(season_update& plan);
+  tl::expected<void, refusal> open(const season_update& plan);
+  tl::expected<void, refusal> send_matches(season_update& plan);
+
+  template <class Message>
+  void send(const season_update& plan, Message message);
+
+  /// What only later imports need. A cluster whose upgrade is not finished goes without.
+  template <class Message>
+  void remember(const season_update& plan, Message message);
+
+  /// A message about one match; a refusal is told in the report.
+  template <class Message>
+  void send_match(season_update& plan, Message message, const std::string& label);
+
+  /// Such messages, all answered before anything else is sent.
+  template <class Message>
+  void send_each(season_update& plan, const std::vector<Message>& messages);
+
+  league_access& access_;
+  season_client client_;
+  pace pace_;
+  progress& display_;
+  std::function<bool()> stop_;
+  std::string scope_;
+  bool is_upgrading_ = false;
+};
+
+} // namespace touchline::nodes

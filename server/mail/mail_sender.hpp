@@ -1,0 +1,91 @@
+// Sends the mail that waits in the mail managers which this node leads. A letter is taken under a
+// lease, handed to the server, and reported before the next one: when a node dies, at most the one
+// whose answer was lost with it comes twice, under the same Message-ID.
+#pragma once
+
+#include "actors/runtime/client.hpp"
+#include "actors/runtime/runtime.hpp"
+#include "messages/mail.hpp"
+#include "nodes/configuration/mail_settings.hpp"
+#include "server/mail/letter_writer.hpp"
+#include "server/mail/smtp_connection.hpp"
+#include "nodes/security/identity_key.hpp"
+
+#include <caf/fwd.hpp>
+#include <caf/telemetry/counter.hpp>
+
+#include <chrono>
+#include <condition_variable>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+
+namespace touchline::mail {
+
+/// The node that it is beside of; all of it outlives the sender.
+struct sender_surroundings {
+  caf::actor_system& system;
+  actors::runtime& runtime;
+  /// What links in letters are signed with; nothing while the node does not know it.
+  std::function<std::optional<nodes::identity_key>()> key;
+  /// What time it is for letters.
+  const actors::clock* time = &actors::system_clock();
+};
+
+/// Sends as long as it lives, on a thread of its own.
+class mail_sender {
+public:
+  mail_sender(sender_surroundings around, nodes::mail_settings settings);
+  mail_sender(const mail_sender&) = delete;
+  mail_sender& operator=(const mail_sender&) = delete;
+
+  /// Finishes the letter that is under way, for at most some seconds.
+  ~mail_sender();
+
+private:
+  /// What a mail manager said last.
+  struct manager_view {
+    uint64_t position = 0;
+    int64_t next_ms = 0;
+    uint32_t waiting = 0;
+    uint32_t failed = 0;
+    bool paused = false;
+  };
+
+  void run();
+  void look(actors::client& client);
+  bool is_here(const std::string& address) const;
+  bool has_due(const std::string& address, actors::client& client);
+  void send_due(const std::string& pyramid, actors::client& client);
+  MailReport send_one(const std::string& pyramid, const MailLetter& what, letter_writer& writer,
+                      smtp_connection& to);
+  bool report(MailReport what, actors::client& client);
+  void note(const MailLetter& what, const handover& outcome);
+  void show_waiting();
+  bool pause(int64_t ms);
+  bool is_over();
+  int64_t now_ms() const { return around_.time->now_ms(); }
+
+  const sender_surroundings around_;
+  const nodes::mail_settings settings_;
+  caf::telemetry::int_counter* delivered_;
+  caf::telemetry::int_counter* refused_;
+  caf::telemetry::int_counter* put_off_;
+  std::optional<nodes::identity_key> key_;
+  /// By address; the thread's alone, as are the next two.
+  std::map<std::string, manager_view> seen_;
+  /// How long to leave a server alone that takes nothing, and until when; 0 while it takes letters.
+  int64_t patience_ms_ = 0;
+  int64_t quiet_until_ms_ = 0;
+  std::mutex mutex_;
+  std::condition_variable ending_came_;
+  bool ending_ = false;
+  std::chrono::steady_clock::time_point end_by_;
+  std::thread thread_;
+};
+
+} // namespace touchline::mail

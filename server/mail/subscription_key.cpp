@@ -1,0 +1,60 @@
+#include "server/mail/subscription_key.hpp"
+
+#include "nodes/security/base64.hpp"
+
+#include <charconv>
+
+namespace touchline::mail {
+
+namespace {
+
+constexpr std::string_view purpose = "touchline mail 1";
+constexpr size_t signature_bytes = 16;
+
+std::string signed_text(const subscription& x) {
+  return x.account + ':' + std::to_string(static_cast<int>(x.kind));
+}
+
+} // namespace
+
+std::string subscription_key(const nodes::identity_key& key, const subscription& what) {
+  auto content = signed_text(what);
+  return nodes::to_base64(content) + '.'
+         + nodes::to_base64(key.sign(purpose, content).substr(0, signature_bytes));
+}
+
+std::optional<subscription> read_subscription(const nodes::identity_key& key,
+                                              std::string_view text) {
+  const auto point = text.find('.');
+  if (point == std::string_view::npos)
+    return std::nullopt;
+  const auto content = nodes::from_base64(text.substr(0, point));
+  const auto signature = nodes::from_base64(text.substr(point + 1));
+  if (!content || !signature || !key.verify(purpose, *content, *signature, signature_bytes))
+    return std::nullopt;
+  const auto colon = content->rfind(':');
+  int kind = 0;
+  std::from_chars(content->data() + colon + 1, content->data() + content->size(), kind);
+  return MailKind_IsValid(kind)
+           ? std::optional{subscription{content->substr(0, colon), static_cast<MailKind>(kind)}}
+           : std::nullopt;
+}
+
+std::string words_of(MailKind kind) {
+  switch (kind) {
+    case INVITATIONS:
+      return "invitations";
+    case LOST_PASSWORDS:
+      return "lost passwords";
+    case MOVED_MATCHES:
+      return "moved matches";
+    case MISSING_RESULTS:
+      return "missing results";
+    case WEEKLY_SHEET:
+      return "the week in the league";
+    default:
+      return "the league";
+  }
+}
+
+} // namespace touchline::mail

@@ -1,0 +1,18 @@
+// Who changed what beside the matches: for GET /v1/leagues/{league}/seasons/{season}/changes.
+#pragma once
+
+#include "messages/runtime/accounts.hpp"
+#include "nodes/access/league_access.hpp"
+#include "nodes/front/http/http_message.hpp"
+
+#include <string>
+
+namespace touchline::front {
+
+/// `{"changes":[…],"next":…,"complete":…}`, the newest first; the parameter `before` is the `next`
+/// of the page before. FORBIDDEN to who does not see everything of the league. Waits for the store.
+http_response list_changes(const http_request& request, const Grant& holder,
+                           const std::string& league, const std::string& season,
+                           nodes::league_access& access);
+
+} // namespace touchline::front

@@ -1,0 +1,59 @@
+// Which leagues and seasons there are, for /v1/leagues.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "nodes/front/http/problem.hpp"
+
+#include <nlohmann/json.hpp>
+#include <tl/expected.hpp>
+
+#include <chrono>
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace touchline::front {
+
+/// Leagues that are listed.
+inline constexpr std::size_t max_listed_leagues = 16'384;
+/// Seasons of one league that are listed.
+inline constexpr std::size_t max_listed_seasons = 512;
+
+/// Reads the list from the addresses of what is stored. Of one thread; waits for the store.
+class league_list {
+public:
+  explicit league_list(nodes::league_access& league, std::size_t limit = max_listed_leagues)
+    : league_{league},
+      limit_{limit} {}
+
+  /// `{"leagues":[{"league":…,"seasons":[…]}]}`, both by name: the newest season is the last. Only
+  /// leagues of pyramids that `is_shown`. A list that was begun after a request came is good for
+  /// it. `"truncated":true` is added when a limit has cut the list short.
+  tl::expected<std::string, problem> get(
+    std::chrono::steady_clock::time_point asked,
+    const std::function<bool(const std::string& pyramid)>& is_shown);
+
+  /// Where the page begins: the newest season of the first league of those, as of the last list;
+  /// nothing when there is none.
+  struct league_season {
+    std::string league;
+    std::string season;
+  };
+  std::optional<league_season> first(
+    const std::function<bool(const std::string& pyramid)>& is_shown) const;
+
+private:
+  struct listing {
+    nlohmann::json leagues = nlohmann::json::array();
+    bool is_truncated = false;
+  };
+  storage::result<listing> read() const;
+
+  nodes::league_access& league_;
+  std::size_t limit_;
+  listing known_;
+  std::chrono::steady_clock::time_point begun_;
+};
+
+} // namespace touchline::front

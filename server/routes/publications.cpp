@@ -1,0 +1,121 @@
+#include "server/routes/publications.hpp"
+
+#include "messages/fixtures.hpp"
+#include "messages/seasons.hpp"
+#include "nodes/front/client/written_records.hpp"
+
+#include <google/protobuf/descriptor.h>
+#include <google/protobuf/message.h>
+
+#include <future>
+
+namespace touchline::front {
+
+using standing = std::optional<nodes::entity_standing>;
+
+std::string published_address(const message_info& info, const google::protobuf::Message& body) {
+  const auto addresses = catalogue_data::addresses_of(info, body);
+  if (addresses.empty())
+    return {};
+  // An entity of a whole pyramid is asked about one of its leagues, which may be removed alone.
+  const auto* league = body.GetDescriptor()->FindFieldByName("league");
+  if (league && info.receivers.front().key_template == "{league:pyramid}")
+    return nodes::league_address(body.GetReflection()->GetString(body, league));
+  return addresses.front();
+}
+
+publications::publications(nodes::league_access& league, shown_leagues& shown,
+                           const actors::clock& time)
+  : shown_{shown},
+    facts_{league.store(),
+           [&league](const std::string& address) { wait_for_records(league, address); }},
+    standings_{thread_, time, shown_memory_ms,
+               [this](const std::string& address) { return facts_.standing_of(address); }},
+    careers_{thread_, time, 0,
+             [this](const std::string& pyramid) { return facts_.careers_of(pyramid); }},
+    invitations_{thread_, time, 0,
+                 [this](const std::string& account) { return facts_.invited_ms(account); }} {}
+
+void publications::find_access(
+  const std::string& address, std::function<void(const tl::expected<publication, problem>&)> done) {
+  shown_.ask(pyramid_of_address(address), [this, address, done = std::move(done)](
+                                            const tl::expected<publication, problem>& shown) {
+    if (!shown)
+      return done(shown);
+    standings_.ask(address, [rules = *shown, done](const standing& found) mutable {
+      if (!found)
+        return done(tl::unexpected{
+          wrong(UNAVAILABLE, "The league's records cannot be read. Retry in a few seconds.")});
+      rules.is_removed = found->is_removed;
+      done(rules);
+    });
+  });
+}
+
+void publications::find_filter(const std::string& address, const google::protobuf::Descriptor& type,
+                               std::function<void(const publication&)> done) {
+  const auto pyramid = pyramid_of_address(address);
+  auto with_people = [this, pyramid, names_people = may_name_people(type),
+                      done = std::move(done)](publication rules) {
+    if (names_people)
+      return add_careers(pyramid, std::move(rules), done);
+    done(rules);
+  };
+  shown_.ask(pyramid, [this, address, has_matches = may_hold_matches(type),
+                       with_people](const tl::expected<publication, problem>& shown) {
+    auto rules = shown.value_or(shown_to_own());
+    if (!has_matches)
+      return with_people(std::move(rules));
+    standings_.ask(address, [rules, with_people](const standing& found) mutable {
+      if (found)
+        rules.copied = found->copied;
+      with_people(std::move(rules));
+    });
+  });
+}
+
+void publications::add_careers(const std::string& pyramid, publication rules,
+                               std::function<void(const publication&)> done) {
+  if (rules.people.hidden().empty())
+    return done(rules);
+  careers_.ask(pyramid, [rules = std::move(rules), done = std::move(done)](
+                          const std::optional<std::shared_ptr<const player_careers>>& all) mutable {
+    follow_transfers(rules.people, all ? all->get() : nullptr);
+    done(rules);
+  });
+}
+
+publication publications::wait_for(const std::string& address) {
+  const auto pyramid = pyramid_of_address(address);
+  auto result = std::make_shared<std::promise<publication>>();
+  auto found_rules = result->get_future();
+  standings_.ask(
+    address, [this, pyramid, result, rules = shown_.known(pyramid)](const standing& found) mutable {
+      rules.is_removed = !found || found->is_removed;
+      if (found)
+        rules.copied = found->copied;
+      add_careers(pyramid, std::move(rules),
+                  [result](const publication& all) { result->set_value(all); });
+    });
+  return found_rules.get();
+}
+
+void publications::find_handed_on(const std::string& account, const std::string& link,
+                                  std::function<void(std::optional<bool>)> done) {
+  invitations_.ask(account, [this, link, done = std::move(done)](std::optional<int64_t> invited) {
+    invitations_.ask(link, [invited, done](std::optional<int64_t> made) {
+      done(invited && made ? std::optional{*invited > *made} : std::nullopt);
+    });
+  });
+}
+
+void publications::note_command(const message_info& info, const google::protobuf::Message& body) {
+  if (info.number == number_of<SeasonRemove>)
+    standings_.forget([](const nodes::entity_standing&) { return true; });
+  else if (info.number == number_of<FixtureListGenerate>)
+    standings_.forget([](const nodes::entity_standing& x) { return x.is_removed; });
+  else if (info.receivers.front().context == "site")
+    shown_.forget(subject_of(info, body).pyramid);
+}
+
+} // namespace touchline::front

@@ -1,0 +1,68 @@
+// Finds out what a league publishes about an entity: its settings from the actors, and the rest
+// from the stored records.
+#pragma once
+
+#include "messages/publication.hpp"
+#include "nodes/access/league_access.hpp"
+#include "server/routes/shown_leagues.hpp"
+#include "nodes/front/client/store_lookup.hpp"
+#include "server/history/privacy_facts.hpp"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace touchline::front {
+
+/// The address that decides whether the answer to a message is published.
+std::string published_address(const message_info& info, const google::protobuf::Message& body);
+
+/// Thread safe. Callbacks are called at once or later, on any thread.
+class publications {
+public:
+  /// `league` and `shown` must outlive it.
+  publications(nodes::league_access& league, shown_leagues& shown, const actors::clock& time);
+  publications(const publications&) = delete;
+  publications& operator=(const publications&) = delete;
+  ~publications() { close(); }
+
+  /// Finishes the lookups that wait. Later ones fail at once.
+  void close() { thread_.jobs.close(); }
+
+  /// The rules that decide who may read about an entity, or why they are unknown.
+  void find_access(const std::string& address,
+                   std::function<void(const tl::expected<publication, problem>&)> done);
+
+  /// The rules that filter a message of this type about an entity. Whatever cannot be found out is
+  /// assumed to be private.
+  void find_filter(const std::string& address, const google::protobuf::Descriptor& type,
+                   std::function<void(const publication&)> done);
+
+  /// Both of them, for any message about an entity. Blocks: not for actors or callbacks.
+  publication wait_for(const std::string& address);
+
+  /// Whether `account` was invited again after `link` was made. Nothing when the store fails.
+  void find_handed_on(const std::string& account, const std::string& link,
+                      std::function<void(std::optional<bool>)> done);
+
+  /// Applies a command that succeeded at this front at once, and not only when the caches expire.
+  void note_command(const message_info& info, const google::protobuf::Message& body);
+
+  uint64_t failed_lookups() const { return thread_.failures; }
+
+private:
+  void add_careers(const std::string& pyramid, publication rules,
+                   std::function<void(const publication&)> done);
+
+  shown_leagues& shown_;
+  /// Used on `thread_` only.
+  nodes::privacy_facts facts_;
+  lookup_thread thread_;
+  store_lookup<nodes::entity_standing> standings_;
+  /// Not cached: a hidden player must not show at the new club even for a moment.
+  store_lookup<std::shared_ptr<const player_careers>> careers_;
+  store_lookup<int64_t> invitations_;
+};
+
+} // namespace touchline::front
