@@ -6,9 +6,9 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
-list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
+list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
 option(TOUCHLINE_TESTS "Build the test suites" ON)
 option(TOUCHLINE_BENCH "Build the benchmarks also without the tests" OFF)
 option(TOUCHLINE_FUZZ "Build the fuzz targets; needs Clang (tools/fuzz)" OFF)
@@ -19,19 +19,38 @@ if(TOUCHLINE_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
-include(precompiled)       # touchline_precompiled(): headers of other libraries
-include(touchline_room)    # touchline_room(): one library per room
-include(touchline_tests)   # touchline_test(), touchline_tests(): its tests
+include(precompiled)          # touchline_precompiled(): headers of other libraries
+include(touchline_catalogue)  # touchline_catalogue(): an application's messages
+include(touchline_library)    # touchline_library(): one library for each layer
+include(touchline_tests)      # touchline_test(), touchline_tests()
 include(dependencies)
 
-# The rooms, in the order in which they may see one another: nodes -> actors -> storage -> messages; actors -> league.
-add_subdirectory(league)
-add_subdirectory(messages)
+set_property(GLOBAL PROPERTY TOUCHLINE_PROTOC ${Protobuf_PROTOC_EXECUTABLE})
+set_property(GLOBAL PROPERTY TOUCHLINE_PROTO_FOLDER ${PROJECT_SOURCE_DIR}/include)
+
+# The runtime, lowest layer first.
+add_subdirectory(text)
+add_subdirectory(messages/runtime)
 add_subdirectory(storage)
-add_subdirectory(actors)
+add_subdirectory(actors/runtime)
 add_subdirectory(nodes)
 
+# The league, one application of it.
+add_subdirectory(league)
+add_subdirectory(messages)
+add_subdirectory(actors)
+add_subdirectory(server)
+
 add_subdirectory(packaging)
+
+# What tests and benchmarks link to run the league in their own process.
+if(TOUCHLINE_BENCH OR TOUCHLINE_TESTS OR TOUCHLINE_FUZZ)
+  add_library(touchline_install_league OBJECT tests/install_league.cpp)
+  target_link_libraries(touchline_install_league PRIVATE touchline_server touchline_warnings)
+  touchline_precompiled(touchline_install_league actor)
+  add_library(touchline_installed_league INTERFACE)
+  target_link_libraries(touchline_installed_league INTERFACE $<TARGET_OBJECTS:touchline_install_league> touchline_server)
+endif()
 
 # The tests start the benchmarks too, which shows that they run.
 if(TOUCHLINE_BENCH OR TOUCHLINE_TESTS)

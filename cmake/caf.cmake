@@ -6,8 +6,8 @@ set(oldest_caf 0.18)
 set(first_incompatible_caf 0.19.5)
 
 # Configuring again asks setup/caf again: its answer changes with its options and with the compiler.
-set_property(DIRECTORY ${CMAKE_SOURCE_DIR} APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
-  ${CMAKE_SOURCE_DIR}/setup/caf ${CMAKE_SOURCE_DIR}/setup/library.sh)
+set_property(DIRECTORY ${PROJECT_SOURCE_DIR} APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
+  ${PROJECT_SOURCE_DIR}/setup/caf ${PROJECT_SOURCE_DIR}/setup/library.sh)
 unset(CAF_DIR CACHE)
 
 set(caf_sanitizer)
@@ -37,7 +37,7 @@ if(CAF_ROOT)
       "Unset CAF_ROOT to have CAF built.")
   endif()
 else()
-  set(caf_command ${CMAKE_COMMAND} -E env CXX=${CMAKE_CXX_COMPILER} ${CMAKE_SOURCE_DIR}/setup/caf)
+  set(caf_command ${CMAKE_COMMAND} -E env CXX=${CMAKE_CXX_COMPILER} ${PROJECT_SOURCE_DIR}/setup/caf)
   if(caf_sanitizer)
     list(APPEND caf_command --sanitize ${caf_sanitizer})
   endif()

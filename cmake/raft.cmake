@@ -1,10 +1,10 @@
 # Has setup/raft build C-Raft into this machine's cache, unless it is there, and offers it as touchline_raft.
 #
 # An installed C-Raft is not looked for: memory changes hands differently in other versions (docs/adr/0029-c-raft.md).
-set_property(DIRECTORY ${CMAKE_SOURCE_DIR} APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
-  ${CMAKE_SOURCE_DIR}/setup/raft ${CMAKE_SOURCE_DIR}/setup/library.sh)
+set_property(DIRECTORY ${PROJECT_SOURCE_DIR} APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
+  ${PROJECT_SOURCE_DIR}/setup/raft ${PROJECT_SOURCE_DIR}/setup/library.sh)
 
-set(raft_command ${CMAKE_COMMAND} -E env CC=${CMAKE_C_COMPILER} ${CMAKE_SOURCE_DIR}/setup/raft)
+set(raft_command ${CMAKE_COMMAND} -E env CC=${CMAKE_C_COMPILER} ${PROJECT_SOURCE_DIR}/setup/raft)
 if(TOUCHLINE_SANITIZE MATCHES "thread")
   list(APPEND raft_command --sanitize thread)
 elseif(TOUCHLINE_SANITIZE MATCHES "address")

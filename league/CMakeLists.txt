@@ -1,56 +1,5 @@
 # The rules of football, pure: no CAF, no LMDB, no I/O, no clock.
-touchline_room(league HEADERS standard OPTIMIZED little
-  SOURCES
-    file_text.cpp
-    located_json.cpp
-    match_reader.cpp
-    rules.cpp
-    season_file.cpp
-    season_label.cpp
-    season_rules.cpp
-    team_names.cpp
-    text_columns.cpp
-    files/calendar_file.cpp
-    files/column_guess.cpp
-    files/column_names.cpp
-    files/csv_style.cpp
-    files/football_json.cpp
-    files/football_txt.cpp
-    files/heading_words.cpp
-    files/league_split.cpp
-    files/match_lines.cpp
-    files/match_table.cpp
-    files/misspelling.cpp
-    files/open_document.cpp
-    files/point_decisions.cpp
-    files/season_parts.cpp
-    files/season_reader.cpp
-    files/section_heading.cpp
-    files/table_layouts.cpp
-    files/team_matching.cpp
-    files/text_encoding.cpp
-    files/text_table.cpp
-    files/web_page.cpp
-    files/workbook.cpp
-    files/workbook_writer.cpp
-    files/written_day.cpp
-    files/written_score.cpp
-    files/xml_archive.cpp
-    forecast/dated_season.cpp
-    forecast/evaluation_text.cpp
-    timetable/day_check.cpp
-    timetable/draft_text.cpp
-    timetable/holidays.cpp
-    timetable/home_days.cpp
-    timetable/recurring_days.cpp
-    timetable/robinx.cpp
-    timetable/season_calendar.cpp
-    timetable/season_draft.cpp
-    timetable/shared_grounds.cpp
-    timetable/spoken_dates.cpp
-    timetable/wish_lines.cpp
-    timetable/wish_reader.cpp
-    timetable/wish_rules.cpp
+touchline_library(league HEADERS standard OPTIMIZED little
   HOT
     club_fortunes.cpp
     counter_draw.cpp
@@ -84,5 +33,7 @@ touchline_room(league HEADERS standard OPTIMIZED little
     timetable/relaxed_annealing.cpp
     timetable/rule_tables.cpp
     timetable/score.cpp
-  LINKS tl::expected nlohmann_json::nlohmann_json pugixml::pugixml PkgConfig::icu PkgConfig::libzip PkgConfig::libxml2
+  ALONE
+    files/table_layouts.cpp
+  LINKS touchline_text tl::expected nlohmann_json::nlohmann_json pugixml::pugixml PkgConfig::icu PkgConfig::libzip PkgConfig::libxml2
     ${TOUCHLINE_CSV_LIBRARY})

@@ -1,5 +1,6 @@
 #include "messages/disclosure.hpp"
 
+#include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -111,12 +112,12 @@ bool any_confidential(const Descriptor& type, std::set<const Descriptor*>& seen)
 } // namespace
 
 bool is_insider(const Grant& who, std::string_view pyramid) {
-  auto own = pyramid_of_account(who.account());
+  auto own = tenant_of_account(who.account());
   return !who.account().empty() && who.token() != link_token && (own.empty() || own == pyramid);
 }
 
 bool acts_for(const Grant& who, std::string_view pyramid, const std::string& team) {
-  return pyramid_of_account(who.account()) == pyramid && is_among(who.teams(), team);
+  return tenant_of_account(who.account()) == pyramid && is_among(who.teams(), team);
 }
 
 std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
@@ -130,7 +131,7 @@ std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
     if (key.empty())
       continue;
     is_named = true;
-    if (pyramid_of_account(who.account()) == pyramid
+    if (tenant_of_account(who.account()) == pyramid
         && is_among(std::string_view{name} == "sponsor" ? who.sponsors() : who.teams(), key))
       return true;
   }
@@ -138,7 +139,7 @@ std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
 }
 
 bool may_read(const Grant& who, std::string_view pyramid, const Disclosure& shown, bool is_public) {
-  if (pyramid.empty() || is_insider(who, pyramid) || pyramid_of_account(who.account()) == pyramid)
+  if (pyramid.empty() || is_insider(who, pyramid) || tenant_of_account(who.account()) == pyramid)
     return true;
   return shown.audience() == ALL_ACCOUNTS ? is_public || !who.account().empty()
                                           : is_public && shown.audience() == BY_FRONT;
@@ -147,7 +148,7 @@ bool may_read(const Grant& who, std::string_view pyramid, const Disclosure& show
 bool sees_all(const Grant& who, std::string_view pyramid) {
   if (who.role() == OPERATOR)
     return true;
-  auto own = pyramid_of_account(who.account());
+  auto own = tenant_of_account(who.account());
   return who.role() == LEAGUE_ADMINISTRATOR && !who.account().empty()
          && (own.empty() || own == pyramid);
 }

@@ -64,7 +64,7 @@ class people_view {
 public:
   people_view(const Grant& who, std::string_view pyramid, const PeopleRules& rules)
     : who_{who},
-      is_own_pyramid_{pyramid_of_account(who.account()) == pyramid},
+      is_own_pyramid_{tenant_of_account(who.account()) == pyramid},
       rules_{rules} {
     shown_ = is_insider(who, pyramid) ? FULL_NAMES : rules.shown();
     for (auto& x : rules.hidden())

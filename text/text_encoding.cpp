@@ -13,7 +13,7 @@
 #include <unicode/unorm2.h>
 #include <unicode/ustring.h>
 
-namespace touchline::league {
+namespace touchline {
 
 namespace {
 
@@ -243,4 +243,4 @@ tl::expected<plain_text, std::string> read_text(std::string_view bytes) {
   return finished(composed(std::move(found->text)), found->encoding, true);
 }
 
-} // namespace touchline::league
+} // namespace touchline

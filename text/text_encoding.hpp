@@ -8,7 +8,7 @@
 
 #include <tl/expected.hpp>
 
-namespace touchline::league {
+namespace touchline {
 
 /// A text in one form: UTF-8, accents as one character with their letter (Unicode's form NFC), no
 /// byte-order mark, lines that end with a line feed, and ordinary spaces.
@@ -27,4 +27,4 @@ struct plain_text {
 ///          file's name
 tl::expected<plain_text, std::string> read_text(std::string_view bytes);
 
-} // namespace touchline::league
+} // namespace touchline

@@ -6,6 +6,7 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
 #include "league/fixture_list.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"

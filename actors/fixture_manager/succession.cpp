@@ -5,6 +5,7 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
 #include "league/season_label.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"

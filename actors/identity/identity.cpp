@@ -1,8 +1,10 @@
 #include "actors/identity/identity.hpp"
 
-#include "actors/league_accounts/account_mail.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -16,7 +18,6 @@ namespace touchline::actors {
 namespace {
 
 using event = IdentityEvent;
-using keys = google::protobuf::RepeatedPtrField<std::string>;
 
 constexpr const char* not_logged_in = "The account or its password is wrong.";
 
@@ -47,39 +48,20 @@ bool proof_fits(const IdentityState& now, const std::string& proof) {
 
 // -- checks ---------------------------------------------------------------------------------------
 
-bool exists(const IdentityState& now) {
-  return now.rights().role() != ROLE_UNSPECIFIED;
-}
-
 refusal no_such_account(const std::string& account) {
   return {NOT_FOUND, "There is no account " + excerpt(account) + "."};
 }
 
-bool contains(const keys& list, const std::string& key) {
-  return std::ranges::find(list, key) != list.end();
-}
-
-/// Whether the account is that of the team's owner, and no other one of the same name.
-bool is_owner(const IdentityState& now, const std::string& team) {
-  return now.rights().role() == TEAM_OWNER && contains(now.rights().teams(), team);
-}
-
-std::optional<std::string> check_subjects(const std::string& what, const keys& subjects,
-                                          bool needed) {
-  if (!needed && !subjects.empty())
-    return "Only the account of a " + what + " names any " + what + "s.";
-  if (needed && subjects.empty())
-    return "The account of a " + what + " names at least one " + what + ".";
-  if (subjects.size() > max_account_subjects)
-    return "An account names at most " + std::to_string(max_account_subjects) + " " + what + "s.";
-  std::set<std::string_view> seen;
-  for (auto& key : subjects) {
-    if (auto wrong = check_key("The key of a " + what, key))
-      return wrong;
-    if (!seen.insert(key).second)
-      return "The account names the " + what + " " + key + " twice.";
+/// "MEMBER, VIEWER and OPERATOR".
+std::string role_names() {
+  std::string names;
+  const auto roles = policy().roles();
+  for (const auto& x : roles) {
+    if (!names.empty())
+      names += &x == &roles.back() ? " and " : ", ";
+    names += Role_Name(x.role);
   }
-  return std::nullopt;
+  return names;
 }
 
 std::optional<std::string> check_rights(const std::string& account, const AccountRights& rights) {
@@ -91,17 +73,9 @@ std::optional<std::string> check_rights(const std::string& account, const Accoun
                      ? std::nullopt
                      : check_name("How to reach the account holder", rights.contact()))
     return wrong;
-  auto role = rights.role();
-  if (role == ROLE_UNSPECIFIED || !Role_IsValid(role))
-    return "An account has one of the roles LEAGUE_ADMINISTRATOR, TEAM_OWNER, SPONSOR, VIEWER "
-           "and OPERATOR.";
-  if ((role == TEAM_OWNER || role == SPONSOR) && pyramid_of_account(account).empty())
-    return "The account of a team owner or a sponsor belongs to a pyramid: PYRAMID/NAME.";
-  if (role == OPERATOR && !pyramid_of_account(account).empty())
-    return "The account of an operator belongs to no pyramid: NAME.";
-  if (auto wrong = check_subjects("team", rights.teams(), role == TEAM_OWNER))
-    return wrong;
-  return check_subjects("sponsor", rights.sponsors(), role == SPONSOR);
+  if (!policy().find_role(rights.role()))
+    return "An account has one of the roles " + role_names() + '.';
+  return policy().check_rights(account, rights.role(), rights.teams(), rights.sponsors());
 }
 
 std::optional<refusal> check_proof(const std::string& account, const std::string& proof) {
@@ -131,6 +105,21 @@ std::optional<std::string> check_token_request(const TokenIssue& message) {
     return "A token is good for at most " + std::to_string(max_token_lifetime_ms / 86'400'000)
            + " days.";
   return std::nullopt;
+}
+
+/// Puts an address into the rights of an account, tidied; what is wrong with it, if anything.
+std::optional<std::string> set_mail(AccountRights& rights, const std::string& typed) {
+  rights.set_mail(tidy_mail_address(typed));
+  return rights.mail().empty() ? std::nullopt : check_mail_address(rights.mail());
+}
+
+/// Whether a number that came with a good signature sets a password now: that of the open
+/// invitation, or of the last email about a lost password.
+bool sets_password(const IdentityState& now, uint64_t number, int64_t time_ms) {
+  const auto& lost = now.lost_password();
+  return number != 0
+         && (number == now.invitation()
+             || (number == lost.number() && time_ms < lost.time_ms() + lost_password_ms));
 }
 
 // -- wrong passwords ------------------------------------------------------------------------------
@@ -173,18 +162,6 @@ std::optional<refusal> check_standing(const IdentityState& now, const std::strin
 }
 
 // -- facts ----------------------------------------------------------------------------------------
-
-event notice(std::string text) {
-  event fact;
-  fact.set_notice(std::move(text));
-  return fact;
-}
-
-event moved_to(const std::string& league) {
-  event fact;
-  fact.mutable_team_moved()->set_league(league);
-  return fact;
-}
 
 event changed(AccountRights rights) {
   event fact;
@@ -260,7 +237,6 @@ decided<event> record_and_show(const IdentityState& now, const std::string& acco
   identity::apply(after, fact);
   decision<event> result;
   result.answer_with(details_of(after, account));
-  tell_of_mail(now, after, account, result);
   return std::move(result.record(std::move(fact)));
 }
 
@@ -280,56 +256,6 @@ const OpenGrant* find_grant(const IdentityState& now, const std::string& token, 
   auto at = std::ranges::find_if(
     now.grants(), [&](auto& x) { return x.token() == token && x.expires_ms() > time_ms; });
   return at == now.grants().end() ? nullptr : &*at;
-}
-
-// -- the team of an owner -------------------------------------------------------------------------
-
-/// The mail manager hears of what a message about the team has changed.
-template <class Message>
-decided<event> and_tell_of_mail(const IdentityState& now, const Message& message,
-                                decision<event> result) {
-  auto after = now;
-  for (auto& fact : result.events)
-    identity::apply(after, fact);
-  tell_of_mail(now, after, std::string{pyramid_of(message.league())} + '/' + message.team(),
-               result);
-  return result;
-}
-
-/// "to other" or "from other"; nothing for outside the league.
-std::string other_side(const std::string& preposition, const InfoPlayerTransferredIn& message) {
-  return message.other_team().empty() ? "" : ' ' + preposition + ' ' + message.other_team();
-}
-
-std::string other_side(const std::string& preposition, const InfoPlayerTransferredOut& message) {
-  return message.other_team().empty() ? "" : ' ' + preposition + ' ' + message.other_team();
-}
-
-template <class Message>
-decided<event> tell_of_transfer(const IdentityState& now, const Message& message,
-                                const std::string& what, const std::string& preposition) {
-  decision<event> result;
-  // The transfer manager and the team manager are two senders: a player may come first.
-  if (exists(now) && !is_owner(now, message.team()))
-    return result;
-  auto season = message.season().empty() ? "" : ' ' + message.season();
-  return std::move(
-    result.record(notice(message.league() + season + ": " + message.player() + " was transferred "
-                         + what + other_side(preposition, message) + '.')));
-}
-
-template <class Message>
-decided<event> follow_team(const IdentityState& now, const Message& message,
-                           const std::string& what) {
-  decision<event> result;
-  if (!is_owner(now, message.team()))
-    return result;
-  const auto& to = message.to_league();
-  result.record(moved_to(to));
-  result.record(notice(message.league() + ' ' + message.season() + ": " + message.name()
-                       + (to.empty() ? " left the pyramid; the rights of this account end."
-                                     : ' ' + what + " to " + to + '.')));
-  return and_tell_of_mail(now, message, std::move(result));
 }
 
 // -- apply, by kind of event ----------------------------------------------------------------------
@@ -412,6 +338,17 @@ void apply_notice(IdentityState& now, const std::string& text) {
 
 } // namespace
 
+decided<event> identity::change_mail(const state& now, const std::string& account,
+                                     const std::string* address, const std::set<int>& unwanted) {
+  if (!exists(now))
+    return tl::unexpected{no_such_account(account)};
+  auto rights = now.rights();
+  if (auto wrong = address ? set_mail(rights, *address) : std::nullopt)
+    return refuse(INVALID_ARGUMENT, *wrong);
+  rights.mutable_without_mail()->Assign(unwanted.begin(), unwanted.end());
+  return record_and_show(now, account, changed(std::move(rights)));
+}
+
 refusal too_many_guesses(int64_t wait_ms) {
   constexpr int64_t second_ms = 1'000;
   return {TOO_MANY_ATTEMPTS,
@@ -430,62 +367,6 @@ std::optional<std::string> check_password_parameters(const PasswordParameters& x
     return "A password is derived with " + std::to_string(min_password_memory) + " to "
            + std::to_string(max_password_memory) + " bytes of memory.";
   return std::nullopt;
-}
-
-// -- what others tell -----------------------------------------------------------------------------
-
-decided<event> identity::decide(const state& now, const InfoTeamCreated& message, const header&) {
-  decision<event> result;
-  if (!exists(now)) {
-    event fact;
-    auto& rights = *fact.mutable_created();
-    rights.set_name(message.name());
-    rights.set_role(TEAM_OWNER);
-    rights.add_teams(message.team());
-    result.record(std::move(fact)).record(moved_to(message.league()));
-    return result;
-  }
-  if (!is_owner(now, message.team()))
-    return std::move(
-      result.record(notice(message.league() + ": the team " + message.name()
-                           + " was created; this account has its name but does not own it.")));
-  auto rights = now.rights();
-  rights.set_name(message.name());
-  if (rights.name() != now.rights().name())
-    result.record(changed(std::move(rights)));
-  if (now.league() != message.league())
-    result.record(moved_to(message.league()));
-  if (now.team_left())
-    result.record(notice(message.league() + ": " + message.name()
-                         + " is back; the rights of this account as well."));
-  return and_tell_of_mail(now, message, std::move(result));
-}
-
-decided<event> identity::decide(const state& now, const InfoTeamUpdated& message, const header&) {
-  decision<event> result;
-  if (!is_owner(now, message.team()) || now.rights().name() == message.name())
-    return result;
-  auto rights = now.rights();
-  rights.set_name(message.name());
-  return std::move(result.record(changed(std::move(rights))));
-}
-
-decided<event> identity::decide(const state& now, const InfoTeamRelegated& message, const header&) {
-  return follow_team(now, message, "was relegated");
-}
-
-decided<event> identity::decide(const state& now, const InfoTeamPromoted& message, const header&) {
-  return follow_team(now, message, "was promoted");
-}
-
-decided<event> identity::decide(const state& now, const InfoPlayerTransferredIn& message,
-                                const header&) {
-  return tell_of_transfer(now, message, "in", "from");
-}
-
-decided<event> identity::decide(const state& now, const InfoPlayerTransferredOut& message,
-                                const header&) {
-  return tell_of_transfer(now, message, "out", "to");
 }
 
 // -- accounts -------------------------------------------------------------------------------------
@@ -577,32 +458,6 @@ decided<event> identity::decide(const state& now, const AccountSetPassword& mess
   if (now.rights().suspended())
     return tl::unexpected{*check_standing(now, message.account())};
   return decision<event>{}.record(password_set(message.parameters(), message.new_proof()));
-}
-
-decided<event> identity::decide(const state& now, const AccountSetMail& message, const header&) {
-  if (!exists(now))
-    return tl::unexpected{no_such_account(message.account())};
-  auto rights = now.rights();
-  if (auto wrong = message.has_mail() ? set_mail(rights, message.mail()) : std::nullopt)
-    return refuse(INVALID_ARGUMENT, *wrong);
-  std::set<int> without{rights.without_mail().begin(), rights.without_mail().end()};
-  for (auto mail_kind : message.off())
-    if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED
-        && can_unsubscribe(mail_kind))
-      without.insert(mail_kind);
-  for (auto mail_kind : message.on())
-    without.erase(mail_kind);
-  rights.clear_without_mail();
-  for (auto mail_kind : without)
-    rights.add_without_mail(static_cast<MailKind>(mail_kind));
-  return record_and_show(now, message.account(), changed(std::move(rights)));
-}
-
-decided<event> identity::decide(const state& now, const AccountLosePassword& message,
-                                const header& head) {
-  if (auto wrong = check_account(message.account()))
-    return refuse(INVALID_ARGUMENT, *wrong);
-  return lose_password(now, message.account(), head.time_ms);
 }
 
 decided<event> identity::decide(const state& now, const AccountChallenge& message,

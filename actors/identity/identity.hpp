@@ -10,9 +10,8 @@
 #include "actors/identity/password_costs.hpp"
 #include "touchline/entity.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "messages/mail.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
+
+#include <set>
 
 namespace touchline::actors {
 
@@ -34,10 +33,21 @@ inline constexpr int64_t guess_memory_ms = int64_t{15} * 60'000;
 /// Places that an account remembers, the newest ones.
 inline constexpr int max_guessers = 32;
 
-/// Teams of an owner, and sponsors of a sponsor's account.
-inline constexpr int max_account_subjects = 64;
 /// Notices that an account keeps, the newest ones.
 inline constexpr int max_notices = 32;
+
+/// How long the code in an email about a lost password is good, in milliseconds.
+inline constexpr int64_t lost_password_ms = int64_t{60} * 60'000;
+
+/// Invitations and password resets are always sent: without them nobody could sign in.
+constexpr bool can_unsubscribe(int mail_kind) {
+  return mail_kind != INVITATIONS && mail_kind != LOST_PASSWORDS;
+}
+
+/// Whether the account has been created.
+inline bool exists(const IdentityState& now) {
+  return now.rights().role() != ROLE_UNSPECIFIED;
+}
 
 /// What is wrong with parameters from elsewhere, if anything, as a sentence.
 std::optional<std::string> check_password_parameters(const PasswordParameters& parameters);
@@ -45,33 +55,17 @@ std::optional<std::string> check_password_parameters(const PasswordParameters& p
 /// The refusal of a password from a place that has to wait.
 refusal too_many_guesses(int64_t wait_ms);
 
-/// The context "identity".
+/// The context "identity". An application can register an entity type of the same kind that derives
+/// from it and handles more messages.
 struct identity {
   static constexpr std::string_view kind = "identity";
   using state = IdentityState;
   using event = IdentityEvent;
   using messages
-    = message_list<InfoTeamCreated, InfoTeamUpdated, InfoTeamRelegated, InfoTeamPromoted,
-                   InfoPlayerTransferredIn, InfoPlayerTransferredOut, AccountCreate, AccountUpdate,
+    = message_list<AccountCreate, AccountUpdate,
                    AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
-                   AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
+                   AccountChallenge, AccountGet, TokenIssue,
                    TokenRevoke, TokenCheck>;
-
-  /// Creates the account of the team's owner, or gives its rights back. An account that has the
-  /// name and does not own the team is told and left as it is.
-  static decided<event> decide(const state&, const InfoTeamCreated&, const header&);
-
-  /// The owner's account is called as the team.
-  static decided<event> decide(const state&, const InfoTeamUpdated&, const header&);
-
-  /// The owner's account follows the team to its new league; out of the pyramid it loses its
-  /// rights and its tokens.
-  static decided<event> decide(const state&, const InfoTeamRelegated&, const header&);
-  static decided<event> decide(const state&, const InfoTeamPromoted&, const header&);
-
-  /// Tells the owner.
-  static decided<event> decide(const state&, const InfoPlayerTransferredIn&, const header&);
-  static decided<event> decide(const state&, const InfoPlayerTransferredOut&, const header&);
 
   /// Refuses bad names, roles that do not fit their teams and sponsors, and an account that is
   /// there already.
@@ -93,12 +87,6 @@ struct identity {
   /// A wrong proof is refused and counted as in token.issue.
   static decided<event> decide(const state&, const AccountSetPassword&, const header&);
 
-  /// Refuses what is no address.
-  static decided<event> decide(const state&, const AccountSetMail&, const header&);
-
-  /// The same answer for every name, whether or not a letter is sent.
-  static decided<event> decide(const state&, const AccountLosePassword&, const header&);
-
   /// For an account that has no password a salt made of its name: the answer looks like any
   /// other, but whoever knows how it is made can tell. It is meant for the process that derives
   /// the proof and goes no further.
@@ -118,6 +106,10 @@ struct identity {
   static decided<event> decide(const state&, const TokenCheck&, const header&);
 
   static void apply(state&, const event&);
+
+  /// Sets the kinds of email that an account does not want, and its address unless that is null.
+  static decided<event> change_mail(const state& now, const std::string& account,
+                                    const std::string* address, const std::set<int>& unwanted);
 };
 
 } // namespace touchline::actors

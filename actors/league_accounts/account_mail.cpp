@@ -2,7 +2,6 @@
 
 #include "messages/runtime/account_name.hpp"
 #include "messages/mail.hpp"
-#include "messages/runtime/mail_address.hpp"
 
 #include <algorithm>
 
@@ -11,7 +10,7 @@ namespace touchline::actors {
 namespace {
 
 std::string manager_of(const std::string& account) {
-  auto pyramid = pyramid_of_account(account);
+  auto pyramid = tenant_of_account(account);
   return pyramid.empty() ? mail_of_no_pyramid : std::string{pyramid};
 }
 
@@ -49,11 +48,6 @@ bool is_same(const MailSubscribe& a, const MailSubscribe& b) {
 
 } // namespace
 
-std::optional<std::string> set_mail(AccountRights& rights, const std::string& typed) {
-  rights.set_mail(tidy_mail_address(typed));
-  return rights.mail().empty() ? std::nullopt : check_mail_address(rights.mail());
-}
-
 void tell_of_mail(const IdentityState& before, const IdentityState& after,
                   const std::string& account, decision<IdentityEvent>& result) {
   auto now = subscription_of(after, account);
@@ -80,13 +74,6 @@ decision<IdentityEvent> lose_password(const IdentityState& now, const std::strin
   }
   result.record(std::move(fact));
   return result;
-}
-
-bool sets_password(const IdentityState& now, uint64_t number, int64_t time_ms) {
-  const auto& lost = now.lost_password();
-  return number != 0
-         && (number == now.invitation()
-             || (number == lost.number() && time_ms < lost.time_ms() + lost_password_ms));
 }
 
 } // namespace touchline::actors

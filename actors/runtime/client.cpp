@@ -49,7 +49,8 @@ void client::post(std::string id, uint32_t number,
     done({id,
           INVALID_ARGUMENT,
           to.empty() ? catalogue_data::find(number)->name
-                         + " needs the fields that name its receiver: league, and season or team."
+                         + " needs the fields that name its receiver: "
++ catalogue_data::find(number)->receivers.front().key_template + '.'
                      : "The command id \"" + id + "\" is under way already.",
           {},
           0,

@@ -27,7 +27,7 @@ std::optional<refusal> check_address(const std::string& to, const entity_kinds& 
   auto kind = kind_of(to);
   if (to.size() > max_address_bytes || kind.size() + 1 >= to.size() || has_control_characters(to))
     return refusal{INVALID_ARGUMENT,
-                   "An address is kind/key, as in team/en/arsenal-fc, with at most 200 bytes and "
+                   "An address is kind/key, as in identity/jane, with at most 200 bytes and "
                    "no control characters."};
   if (kinds.find(kind))
     return std::nullopt;
@@ -83,8 +83,7 @@ std::optional<refusal> check_suspension(const router& routes, uint32_t number) {
   if (why.empty())
     return std::nullopt;
   const auto& info = *catalogue_data::find(number);
-  const auto& context = info.receivers.front().context;
-  if (info.mode == message_mode::read || context == "identity" || context == "operations")
+  if (info.mode == message_mode::read || is_for_built_in(info))
     return std::nullopt;
   return refusal{UNAVAILABLE, std::move(why)};
 }

@@ -4,6 +4,23 @@
 
 namespace touchline::actors {
 
+namespace {
+
+entity_kinds& kinds_of_process() {
+  static entity_kinds kinds{{}};
+  return kinds;
+}
+
+} // namespace
+
+const entity_kinds& installed_kinds() {
+  return kinds_of_process();
+}
+
+void install_kinds(std::vector<entity_kind> kinds) {
+  kinds_of_process() = entity_kinds{std::move(kinds)};
+}
+
 bool entity_kind::can_handle(uint32_t number) const {
   return std::ranges::find(handles, number) != handles.end();
 }

@@ -130,6 +130,7 @@ tl::expected<void, refusal> entity_actor::activate() {
       return refuse(DAMAGED, "The snapshot of " + address_ + " is not one of a " + kind_.name
                                + "; restore the data directory from a copy.");
     position_ = snapshot_position_ = x.position();
+    timers_.load(x);
     for (auto& mark : x.inbox())
       inbox_[mark.from()] = mark.sequence();
   }
@@ -147,7 +148,7 @@ tl::expected<void, refusal> entity_actor::activate() {
     if (progress->at_end)
       break;
   }
-  deadline_ms_ = entity_->deadline_ms();
+  deadline_ms_ = next_deadline_ms();
   return {};
 }
 
@@ -163,6 +164,7 @@ tl::expected<void, refusal> entity_actor::replay(std::string_view bytes) {
                                + " holds an event that no " + kind_.name
                                + " knows; restore the data directory from a copy.");
   position_ = x.position();
+  timers_.apply(x);
   if (!x.cause().from().empty())
     inbox_[x.cause().from()] = x.cause().sequence();
   return {};
@@ -172,6 +174,7 @@ std::string entity_actor::snapshot() const {
   EntitySnapshot x;
   x.set_position(position_);
   x.set_state(entity_->save());
+  timers_.save(x);
   for (auto& [from, sequence] : inbox_) {
     auto* mark = x.add_inbox();
     mark->set_from(from);
@@ -214,11 +217,8 @@ void entity_actor::handle(const header& head, uint32_t number,
   }
   if (environment_->before_decision)
     environment_->before_decision(head, number);
-  const auto revision = environment_->routes->revision();
-  auto decided = revision < current_revision
-                   ? decide_at_revision(*entity_, revision, head, number, body)
-                   : entity_->decide(head, number, body);
-  if (!decided && head.from_outside() && head.dead_letter.empty())
+  auto decided = decide(head, number, body);
+  if (!decided && head.from_outside() && head.dead_letter.empty() && !as_timer(number, body))
     respond(outcome_kind::answered, refused(decided.error(), position_));
   else if (!decided)
     record_dead_letter(head, number, body, decided.error(), 1);
@@ -226,6 +226,52 @@ void entity_actor::handle(const header& head, uint32_t number,
     respond(outcome_kind::answered, {{}, OK, {}, std::move(decided->reply), position_, false});
   else
     record(head, number, body, std::move(*decided));
+}
+
+tl::expected<encoded_decision, refusal> entity_actor::decide(
+  const header& head, uint32_t number, const google::protobuf::Message& body) {
+  const auto* passed = as_timer(number, body);
+  const auto fired = passed ? due_timer(*passed) : std::nullopt;
+  // The timer was cancelled or moved while its deadline was on the way.
+  if (passed && !fired)
+    return encoded_decision{};
+  const auto handle = [&](const header& with) {
+    return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
+  };
+  const auto revision = environment_->routes->revision();
+  auto decided = revision < current_revision()
+                   ? decide_at_revision(*entity_, revision, head, number, body, handle)
+                   : handle(head);
+  if (!decided || decided->timers.empty())
+    return decided;
+  if (!kind_.has_timers)
+    return refuse(HANDLER_FAILED, "The entity type " + kind_.name
+                                    + " sets a timer but has no `decide` for timer_fired.");
+  if (auto excess = timers_.check(decided->timers, head.dead_letter.empty() ? fired : std::nullopt))
+    return tl::unexpected{std::move(*excess)};
+  return decided;
+}
+
+/// Null unless the message is the deadline of an entity with named timers.
+const DeadlinePassed* entity_actor::as_timer(uint32_t number,
+                                             const google::protobuf::Message& body) const {
+  return kind_.has_timers && number == number_of<DeadlinePassed>
+           ? dynamic_cast<const DeadlinePassed*>(&body)
+           : nullptr;
+}
+
+/// A retried dead letter names its timer.
+std::optional<std::string> entity_actor::due_timer(const DeadlinePassed& passed) const {
+  return passed.has_timer() ? passed.timer() : timers_.due_at(passed.deadline_ms());
+}
+
+/// Removes the timer that fired. That of a dead letter was removed when it was set aside.
+void entity_actor::note_fired(const DeadlinePassed& passed, Record& record) const {
+  if (passed.has_timer())
+    return;
+  record.set_used_deadline_ms(passed.deadline_ms());
+  if (auto name = due_timer(passed))
+    record.add_timer()->set_name(std::move(*name));
 }
 
 void entity_actor::set_aside(const set_aside_request& request) {
@@ -313,6 +359,13 @@ void entity_actor::record(const header& head, uint32_t number,
   *x.mutable_cause() = to_cause(head, number);
   for (auto& event : decided.events)
     x.add_event(std::move(event));
+  if (const auto* passed = as_timer(number, body))
+    note_fired(*passed, x);
+  for (auto& change : decided.timers) {
+    auto& timer = *x.add_timer();
+    timer.set_name(std::move(change.name));
+    timer.set_due_ms(change.due_ms);
+  }
   entity_outcome outcome;
   outcome.reply = {{}, OK, {}, std::move(decided.reply), position_ + 1, false};
   if (decided.refused)
@@ -334,12 +387,12 @@ void entity_actor::record(const header& head, uint32_t number,
                        1);
     return;
   }
-  entity_->apply_decided();
+  if (x.event_size() > 0)
+    entity_->apply_decided();
   for (auto& late : outcome.late_answers) {
     outcome.batch.put_command(address_, late.id, x.position());
     remember(late.id, {x.position(), recent_hash(x, late.id), late, false, head.by.account});
   }
-  note_deadline(outcome);
   commit(head, std::move(x), std::move(outcome));
 }
 
@@ -361,8 +414,12 @@ void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& r
   }
 }
 
+int64_t entity_actor::next_deadline_ms() const {
+  return kind_.has_timers ? timers_.deadline_ms() : entity_->deadline_ms();
+}
+
 void entity_actor::note_deadline(entity_outcome& outcome) {
-  auto deadline = entity_->deadline_ms();
+  auto deadline = next_deadline_ms();
   if (deadline == deadline_ms_)
     return;
   deadline_ms_ = deadline;
@@ -397,12 +454,15 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
        {},
        position_ + 1,
        false};
+  const auto* passed = as_timer(number, body);
   auto letter = earlier_letter(head);
   if (letter.id().empty()) {
     letter.set_id(outcome.dead_letter);
     letter.set_to(address_);
     *letter.mutable_cause() = to_cause(head, number);
     auto kept = redacted(body);
+    if (auto name = passed ? due_timer(*passed) : std::nullopt)
+      dynamic_cast<DeadlinePassed&>(*kept.message).set_timer(std::move(*name));
     letter.set_body(kept.message->SerializeAsString());
     letter.set_redacted(kept.had_secrets);
   }
@@ -413,6 +473,8 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
   x.set_position(position_ + 1);
   *x.mutable_cause() = to_cause(head, number);
   x.set_dead_letter(letter.id());
+  if (passed)
+    note_fired(*passed, x);
   if (head.from_outside()) {
     *x.mutable_answer() = to_stored(outcome.reply);
     x.set_command_hash(content_hash(number, body));
@@ -422,6 +484,8 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
 
 void entity_actor::commit(const header& head, Record x, entity_outcome outcome) {
   position_ = x.position();
+  timers_.apply(x);
+  note_deadline(outcome);
   x.set_handled_ms(environment_->time->now_ms());
   x.set_node(environment_->node);
   if (!head.dead_letter.empty() && outcome.dead_letter.empty())

@@ -9,6 +9,8 @@
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/router.hpp"
 #include "actors/runtime/span.hpp"
+#include "actors/runtime/timer_table.hpp"
+#include "messages/runtime/operations.hpp"
 #include "storage/store.hpp"
 
 #include <caf/actor.hpp>
@@ -76,6 +78,11 @@ private:
   // -- handling -----------------------------------------------------------------------------------
 
   void handle(const header& head, uint32_t number, const google::protobuf::Message& body);
+  tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
+                                                 const google::protobuf::Message& body);
+  const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
+  std::optional<std::string> due_timer(const DeadlinePassed& passed) const;
+  void note_fired(const DeadlinePassed& passed, Record& record) const;
   void set_aside(const set_aside_request& request);
   bool is_known(const header& head, uint32_t number, const google::protobuf::Message& body);
   bool is_known_command(const header& head, uint32_t number, const google::protobuf::Message& body);
@@ -88,6 +95,7 @@ private:
                           uint32_t attempts);
   DeadLetter earlier_letter(const header& head) const;
   void add_late_answers(std::vector<deferred_answer> late, Record& record, entity_outcome& outcome);
+  int64_t next_deadline_ms() const;
   void note_deadline(entity_outcome& outcome);
   void commit(const header& head, Record record, entity_outcome outcome);
   void address_messages(const header& head, std::vector<outgoing_message> messages, Record& record,
@@ -103,6 +111,7 @@ private:
   caf::actor partition_;
 
   std::unique_ptr<entity> entity_;
+  timer_table timers_;
   uint64_t position_ = 0;
   uint64_t snapshot_position_ = 0;
   /// The deadline that is on disk.

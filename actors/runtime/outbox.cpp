@@ -70,7 +70,7 @@ std::optional<uint64_t> outbox::reserve(const std::string& from, uint64_t positi
 void outbox::add(std::vector<delivery> messages, int64_t now_ms) {
   for (auto& message : messages) {
     auto& from = senders_[message.head.from];
-    if (message.head.by.is_of_front())
+    if (is_of_front(message.head.by))
       ++from.telling[message.head.correlation];
     auto& queue = from.to[message.head.to];
     if (queue.messages.empty())
@@ -100,7 +100,7 @@ void outbox::acknowledge(const std::string& from, const std::string& to, uint64_
   auto& queue = pair->second;
   while (!queue.messages.empty() && queue.messages.front().head.sequence <= sequence) {
     const auto& head = queue.messages.front().head;
-    if (head.by.is_of_front() && --at->second.telling[head.correlation] == 0) {
+    if (is_of_front(head.by) && --at->second.telling[head.correlation] == 0) {
       at->second.telling.erase(head.correlation);
       told_.emplace_back(from, head.correlation);
     }

@@ -20,16 +20,16 @@ bool fits_revision(const entity& x, const encoded_decision& decided, uint32_t re
 
 } // namespace
 
-tl::expected<encoded_decision, refusal> decide_at_revision(entity& x, uint32_t revision,
+tl::expected<encoded_decision, refusal> decide_at_revision(const entity& x, uint32_t revision,
                                                            header head, uint32_t number,
-                                                           const google::protobuf::Message& body) {
+                                                           const google::protobuf::Message& body, const decider& decide) {
   head.revision = revision;
   const auto& info = *catalogue_data::find(number);
   if (info.mode == message_mode::read)
-    return x.decide(head, number, body);
+    return decide(head);
   if (auto unknown = head.from_outside() ? unknown_at(revision, body) : ""; !unknown.empty())
     return tl::unexpected{needs_finished_upgrade(unknown)};
-  auto decided = x.decide(head, number, body);
+  auto decided = decide(head);
   if (decided && !fits_revision(x, *decided, revision))
     return tl::unexpected{needs_finished_upgrade("what this " + info.name + " would change")};
   return decided;

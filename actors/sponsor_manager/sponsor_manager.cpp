@@ -1,6 +1,7 @@
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 
 #include "actors/calendar.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/values.hpp"

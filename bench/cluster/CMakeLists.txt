@@ -1,7 +1,7 @@
 # Clusters beside etcd, whose protocol is gRPC. Without that they measure Touchline alone; bench/cluster/run installs it.
 add_library(touchline_bench_cluster STATIC child_process.cpp service_gap.cpp trial_cluster.cpp)
 target_compile_definitions(touchline_bench_cluster PRIVATE TOUCHLINE_PROGRAM="${CMAKE_BINARY_DIR}/touchline")
-target_link_libraries(touchline_bench_cluster PUBLIC touchline_access PRIVATE touchline_warnings)
+target_link_libraries(touchline_bench_cluster PUBLIC touchline_installed_league PRIVATE touchline_warnings)
 touchline_precompiled(touchline_bench_cluster actor)
 touchline_optimized(touchline_bench_cluster little)
 touchline_joined(touchline_bench_cluster)

@@ -1,27 +1,56 @@
-// What an entity decides. A context's `decide` is pure: it sees its state, a message and its
-// header, and returns this.
+// Entities: durable actors. An entity type is a struct with
+//
+//   static constexpr std::string_view kind      the first part of its addresses, `kind/key`
+//   using state, event                          two Protobuf messages
+//   using messages = message_list<...>          the messages that it handles
+//   static decided<event> decide(const state&, const M&, const header&)    for each message M
+//   static void apply(state&, const event&)
+//
+// To use timers it adds
+//
+//   static decided<event> decide(const state&, const timer_fired&, const header&)
+//
+// `decide` and `apply` must be deterministic: no clock, random numbers, I/O or global state.
 #pragma once
 
-#include "messages/runtime/error.hpp"
-#include "messages/runtime/header.hpp"
-#include "messages/runtime/message_type.hpp"
+#include "touchline/header.hpp"
+#include "touchline/message.hpp"
 
 #include <tl/expected.hpp>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
-namespace touchline::actors {
+namespace touchline {
+
+class FlowHeader;
+
+/// Timers that one entity may have at a time, and the longest name of one in bytes. A decision
+/// beyond either limit is refused with TOO_LARGE.
+inline constexpr size_t max_timers = 1'000;
+inline constexpr size_t max_timer_name_bytes = 200;
+
+/// A timer of the entity is due. Each timer fires once.
+struct timer_fired {
+  std::string name;
+};
+
+/// Starts a timer, or cancels it if `due_ms` is 0.
+struct timer_change {
+  std::string name;
+  int64_t due_ms = 0;
+};
 
 /// A message of the catalogue that a decision sends. The catalogue says to whom.
 struct outgoing_message {
   uint32_t number = 0;
   std::shared_ptr<const google::protobuf::Message> body;
-  /// Absent for the flow of the message that was decided upon.
-  std::optional<FlowHeader> flow = {};
+  /// Null for the flow of the message that was decided upon.
+  std::shared_ptr<const FlowHeader> flow = {};
 };
 
 /// The answer to a command that an earlier decision of the same entity deferred.
@@ -33,7 +62,8 @@ struct deferred_answer {
   std::string reply;
 };
 
-/// Facts to record, messages to send, an answer to give: all of it happens, or nothing.
+/// Events to record, messages to send, timers to set and an answer to give: all of it happens, or
+/// none of it.
 template <class Event>
 struct decision {
   std::vector<Event> events;
@@ -45,8 +75,9 @@ struct decision {
   /// The command is answered by a later decision.
   bool deferred = false;
   std::vector<deferred_answer> late_answers;
+  std::vector<timer_change> timers;
 
-  /// Adds a fact.
+  /// Adds an event. `apply` receives it, now and whenever the entity is rebuilt.
   decision& record(Event event) {
     events.push_back(std::move(event));
     return *this;
@@ -60,11 +91,24 @@ struct decision {
     return *this;
   }
 
+  /// Starts a timer that fires at `due_ms`, in milliseconds since 1970, or soon after. It replaces
+  /// a timer of the same name, and survives restarts, failover and restores.
+  decision& start_timer(std::string name, int64_t due_ms) {
+    timers.push_back({std::move(name), std::max(due_ms, int64_t{1})});
+    return *this;
+  }
+
+  /// Cancels a timer, if there is one of this name.
+  decision& cancel_timer(std::string name) {
+    timers.push_back({std::move(name), 0});
+    return *this;
+  }
+
   /// Puts the messages from the `first` on (counted from 0) into a flow that was begun before: what
   /// follows when a deadline passes belongs to the flow whose deadline it was.
   decision& continue_flow(const FlowHeader& begun, size_t first) {
     for (auto i = first; i < messages.size(); ++i)
-      messages[i].flow = begun;
+      messages[i].flow = std::make_shared<const FlowHeader>(begun);
     return *this;
   }
 
@@ -75,7 +119,7 @@ struct decision {
     return *this;
   }
 
-  /// Answers the command with a refusal that is recorded with the facts: the same command again is
+  /// Answers the command with a refusal that is recorded with the events: the same command again is
   /// refused again and has no further effect.
   decision& refuse_with(ErrorCode code, std::string text) {
     refused = refusal{code, std::move(text)};
@@ -107,9 +151,10 @@ struct decision {
 template <class Event>
 using decided = tl::expected<decision<Event>, refusal>;
 
-/// Refuses a message.
+/// Refuses a message. A refused command is answered and not recorded. A refused message from another
+/// entity, and a refused timer, become dead letters.
 inline tl::unexpected<refusal> refuse(ErrorCode code, std::string text) {
   return tl::unexpected<refusal>{refusal{code, std::move(text)}};
 }
 
-} // namespace touchline::actors
+} // namespace touchline

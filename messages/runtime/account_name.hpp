@@ -1,4 +1,4 @@
-// What accounts are called: "PYRAMID/NAME", and "NAME" when an account belongs to no pyramid.
+// What accounts are called: "TENANT/NAME", and "NAME" when an account belongs to no tenant.
 #pragma once
 
 #include <optional>
@@ -8,10 +8,10 @@
 namespace touchline {
 
 /// What is wrong with the name of an account, if anything: one key, or two with a slash between
-/// them of which the first is a pyramid ("en", not the league "en.1").
+/// them of which the first is a tenant that the access policy accepts.
 std::optional<std::string> check_account(std::string_view account);
 
-/// The pyramid that an account belongs to; empty when it belongs to none.
-std::string_view pyramid_of_account(std::string_view account);
+/// The tenant that an account belongs to; empty when it belongs to none.
+std::string_view tenant_of_account(std::string_view account);
 
 } // namespace touchline

@@ -1,7 +1,10 @@
 #include "messages/runtime/catalogue.hpp"
 
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/catalogue_check.hpp"
+#include "messages/runtime/operations.hpp"
+#include "messages/runtime/runtime_messages.hpp"
 #include "touchline/options.pb.h"
-#include "messages/runtime/message_table.hpp"
 
 #include <algorithm>
 #include <unordered_map>
@@ -21,7 +24,8 @@ message_mode mode_of(Mode mode) {
   }
 }
 
-message_info info_of(const google::protobuf::Descriptor* type) {
+message_info info_of(const detail::message_type& compiled) {
+  const auto* type = compiled.prototype->GetDescriptor();
   const auto& entry = type->options().GetExtension(catalogue);
   message_info info;
   info.number = entry.number();
@@ -34,11 +38,13 @@ message_info info_of(const google::protobuf::Descriptor* type) {
   info.reply = entry.reply();
   info.aside = entry.aside();
   info.descriptor = type;
-  if (!info.reply.empty())
-    info.reply_descriptor
-      = type->file()->pool()->FindMessageTypeByName(type->file()->package() + '.' + info.reply);
-  for (auto& permission : entry.allow())
-    info.allowed.push_back({permission.role(), permission.about()});
+  info.reply_descriptor = reply_type_of(*type);
+  info.type = compiled;
+  if (info.senders.empty())
+    info.senders.emplace_back(entry.allow().empty() ? "entities" : "outside");
+  for (const auto& permission : entry.allow())
+    if (policy().find_role(permission.role()))
+      info.allowed.push_back({permission.role(), permission.about()});
   for (auto& receiver : entry.receiver())
     info.receivers.push_back({receiver.context(),
                               receiver.kind().empty() ? receiver.context() : receiver.kind(),
@@ -53,31 +59,66 @@ struct loaded_catalogue {
   std::unordered_map<std::string_view, const message_info*> by_name;
   /// Null for a number that no message has.
   std::vector<const message_info*> by_number;
+  std::unordered_map<std::string_view, const context_info*> context_by_kind;
+  std::unordered_map<std::string_view, std::string_view> comments;
 
-  loaded_catalogue() {
-    for (const auto& type : message_types())
-      messages.push_back(info_of(type.prototype->GetDescriptor()));
-    by_number.resize(messages.empty() ? 0 : messages.back().number + 1);
+  void add(const message_catalogue& source) {
+    for (const auto& type : source.types)
+      messages.push_back(info_of(type));
+    for (const auto& comment : source.comments)
+      comments.emplace(comment.field, comment.text);
+    const auto& pool = *google::protobuf::DescriptorPool::generated_pool();
+    for (auto name : source.files)
+      if (const auto* file = pool.FindFileByName(std::string{name}))
+        add(file->options());
+  }
+
+  void add(const google::protobuf::FileOptions& options) {
+    for (const auto& x : options.GetRepeatedExtension(flow))
+      flows.push_back({x.name(), {x.step().begin(), x.step().end()}});
+    for (const auto& x : options.GetRepeatedExtension(context)) {
+      context_info declared{x.name(), x.description(), {}, x.built_in()};
+      for (const auto& follower : x.follow())
+        declared.followers.push_back({follower.role(), follower.about()});
+      contexts.push_back(std::move(declared));
+    }
+  }
+
+  /// Indexes what was added. A context that no file declares has no description.
+  void index() {
+    std::ranges::sort(messages, {}, &message_info::number);
+    by_number.resize(messages.back().number + 1);
     for (auto& info : messages) {
       by_number[info.number] = &info;
       by_name.emplace(info.name, &info);
       for (auto& alias : info.aliases)
         by_name.emplace(alias, &info);
+      for (auto& receiver : info.receivers)
+        if (std::ranges::find(contexts, receiver.context, &context_info::name) == contexts.end())
+          contexts.push_back({receiver.context, {}});
     }
-    const auto& options = catalogue_file().options();
-    for (int i = 0; i < options.ExtensionSize(flow); ++i) {
-      const auto& x = options.GetExtension(flow, i);
-      flows.push_back({x.name(), {x.step().begin(), x.step().end()}});
-    }
-    for (int i = 0; i < options.ExtensionSize(context); ++i) {
-      const auto& x = options.GetExtension(context, i);
-      contexts.push_back({x.name(), x.description()});
-    }
+    for (auto& info : messages)
+      for (auto& receiver : info.receivers)
+        context_by_kind.emplace(
+          receiver.kind, &*std::ranges::find(contexts, receiver.context, &context_info::name));
+  }
+
+  void send_deadlines_to(const std::string& kind) {
+    auto receiver = message_receiver{kind, kind, "{key}"};
+    for (const auto& info : messages)
+      for (const auto& known : info.receivers)
+        if (known.kind == kind)
+          receiver.context = known.context;
+    auto& passed = *std::ranges::find(messages, number_of<DeadlinePassed>, &message_info::number);
+    if (passed.receivers.empty())
+      passed.senders.clear();
+    passed.senders.push_back(receiver.context);
+    passed.receivers.push_back(std::move(receiver));
   }
 };
 
-const loaded_catalogue& loaded() {
-  static const loaded_catalogue instance;
+loaded_catalogue& loaded() {
+  static loaded_catalogue instance;
   return instance;
 }
 
@@ -92,22 +133,20 @@ bool append_field(const google::protobuf::Message& body, std::string_view name, 
   return !value.empty();
 }
 
-/// Appends what `{expression}` stands for, a field or the pyramid of the league in a field; false
-/// when it is empty.
+/// Appends what `{field}` or `{field:function}` stands for; false when the field is empty.
 bool append_expression(const google::protobuf::Message& body, std::string_view expression,
                        std::string& out) {
-  constexpr std::string_view of_pyramid = ":pyramid";
-  if (!expression.ends_with(of_pyramid))
+  const auto colon = expression.find(':');
+  if (colon == std::string_view::npos)
     return append_field(body, expression, out);
-  expression.remove_suffix(of_pyramid.size());
-  std::string league;
-  if (!append_field(body, expression, league))
+  std::string value;
+  if (!append_field(body, expression.substr(0, colon), value))
     return false;
-  out += pyramid_of(league);
+  out += policy().key_part(expression.substr(colon + 1), value).value_or(value);
   return true;
 }
 
-/// Fills "{league}/{season}" from the message's fields; false when one of them is empty.
+/// Fills "{region}/{shop}" from the message's fields; false when one of them is empty.
 bool append_key(const google::protobuf::Message& body, std::string_view key, std::string& out) {
   while (!key.empty()) {
     auto open = key.find('{');
@@ -129,6 +168,28 @@ bool message_info::is_sent_by(std::string_view sender) const {
 }
 
 namespace catalogue_data {
+
+void install(const message_catalogue& application,
+             std::span<const std::string> kinds_with_deadlines) {
+  auto& all = loaded() = {};
+  all.add(runtime_messages());
+  all.add(application);
+  for (const auto& kind : kinds_with_deadlines)
+    all.send_deadlines_to(kind);
+  all.index();
+}
+
+const context_info* context_of_kind(std::string_view kind) {
+  const auto& all = loaded().context_by_kind;
+  auto at = all.find(kind);
+  return at == all.end() ? nullptr : at->second;
+}
+
+std::string_view comment_on(const google::protobuf::FieldDescriptor& field) {
+  const auto& all = loaded().comments;
+  auto at = all.find(field.full_name());
+  return at == all.end() ? std::string_view{} : at->second;
+}
 
 std::span<const message_info> messages() {
   return loaded().messages;
@@ -166,13 +227,9 @@ std::vector<std::string> addresses_of(const message_info& info,
 
 } // namespace catalogue_data
 
-std::string_view pyramid_of(std::string_view league) {
-  auto point = league.rfind('.');
-  if (point == std::string_view::npos || point == 0 || point + 1 == league.size())
-    return league;
-  auto tier = league.substr(point + 1);
-  auto is_number = std::ranges::all_of(tier, [](char c) { return c >= '0' && c <= '9'; });
-  return is_number ? league.substr(0, point) : league;
+bool is_for_built_in(const message_info& info) {
+  return !info.receivers.empty()
+         && catalogue_data::context_of_kind(info.receivers.front().kind)->is_built_in;
 }
 
 std::string_view kind_of(std::string_view address) {

@@ -1,17 +1,13 @@
-// The catalogue as data: what messages/catalogue.proto says of itself, by reflection.
+// The catalogue as data: the runtime's messages and those of the process's application.
 #pragma once
+
+#include "touchline/message.hpp"
 
 #include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
-
-namespace google::protobuf {
-class Descriptor;
-class FieldDescriptor;
-class Message;
-} // namespace google::protobuf
 
 namespace touchline {
 
@@ -27,7 +23,7 @@ struct message_receiver {
 };
 
 /// A role that may send a message, and about whom: the numbers of Role and About in
-/// catalogue_options.proto.
+/// touchline/options.proto.
 struct message_permission {
   int role = 0;
   int about = 0;
@@ -52,12 +48,13 @@ struct message_info {
   const google::protobuf::Descriptor* descriptor = nullptr;
   /// Of `reply`; null for none.
   const google::protobuf::Descriptor* reply_descriptor = nullptr;
+  detail::message_type type;
 
   /// Whether a context sends it; "outside" for people and programs.
   bool is_sent_by(std::string_view sender) const;
 };
 
-/// A chain of messages in the mission's order.
+/// A chain of messages that makes up one piece of business.
 struct message_flow {
   std::string name;
   std::vector<std::string> steps;
@@ -67,32 +64,44 @@ struct message_flow {
 struct context_info {
   std::string name;
   std::string description;
+  /// See Context in touchline/options.proto.
+  std::vector<message_permission> followers = {};
+  bool is_built_in = false;
 };
 
 namespace catalogue_data {
 
-/// Every message, in the order of their numbers, which begin with 1 and may leave some out.
+/// Sets the catalogue of this process, before any thread starts. `kinds_with_deadlines` become the
+/// receivers of deadline.passed. `install` in nodes/application/ calls this, after it has set the
+/// access policy.
+void install(const message_catalogue& application,
+             std::span<const std::string> kinds_with_deadlines);
+
+/// Every message, in the order of their numbers, which may leave some out.
 std::span<const message_info> messages();
 std::span<const message_flow> flows();
 std::span<const context_info> contexts();
 
 /// The message with this number; nullptr if there is none.
 const message_info* find(uint32_t number);
-/// The message with this name or alias ("team.create", "info.resultcompleted"); nullptr if there is
-/// none.
+/// The message with this name or alias ("account.create"); nullptr if there is none.
 const message_info* find(std::string_view name);
 
+/// The context of a kind of entity; nullptr if no message goes to that kind.
+const context_info* context_of_kind(std::string_view kind);
+
+/// The comment on a field in its .proto file; empty if it has none.
+std::string_view comment_on(const google::protobuf::FieldDescriptor& field);
+
 /// Where a message goes: one address `kind/key` per receiver of the catalogue, keys made of the
-/// message's fields. A receiver whose key needs a field that is empty is left out: a team that
-/// plays in no season has no fixture manager.
+/// message's fields. A receiver whose key needs a field that is empty is left out.
 std::vector<std::string> addresses_of(const message_info& info,
                                       const google::protobuf::Message& body);
 
 } // namespace catalogue_data
 
-/// The pyramid that a league belongs to: "england" of "england.2". A league whose key does not end
-/// with a point and a number is a pyramid of its own.
-std::string_view pyramid_of(std::string_view league);
+/// Whether a message goes to a built-in context, such as identity.
+bool is_for_built_in(const message_info& info);
 
 /// The kind in an address `kind/key`: everything before the first slash.
 std::string_view kind_of(std::string_view address);

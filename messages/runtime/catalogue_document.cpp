@@ -1,12 +1,14 @@
 #include "messages/runtime/catalogue_document.hpp"
 
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "text/program_name.hpp"
 #include "touchline/options.pb.h"
 
 #include <google/protobuf/descriptor.h>
 
 #include <algorithm>
-#include <array>
+#include <cctype>
 
 namespace touchline {
 
@@ -14,17 +16,15 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-constexpr std::string_view introduction
-  = "# The catalogue\n\n"
-    "Every message of Touchline, as `messages/catalogue.proto` describes it. This document is made "
-    "from there by\n`touchline catalogue > docs/catalogue.md`, and a test fails when it is not "
-    "current.\n\n"
-    "S: synchronous, answered after the commit with the result. A: asynchronous, answered after "
-    "the "
-    "commit with\n\"accepted\" and the id. R: a read, which changes nothing. A receiver is an "
-    "address "
-    "`kind/key`, its key made of the\nmessage's fields; `{league:pyramid}` is the pyramid that the "
-    "league belongs to.\n";
+std::string introduction() {
+  return "# The catalogue\n\nEvery message of the application, as its `.proto` files describe it. `"
+         + program_name()
+         + " catalogue` prints this document.\n\n"
+           "S: synchronous, answered after the commit with the result. A: asynchronous, answered "
+           "after the commit with\n\"accepted\" and the id. R: a read, which changes nothing. A "
+           "receiver is an address `kind/key`, its key made of the\nmessage's fields; "
+           "`{field:function}` is derived from a field, such as the tenant that it belongs to.\n";
+}
 
 std::string_view letter_of(message_mode mode) {
   return mode == message_mode::synchronous ? "S" : mode == message_mode::asynchronous ? "A" : "R";
@@ -114,39 +114,26 @@ std::string contexts_section() {
   return out;
 }
 
-std::string_view words_of(int about) {
-  switch (about) {
-    case ANYONE:
-      return "all";
-    case OWN_LEAGUE:
-      return "own pyramid";
-    case OWN_TEAM:
-      return "own teams";
-    case OWN_SPONSOR:
-      return "own sponsors";
-    case OWN_ACCOUNT:
-      return "own account";
-    default:
-      return "";
-  }
-}
-
 std::string permissions_section() {
-  constexpr std::array roles{LEAGUE_ADMINISTRATOR, TEAM_OWNER, SPONSOR, VIEWER, OPERATOR};
   std::string out = "\n## Who may send what\n\n"
                     "About whom an account may send a message that comes from outside; an empty "
-                    "cell: not at all.\n\n"
-                    "| Message | HTTP | League administrator | Team owner | Sponsor | Viewer | "
-                    "Operator |\n"
-                    "| --- | --- | --- | --- | --- | --- | --- |\n";
+                    "cell: not at all.\n\n| Message | HTTP |";
+  std::string rule = "\n| --- | --- |";
+  for (const auto& role : policy().roles()) {
+    std::string heading{role.phrase.substr(role.phrase.find(' ') + 1)};
+    heading.front() = static_cast<char>(std::toupper(heading.front()));
+    out.append(" ").append(heading).append(" |");
+    rule += " --- |";
+  }
+  out += rule + '\n';
   for (auto& message : catalogue_data::messages()) {
     if (!message.is_sent_by("outside"))
       continue;
     out += "| " + code(message.name) + " | " + (message.http.empty() ? "" : code(message.http))
            + " |";
-    for (auto role : roles) {
-      auto at = std::ranges::find(message.allowed, role, &message_permission::role);
-      auto words = at == message.allowed.end() ? std::string_view{} : words_of(at->about);
+    for (const auto& role : policy().roles()) {
+      auto at = std::ranges::find(message.allowed, role.role, &message_permission::role);
+      auto words = at == message.allowed.end() ? std::string_view{} : policy().words_for(at->about).short_form;
       out.append(" ").append(words).append(words.empty() ? "|" : " |");
     }
     out += '\n';
@@ -165,7 +152,7 @@ std::string fields_section() {
 } // namespace
 
 std::string catalogue_document() {
-  return std::string{introduction} + messages_section() + flows_section() + contexts_section()
+  return introduction() + messages_section() + flows_section() + contexts_section()
          + permissions_section() + fields_section();
 }
 

@@ -1,7 +1,7 @@
 #include "messages/runtime/codec.hpp"
 
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/inspect_protobuf.hpp"
-#include "messages/runtime/message_table.hpp"
 #include "messages/runtime/message_type.hpp"
 
 #include <caf/binary_deserializer.hpp>
@@ -24,15 +24,29 @@ namespace touchline {
 
 namespace {
 
-/// Null for a number that no message has.
-const message_type* find_type(uint32_t number) {
+/// The CAF types of `(header, M)` behind their count, as caf::type_id_list reads them.
+using type_list = std::array<caf::type_id_t, 3>;
+
+const type_list& types_with_header(uint32_t number) {
   static const auto by_number = [] {
-    std::vector<const message_type*> out(message_types().back().number + 1);
-    for (const auto& type : message_types())
-      out[type.number] = &type;
+    std::vector<type_list> out(catalogue_data::messages().back().number + 1);
+    for (size_t i = 0; i < out.size(); ++i)
+      out[i] = {2, caf::type_id_v<header>, static_cast<caf::type_id_t>(before_first_message_id + i)};
     return out;
   }();
-  return number < by_number.size() ? by_number[number] : nullptr;
+  return by_number[number];
+}
+
+/// Null for a number that no message has.
+const detail::message_type* find_type(uint32_t number) {
+  const auto* info = catalogue_data::find(number);
+  return info ? &info->type : nullptr;
+}
+
+/// The size of a message as CAF lays it out.
+size_t padded(size_t size) {
+  constexpr auto unit = alignof(std::max_align_t);
+  return (size + unit - 1) / unit * unit;
 }
 
 /// A message of any type begins with Protobuf's base class, so that one function serves all.
@@ -62,10 +76,12 @@ void stringify_at(std::string& out, const void* place) {
 
 void register_catalogue_types() {
   // The last one first, so that CAF's table grows once.
-  for (const auto& type : message_types() | std::views::reverse) {
+  for (const auto& info : catalogue_data::messages() | std::views::reverse) {
+    const auto& type = info.type;
+    const auto& name = info.descriptor->full_name();
     assert(dynamic_cast<const void*>(type.prototype) == type.prototype);
-    const caf::detail::meta_object meta{{type.name.data(), type.name.size()},
-                                        type.padded_size,
+    const caf::detail::meta_object meta{{name.data(), name.size()},
+                                        padded(type.size),
                                         destroy_at_place,
                                         type.construct,
                                         type.copy,
@@ -74,7 +90,7 @@ void register_catalogue_types() {
                                         inspect_at<caf::serializer, const void>,
                                         inspect_at<caf::deserializer, void>,
                                         stringify_at};
-    caf::detail::set_global_meta_objects(type.with_header.back(), {&meta, 1});
+    caf::detail::set_global_meta_objects(types_with_header(info.number).back(), {&meta, 1});
   }
 }
 
@@ -92,7 +108,7 @@ caf::message to_caf_message(header head, uint32_t number, const google::protobuf
   const auto& type = *find_type(number);
   assert(typeid(body) == typeid(*type.prototype));
   auto data
-    = caf::detail::message_data::make_uninitialized(caf::type_id_list{type.with_header.data()});
+    = caf::detail::message_data::make_uninitialized(caf::type_id_list{types_with_header(number).data()});
   type.copy(data->stepwise_init(data->storage(), std::move(head)), &body);
   data->inc_constructed_elements();
   return caf::message{caf::message::data_ptr{data.release(), false}};

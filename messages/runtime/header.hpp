@@ -4,6 +4,7 @@
 
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/record.pb.h"
+#include "touchline/header.hpp"
 
 #include <caf/type_id.hpp>
 
@@ -23,66 +24,11 @@ inline constexpr size_t max_message_bytes = 1 << 20;
 /// What `origin::from` begins with for requests over HTTP; the client's address follows.
 inline constexpr std::string_view front_origin = "http ";
 
-/// Who sent a command from outside, as the process that let it in knows him.
-struct origin {
-  /// Empty for who showed none.
-  std::string account;
-  /// A number of Role in catalogue_options.proto.
-  int role = 0;
-  /// The way that the command came: "http 203.0.113.7", "program".
-  std::string from;
+inline bool is_of_front(const origin& x) {
+  return x.from.starts_with(front_origin);
+}
 
-  bool is_known() const noexcept { return role != 0 || !account.empty() || !from.empty(); }
-  bool is_of_front() const noexcept { return from.starts_with(front_origin); }
-};
-
-/// The envelope of a message: where it goes, whose it is, and which flow it belongs to.
-struct header {
-  /// Address of the receiver: `kind/key`.
-  std::string to;
-  /// Address of the entity that sent it; empty when it comes from outside.
-  std::string from;
-  /// Between entities: position of the sender's record and place within it (`position << 16 |
-  /// place`), growing for each pair of sender and receiver.
-  uint64_t sequence = 0;
-  /// Between entities: `sequence` of the message before this one that the receiver has not
-  /// acknowledged; 0 for none. The receiver accepts nothing that would skip it.
-  uint64_t previous = 0;
-  /// From outside: the caller's command id. Sent again under the same id, a command has no second
-  /// effect.
-  std::string id;
-  /// The flow: the id of the command that began it.
-  std::string correlation;
-  /// The id of the message that caused this one; empty at the beginning of a flow.
-  std::string causation;
-  /// When the flow began, in milliseconds since 1970. The only time that a decision may know.
-  int64_t time_ms = 0;
-  /// When the flow must have ended; 0 for never.
-  int64_t deadline_ms = 0;
-  /// W3C Trace Context of what caused it, as `to_traceparent` writes it; empty when it belongs to
-  /// no trace.
-  std::string traceparent;
-  /// The dead letter that this message was; it is dropped when the message is handled at last.
-  std::string dead_letter;
-  /// From outside: a number of the sender's own choice that the answer repeats; 0 for none. Not
-  /// stored.
-  uint64_t request = 0;
-  /// Who began the flow. Between processes it travels beside the body
-  /// (nodes/cluster/peers/wire_origin.hpp): what `inspect` has is the protocol and does not change.
-  origin by;
-  /// The revision that the cluster uses while an upgrade is not finished (messages/runtime/revision.hpp).
-  /// Set by the entity that handles the message; neither sent nor stored.
-  uint32_t revision = UINT32_MAX;
-
-  /// Whether a decision may record and send what was added in revision `added`.
-  bool allows(uint32_t added) const noexcept { return added <= revision; }
-
-  bool from_outside() const noexcept { return from.empty(); }
-
-  /// The id under which others name this message: the command id, or `from#sequence`.
-  std::string message_id() const;
-};
-
+/// The wire format of a header. `by` travels beside the body (nodes/cluster/peers/wire_origin.hpp).
 template <class Inspector>
 bool inspect(Inspector& f, header& x) {
   return f.object(x).fields(

@@ -1,11 +1,13 @@
 #include "messages/runtime/revision.hpp"
 
+#include "text/program_name.hpp"
 #include "touchline/options.pb.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <vector>
 
@@ -15,6 +17,24 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
+
+std::vector<detail::application_revision>& revisions() {
+  static std::vector<detail::application_revision> installed;
+  return installed;
+}
+
+/// The revision of the application for a `since` in `file`.
+uint32_t revision_for(uint32_t declared, const google::protobuf::FileDescriptor& file) {
+  constexpr std::array<std::string_view, 4> of_runtime{"touchline/", "messages/runtime/",
+                                                       "actors/identity/", "actors/operations/"};
+  if (declared <= first_revision)
+    return first_revision;
+  if (std::ranges::none_of(of_runtime, [&](auto path) { return file.name().starts_with(path); }))
+    return declared;
+  const auto older = std::ranges::count_if(
+    revisions(), [declared](const auto& x) { return x.runtime_revision < declared; });
+  return first_revision + static_cast<uint32_t>(older);
+}
 
 /// Major, minor and patch number; 0 for those that are missing.
 std::array<uint32_t, 3> version_numbers(std::string_view version) {
@@ -69,31 +89,45 @@ std::string newer_part(uint32_t revision, const Message& message) {
 
 } // namespace
 
+void install_revisions(std::vector<detail::application_revision> all) {
+  revisions() = std::move(all);
+}
+
+uint32_t current_revision() {
+  return static_cast<uint32_t>(revisions().size());
+}
+
+uint32_t runtime_revision_of(uint32_t revision) {
+  return revisions()
+    .at(std::clamp(revision, first_revision, current_revision()) - first_revision)
+    .runtime_revision;
+}
+
 uint32_t revision_of_version(std::string_view version) {
   const auto numbers = version_numbers(version);
   const auto reached = std::ranges::count_if(
-    revision_versions, [&](auto first) { return version_numbers(first) <= numbers; });
+    revisions(), [&](const auto& x) { return version_numbers(x.first_version) <= numbers; });
   return std::max(first_revision, static_cast<uint32_t>(reached));
 }
 
 std::string version_of_revision(uint32_t revision) {
-  return std::string{revision_versions.at(revision - first_revision)};
+  return revisions().at(revision - first_revision).first_version;
 }
 
 uint32_t added_in(const google::protobuf::Descriptor& message) {
-  return std::max(first_revision, message.options().GetExtension(catalogue).since());
+  return revision_for(message.options().GetExtension(catalogue).since(), *message.file());
 }
 
 uint32_t added_in(const FieldDescriptor& field) {
-  return std::max(first_revision, field.options().GetExtension(since));
+  return revision_for(field.options().GetExtension(since), *field.file());
 }
 
 uint32_t added_in(const google::protobuf::EnumValueDescriptor& value) {
-  return std::max(first_revision, value.options().GetExtension(value_since));
+  return revision_for(value.options().GetExtension(value_since), *value.file());
 }
 
 std::string unknown_at(uint32_t revision, const Message& message) {
-  if (revision >= current_revision)
+  if (revision >= current_revision())
     return {};
   const auto& type = *message.GetDescriptor();
   const auto& name = type.options().GetExtension(catalogue).name();
@@ -104,16 +138,17 @@ std::string unknown_at(uint32_t revision, const Message& message) {
 }
 
 std::string unknown_effect_at(uint32_t revision, const Message& effect) {
-  // Revision 2 fills its new fields in the effects of old commands too. Revision 1 can skip them.
-  const auto knows_type = added_in(*effect.GetDescriptor()) <= revision;
-  return unknown_at(knows_type ? std::max(revision, 2U) : revision, effect);
+  // Touchline 0.2 fills its new fields in the effects of old commands too, and 0.1 can skip them.
+  const bool skips_next
+    = runtime_revision_of(revision) == 1 && added_in(*effect.GetDescriptor()) <= revision;
+  return unknown_at(skips_next ? revision + 1 : revision, effect);
 }
 
 refusal needs_finished_upgrade(std::string_view what) {
   return {UNSUPPORTED, "The cluster's upgrade is not finished, and the previous version does not "
                        "support "
                          + std::string{what}
-                         + ". Upgrade all nodes, then run \"touchline upgrade finish\"."};
+                         + ". Upgrade all nodes, then run \"" + program_name() + " upgrade finish\"."};
 }
 
 } // namespace touchline

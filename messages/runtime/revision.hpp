@@ -1,11 +1,14 @@
-// Revisions of the catalogue. Each release that adds messages, fields or enum values has one, and
+// Revisions of an application. Each release that adds messages, fields or enum values has one, and
 // each addition declares it with `since`. Older nodes skip what they do not know, so a cluster uses
-// a revision only after `touchline upgrade finish` (docs/upgrading.md).
+// a revision only after `upgrade finish` (docs/upgrading.md).
+//
+// In the runtime's own .proto files `since` counts runtime revisions. Each revision of an
+// application names the runtime revision that it includes, so a cluster needs only one number.
 #pragma once
 
 #include "messages/runtime/error.hpp"
+#include "touchline/application.hpp"
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -19,19 +22,26 @@ class Message;
 
 namespace touchline {
 
-/// The first version of each revision, from revision 1 on.
-inline constexpr std::array<std::string_view, 3> revision_versions{"0.1.0", "0.2.0", "0.3.0"};
+/// The newest revision of the runtime's own messages and records.
+inline constexpr uint32_t current_runtime_revision = 3;
 
 /// The revision of everything that declares no `since`.
 inline constexpr uint32_t first_revision = 1;
 
 /// The newest revision that this program knows.
-inline constexpr uint32_t current_revision = revision_versions.size();
+uint32_t current_revision();
 
-/// The revision that a program of this version understands, up to `current_revision`.
+/// The runtime revision that a revision of the application includes.
+uint32_t runtime_revision_of(uint32_t revision);
+
+/// Sets the application's revisions, from the first on, before any thread starts. `install` in
+/// nodes/application/ calls this.
+void install_revisions(std::vector<detail::application_revision> all);
+
+/// The revision that a program of this version understands, up to `current_revision()`.
 uint32_t revision_of_version(std::string_view version);
 
-/// The first version of a revision from `first_revision` to `current_revision`.
+/// The first version of a revision from `first_revision` to `current_revision()`.
 std::string version_of_revision(uint32_t revision);
 
 /// The revision that added a message of the catalogue, a field or an enum value.

@@ -1,6 +1,6 @@
 #include "nodes/access/league_session.hpp"
 
-#include "messages/permissions.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "nodes/access/open_access.hpp"
 
 namespace touchline::nodes {

@@ -1,6 +1,6 @@
 #include "nodes/backup/entity_rebuild.hpp"
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 
 #include <utility>
@@ -8,7 +8,7 @@
 namespace touchline::nodes {
 
 tl::expected<entity_rebuild, std::string> entity_rebuild::begin(std::string address) {
-  static const auto kinds = actors::all_contexts();
+  const auto& kinds = actors::installed_kinds();
   const auto* kind = kinds.find(kind_of(address));
   if (!kind)
     return tl::unexpected{"This program has no entities such as " + address
@@ -26,6 +26,7 @@ tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::wr
                             + " has an event that this program does not know; use the version that "
                               "wrote it."};
   position_ = x.position();
+  timers_.apply(x);
   const auto& cause = x.cause();
   if (!cause.from().empty())
     handled_[cause.from()] = cause.sequence();
@@ -42,13 +43,14 @@ void entity_rebuild::put_into(storage::write_batch& to) const {
   EntitySnapshot x;
   x.set_position(position_);
   x.set_state(entity_->save());
+  timers_.save(x);
   for (auto& [from, sequence] : handled_) {
     auto& mark = *x.add_inbox();
     mark.set_from(from);
     mark.set_sequence(sequence);
   }
   to.put_snapshot(address_, position_, x.SerializeAsString());
-  if (auto deadline = entity_->deadline_ms(); deadline > 0)
+  if (auto deadline = std::max(entity_->deadline_ms(), timers_.deadline_ms()); deadline > 0)
     to.set_deadline(address_, static_cast<std::uint64_t>(deadline));
   else
     to.clear_deadline(address_);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/runtime/entity.hpp"
+#include "actors/runtime/timer_table.hpp"
 #include "messages/runtime/record.pb.h"
 #include "storage/write_batch.hpp"
 
@@ -40,6 +41,7 @@ private:
 
   std::string address_;
   std::unique_ptr<actors::entity> entity_;
+  actors::timer_table timers_;
   std::uint64_t position_ = 0;
   std::map<std::string, std::uint64_t> handled_;
   std::map<std::string, std::uint64_t> sent_;

@@ -228,7 +228,7 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   cluster::ClusterMap map;
   if (!*stored || !map.ParseFromString((*stored)->bytes))
     return {};
-  if (map.revision() > current_revision)
+  if (map.revision() > current_revision())
     return tl::unexpected<refusal>{
       {CONFLICT, "The data directory " + data_directory_.string()
                    + " is in use by a newer version than " + self_->version()

@@ -3,7 +3,7 @@
 // network.
 #pragma once
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/configuration/configuration.hpp"
@@ -46,7 +46,7 @@ class span_exporter;
 struct node_seams {
   /// The time of the league; connections and replicas keep to the system's.
   const actors::clock* time = &actors::system_clock();
-  actors::entity_kinds kinds = actors::all_contexts();
+  actors::entity_kinds kinds = actors::installed_kinds();
   /// See entity_environment.
   std::function<void(const header&, uint32_t number)> before_decision;
   storage::verification verify = storage::verification::automatic;

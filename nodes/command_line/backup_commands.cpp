@@ -1,5 +1,6 @@
 #include "nodes/command_line/backup_commands.hpp"
 
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"

@@ -280,7 +280,7 @@ void add_certs(CLI::App& app, std::function<int()>& chosen) {
   certs
     ->add_option("--role", request.role,
                  "What the clients may be in `touchline shell`, as in operator (default: nothing)")
-    ->check(CLI::IsMember(std::vector<std::string>{account_roles.begin(), account_roles.end()}));
+    ->check(CLI::IsMember(account_roles()));
   certs->add_option("--cluster", request.cluster,
                     "The cluster's name (default: that of the authority, or trial)");
   certs->add_option("--days", request.days, "How long they are good for (default: 365)")

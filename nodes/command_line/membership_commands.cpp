@@ -63,7 +63,7 @@ int print_nodes(const common_options& options) {
   for (auto id : known)
     if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
       std::cout << std::setw(4) << id << "  not reached" << troubles_text(found, id) << '\n';
-  if (auto revision = ask_revision(**access); revision && *revision < current_revision)
+  if (auto revision = ask_revision(**access); revision && *revision < current_revision())
     std::cout
       << "What is new since " << version_of_revision(*revision)
       << " is switched off; when all nodes are upgraded, run \"touchline upgrade finish\".\n";

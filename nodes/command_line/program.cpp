@@ -1,5 +1,5 @@
-#include "nodes/command_line/program.hpp"
-
+// The program of every application: reads the command line and runs what it says.
+#include "nodes/application/installed_application.hpp"
 #include "nodes/command_line/backup_commands.hpp"
 #include "nodes/command_line/cluster_commands.hpp"
 #include "nodes/command_line/command_line.hpp"
@@ -17,6 +17,8 @@
 #include <iostream>
 
 namespace touchline::nodes {
+
+namespace {
 
 int run_program(int argc, char** argv) {
   spdlog::set_default_logger(spdlog::stderr_color_mt("touchline"));
@@ -49,4 +51,14 @@ int run_program(int argc, char** argv) {
   return chosen();
 }
 
+} // namespace
+
 } // namespace touchline::nodes
+
+int touchline::run(const application& app, int argc, char** argv) {
+  if (auto mistake = nodes::install(app)) {
+    std::cerr << app.parts().name << ": " << *mistake << '\n';
+    return 2;
+  }
+  return nodes::run_program(argc, argv);
+}

@@ -95,7 +95,7 @@ tl::expected<std::string, mistake> bytes_of(const std::filesystem::path& file) {
                                   "The configuration has more than "
                                     + std::to_string(max_configuration_bytes) + " bytes.",
                                   false}};
-  auto plain = league::read_text(text);
+  auto plain = read_text(text);
   if (!plain)
     return tl::unexpected{mistake{0, "", "The configuration " + plain.error() + '.', false}};
   return std::move(plain->text);

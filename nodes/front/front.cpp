@@ -31,8 +31,6 @@ tl::expected<std::unique_ptr<front>, refusal> front::start(nodes::league_access&
                                                            const front_surroundings& around) {
   if (auto why = check_exposure(config))
     return tl::unexpected<refusal>{{INVALID_ARGUMENT, *why}};
-  if (auto why = check_routes(catalogue_data::messages()))
-    return tl::unexpected<refusal>{{INVALID_ARGUMENT, *why}};
   std::unique_ptr<front> out{new front{config}};
   league.stop_waiting_when([closing = out->closing_] { return closing->load(); });
   out->service_

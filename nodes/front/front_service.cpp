@@ -1,12 +1,14 @@
 #include "nodes/front/front_service.hpp"
 
 #include "actors/runtime/command_check.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/mail.hpp"
-#include "messages/permissions.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/site.hpp"
 #include "messages/tables.hpp"
@@ -693,9 +695,9 @@ void front_service::serve_minutes(const shared_exchange& x) {
 bool front_service::is_shown(const Grant& who, const std::string& address) {
   if (kind_of(address) == "identity") {
     auto account = address.substr(address.find('/') + 1);
-    return account == who.account() || sees_all(who, pyramid_of_account(account));
+    return account == who.account() || sees_all(who, tenant_of_account(account));
   }
-  if (!cluster::is_open_kind(kind_of(address)))
+  if (!policy().has_live_events(kind_of(address)))
     return sees_all(who, {});
   auto pyramid = pyramid_of_address(address);
   return is_insider(who, pyramid)

@@ -1,6 +1,6 @@
 #include "nodes/records/reading_check.hpp"
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/records/stored_state.hpp"
@@ -73,7 +73,7 @@ tl::expected<std::string, std::string> read_entity(const storage::store& from,
 } // namespace
 
 tl::expected<reading_check, std::string> check_reading(const storage::store& from) {
-  const auto kinds = actors::all_contexts();
+  const auto kinds = actors::installed_kinds();
   auto addresses = addresses_with(from, {});
   if (!addresses)
     return tl::unexpected{addresses.error()};

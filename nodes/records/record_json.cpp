@@ -1,6 +1,6 @@
 #include "nodes/records/record_json.hpp"
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "nodes/records/message_json.hpp"
@@ -10,7 +10,7 @@ namespace touchline::nodes {
 using nlohmann::json;
 
 json record_json(const std::string& address, const Record& record, const fact_filter& filter) {
-  static const auto kinds = actors::all_contexts();
+  const auto& kinds = actors::installed_kinds();
   auto name_of = [](uint32_t number) {
     const auto* message = catalogue_data::find(number);
     return message ? message->name : "?";

@@ -1,6 +1,6 @@
 #include "nodes/records/state_replay.hpp"
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 
@@ -29,7 +29,7 @@ state_replay::state_replay(const storage::store& from, std::string address, uint
 tl::expected<std::unique_ptr<state_replay>, refusal> state_replay::begin(const storage::store& from,
                                                                          std::string address,
                                                                          uint64_t until) {
-  static const auto kinds = actors::all_contexts();
+  const auto& kinds = actors::installed_kinds();
   const auto* kind = kinds.find(kind_of(address));
   if (!kind)
     return tl::unexpected<refusal>{

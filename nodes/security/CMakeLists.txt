@@ -1,17 +1,3 @@
 # nodes/security/: accounts, passwords, tokens, certificates.
-touchline_room(security HEADERS actor OPTIMIZED little
-  SOURCES
-    account_roles.cpp
-    authentication.cpp
-    base64.cpp
-    certificate_chain.cpp
-    certificate_check.cpp
-    certificate_proof.cpp
-    certificates.cpp
-    identity_key.cpp
-    node_door.cpp
-    password.cpp
-    password_input.cpp
-    readable_file.cpp
-    server_certificate.cpp
+touchline_library(security HEADERS actor OPTIMIZED little
   LINKS touchline_configuration OpenSSL::SSL OpenSSL::Crypto PkgConfig::sodium)

@@ -1,18 +1,27 @@
 #include "nodes/security/account_roles.hpp"
 
+#include "messages/runtime/access_policy.hpp"
+
 #include <algorithm>
 
 namespace touchline::nodes {
 
+std::vector<std::string> account_roles() {
+  std::vector<std::string> names;
+  for (const auto& role : policy().roles())
+    names.emplace_back(role.name);
+  return names;
+}
+
 Role role_named(std::string_view name) {
-  const auto* at = std::ranges::find(account_roles, name);
-  return at == account_roles.end() ? ROLE_UNSPECIFIED
-                                   : static_cast<Role>(at - account_roles.begin() + 1);
+  const auto all = policy().roles();
+  const auto at = std::ranges::find(all, name, &role_info::name);
+  return at == all.end() ? ROLE_UNSPECIFIED : at->role;
 }
 
 std::string_view name_of_role(Role role) {
-  auto place = static_cast<size_t>(role);
-  return role > 0 && place <= account_roles.size() ? account_roles[place - 1] : std::string_view{};
+  const auto* found = policy().find_role(role);
+  return found ? found->name : std::string_view{};
 }
 
 } // namespace touchline::nodes

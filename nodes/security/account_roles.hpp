@@ -3,14 +3,14 @@
 
 #include "touchline/options.pb.h"
 
-#include <array>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace touchline::nodes {
 
-/// Roles as the command line and certificates call them, in the order of Role from 1.
-inline constexpr std::array account_roles{"league-administrator", "team-owner", "sponsor", "viewer",
-                                          "operator"};
+/// The application's roles, as the command line and certificates call them.
+std::vector<std::string> account_roles();
 
 /// The role of that name; ROLE_UNSPECIFIED when none has it.
 Role role_named(std::string_view name);

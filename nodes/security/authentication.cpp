@@ -19,10 +19,6 @@ constexpr size_t token_signature_bytes = crypto_auth_BYTES;
 /// Short enough to be typed: 22 characters.
 constexpr size_t invitation_signature_bytes = 16;
 
-tl::unexpected<refusal> refuse(ErrorCode code, std::string text) {
-  return tl::unexpected<refusal>{refusal{code, std::move(text)}};
-}
-
 /// The part of a grant that a token carries.
 Grant bare(const Grant& grant) {
   Grant result;

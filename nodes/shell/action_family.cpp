@@ -233,7 +233,7 @@ tl::expected<std::string, std::string> read_wishes_file(const std::string& file)
   if (text.size() > timetable::most_wish_bytes)
     return tl::unexpected{"The file " + file + " has more than "
                           + std::to_string(timetable::most_wish_bytes) + " bytes."};
-  auto decoded = league::read_text(text);
+  auto decoded = read_text(text);
   if (!decoded)
     return tl::unexpected{file + ' ' + decoded.error() + '.'};
   return std::move(decoded->text);

@@ -1,7 +1,8 @@
 #include "nodes/shell/session.hpp"
 
 #include "actors/runtime/clock.hpp"
-#include "messages/permissions.hpp"
+#include "messages/runtime/permissions.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/teams.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "server/history/known_seasons.hpp"

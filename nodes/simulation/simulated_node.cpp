@@ -1,6 +1,6 @@
 #include "nodes/simulation/simulated_node.hpp"
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "messages/runtime/codec.hpp"
 #include "nodes/simulation/node_guard.hpp"
@@ -233,7 +233,7 @@ void simulated_node::make_runtime() {
   actors::runtime_setup setup;
   setup.options = around_.runtime;
   setup.options.partitions = around_.partitions;
-  setup.kinds = actors::all_contexts();
+  setup.kinds = actors::installed_kinds();
   setup.node = "node-" + std::to_string(id_);
   setup.time = &clock_;
   auto step_down = [replicas = life_->replicas](uint32_t partition) {

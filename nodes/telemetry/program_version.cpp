@@ -1,9 +1,11 @@
 #include "nodes/telemetry/program_version.hpp"
 
+#include "nodes/application/installed_application.hpp"
+
 namespace touchline::nodes {
 
 std::string program_version() {
-  return TOUCHLINE_VERSION;
+  return installed_application().version;
 }
 
 } // namespace touchline::nodes

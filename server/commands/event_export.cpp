@@ -2,6 +2,7 @@
 
 #include "actors/site/site.pb.h"
 #include "actors/team_manager/team_manager.pb.h"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/people.hpp"
@@ -123,7 +124,7 @@ tl::expected<std::vector<entity_records>, std::string> find_entities(const stora
     return tl::unexpected{all.error()};
   std::vector<entity_records> out;
   for (auto& address : *all) {
-    if (!cluster::is_open_kind(kind_of(address)))
+    if (!policy().has_live_events(kind_of(address)))
       continue;
     auto last = from.last_position(address);
     if (!last)

@@ -3,6 +3,7 @@
 #include "actors/season_rules.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 

@@ -1,6 +1,7 @@
 #include "server/forecasts/league_material.hpp"
 
 #include "actors/runtime/storage_refusal.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/site.hpp"
 

@@ -8,6 +8,7 @@
 #include "actors/team_manager/team.hpp"
 #include "actors/team_manager/team_manager.hpp"
 #include "actors/transfer_manager/transfer_manager.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/whole_stream.hpp"
 

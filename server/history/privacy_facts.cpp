@@ -5,6 +5,7 @@
 #include "actors/team_manager/team_manager.pb.h"
 #include "actors/transfer_manager/transfer_manager.pb.h"
 #include "messages/disclosure.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/transfers.hpp"
 #include "nodes/records/stored_state.hpp"

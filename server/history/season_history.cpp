@@ -2,6 +2,7 @@
 
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/runtime/record.pb.h"

@@ -1,5 +1,6 @@
 #include "server/routes/league_list.hpp"
 
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "server/history/known_seasons.hpp"

@@ -1,5 +1,6 @@
 #include "server/routes/minutes_resource.hpp"
 
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"

@@ -2,6 +2,7 @@
 
 #include "actors/season_rules.hpp"
 #include "messages/disclosure.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/percent_encoding.hpp"

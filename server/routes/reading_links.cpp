@@ -1,5 +1,6 @@
 #include "server/routes/reading_links.hpp"
 
+#include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"
@@ -102,7 +103,7 @@ std::vector<std::optional<AccountDetails>> read_links(const std::string& pyramid
 json link_json(const AccountDetails& x) {
   return {{"link", x.account()},
           {"name", x.name()},
-          {"league", std::string{pyramid_of_account(x.account())}}};
+          {"league", std::string{tenant_of_account(x.account())}}};
 }
 
 http_response done_with(const json& body, unsigned status = 200) {
@@ -116,7 +117,7 @@ http_response done_with(const json& body, unsigned status = 200) {
 
 /// The pyramid of a league that somebody names, or his own.
 tl::expected<std::string, problem> pyramid_for(const std::string& league, const Grant& holder) {
-  auto own = std::string{pyramid_of_account(holder.account())};
+  auto own = std::string{tenant_of_account(holder.account())};
   auto asked = league.empty() ? own : std::string{pyramid_of(league)};
   if (asked.empty())
     return tl::unexpected{
@@ -218,7 +219,7 @@ http_response list_links(const http_request& request, const Grant& holder, actor
 
 /// Of one's own, or as an administrator of the pyramid.
 http_response revoke_link(const std::string& link, const Grant& holder, actors::client& client) {
-  const auto pyramid = std::string{pyramid_of_account(link)};
+  const auto pyramid = std::string{tenant_of_account(link)};
   bool is_own = false;
   for (size_t i = 1; i <= max_links; ++i)
     is_own |= link == link_account(pyramid, holder, i);

@@ -2,6 +2,7 @@
 
 #include "actors/calendar.hpp"
 #include "league/timetable/spoken_dates.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"

@@ -1,5 +1,5 @@
 // What is wrong with a command, without an actor.
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "actors/runtime/command_check.hpp"
 #include "messages/runtime/message_type.hpp"
 #include "messages/teams.hpp"
@@ -21,7 +21,7 @@ header head_to(const std::string& address, const std::string& id = "one") {
 
 template <class Message>
 ErrorCode checked(const header& head, const Message& body) {
-  static const auto kinds = actors::all_contexts();
+  const auto& kinds = actors::installed_kinds();
   auto wrong = actors::check_command(kinds, head, number_of<Message>, body);
   BOOST_TEST((!wrong || !wrong->text.empty()));
   return wrong ? wrong->code : OK;

@@ -4,7 +4,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/league_accounts/account_mail.hpp"
-#include "actors/identity/identity.hpp"
+#include "actors/league_accounts/league_accounts.hpp"
+#include "messages/league_policy.hpp"
 #include "touchline/detail/entity_adapter.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/mail.hpp"
@@ -22,7 +23,7 @@ using actors::default_token_lifetime_ms;
 using actors::first_wait_ms;
 using actors::free_guesses;
 using actors::guess_memory_ms;
-using actors::identity;
+using identity = actors::league_accounts;
 using actors::longest_wait_ms;
 using actors::max_guessers;
 using actors::max_open_tokens;
@@ -273,7 +274,7 @@ BOOST_AUTO_TEST_CASE(an_account_whose_name_or_rights_make_no_sense_is_refused) {
   refused(owner, "The key of a team");
   owner.clear_teams();
   refused(owner, "at least one team");
-  for (int i = 0; i <= actors::max_account_subjects; ++i)
+  for (int i = 0; i <= max_account_subjects; ++i)
     owner.add_teams("team-" + std::to_string(i));
   refused(owner, "at most 64 teams");
   auto viewer = create(VIEWER);

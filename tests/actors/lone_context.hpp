@@ -15,7 +15,7 @@ namespace touchline::testing {
 
 /// Those messages of a decision that are of one type, in their order.
 template <class Message, class Event>
-std::vector<Message> sent(const actors::decision<Event>& from) {
+std::vector<Message> sent(const decision<Event>& from) {
   std::vector<Message> result;
   for (auto& x : from.messages)
     if (x.number == number_of<Message>)
@@ -25,7 +25,7 @@ std::vector<Message> sent(const actors::decision<Event>& from) {
 
 /// The names of a decision's messages, in their order.
 template <class Event>
-std::vector<std::string> names_of(const actors::decision<Event>& from) {
+std::vector<std::string> names_of(const decision<Event>& from) {
   std::vector<std::string> result;
   for (auto& x : from.messages)
     result.push_back(catalogue_data::find(x.number)->name);
@@ -42,7 +42,7 @@ template <class Context>
 class lone_context {
 public:
   using state = typename Context::state;
-  using decision = actors::decision<typename Context::event>;
+  using decision = decision<typename Context::event>;
 
   const state& now() const noexcept { return state_; }
 

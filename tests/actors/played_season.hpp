@@ -115,7 +115,7 @@ public:
   std::map<std::string, lone_context<actors::team>> teams;
   std::vector<InfoSeasonCompleted> completed;
   /// What goes to others than these.
-  std::vector<actors::outgoing_message> others;
+  std::vector<outgoing_message> others;
 
 private:
   template <class Decision>

@@ -105,7 +105,7 @@ public:
   std::string state_of(const std::string& address) { return entity_at(address).save(); }
 
 private:
-  using outgoing = actors::outgoing_message;
+  using outgoing = outgoing_message;
 
   actors::entity& entity_at(const std::string& address) {
     auto& entity = entities_[address];
@@ -221,7 +221,7 @@ namespace {
 /// Whether the team manager of this version moves teams between the leagues of a pyramid.
 struct team_manager_moves_teams {
   boost::test_tools::assertion_result operator()(boost::unit_test::test_unit_id) const {
-    const auto kinds = actors::all_contexts();
+    const auto kinds = actors::installed_kinds();
     return kinds.find("team-manager")->can_handle(number_of<TeamPromote>);
   }
 };

@@ -3,11 +3,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "actors/runtime/revision_gate.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/catalogue.pb.h"
-#include "messages/catalogue_types.hpp"
+#include "messages/league_messages.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/runtime/revision.hpp"
@@ -57,7 +58,7 @@ void add_message(schema& out, const pb::Descriptor& type) {
 }
 
 void add_file(schema& out, const pb::FileDescriptor& file) {
-  if (file.name().starts_with("google/") || file.name() == "touchline/options.proto")
+  if (file.name().starts_with("google/") || file.name().ends_with("options.proto"))
     return;
   for (int i = 0; i < file.dependency_count(); ++i)
     add_file(out, *file.dependency(i));
@@ -69,10 +70,11 @@ void add_file(schema& out, const pb::FileDescriptor& file) {
 
 schema current_schema() {
   schema out;
-  add_file(out, *Catalogue::descriptor()->file());
+  for (const auto& info : catalogue_data::messages())
+    add_file(out, *info.descriptor->file());
   add_file(out, *Record::descriptor()->file());
   add_file(out, *ErrorCode_descriptor()->file());
-  const auto kinds = actors::all_contexts();
+  const auto kinds = actors::installed_kinds();
   for (const auto& kind : kinds.all())
     add_file(out, *kind.create()->state_message().GetDescriptor()->file());
   return out;
@@ -112,7 +114,7 @@ std::string differences(const schema& today, const schema& released, uint32_t re
       if (!released.contains(type) && !part.starts_with('#'))
         continue;
       const auto was_released = released.contains(type) && released.at(type).contains(part);
-      if (was_released != (declared <= revision) || declared > current_revision)
+      if (was_released != (declared <= revision) || declared > current_revision())
         out << type << ' ' << part << (was_released ? " has a wrong" : " needs the right")
             << " since\n";
     }
@@ -131,13 +133,13 @@ BOOST_AUTO_TEST_CASE(everything_that_a_release_lacks_declares_a_later_revision) 
       listing << ' ' << part;
     listing << '\n';
   }
-  for (auto revision = first_revision; revision < current_revision; ++revision)
+  for (auto revision = first_revision; revision < current_revision(); ++revision)
     BOOST_TEST(differences(today, released_schema(revision), revision) == "");
-  const auto newest = version_of_revision(current_revision);
+  const auto newest = version_of_revision(current_revision());
   BOOST_TEST(
     !std::filesystem::exists(TOUCHLINE_SOURCE_DIR "/tests/data/released/" + newest + ".txt"),
-    newest << " is released: add the next version to revision_versions");
-  BOOST_TEST(revision_of_version(nodes::program_version()) == current_revision);
+    newest << " is released: add the next revision to league_application");
+  BOOST_TEST(revision_of_version(nodes::program_version()) == current_revision());
 }
 
 BOOST_AUTO_TEST_CASE(a_new_message_field_or_value_without_since_is_found) {
@@ -158,7 +160,7 @@ BOOST_AUTO_TEST_CASE(a_version_has_the_revision_of_the_newest_release_that_it_re
   BOOST_TEST(revision_of_version("0.2.0") == 2U);
   BOOST_TEST(revision_of_version("0.2.11") == 2U);
   BOOST_TEST(revision_of_version("0.3.0") == 3U);
-  BOOST_TEST(revision_of_version("10.0.0") == current_revision);
+  BOOST_TEST(revision_of_version("10.0.0") == current_revision());
   BOOST_TEST(revision_of_version("") == first_revision);
 }
 
@@ -196,7 +198,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_at_the_previous_revision_records_nothing_newer) {
 }
 
 BOOST_AUTO_TEST_CASE(a_newer_event_is_refused_whatever_message_causes_it) {
-  const auto kinds = actors::all_contexts();
+  const auto kinds = actors::installed_kinds();
   TextStrike strike;
   strike.set_league("en.1");
   strike.set_text("A reason that was published");
@@ -204,8 +206,10 @@ BOOST_AUTO_TEST_CASE(a_newer_event_is_refused_whatever_message_causes_it) {
   header head;
   head.from = "team-manager/en";
   const auto decide = [&](uint32_t revision) {
-    return actors::decide_at_revision(*kinds.find("site")->create(), revision, head,
-                                      number_of<TextStrike>, strike);
+    const auto site = kinds.find("site")->create();
+    return actors::decide_at_revision(
+      *site, revision, head, number_of<TextStrike>, strike,
+      [&](const header& with) { return site->decide(with, number_of<TextStrike>, strike); });
   };
   BOOST_TEST(decide(3).has_value());
   BOOST_TEST_REQUIRE(!decide(2).has_value());

@@ -79,8 +79,8 @@ struct lesser_team_manager {
   using state = actors::TeamManagerState;
   using event = actors::TeamManagerEvent;
   using messages = message_list<TeamList>;
-  static actors::decided<event> decide(const state&, const TeamList&, const header&) {
-    return actors::decision<event>{};
+  static decided<event> decide(const state&, const TeamList&, const header&) {
+    return decision<event>{};
   }
   static void apply(state&, const event&) {}
 };

@@ -184,7 +184,7 @@ private:
   }
 
   template <class Context, class Message>
-  void pass(typename Context::state& state, const actors::outgoing_message& x) {
+  void pass(typename Context::state& state, const outgoing_message& x) {
     header head;
     head.from = "somebody";
     head.time_ms = now_ms;
@@ -193,7 +193,7 @@ private:
     });
   }
 
-  void pass_on(const actors::outgoing_message& x) {
+  void pass_on(const outgoing_message& x) {
     if (x.number == number_of<DeskFollow>)
       pass<actors::fixture_manager, DeskFollow>(league, x);
     if (x.number == number_of<ResultSettle>)

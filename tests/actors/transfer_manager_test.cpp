@@ -20,7 +20,7 @@ namespace {
 
 constexpr int64_t start_ms = 1'660'000'000'000; // 2022-08-08, 23:06:40 UTC
 
-using decision = actors::decision<actors::TransferManagerEvent>;
+using decision = decision<actors::TransferManagerEvent>;
 
 header command_head(const std::string& id) {
   header head;

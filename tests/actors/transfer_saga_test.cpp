@@ -412,7 +412,7 @@ private:
     return head;
   }
 
-  static actors::decided<actors::TransferManagerEvent> decide(
+  static decided<actors::TransferManagerEvent> decide(
     const actors::TransferManagerState& now, const command& x) {
     return x.in ? transfer_manager::decide(now, *x.in, head_of(x.id))
                 : transfer_manager::decide(now, *x.out, head_of(x.id));
@@ -473,7 +473,7 @@ private:
     return result;
   }
 
-  void take(const actors::decided<actors::TransferManagerEvent>& decided) {
+  void take(const decided<actors::TransferManagerEvent>& decided) {
     if (!decided) {
       wrong_ = "the transfer manager refuses: " + decided.error().text;
       return;
@@ -487,7 +487,7 @@ private:
         wrong_ = "a command is answered twice";
   }
 
-  void post(const actors::outgoing_message& x) {
+  void post(const outgoing_message& x) {
     const auto& info = *catalogue_data::find(x.number);
     if (info.name.starts_with("info.")) {
       published_.insert(info.name + ' ' + x.body->ShortDebugString());

@@ -2,7 +2,7 @@
 touchline_tests(backup_storage_tests
   TESTS bucket_faults_test private_data_test stored_backups_test
   APART backup_owner_test
-  LINKS touchline_real_cluster touchline_backup
+  LINKS touchline_real_cluster touchline_installed_league
   NEEDS touchline
   LABELS cluster
   TIMEOUT 600)

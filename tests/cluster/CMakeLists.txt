@@ -4,7 +4,7 @@ touchline_only_tests(touchline_real_cluster)
 touchline_joined(touchline_real_cluster)
 target_compile_definitions(touchline_real_cluster PRIVATE
   TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" TOUCHLINE_BINARY_DIR="${CMAKE_BINARY_DIR}" BOOST_TEST_DYN_LINK=)
-target_link_libraries(touchline_real_cluster PUBLIC touchline_access nlohmann_json::nlohmann_json
+target_link_libraries(touchline_real_cluster PUBLIC touchline_installed_league nlohmann_json::nlohmann_json
   PRIVATE touchline_warnings Boost::unit_test_framework)
 target_include_directories(touchline_real_cluster PUBLIC ${PROJECT_SOURCE_DIR})
 
@@ -14,21 +14,21 @@ touchline_tests(cluster_tests
     cluster_addresses_test
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/../shell/pseudo_terminal.cpp ${CMAKE_CURRENT_SOURCE_DIR}/../properties/season_model.cpp
   APART cluster_beyond_loopback_test cluster_full_disk_test cluster_ipv6_test cluster_netem_test
-  LINKS touchline_real_cluster touchline_cluster
+  LINKS touchline_real_cluster touchline_installed_league
   NEEDS touchline touchline_next
   LABELS cluster
   TIMEOUT 600)
 
 touchline_tests(backup_tests
   TESTS backup_test bucket_test cluster_backup_test league_rebuild_test
-  LINKS touchline_real_cluster touchline_backup
+  LINKS touchline_real_cluster touchline_installed_league
   NEEDS touchline
   LABELS cluster
   TIMEOUT 600)
 
 # The program of a version that is still to come, for upgrades.
 add_executable(touchline_next next_version.cpp)
-target_link_libraries(touchline_next PRIVATE touchline_command_line touchline_allocator touchline_warnings)
+target_link_libraries(touchline_next PRIVATE touchline_server touchline_allocator touchline_warnings)
 target_include_directories(touchline_next PRIVATE ${PROJECT_SOURCE_DIR})
 touchline_only_tests(touchline_next)
 

@@ -6,9 +6,10 @@
 //   TOUCHLINE_CLOCK_AHEAD_S   seconds that its clock is ahead
 //   TOUCHLINE_SYNC_MS         milliseconds that each sync of its disk takes
 //   TOUCHLINE_SLOW_WITH       a file: the disk is that slow only once it is there
+#include "nodes/application/installed_application.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/run_node.hpp"
-#include "nodes/telemetry/program_version.hpp"
+#include "server/league_application.hpp"
 
 #include <atomic>
 #include <cstdlib>
@@ -52,17 +53,10 @@ extern "C" int fsync(int file) {
   return sync_slowly(SYS_fsync, file);
 }
 
-namespace touchline::nodes {
-
-/// In the place of the library's.
-std::string program_version() {
-  return "99.0.0";
-}
-
-} // namespace touchline::nodes
-
 int main(int argc, char** argv) {
   using namespace touchline::nodes;
+  if (auto mistake = install(touchline::league_application().version("99.0.0")))
+    return fail(*mistake);
   ahead_s = number_in("TOUCHLINE_CLOCK_AHEAD_S");
   sync_ms = number_in("TOUCHLINE_SYNC_MS");
   slow_with = std::getenv("TOUCHLINE_SLOW_WITH"); // NOLINT(concurrency-mt-unsafe): one thread

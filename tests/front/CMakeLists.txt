@@ -8,12 +8,12 @@ touchline_tests(front_tests
   TESTS async_client_test front_accounts_test front_breaker_test front_clients_test front_events_test front_metrics_test front_page_test
     front_requests_test front_rules_test http_server_test
   APART front_promtool_test
-  LINKS touchline_front touchline_http_client
+  LINKS touchline_installed_league touchline_http_client
   LABELS front)
 
 # With the seeds of the fuzz target.
 touchline_test(front_fuzzed_test SOURCES front_fuzzed_test.cpp ${PROJECT_SOURCE_DIR}/tests/fuzz/request_target.cpp
-  LINKS touchline_front touchline_http_client touchline_fuzz_parts LABELS front)
+  LINKS touchline_installed_league touchline_http_client touchline_fuzz_parts LABELS front)
 touchline_joined(front_fuzzed_test)
 
 # The real program in real clusters, behind what operators put before it.
@@ -28,7 +28,7 @@ touchline_tests(front_program_tests
   TESTS front_cluster_test front_forecast_test front_haproxy_test front_mishaps_test front_prometheus_test front_split_test front_terminal_test front_traces_test
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/../shell/pseudo_terminal.cpp
   APART front_frozen_disk_test
-  LINKS touchline_served_cluster touchline_front
+  LINKS touchline_served_cluster touchline_installed_league
   NEEDS touchline
   LABELS cluster
   TIMEOUT 600)

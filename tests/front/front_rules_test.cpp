@@ -496,12 +496,8 @@ BOOST_AUTO_TEST_CASE(a_text_in_the_url_that_is_not_utf8_is_refused_before_anythi
   BOOST_TEST(read.error().detail == "The field league is not UTF-8.");
 }
 
-BOOST_AUTO_TEST_CASE(a_route_without_allow_is_rejected_and_is_no_sign_in) {
-  BOOST_TEST(check_routes(catalogue_data::messages()).value_or("") == "");
-  std::vector<message_info> messages{*catalogue_data::find("result.create")};
-  messages.front().allowed.clear();
-  BOOST_TEST(check_routes(messages).value_or("").starts_with("The message result.create has"));
-  BOOST_TEST(!is_sign_in(messages.front()));
-  messages.front().http.clear();
-  BOOST_TEST(!check_routes(messages).has_value());
+BOOST_AUTO_TEST_CASE(a_route_without_allow_is_no_sign_in) {
+  auto message = *catalogue_data::find("result.create");
+  message.allowed.clear();
+  BOOST_TEST(!is_sign_in(message));
 }

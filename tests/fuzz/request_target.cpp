@@ -2,7 +2,7 @@
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/fixtures.hpp"
-#include "messages/permissions.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 #include "nodes/front/http/chunked_body.hpp"

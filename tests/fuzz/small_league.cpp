@@ -1,6 +1,6 @@
 #include "tests/fuzz/small_league.hpp"
 
-#include "actors/contexts.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/text.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
@@ -47,7 +47,7 @@ struct step {
 };
 
 const actors::entity_kinds& kinds() {
-  static const auto all = actors::all_contexts();
+  static const auto all = actors::installed_kinds();
   return all;
 }
 

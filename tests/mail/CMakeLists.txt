@@ -1,7 +1,7 @@
 # Letters, and a real mail server of another program that takes them.
-touchline_tests(mail_tests TESTS league_mail_test letter_test smtp_connection_test LINKS touchline_mail)
+touchline_tests(mail_tests TESTS league_mail_test letter_test smtp_connection_test LINKS touchline_installed_league)
 
-touchline_test(mail_test SOURCES mail_test.cpp LINKS touchline_front touchline_http_client LABELS front)
+touchline_test(mail_test SOURCES mail_test.cpp LINKS touchline_installed_league touchline_http_client LABELS front)
 
 touchline_test(mail_cluster_test SOURCES mail_cluster_test.cpp LINKS touchline_served_cluster LABELS cluster TIMEOUT 600)
 add_dependencies(mail_cluster_test touchline)

@@ -16,6 +16,6 @@ BOOST_AUTO_TEST_CASE(an_account_is_called_by_a_key_or_by_a_pyramid_and_a_key) {
 }
 
 BOOST_AUTO_TEST_CASE(the_pyramid_of_an_account_stands_before_the_slash) {
-  BOOST_TEST(pyramid_of_account("en/arsenal") == "en");
-  BOOST_TEST(pyramid_of_account("boss") == "");
+  BOOST_TEST(tenant_of_account("en/arsenal") == "en");
+  BOOST_TEST(tenant_of_account("boss") == "");
 }

@@ -1,6 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/catalogue_document.hpp"
 #include "messages/runtime/codec.hpp"

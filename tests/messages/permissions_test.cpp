@@ -4,7 +4,7 @@
 
 #include "messages/runtime/accounts.hpp"
 #include "messages/fixtures.hpp"
-#include "messages/permissions.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"

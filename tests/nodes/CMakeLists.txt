@@ -4,14 +4,14 @@ touchline_tests(nodes_tests
     credential_issuer_test directory_life_test embedded_node_test forecast_queue_test host_port_test
     launcher_test log_conflicts_test log_extent_test log_settings_test member_steps_test minute_book_test operator_questions_test peer_actor_test peer_outbox_test program_rights_test pyramid_configuration_test pyramid_model_test
     stored_flows_test table_format_test troubles_test wire_test
-  LINKS touchline_command_line
+  LINKS touchline_installed_league
   NEEDS touchline
   TIMEOUT 600)
 # Tells Boost.Test how to print, which cannot be said within a namespace.
-touchline_test(remote_store_test SOURCES remote_store_test.cpp LINKS touchline_access)
-touchline_test(season_importer_test SOURCES season_importer_test.cpp LINKS touchline_front)
+touchline_test(remote_store_test SOURCES remote_store_test.cpp LINKS touchline_installed_league)
+touchline_test(season_importer_test SOURCES season_importer_test.cpp LINKS touchline_installed_league)
 touchline_test(layers_test SOURCES layers_test.cpp)
-touchline_test(reading_check_test SOURCES reading_check_test.cpp LINKS touchline_records)
+touchline_test(reading_check_test SOURCES reading_check_test.cpp LINKS touchline_installed_league)
 touchline_test(service_notice_test SOURCES service_notice_test.cpp)
 add_dependencies(service_notice_test touchline)
 
@@ -21,7 +21,7 @@ touchline_tests(program_tests
   TESTS account_test certificates_test config_check_test dead_letter_command_test event_export_test flows_command_test
     refusal_test replay_test season_tasks_test simulated_pyramid_test stored_data_test
   APART refusal_full_disk_test
-  LINKS touchline_command_line touchline_real_cluster
+  LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   TIMEOUT 600)
 set_tests_properties(event_export_test stored_data_test PROPERTIES LABELS cluster)

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/placement.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/sponsors.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
@@ -246,9 +247,9 @@ BOOST_AUTO_TEST_CASE(what_is_open_to_all_has_nothing_of_accounts_and_operators) 
   question.mutable_admin()->mutable_tail()->clear_open_only();
   BOOST_TEST((need_of(question) == need::look));
   for (auto* kind : {"identity", "audit", "nonsense"})
-    BOOST_TEST(!is_open_kind(kind), kind);
+    BOOST_TEST(!policy().has_live_events(kind), kind);
   for (auto* kind : {"team", "team-manager", "fixture-manager", "stats-manager", "sponsor-manager"})
-    BOOST_TEST(is_open_kind(kind), kind);
+    BOOST_TEST(policy().has_live_events(kind), kind);
 }
 
 BOOST_AUTO_TEST_CASE(entries_that_were_cut_before_they_were_asked_for_are_counted) {

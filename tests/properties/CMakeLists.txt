@@ -12,10 +12,10 @@ endfunction()
 touchline_properties(league_property_test 20 30
   SOURCES command_messages.cpp league_model.cpp league_node.cpp league_property_test.cpp played_league.cpp script.cpp
     stored_streams.cpp
-  LINKS touchline_cluster)
-touchline_properties(team_property_test 1000 100 SOURCES team_property_test.cpp LINKS touchline_actors)
-touchline_properties(sponsor_property_test 1000 100 SOURCES sponsor_property_test.cpp LINKS touchline_actors)
-touchline_properties(pyramid_property_test 500 100 SOURCES pyramid_property_test.cpp LINKS touchline_actors)
-touchline_properties(season_property_test 300 60 SOURCES season_model.cpp season_property_test.cpp LINKS touchline_actors)
+  LINKS touchline_installed_league)
+touchline_properties(team_property_test 1000 100 SOURCES team_property_test.cpp LINKS touchline_installed_league)
+touchline_properties(sponsor_property_test 1000 100 SOURCES sponsor_property_test.cpp LINKS touchline_installed_league)
+touchline_properties(pyramid_property_test 500 100 SOURCES pyramid_property_test.cpp LINKS touchline_installed_league)
+touchline_properties(season_property_test 300 60 SOURCES season_model.cpp season_property_test.cpp LINKS touchline_installed_league)
 touchline_properties(play_offs_property_test 1000 100 SOURCES play_offs_property_test.cpp LINKS touchline_league)
 touchline_joined(league_property_test season_property_test)

@@ -50,7 +50,7 @@ PyramidCreate any_pyramid() {
 /// The pyramid alone. What it sends is kept until somebody looks.
 struct lone_pyramid {
   actors::pyramid::state now;
-  std::vector<actors::outgoing_message> sent;
+  std::vector<outgoing_message> sent;
 
   template <class Message>
   void take(const Message& message) {

@@ -69,7 +69,7 @@ struct sponsors {
   sponsor_manager::state now;
 
   template <class Message>
-  actors::decision<sponsor_manager::event> take(const Message& message) {
+  decision<sponsor_manager::event> take(const Message& message) {
     auto decided = sponsor_manager::decide(now, message, header{});
     if (!decided)
       RC_FAIL(decided.error().text);

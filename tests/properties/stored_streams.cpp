@@ -1,6 +1,5 @@
 #include "tests/properties/stored_streams.hpp"
 
-#include "actors/contexts.hpp"
 #include "actors/runtime/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
@@ -103,7 +102,7 @@ std::string state_text(const std::string& address, const std::string& bytes) {
 /// The state that all events make, one after the other, without any snapshot.
 void check_state(const storage::store& store, const std::string& address,
                  const std::vector<Record>& records, complaints& out) {
-  static const auto kinds = actors::all_contexts();
+  const auto& kinds = actors::installed_kinds();
   auto entity = kinds.find(kind_of(address))->create();
   for (auto& record : records)
     for (auto& event : record.event())
@@ -128,7 +127,7 @@ using pairs = std::map<std::pair<std::string, std::string>, std::vector<sent_mes
 
 /// Each message of a record goes to all receivers of the catalogue, once.
 void check_receivers(const std::string& address, const Record& record, complaints& out) {
-  static const auto kinds = actors::all_contexts();
+  const auto& kinds = actors::installed_kinds();
   std::map<std::pair<uint32_t, std::string>, std::multiset<std::string>> receivers;
   for (auto& x : record.outgoing())
     receivers[{x.message(), x.body()}].insert(x.to());

@@ -1,14 +1,14 @@
 touchline_tests(shell_tests
   PREFIX shell_
   TESTS command_test completion_test flow_drawing_test history_file_test message_fields_test text_table_test words_test
-  LINKS touchline_shell)
+  LINKS touchline_installed_league)
 
 # The real program against a real cluster, on a pseudo-terminal too.
 touchline_tests(shell_program_tests
   PREFIX shell_
   TESTS failure_test script_test terminal_test
   SOURCES pseudo_terminal.cpp
-  LINKS touchline_shell touchline_real_cluster
+  LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   LABELS cluster
   TIMEOUT 600)

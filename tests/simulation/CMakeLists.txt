@@ -1,5 +1,5 @@
 # Simulated clusters: scenarios one by one, and seeds in parts that run beside each other.
-touchline_test(cluster_simulation_test SOURCES cluster_simulation_test.cpp LINKS touchline_simulation
+touchline_test(cluster_simulation_test SOURCES cluster_simulation_test.cpp LINKS touchline_installed_league
   TIMEOUT 600)
 
 foreach(part three_nodes_1 three_nodes_2 three_nodes_3 five_nodes)

@@ -1,29 +1,100 @@
-// Makes an entity of a context. A context is a struct with:
-//   static constexpr std::string_view kind        the first part of its addresses
-//   using state, event                            Protobuf messages of its own
-//   using messages = message_list<...>            what it handles
-//   static decided<event> decide(const state&, const M&, const header&)    for each M, pure
-//   static void apply(state&, const event&)                                pure
-// It may have
-//   static int64_t deadline_ms(const state&)        the earliest time, in milliseconds since 1970,
-//   at
-//                                                   which it wants to handle deadline.passed; 0 for
-//                                                   none
-//   static void add_consequences(const state&, decision<event>&)
-//                                                   adds to each decision what follows from its
-//                                                   events, whatever they are; the state is the one
-//                                                   before them
+// Not part of the API: how the runtime calls an entity type without knowing its types.
 #pragma once
 
-#include "actors/runtime/entity.hpp"
-#include "messages/runtime/codec.hpp"
-#include "messages/runtime/message_type.hpp"
+#include "touchline/entity.hpp"
 
 #include <array>
+#include <concepts>
+#include <functional>
+#include <string_view>
+
+namespace touchline {
+
+/// The bytes of a message, the same for the same content: map fields are in the order of their
+/// keys. For what is stored or compared.
+std::string stable_bytes(const google::protobuf::Message& x);
+
+} // namespace touchline
 
 namespace touchline::actors {
 
-/// An entity of the given context.
+/// A decision with its events as bytes.
+struct encoded_decision {
+  std::vector<std::string> events;
+  std::vector<outgoing_message> messages;
+  std::string reply;
+  std::optional<refusal> refused;
+  bool deferred = false;
+  std::vector<deferred_answer> late_answers;
+  std::vector<timer_change> timers = {};
+};
+
+/// State that decides and applies.
+class entity {
+public:
+  entity() = default;
+  entity(const entity&) = delete;
+  entity& operator=(const entity&) = delete;
+  virtual ~entity() = default;
+
+  /// Decides about message `number`; changes nothing that can be seen. What it decides is kept
+  /// until `apply_decided` or the next call.
+  virtual tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
+                                                         const google::protobuf::Message& body)
+    = 0;
+
+  /// The same for a timer that is due.
+  virtual tl::expected<encoded_decision, refusal> fire(const header& head, const timer_fired& timer)
+    = 0;
+
+  /// Applies the events of the last decision.
+  virtual void apply_decided() = 0;
+
+  /// Applies an event from the stream; false when the bytes are not one.
+  virtual bool apply(std::string_view event) = 0;
+
+  /// The earliest deadline of the state, in milliseconds since 1970; 0 for none.
+  virtual int64_t deadline_ms() const = 0;
+
+  /// The state, as the message that it is.
+  virtual const google::protobuf::Message& state_message() const = 0;
+
+  /// An event from the stream, as the message that it is; null when the bytes are not one.
+  virtual std::unique_ptr<google::protobuf::Message> event_message(
+    std::string_view event) const = 0;
+
+  /// The state as bytes.
+  virtual std::string save() const = 0;
+
+  /// Takes the state from bytes; false when they are not one.
+  virtual bool load(std::string_view bytes) = 0;
+};
+
+/// A kind of entity: how to make one, and what it handles.
+struct entity_kind {
+  /// The first part of an address.
+  std::string name;
+  /// Numbers of the messages that it handles.
+  std::vector<uint32_t> handles;
+  std::function<std::unique_ptr<entity>()> create;
+  /// Whether it handles `timer_fired`.
+  bool has_timers = false;
+
+  bool can_handle(uint32_t number) const;
+};
+
+template <class Entity, class Message>
+concept decides_on = requires(const typename Entity::state& state, const Message& message,
+                              const header& head) {
+  { Entity::decide(state, message, head) } -> std::convertible_to<decided<typename Entity::event>>;
+};
+
+/// An entity of the given type. Besides what touchline/entity.hpp lists, the type may have
+///
+///   static int64_t deadline_ms(const state&)
+///     in place of timers: when it wants to handle deadline.passed; 0 for never
+///   static void add_consequences(const state&, decision<event>&)
+///     adds to each decision what follows from its events; the state is the one before them
 template <class Context>
 class context_entity final : public entity {
 public:
@@ -33,6 +104,15 @@ public:
   tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
                                                  const google::protobuf::Message& body) override {
     return dispatch(typename Context::messages{}, head, number, body);
+  }
+
+  tl::expected<encoded_decision, refusal> fire(const header& head,
+                                               const timer_fired& timer) override {
+    decided_.clear();
+    if constexpr (decides_on<Context, timer_fired>)
+      return encode(Context::decide(state_, timer, head));
+    else
+      return refuse(UNSUPPORTED, "This entity does not handle timers.");
   }
 
   void apply_decided() override {
@@ -103,7 +183,7 @@ private:
       Context::add_consequences(state_, *x);
     encoded_decision result{
       {},          std::move(x->messages),    std::move(x->reply), std::move(x->refused),
-      x->deferred, std::move(x->late_answers)};
+      x->deferred, std::move(x->late_answers), std::move(x->timers)};
     result.events.reserve(x->events.size());
     for (auto& e : x->events)
       result.events.push_back(stable_bytes(e));
@@ -115,21 +195,53 @@ private:
   std::vector<event> decided_;
 };
 
-namespace detail {
+template <class Entity>
+concept declares_types = requires {
+  std::string_view{Entity::kind};
+  typename Entity::messages;
+  requires std::derived_from<typename Entity::state, google::protobuf::Message>;
+  requires std::derived_from<typename Entity::event, google::protobuf::Message>;
+};
 
-template <class... Messages>
-std::vector<uint32_t> numbers_of(message_list<Messages...>) {
-  return {number_of<Messages>...};
+template <class Entity, class Message>
+consteval bool check_handler() {
+  constexpr bool is_message = detail::message_traits<Message>::number != 0;
+  static_assert(is_message, "`messages` lists a type that is not a catalogue message. Give it a "
+                            "(touchline.catalogue) option, and include the generated .hpp file.");
+  static_assert(!is_message || decides_on<Entity, Message>,
+                "The entity lists this message but has no handler for it. Add: static "
+                "decided<event> decide(const state&, const Message&, const header&)");
+  return is_message && decides_on<Entity, Message>;
 }
 
-} // namespace detail
+template <class Entity, class List>
+struct handlers;
 
-/// The kind of entity that a context is.
-template <class Context>
+template <class Entity, class... Messages>
+struct handlers<Entity, message_list<Messages...>> {
+  static constexpr bool are_complete = (check_handler<Entity, Messages>() && ...);
+  static std::vector<uint32_t> numbers() { return {number_of<Messages>...}; }
+};
+
+/// The kind of an entity type. A mistake in the type gives one error, and nothing that would fail
+/// because of it is instantiated.
+template <class Entity>
 entity_kind kind_of_context() {
-  using messages = typename Context::messages;
-  return {std::string{Context::kind}, detail::numbers_of(messages{}),
-          []() -> std::unique_ptr<entity> { return std::make_unique<context_entity<Context>>(); }};
+  if constexpr (!declares_types<Entity>) {
+    static_assert(declares_types<Entity>,
+                  "An entity needs `kind`, `state`, `event` and `messages`; `state` and `event` "
+                  "are Protobuf messages. See touchline/entity.hpp.");
+  } else if constexpr (!requires(typename Entity::state& state, const typename Entity::event& x) {
+                         Entity::apply(state, x);
+                       }) {
+    static_assert(sizeof(Entity) == 0,
+                  "The entity has no `apply`. Add: static void apply(state&, const event&)");
+  } else if constexpr (handlers<Entity, typename Entity::messages>::are_complete) {
+    return {std::string{Entity::kind}, handlers<Entity, typename Entity::messages>::numbers(),
+            [] { return std::make_unique<context_entity<Entity>>(); },
+            decides_on<Entity, timer_fired>};
+  }
+  return {};
 }
 
 } // namespace touchline::actors

@@ -2,7 +2,7 @@
 
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/permissions.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/security/authentication.hpp"

@@ -139,7 +139,7 @@ Authority authority_of(const Grant& who) {
   out.set_may_act(who.role() == OPERATOR);
   out.set_may_look(
     who.role() == OPERATOR
-    || (who.role() == LEAGUE_ADMINISTRATOR && pyramid_of_account(who.account()).empty()));
+    || (who.role() == LEAGUE_ADMINISTRATOR && tenant_of_account(who.account()).empty()));
   out.set_grant(who.SerializeAsString());
   return out;
 }

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/operator_questions.hpp"
 
 #include "actors/runtime/placement.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "touchline/options.pb.h"
@@ -171,23 +172,6 @@ ActorsPage merge_pages(const ActorsQuery& query, const std::vector<ActorsPage>& 
 
 namespace {
 
-/// The kinds of all contexts whose state a viewer may read, whatever it is about.
-std::set<std::string, std::less<>> open_kinds() {
-  std::set<std::string> contexts;
-  for (auto& info : catalogue_data::messages())
-    if (info.mode == message_mode::read
-        && std::ranges::any_of(info.allowed, [](const message_permission& x) {
-             return x.role == VIEWER && x.about == ANYONE;
-           }))
-      contexts.insert(info.receivers.front().context);
-  std::set<std::string, std::less<>> out;
-  for (auto& info : catalogue_data::messages())
-    for (auto& receiver : info.receivers)
-      if (contexts.contains(receiver.context))
-        out.insert(receiver.kind);
-  return out;
-}
-
 /// The newest records that fit, with a count of those that had to go for them; or the oldest, when
 /// they are wanted in order.
 class tail_reader {
@@ -258,7 +242,7 @@ private:
       auto record = storage::open_value(operation.where, key, batch.value(operation));
       if (!record || parts.suffix.size() != storage::position_bytes
           || !fits_pattern(query_.pattern(), parts.name)
-          || (query_.open_only() && !is_open_kind(kind_of(parts.name))))
+          || (query_.open_only() && !policy().has_live_events(kind_of(parts.name))))
         continue;
       TailRecord x;
       x.set_partition(partition);
@@ -290,11 +274,6 @@ private:
 };
 
 } // namespace
-
-bool is_open_kind(std::string_view kind) {
-  static const auto kinds = open_kinds();
-  return kinds.contains(kind);
-}
 
 TailBatch read_tail(const storage::store& from, const TailQuery& query,
                     const std::map<uint32_t, uint64_t>& committed, uint32_t partitions) {

@@ -1,6 +1,7 @@
 #include "nodes/cluster/peers/program_rights.hpp"
 
-#include "messages/permissions.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
@@ -155,7 +156,7 @@ std::optional<refusal> program_rights::check_message(const header& head, const m
     return std::nullopt;
   if (!rights_.grant.account().empty()) {
     auto wrong = check_permission(rights_.grant, info, body);
-    return wrong ? wrong : check_audience(rights_.grant, info, body);
+    return wrong ? wrong : policy().check_audience(rights_.grant, info, body);
   }
   return refusal{UNAUTHENTICATED, "This cluster has operators: " + info.name
                                     + " is taken from those who log in or show a certificate."};

@@ -1,9 +1,7 @@
 #include "nodes/cluster/peers/program_view.hpp"
 
-#include "actors/contexts.hpp"
-#include "messages/publication.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/record.pb.h"
-#include "messages/runtime/text.hpp"
 
 #include <algorithm>
 #include <string>
@@ -15,8 +13,8 @@ namespace {
 
 /// Events are all that is left of a record: messages and answers have the same again, and a hash
 /// tells what it is made of to those who try.
-void conceal_record(const Grant& who, const std::string& pyramid, TailRecord& x) {
-  static const auto kinds = actors::all_contexts();
+void conceal_record(const Grant& who, TailRecord& x) {
+  const auto& kinds = actors::installed_kinds();
   const auto* kind = kinds.find(kind_of(x.address()));
   Record record;
   if (!kind || !record.ParseFromString(x.record())) {
@@ -24,12 +22,11 @@ void conceal_record(const Grant& who, const std::string& pyramid, TailRecord& x)
     return;
   }
   auto entity = kind->create();
-  auto team = team_of_address(x.address());
   for (auto& bytes : *record.mutable_event()) {
     auto fact = entity->event_message(bytes);
     if (!fact)
       bytes.clear();
-    else if (filter_message(who, pyramid, {}, *fact, team))
+    else if (policy().filter_event(who, x.address(), *fact))
       bytes = fact->SerializeAsString();
   }
   record.mutable_cause()->clear_by();
@@ -38,6 +35,7 @@ void conceal_record(const Grant& who, const std::string& pyramid, TailRecord& x)
     if (sent.has_flow())
       sent.mutable_flow()->clear_by();
   }
+  record.clear_timer();
   record.clear_answer();
   record.clear_late_answer();
   record.clear_command_hash();
@@ -47,35 +45,20 @@ void conceal_record(const Grant& who, const std::string& pyramid, TailRecord& x)
 } // namespace
 
 origin origin_of_program(const origin& said, const Grant& who, bool may_do_all) {
-  if (may_do_all && (!said.account.empty() || said.is_of_front()))
+  if (may_do_all && (!said.account.empty() || is_of_front(said)))
     return said;
   return {who.account(), who.role(),
           may_do_all && !said.from.empty() ? said.from : std::string{program_origin}};
 }
 
-std::optional<refusal> check_audience(const Grant& who, const message_info& info,
-                                      const google::protobuf::Message& body) {
-  // Accounts have their own rules.
-  if (info.mode != message_mode::read || info.receivers.front().context == "identity")
-    return std::nullopt;
-  auto pyramid = subject_of(info, body).pyramid;
-  if (may_read(who, pyramid, {}, false))
-    return std::nullopt;
-  return refusal{FORBIDDEN,
-                 "The pyramid " + excerpt(pyramid)
-                   + " is shown to its own accounts; what it shows to others is read at a "
-                     "front."};
-}
-
 void conceal_tail(const Grant& who, TailBatch& batch) {
   auto& records = *batch.mutable_record();
   auto is_hidden = [&who](TailRecord& x) {
-    auto pyramid = pyramid_of_address(x.address());
-    if (sees_all(who, pyramid))
+    if (policy().sees_all(who, policy().tenant_of(x.address())))
       return false;
-    if (!may_read(who, pyramid, {}, false))
+    if (!policy().may_follow(who, x.address()))
       return true;
-    conceal_record(who, pyramid, x);
+    conceal_record(who, x);
     return false;
   };
   records.erase(std::remove_if(records.begin(), records.end(), is_hidden), records.end());
@@ -86,7 +69,7 @@ bool program_view::ask(header& head, const message_info& info,
   if (open_.size() >= max_)
     return false;
   open_.emplace_hint(open_.end(), ++last_,
-                     question{head.request, &info, subject_of(info, body), now_ms + patience_ms_});
+                     question{head.request, policy().filter_for(info, body), now_ms + patience_ms_});
   head.request = last_;
   return true;
 }
@@ -97,8 +80,8 @@ bool program_view::take(answer& x, const Grant* who) {
     return false;
   const auto& asked = at->second;
   x.request = asked.request;
-  if (who && x.ok())
-    filter_answer(*who, *asked.info, asked.about, {}, x.body);
+  if (who && x.ok() && asked.filter)
+    asked.filter(*who, x.body);
   open_.erase(at);
   return true;
 }

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "messages/runtime/accounts.hpp"
-#include "messages/disclosure.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/header.hpp"
 #include "nodes/cluster/cluster.pb.h"
@@ -23,11 +23,6 @@ inline constexpr std::string_view program_origin = "program";
 /// Who sent a command of a program that acts for `who`. One that may do everything may speak for
 /// others, as fronts do.
 origin origin_of_program(const origin& said, const Grant& who, bool may_do_all);
-
-/// Why an account does not read what a message asks for, if so: what a pyramid shows to accounts of
-/// others is read at fronts.
-std::optional<refusal> check_audience(const Grant& who, const message_info& info,
-                                      const google::protobuf::Message& body);
 
 /// Leaves in a tail what an account may see.
 void conceal_tail(const Grant& who, TailBatch& batch);
@@ -51,8 +46,7 @@ public:
 private:
   struct question {
     uint64_t request = 0;
-    const message_info* info = nullptr;
-    message_subject about;
+    answer_filter filter;
     int64_t until_ms = 0;
   };
 

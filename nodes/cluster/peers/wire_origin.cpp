@@ -60,7 +60,7 @@ origin take_origin(google::protobuf::Message& body) {
 
 std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
                                bool is_command) {
-  if (revision >= current_revision)
+  if (revision >= current_revision())
     return {};
   if (auto unknown = is_command ? unknown_at(revision, body) : unknown_effect_at(revision, body);
       !unknown.empty())

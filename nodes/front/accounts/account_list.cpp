@@ -98,9 +98,9 @@ http_response list_accounts(const http_request& request, const Grant& holder,
   if (!asked)
     return response_of(asked.error());
   if (asked->pyramid.empty())
-    asked->pyramid = pyramid_of_account(holder.account());
+    asked->pyramid = tenant_of_account(holder.account());
   const auto sees_own
-    = holder.role() == TEAM_OWNER && asked->pyramid == pyramid_of_account(holder.account());
+    = holder.role() == TEAM_OWNER && asked->pyramid == tenant_of_account(holder.account());
   if (!sees_all(holder, asked->pyramid) && !sees_own)
     return response_of(
       wrong_listing(FORBIDDEN,

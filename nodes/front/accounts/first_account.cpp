@@ -80,7 +80,7 @@ tl::expected<uint64_t, problem> invite(const std::string& account, const std::st
 std::optional<problem> check(const std::string& account, const std::string& password) {
   if (auto why = check_account(account))
     return wrong(INVALID_ARGUMENT, *why, "account");
-  if (!pyramid_of_account(account).empty())
+  if (!tenant_of_account(account).empty())
     return wrong(INVALID_ARGUMENT,
                  "The first account belongs to no league: a name without a slash.", "account");
   if (auto why = nodes::check_password(password))

@@ -1,5 +1,7 @@
 #include "nodes/front/api/field_texts.hpp"
 
+#include "messages/runtime/catalogue.hpp"
+
 #include <google/protobuf/descriptor.h>
 
 #include <nlohmann/json.hpp>
@@ -268,7 +270,7 @@ std::string_view text_of_name(std::string_view name) {
 }
 
 std::string_view text_of_field(const google::protobuf::FieldDescriptor& field) {
-  auto written = text_in(written_texts(), field.full_name());
+  auto written = catalogue_data::comment_on(field);
   return written.empty() ? text_of_name(field.name()) : written;
 }
 

@@ -18,9 +18,6 @@ struct written_text {
   std::string_view text;
 };
 
-/// All of them, by field. Made by the build.
-std::span<const written_text> written_texts();
-
 /// What a field of a message is: its comment, or what fields of its name are.
 std::string_view text_of_field(const google::protobuf::FieldDescriptor& field);
 

@@ -85,14 +85,6 @@ bool is_sign_in(const message_info& info) {
   return info.number == number_of<TokenIssue> || info.number == number_of<AccountActivate>;
 }
 
-std::optional<std::string> check_routes(std::span<const message_info> messages) {
-  for (const auto& info : messages)
-    if (!info.http.empty() && info.allowed.empty() && !is_sign_in(info))
-      return "The message " + info.name + " has the route " + info.http
-             + " but no `allow` option. Declare who may send it, or remove the route.";
-  return std::nullopt;
-}
-
 route_table::route_table(bool has_mail) : has_mail_{has_mail} {
   for (auto& info : catalogue_data::messages()) {
     auto space = info.http.find(' ');

@@ -40,9 +40,6 @@ struct route_match {
 /// an invitation.
 bool is_sign_in(const message_info& info);
 
-/// What is wrong with the routes of a catalogue, if anything: each must say who may use it.
-std::optional<std::string> check_routes(std::span<const message_info> messages);
-
 /// Every route of the catalogue. Does not change.
 class route_table {
 public:

@@ -1,13 +1,13 @@
-# What every room has in common: warnings, sanitizers, ccache.
+# What every library has in common: warnings, sanitizers, ccache.
 
-set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_SOURCE_DIR}/setup/compile)
+set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/setup/compile)
 # Precompiled headers that ccache can look into.
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
 else()
   add_compile_options(-fpch-preprocess)
 endif()
-add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
+add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
 
 # GCC collects its garbage from 128 MiB on, which a precompiled header alone exceeds. setup/common.sh counts 1.5 GiB for a compiler.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>)
@@ -54,28 +54,14 @@ function(touchline_optimized target effort)
   endif()
 endfunction()
 
-# touchline_protos(NAME FOLDER PROTO...): the static library touchline_NAME of protoc's classes for files of FOLDER. A file is
-# compiled again when it or one that it imports has changed, so that a change costs what depends on it.
-function(touchline_protos name folder)
-  set(generated ${CMAKE_BINARY_DIR}/generated)
-  file(MAKE_DIRECTORY ${generated}/${folder})
-  set(sources)
-  foreach(proto ${ARGN})
-    set(source ${PROJECT_SOURCE_DIR}/${folder}/${proto}.proto)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
-    file(STRINGS ${source} imports REGEX "^import (public )?\"(messages|actors|nodes)/")
-    list(TRANSFORM imports REPLACE "^import (public )?\"([^\"]*)\";.*" "${PROJECT_SOURCE_DIR}/\\2")
-    set(out ${generated}/${folder}/${proto}.pb)
-    add_custom_command(
-      OUTPUT ${out}.cc ${out}.h
-      COMMAND protobuf::protoc -I${PROJECT_SOURCE_DIR} --cpp_out=${generated} ${folder}/${proto}.proto
-      WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-      DEPENDS ${source} ${imports}
-      COMMENT "protoc ${folder}/${proto}.proto" VERBATIM)
-    list(APPEND sources ${out}.cc)
-  endforeach()
+set(touchline_generated ${PROJECT_BINARY_DIR}/generated)
+
+# touchline_protos(NAME FILE...): the static library touchline_NAME of protoc's classes. The files are named as they are imported.
+function(touchline_protos name)
+  touchline_run_protoc(sources ${PROJECT_SOURCE_DIR} ${touchline_generated} ${ARGN})
   add_library(touchline_${name} STATIC ${sources})
-  target_include_directories(touchline_${name} SYSTEM PUBLIC ${generated})
+  target_include_directories(touchline_${name} SYSTEM PUBLIC $<BUILD_INTERFACE:${touchline_generated}>)
+  target_include_directories(touchline_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>)
   target_link_libraries(touchline_${name} PUBLIC protobuf::libprotobuf)
   # Clang takes minutes to instrument the largest of them.
   if(TOUCHLINE_FUZZ)
@@ -86,29 +72,44 @@ function(touchline_protos name folder)
   endif()
 endfunction()
 
-# touchline_room(NAME HEADERS SET OPTIMIZED EFFORT [BATCH N] SOURCES ... [HOT ...] [ALONE ...] LINKS ...): the static library
-# touchline_NAME of the folder NAME. Headers are included by their path from the project's root: "league/table.hpp". SET is one of
-# cmake/precompiled.cmake, EFFORT one of touchline_optimized; sources under HOT are optimized most.
-# N sources are compiled as one, 16 unless it is said, because much of a source's time goes to headers and templates that its
-# neighbours need too. Under ALONE stand sources whose private names are those of others, and those that change with the catalogue.
-function(touchline_room name)
-  cmake_parse_arguments(room "" "HEADERS;OPTIMIZED;BATCH" "SOURCES;HOT;ALONE;LINKS" ${ARGN})
-  if(NOT room_BATCH)
-    set(room_BATCH 16)
+# touchline_library(NAME HEADERS SET OPTIMIZED EFFORT [FOLDERS ...] [EXCEPT REGEX] [HOT ...] [ALONE ...] LINKS ...): the static library
+# touchline_NAME of every source in and below the current folder, or FOLDERS. Headers are included by their path from the project's
+# root. SET is one of cmake/precompiled.cmake, EFFORT one of touchline_optimized; sources under HOT are optimized most.
+#
+# The sources of a folder are compiled as one, in alphabetical order, because most of a source's time goes to headers that its
+# neighbours need too. Their private names must therefore differ. Sources under ALONE are compiled separately.
+function(touchline_library name)
+  cmake_parse_arguments(library "" "HEADERS;OPTIMIZED;EXCEPT" "FOLDERS;HOT;ALONE;LINKS" ${ARGN})
+  set(patterns *.cpp)
+  if(library_FOLDERS)
+    list(TRANSFORM library_FOLDERS APPEND /*.cpp OUTPUT_VARIABLE patterns)
   endif()
-  add_library(touchline_${name} STATIC ${room_SOURCES} ${room_ALONE})
-  touchline_optimized(touchline_${name} ${room_OPTIMIZED})
+  file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${patterns})
+  if(library_EXCEPT)
+    list(FILTER sources EXCLUDE REGEX ${library_EXCEPT})
+  endif()
+  list(SORT sources)
+  foreach(source IN LISTS sources)
+    cmake_path(GET source PARENT_PATH folder)
+    string(MAKE_C_IDENTIFIER "all_${folder}" group)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+  set_source_files_properties(${library_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON UNITY_GROUP "")
+  list(REMOVE_ITEM sources ${library_HOT} "")
+
+  add_library(touchline_${name} STATIC ${sources} ${library_ALONE})
+  touchline_optimized(touchline_${name} ${library_OPTIMIZED})
   set(parts touchline_${name})
-  if(room_HOT)
-    add_library(touchline_${name}_hot OBJECT ${room_HOT})
+  if(library_HOT)
+    list(SORT library_HOT)
+    add_library(touchline_${name}_hot OBJECT ${library_HOT})
     target_sources(touchline_${name} PRIVATE $<TARGET_OBJECTS:touchline_${name}_hot>)
     list(APPEND parts touchline_${name}_hot)
   endif()
   foreach(part IN LISTS parts)
-    target_include_directories(${part} PUBLIC ${PROJECT_SOURCE_DIR})
-    target_link_libraries(${part} PUBLIC ${room_LINKS} PRIVATE touchline_warnings)
-    touchline_precompiled(${part} ${room_HEADERS})
-    set_target_properties(${part} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${room_BATCH})
+    target_include_directories(${part} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+    target_link_libraries(${part} PUBLIC ${library_LINKS} PRIVATE $<BUILD_INTERFACE:touchline_warnings>)
+    touchline_precompiled(${part} ${library_HEADERS})
+    set_target_properties(${part} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
   endforeach()
-  set_source_files_properties(${room_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()

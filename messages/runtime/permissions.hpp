@@ -11,9 +11,7 @@
 namespace touchline {
 
 /// Why the account of a grant may not send a message, if so: FORBIDDEN. `what` must be the
-/// catalogue's entry of `body`. What the message is about is read from its fields `league`,
-/// `pyramid`, `team`, `sponsor` and `account`; a message that says nothing is about nobody's own.
-/// For a league administrator, leagues and pyramids named in parts of the message count as well.
+/// catalogue's entry of `body`. The access policy says what a message is about.
 /// A message that no permission names is for nobody.
 std::optional<refusal> check_permission(const Grant& who, const message_info& what,
                                         const google::protobuf::Message& body);

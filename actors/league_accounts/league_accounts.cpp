@@ -1,0 +1,179 @@
+#include "actors/league_accounts/league_accounts.hpp"
+
+#include "actors/league_accounts/account_mail.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/account_name.hpp"
+
+#include <algorithm>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = IdentityEvent;
+
+/// Whether the account is that of the team's owner, and no other one of the same name.
+bool is_owner(const IdentityState& now, const std::string& team) {
+  const auto& teams = now.rights().teams();
+  return now.rights().role() == TEAM_OWNER && std::ranges::find(teams, team) != teams.end();
+}
+
+event notice(std::string text) {
+  event fact;
+  fact.set_notice(std::move(text));
+  return fact;
+}
+
+event moved_to(const std::string& league) {
+  event fact;
+  fact.mutable_team_moved()->set_league(league);
+  return fact;
+}
+
+event changed(AccountRights rights) {
+  event fact;
+  *fact.mutable_changed() = std::move(rights);
+  return fact;
+}
+
+/// Adds the messages that tell the mail manager what a decision changes.
+decided<event> with_mail(const IdentityState& now, const std::string& account,
+                         decided<event> result) {
+  if (!result)
+    return result;
+  auto after = now;
+  for (const auto& fact : result->events)
+    identity::apply(after, fact);
+  tell_of_mail(now, after, account, *result);
+  return result;
+}
+
+template <class Message>
+std::string owner_of_team(const Message& message) {
+  return std::string{pyramid_of(message.league())} + '/' + message.team();
+}
+
+/// "to other" or "from other"; nothing for outside the league.
+std::string other_side(const std::string& preposition, const InfoPlayerTransferredIn& message) {
+  return message.other_team().empty() ? "" : ' ' + preposition + ' ' + message.other_team();
+}
+
+std::string other_side(const std::string& preposition, const InfoPlayerTransferredOut& message) {
+  return message.other_team().empty() ? "" : ' ' + preposition + ' ' + message.other_team();
+}
+
+template <class Message>
+decided<event> tell_of_transfer(const IdentityState& now, const Message& message,
+                                const std::string& what, const std::string& preposition) {
+  decision<event> result;
+  // The transfer manager and the team manager are two senders: a player may come first.
+  if (exists(now) && !is_owner(now, message.team()))
+    return result;
+  auto season = message.season().empty() ? "" : ' ' + message.season();
+  return std::move(
+    result.record(notice(message.league() + season + ": " + message.player() + " was transferred "
+                         + what + other_side(preposition, message) + '.')));
+}
+
+template <class Message>
+decided<event> follow_team(const IdentityState& now, const Message& message,
+                           const std::string& what) {
+  decision<event> result;
+  if (!is_owner(now, message.team()))
+    return result;
+  const auto& to = message.to_league();
+  result.record(moved_to(to));
+  result.record(notice(message.league() + ' ' + message.season() + ": " + message.name()
+                       + (to.empty() ? " left the pyramid; the rights of this account end."
+                                     : ' ' + what + " to " + to + '.')));
+  return with_mail(now, owner_of_team(message), std::move(result));
+}
+
+} // namespace
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamCreated& message, const header&) {
+  decision<event> result;
+  if (!exists(now)) {
+    event fact;
+    auto& rights = *fact.mutable_created();
+    rights.set_name(message.name());
+    rights.set_role(TEAM_OWNER);
+    rights.add_teams(message.team());
+    result.record(std::move(fact)).record(moved_to(message.league()));
+    return result;
+  }
+  if (!is_owner(now, message.team()))
+    return std::move(
+      result.record(notice(message.league() + ": the team " + message.name()
+                           + " was created; this account has its name but does not own it.")));
+  auto rights = now.rights();
+  rights.set_name(message.name());
+  if (rights.name() != now.rights().name())
+    result.record(changed(std::move(rights)));
+  if (now.league() != message.league())
+    result.record(moved_to(message.league()));
+  if (now.team_left())
+    result.record(notice(message.league() + ": " + message.name()
+                         + " is back; the rights of this account as well."));
+  return with_mail(now, owner_of_team(message), std::move(result));
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamUpdated& message, const header&) {
+  decision<event> result;
+  if (!is_owner(now, message.team()) || now.rights().name() == message.name())
+    return result;
+  auto rights = now.rights();
+  rights.set_name(message.name());
+  return std::move(result.record(changed(std::move(rights))));
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamRelegated& message, const header&) {
+  return follow_team(now, message, "was relegated");
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamPromoted& message, const header&) {
+  return follow_team(now, message, "was promoted");
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredIn& message,
+                                const header&) {
+  return tell_of_transfer(now, message, "in", "from");
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredOut& message,
+                                const header&) {
+  return tell_of_transfer(now, message, "out", "to");
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountCreate& message, const header& head) {
+  return with_mail(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountUpdate& message, const header& head) {
+  return with_mail(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountInvite& message, const header& head) {
+  return with_mail(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountSetMail& message, const header&) {
+  std::set<int> without{now.rights().without_mail().begin(), now.rights().without_mail().end()};
+  for (auto mail_kind : message.off())
+    if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED
+        && can_unsubscribe(mail_kind))
+      without.insert(mail_kind);
+  for (auto mail_kind : message.on())
+    without.erase(mail_kind);
+  const auto* address = message.has_mail() ? &message.mail() : nullptr;
+  return with_mail(now, message.account(), change_mail(now, message.account(), address, without));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountLosePassword& message,
+                                const header& head) {
+  if (auto wrong = check_account(message.account()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  return lose_password(now, message.account(), head.time_ms);
+}
+
+} // namespace touchline::actors

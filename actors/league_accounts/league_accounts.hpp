@@ -1,0 +1,51 @@
+// Accounts in a league: the built-in identity context, whose accounts also follow their teams and
+// get email.
+#pragma once
+
+#include "actors/identity/identity.hpp"
+#include "messages/mail.hpp"
+#include "messages/teams.hpp"
+#include "messages/transfers.hpp"
+
+namespace touchline::actors {
+
+/// Takes the place of `identity`, with the same kind, state and events.
+struct league_accounts : identity {
+  using messages
+    = message_list<InfoTeamCreated, InfoTeamUpdated, InfoTeamRelegated, InfoTeamPromoted,
+                   InfoPlayerTransferredIn, InfoPlayerTransferredOut, AccountCreate, AccountUpdate,
+                   AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
+                   AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
+                   TokenRevoke, TokenCheck>;
+
+  using identity::decide;
+
+  /// Creates the account of the team's owner, or gives its rights back. An account that has the
+  /// name and does not own the team is told and left as it is.
+  static decided<event> decide(const state&, const InfoTeamCreated&, const header&);
+
+  /// The owner's account is called as the team.
+  static decided<event> decide(const state&, const InfoTeamUpdated&, const header&);
+
+  /// The owner's account follows the team to its new league; out of the pyramid it loses its
+  /// rights and its tokens.
+  static decided<event> decide(const state&, const InfoTeamRelegated&, const header&);
+  static decided<event> decide(const state&, const InfoTeamPromoted&, const header&);
+
+  /// Tells the owner.
+  static decided<event> decide(const state&, const InfoPlayerTransferredIn&, const header&);
+  static decided<event> decide(const state&, const InfoPlayerTransferredOut&, const header&);
+
+  /// As in `identity`, and the mail manager hears of the change.
+  static decided<event> decide(const state&, const AccountCreate&, const header&);
+  static decided<event> decide(const state&, const AccountUpdate&, const header&);
+  static decided<event> decide(const state&, const AccountInvite&, const header&);
+
+  /// Refuses what is no address.
+  static decided<event> decide(const state&, const AccountSetMail&, const header&);
+
+  /// The same answer for every name, whether or not a letter is sent.
+  static decided<event> decide(const state&, const AccountLosePassword&, const header&);
+};
+
+} // namespace touchline::actors

@@ -1,0 +1,43 @@
+// The named timers of one entity. Records change them, and snapshots keep them.
+//
+// The partition knows one deadline for each entity and delivers it as a command with the id
+// "deadline/TIME". An id takes effect once, so each timer needs a time of its own: the next deadline
+// is always later than the last one that was used.
+#pragma once
+
+#include "messages/runtime/record.pb.h"
+#include "touchline/entity.hpp"
+
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+
+namespace touchline::actors {
+
+class timer_table {
+public:
+  void apply(const Record& record);
+  void load(const EntitySnapshot& snapshot);
+  void save(EntitySnapshot& snapshot) const;
+
+  /// When the next timer fires, in milliseconds since 1970; 0 if there is none.
+  int64_t deadline_ms() const;
+
+  /// The earliest timer that is due at a time. Of two with the same time, the first by name.
+  std::optional<std::string> due_at(int64_t time_ms) const;
+
+  /// Refuses changes that would exceed a limit. The timer `fired` no longer counts.
+  std::optional<refusal> check(std::span<const timer_change> changes,
+                               const std::optional<std::string>& fired) const;
+
+private:
+  using by_name = std::map<std::string, int64_t>;
+
+  by_name::const_iterator earliest() const;
+
+  by_name due_ms_;
+  int64_t used_ms_ = 0;
+};
+
+} // namespace touchline::actors

@@ -1,0 +1,15 @@
+# messages/runtime/: what every application's messages have in common, and the runtime's own messages.
+set(own_messages messages/runtime/accounts.proto messages/runtime/operations.proto)
+touchline_protos(runtime_protos touchline/errors.proto touchline/options.proto messages/runtime/record.proto ${own_messages})
+
+add_executable(touchline_catalogue_generator generator/catalogue_generator.cpp catalogue_check.cpp)
+add_executable(Touchline::catalogue_generator ALIAS touchline_catalogue_generator)
+set_target_properties(touchline_catalogue_generator PROPERTIES OUTPUT_NAME touchline-catalogue EXPORT_NAME catalogue_generator)
+target_include_directories(touchline_catalogue_generator PRIVATE ${PROJECT_SOURCE_DIR})
+target_link_libraries(touchline_catalogue_generator PRIVATE touchline_runtime_protos touchline_warnings)
+touchline_precompiled(touchline_catalogue_generator protobuf)
+touchline_optimized(touchline_catalogue_generator little)
+
+touchline_run_generator(table messages/runtime/runtime_messages ${PROJECT_SOURCE_DIR} ${touchline_generated} ${own_messages})
+touchline_library(runtime_messages HEADERS protobuf OPTIMIZED most EXCEPT ^generator/ ALONE ${table}
+  LINKS touchline_runtime_protos touchline_text CAF::core PkgConfig::xxhash)

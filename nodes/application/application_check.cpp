@@ -1,0 +1,151 @@
+#include "nodes/application/application_check.hpp"
+
+#include "actors/runtime/entity.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/catalogue_check.hpp"
+#include "messages/runtime/revision.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <regex>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+using google::protobuf::Descriptor;
+using mistake = std::optional<std::string>;
+
+mistake check_version(const std::string& version) {
+  if (std::regex_match(version, std::regex{R"(\d{1,9}\.\d{1,9}\.\d{1,9}([-+][!-~]{1,30})?)"}))
+    return std::nullopt;
+  return fmt::format(R"("{}" is not a valid version. Write it as 1.4.2.)", version);
+}
+
+mistake check_revisions(const detail::application_parts& app) {
+  uint32_t expected = first_revision;
+  for (const auto& x : app.revisions) {
+    if (x.number != expected++)
+      return fmt::format("Revision {} is out of sequence. Number revisions 2, 3, 4 and so on.",
+                         x.number);
+    if (auto wrong = check_version(x.first_version))
+      return wrong;
+    if (revision_of_version(x.first_version) != x.number)
+      return fmt::format("Each revision needs a higher version than the one before it. Check "
+                         "revision {} ({}).",
+                         x.number, x.first_version);
+  }
+  if (auto wrong = check_version(app.version))
+    return wrong;
+  if (revision_of_version(app.version) != current_revision())
+    return fmt::format("The version {} is older than the last revision, which began with {}.",
+                       app.version, app.revisions.back().first_version);
+  if (app.revisions.back().runtime_revision != current_runtime_revision)
+    return fmt::format("This Touchline release has runtime revision {0}. Raise the application's "
+                       "version and declare .revision({1}, VERSION, {0}).",
+                       current_runtime_revision, expected);
+  return std::nullopt;
+}
+
+/// The highest revision that anything in a type declares, at any depth.
+uint32_t newest_in(const Descriptor& root) {
+  uint32_t newest = first_revision;
+  std::set<const Descriptor*> seen{&root};
+  for (std::vector<const Descriptor*> open{&root}; !open.empty();) {
+    const auto& type = *open.back();
+    open.pop_back();
+    newest = std::max(newest, added_in(type));
+    for (int i = 0; i < type.field_count(); ++i) {
+      const auto& field = *type.field(i);
+      newest = std::max(newest, added_in(field));
+      for (int k = 0; field.enum_type() && k < field.enum_type()->value_count(); ++k)
+        newest = std::max(newest, added_in(*field.enum_type()->value(k)));
+      if (field.message_type() && seen.insert(field.message_type()).second)
+        open.push_back(field.message_type());
+    }
+  }
+  return newest;
+}
+
+mistake check_since(const Descriptor& type) {
+  const auto newest = newest_in(type);
+  if (newest <= current_revision())
+    return std::nullopt;
+  return fmt::format("{0} uses `since: {1}`, but the application has no revision {1}. Declare it "
+                     "with .revision({1}, VERSION).",
+                     type.full_name(), newest);
+}
+
+mistake check_receiver(const message_info& info, const message_receiver& receiver) {
+  const auto* kind = actors::installed_kinds().find(receiver.kind);
+  if (!kind)
+    return fmt::format(R"({} goes to entities of the kind "{}", but there is no such entity type. )"
+                       "Register it with .entity<...>(), or correct the receiver.",
+                       info.name, receiver.kind);
+  if (!kind->can_handle(info.number))
+    return fmt::format(R"({} goes to entities of the kind "{}", which do not handle it. Add {} to )"
+                       "their `messages`, with a `decide` for it.",
+                       info.name, receiver.kind, info.descriptor->name());
+  for (const auto& name : placeholders_of(receiver.key_template).value_or(std::vector<std::string>{}))
+    if (auto colon = name.find(':');
+        colon != std::string::npos && !policy().key_part(name.substr(colon + 1), "x"))
+      return fmt::format("{} has {{{}}} in a key, but the application defines no such function.",
+                         info.name, name);
+  return std::nullopt;
+}
+
+mistake check_message(const message_info& info) {
+  for (const auto& receiver : info.receivers)
+    if (auto wrong = check_receiver(info, receiver))
+      return wrong;
+  if (!is_for_built_in(info))
+    for (const auto& x : info.descriptor->options().GetExtension(catalogue).allow())
+      if (!policy().find_role(x.role()) || policy().words_for(x.about()).short_form.empty())
+        return fmt::format("{} is allowed to {} about {}, which this application does not offer. "
+                           "Use MEMBER, VIEWER or OPERATOR, about ANYONE or OWN_ACCOUNT.",
+                           info.name, Role_Name(x.role()), About_Name(x.about()));
+  return check_since(*info.descriptor);
+}
+
+mistake check_kind(const actors::entity_kind& kind) {
+  if (auto wrong = check_key("The kind of an entity type", kind.name))
+    return wrong;
+  if (actors::installed_kinds().find(kind.name) != &kind)
+    return fmt::format(R"(Two entity types have the kind "{}". Rename one.)", kind.name);
+  for (auto number : kind.handles) {
+    const auto* info = catalogue_data::find(number);
+    if (!info)
+      return fmt::format(R"(The entity type "{}" handles message {}, which is not in the )"
+                         "application's catalogue. Add its file to touchline_catalogue().",
+                         kind.name, number);
+    if (std::ranges::find(info->receivers, kind.name, &message_receiver::kind)
+        == info->receivers.end())
+      return fmt::format(R"(The entity type "{}" handles {}, but is not among its receivers. Add a )"
+                         "`receiver` to the message.",
+                         kind.name, info->name);
+  }
+  const auto entity = kind.create();
+  auto wrong = check_since(*entity->state_message().GetDescriptor());
+  return wrong ? wrong : check_since(*entity->event_message("")->GetDescriptor());
+}
+
+} // namespace
+
+std::optional<std::string> check_application(const detail::application_parts& app) {
+  if (auto wrong = check_key("The application's name", app.name))
+    return wrong;
+  if (auto wrong = check_revisions(app))
+    return wrong;
+  for (const auto& info : catalogue_data::messages())
+    if (auto wrong = check_message(info))
+      return wrong;
+  for (const auto& kind : actors::installed_kinds().all())
+    if (auto wrong = check_kind(kind))
+      return wrong;
+  return std::nullopt;
+}
+
+} // namespace touchline::nodes

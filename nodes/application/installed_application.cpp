@@ -1,0 +1,75 @@
+#include "nodes/application/installed_application.hpp"
+
+#include "actors/identity/identity.hpp"
+#include "actors/operations/operations.hpp"
+#include "actors/runtime/entity.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/revision.hpp"
+#include "nodes/application/application_check.hpp"
+#include "text/program_name.hpp"
+
+#include <algorithm>
+
+namespace touchline::nodes {
+
+namespace {
+
+struct installation {
+  detail::application_parts parts;
+  std::optional<std::string> mistake;
+};
+
+installation& installed() {
+  static installation of_process;
+  return of_process;
+}
+
+/// Adds what the application has left to the defaults.
+void complete(detail::application_parts& app) {
+  for (auto& own :
+       {actors::kind_of_context<actors::identity>(), actors::kind_of_context<actors::audit_trail>()})
+    if (std::ranges::find(app.kinds, own.name, &actors::entity_kind::name) == app.kinds.end())
+      app.kinds.push_back(own);
+  for (auto& kind : app.kinds)
+    if (kind.has_timers)
+      kind.handles.push_back(number_of<DeadlinePassed>);
+  const auto number = &detail::application_revision::number;
+  if (std::ranges::find(app.revisions, first_revision, number) == app.revisions.end())
+    app.revisions.push_back({first_revision, "0.0.0", touchline_0_3});
+  std::ranges::stable_sort(app.revisions, {}, number);
+  if (app.version.empty())
+    app.version = app.revisions.back().first_version;
+  if (app.version == "0.0.0")
+    app.version = "0.1.0";
+}
+
+} // namespace
+
+const detail::application_parts& installed_application() {
+  return installed().parts;
+}
+
+std::optional<std::string> install(const application& app) {
+  auto& [parts, mistake] = installed();
+  if (!parts.name.empty() && parts.name != app.parts().name)
+    return "This process already runs the application " + parts.name + ", so it cannot run "
+           + app.parts().name + ". Use a separate program for each.";
+  if (!parts.name.empty())
+    return mistake;
+  parts = app.parts();
+  complete(parts);
+  set_program_name(parts.name);
+  if (auto own = parts.extensions.find(typeid(access_policy)); own != parts.extensions.end())
+    install_policy(std::static_pointer_cast<const access_policy>(own->second));
+  install_revisions(parts.revisions);
+  actors::install_kinds(parts.kinds);
+  std::vector<std::string> with_deadlines;
+  for (const auto& kind : parts.kinds)
+    if (kind.can_handle(number_of<DeadlinePassed>))
+      with_deadlines.push_back(kind.name);
+  catalogue_data::install(parts.catalogue, with_deadlines);
+  return mistake = check_application(parts);
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,12 @@
+# server/: the league's program. league_application.cpp assembles it from the contexts and these folders. Each folder may include only
+# those before it here.
+set(layers settings history forecasts seasons imports simulation mail exports routes shell commands)
+
+touchline_library(server HEADERS actor OPTIMIZED little EXCEPT ^main\\.cpp$ ALONE history/league_changes.cpp
+  LINKS touchline_contexts touchline_command_line date::date-tz)
+set_source_files_properties(league_application.cpp PROPERTIES COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")
+
+add_executable(touchline main.cpp)
+target_link_libraries(touchline PRIVATE touchline_server touchline_allocator touchline_warnings)
+# Its symbols are two thirds of it, and nothing reads them: whoever needs them builds the debug preset.
+target_link_options(touchline PRIVATE $<$<CONFIG:Release>:-s>)

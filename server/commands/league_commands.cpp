@@ -1,0 +1,7 @@
+#include "server/commands/league_commands.hpp"
+
+namespace touchline {
+
+void add_commands(application&) {}
+
+} // namespace touchline

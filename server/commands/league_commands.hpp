@@ -1,0 +1,10 @@
+#pragma once
+
+#include "touchline/application.hpp"
+
+namespace touchline {
+
+/// Adds to the league its subcommands, settings and email.
+void add_commands(application& app);
+
+} // namespace touchline

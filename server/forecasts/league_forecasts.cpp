@@ -1,0 +1,7 @@
+#include "server/forecasts/league_forecasts.hpp"
+
+namespace touchline {
+
+void add_forecasts(application&) {}
+
+} // namespace touchline

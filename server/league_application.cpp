@@ -1,0 +1,56 @@
+#include "server/league_application.hpp"
+
+#include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/pyramid.hpp"
+#include "actors/league_accounts/league_accounts.hpp"
+#include "actors/line_ups/line_ups.hpp"
+#include "actors/mail_manager/mail_manager.hpp"
+#include "actors/match_desk/match_desk.hpp"
+#include "actors/site/site.hpp"
+#include "actors/sponsor_manager/sponsor_manager.hpp"
+#include "actors/stats_manager/stats_manager.hpp"
+#include "actors/team_manager/team.hpp"
+#include "actors/team_manager/team_manager.hpp"
+#include "actors/transfer_manager/transfer_manager.hpp"
+#include "messages/league_messages.hpp"
+#include "messages/league_policy.hpp"
+#include "server/commands/league_commands.hpp"
+#include "server/forecasts/league_forecasts.hpp"
+#include "server/history/league_store_check.hpp"
+#include "server/league_page.hpp"
+#include "server/routes/league_routes.hpp"
+#include "server/shell/league_shell.hpp"
+#include "server/simulation/league_simulation.hpp"
+
+namespace touchline {
+
+application league_application() {
+  application app{"touchline", league_messages()};
+  app.version(TOUCHLINE_VERSION);
+  app.revision(1, "0.1.0", 1).revision(2, "0.2.0", 2).revision(3, "0.3.0", 3);
+
+  app.entity<actors::team_manager>();
+  app.entity<actors::team>();
+  app.entity<actors::fixture_manager>();
+  app.entity<actors::pyramid>();
+  app.entity<actors::stats_manager>();
+  app.entity<actors::sponsor_manager>();
+  app.entity<actors::transfer_manager>();
+  app.entity<actors::league_accounts>();
+  app.entity<actors::match_desk>();
+  app.entity<actors::line_ups>();
+  app.entity<actors::mail_manager>();
+  app.entity<actors::site>();
+
+  app.extend<access_policy>(std::make_shared<league_policy>());
+  add_routes(app);
+  add_commands(app);
+  add_shell_commands(app);
+  add_store_check(app);
+  add_forecasts(app);
+  add_simulation(app);
+  add_page(app);
+  return app;
+}
+
+} // namespace touchline
