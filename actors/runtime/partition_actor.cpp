@@ -419,11 +419,16 @@ void partition_actor::committed(const commit_notice& notice) {
   durable_ticket_ = std::max(durable_ticket_, notice.ticket);
   applied_ticket_ = std::max(applied_ticket_, notice.applied);
   std::vector<acknowledgement> entries;
+  bool has_new_deadline = false;
   while (!failed_ && !in_flight_.empty() && may_be_released(in_flight_.front())) {
     auto entry = std::move(in_flight_.front());
     in_flight_.pop_front();
+    has_new_deadline = has_new_deadline || entry.deadline_ms.has_value();
     release(std::move(entry), entries);
   }
+  // Timers that are due together must not wait for a tick each.
+  if (has_new_deadline)
+    tell_deadlines();
   note_applied();
   flush_backlog();
   if (!open_ && !failed_ && applied_ticket_ > 0)
