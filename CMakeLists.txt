@@ -1,5 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
-include(cmake/compiler.cmake)
+if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
+  include(cmake/compiler.cmake)
+endif()
 project(touchline VERSION 0.3.0 LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -9,7 +11,10 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
-option(TOUCHLINE_TESTS "Build the test suites" ON)
+# A project that fetches Touchline builds only the runtime.
+option(TOUCHLINE_LEAGUE "Build the league and its program, touchline" ${PROJECT_IS_TOP_LEVEL})
+include(CMakeDependentOption)
+cmake_dependent_option(TOUCHLINE_TESTS "Build the test suites" ON TOUCHLINE_LEAGUE OFF)
 option(TOUCHLINE_BENCH "Build the benchmarks also without the tests" OFF)
 option(TOUCHLINE_FUZZ "Build the fuzz targets; needs Clang (tools/fuzz)" OFF)
 
@@ -35,6 +40,22 @@ add_subdirectory(storage)
 add_subdirectory(actors/runtime)
 add_subdirectory(nodes)
 
+get_property(touchline_runtime_libraries GLOBAL PROPERTY TOUCHLINE_LIBRARIES)
+list(APPEND touchline_runtime_libraries touchline_formatting)
+
+# What an application links: the public headers, and the runtime with its own headers and CAF's out of sight.
+add_library(touchline_api INTERFACE)
+add_library(Touchline::touchline ALIAS touchline_api)
+target_compile_features(touchline_api INTERFACE cxx_std_20)
+target_link_libraries(touchline_api INTERFACE touchline_runtime_protos tl::expected
+  $<LINK_ONLY:touchline_command_line> $<LINK_ONLY:touchline_allocator>)
+# TEMPORARY
+target_link_libraries(touchline_api INTERFACE $<LINK_ONLY:touchline_server>)
+
+if(NOT TOUCHLINE_LEAGUE)
+  return()
+endif()
+
 # The league, one application of it.
 add_subdirectory(league)
 add_subdirectory(messages)
@@ -58,6 +79,7 @@ if(TOUCHLINE_BENCH OR TOUCHLINE_TESTS)
 endif()
 if(TOUCHLINE_TESTS)
   enable_testing()
+  add_subdirectory(examples/bank)
   add_subdirectory(tests)
 elseif(TOUCHLINE_FUZZ)
   add_subdirectory(tests/fuzz)

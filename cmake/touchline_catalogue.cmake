@@ -24,7 +24,7 @@ function(touchline_catalogue name)
   touchline_run_generator(table ${name} "${CMAKE_CURRENT_SOURCE_DIR}" "${generated}" ${files})
   add_library(${name} STATIC ${classes} ${table})
   target_include_directories(${name} SYSTEM PUBLIC "${generated}")
-  target_link_libraries(${name} PUBLIC Touchline::api)
+  target_link_libraries(${name} PUBLIC Touchline::touchline)
 endfunction()
 
 # The start of a protoc command that finds "touchline/options.proto" and the files below ROOT.

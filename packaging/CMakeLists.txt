@@ -1,4 +1,5 @@
 # What is installed, and the Debian package of it. "cmake --install build --prefix PREFIX" and tools/package need the program alone.
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME program)
 install(TARGETS touchline RUNTIME DESTINATION bin)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/data DESTINATION share/touchline)
 install(FILES touchline.bash DESTINATION share/bash-completion/completions RENAME touchline)
@@ -11,7 +12,10 @@ install(CODE "
   set(program [[$<TARGET_FILE:touchline>]])")
 install(SCRIPT install.cmake)
 
+include(library.cmake)
+
 set(CPACK_GENERATOR DEB)
+set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_BINARY_DIR} touchline program /)
 set(CPACK_PACKAGE_NAME touchline)
 set(CPACK_PACKAGE_VENDOR Touchline)
 set(CPACK_PACKAGE_CONTACT "Touchline <touchline@localhost>")
@@ -37,3 +41,4 @@ endforeach()
 # Nobody needs the tests for a package.
 set(CMAKE_SKIP_PACKAGE_ALL_DEPENDENCY ON)
 include(CPack)
+configure_file(CPackLibraryConfig.cmake.in ${PROJECT_BINARY_DIR}/CPackLibraryConfig.cmake @ONLY)

@@ -5,6 +5,7 @@
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/scorers.hpp"
+#include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>

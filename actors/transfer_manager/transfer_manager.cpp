@@ -3,6 +3,7 @@
 #include "actors/calendar.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/transfer_manager/transfer_saga.hpp"
+#include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 

@@ -15,7 +15,7 @@ namespace touchline::cluster {
 namespace {
 
 /// A leader without a majority has stepped down by then.
-constexpr int64_t patience_ms = 5'000;
+constexpr int64_t directory_timeout_ms = 5'000;
 constexpr int64_t question_interval_ms = 1'000;
 
 /// How often it is stored how far the logs of others reach.
@@ -184,7 +184,7 @@ void directory_watch::look_around(const ClusterMap& map,
   if (map.version() > 0)
     replicas_ = map.replicas();
   if (why_apart_.empty() || conflicts_.has_open() || map.version() == 0
-      || now - apart_ms_ < patience_ms || now - asked_ms_ < question_interval_ms)
+      || now - apart_ms_ < directory_timeout_ms || now - asked_ms_ < question_interval_ms)
     return;
   asked_ms_ = now;
   std::vector<std::pair<uint32_t, caf::actor>> leaders;

@@ -1,0 +1,55 @@
+// Runs the bank in a simulated cluster whose nodes crash, lose their disks and are cut off.
+#include "entities.hpp"
+
+#include <touchline/testing.hpp>
+
+#include <iostream>
+
+namespace {
+
+using namespace bank;
+
+constexpr uint64_t seeds = 20;
+
+/// What went wrong with one seed.
+std::vector<std::string> run_transfers(uint64_t seed) {
+  touchline::testing::simulation cluster{bank_application(), seed};
+  cluster.ask<Open>("account: 'ann'").value();
+  cluster.ask<Open>("account: 'bob'").value();
+  cluster.ask<Deposit>("account: 'ann' cents: 1000").value();
+  for (const std::string order : {"transfer: 'now' to: 'bob' cents: 300",
+                                  "transfer: 'later' to: 'bob' cents: 200 delay_seconds: 86400",
+                                  "transfer: 'cancelled' to: 'bob' cents: 50 delay_seconds: 86400",
+                                  "transfer: 'too-much' to: 'bob' cents: 5000",
+                                  "transfer: 'refunded' to: 'nobody' cents: 100"})
+    cluster.ask<StartTransfer>("account: 'ann' " + order).value();
+  cluster.ask<CancelTransfer>("account: 'ann' transfer: 'cancelled'").value();
+  cluster.run_for(std::chrono::hours{25});
+
+  auto problems = cluster.finish();
+  const auto expect = [&problems](bool holds, const char* what) {
+    if (!holds)
+      problems.emplace_back(what);
+  };
+  const auto stage = [&cluster](const char* key) { return cluster.state<transfer>(key).stage(); };
+  expect(cluster.state<account>("ann").cents() == 500, "Ann does not have 500 cents.");
+  expect(cluster.state<account>("bob").cents() == 500, "Bob does not have 500 cents.");
+  expect(stage("ann/later") == COMPLETED, "The delayed transfer was not completed.");
+  expect(stage("ann/cancelled") == CANCELLED, "The cancelled transfer went on.");
+  expect(stage("ann/too-much") == FAILED, "A transfer overdrew the account.");
+  expect(stage("ann/refunded") == FAILED, "A transfer to a missing account did not fail.");
+  return problems;
+}
+
+} // namespace
+
+// NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the test
+int main() {
+  int status = 0;
+  for (uint64_t seed = 1; seed <= seeds; ++seed)
+    for (const auto& problem : run_transfers(seed)) {
+      std::cerr << "seed " << seed << ": " << problem << '\n';
+      status = 1;
+    }
+  return status;
+}

@@ -1,0 +1,21 @@
+# Joins the static libraries in `archives` into lib/libtouchline.a, with the program `ar`. library.cmake sets both.
+cmake_path(ABSOLUTE_PATH CMAKE_INSTALL_PREFIX OUTPUT_VARIABLE library_prefix)
+set(folder "$ENV{DESTDIR}${library_prefix}/lib")
+set(work "${folder}/libtouchline.parts")
+message(STATUS "Installing: ${folder}/libtouchline.a")
+file(REMOVE_RECURSE "${work}")
+file(MAKE_DIRECTORY "${work}")
+
+# A script for ar cannot quote paths, so it reads links with plain names.
+set(script "create libtouchline.a\n")
+foreach(archive IN LISTS archives)
+  cmake_path(GET archive FILENAME name)
+  file(CREATE_LINK "${archive}" "${work}/${name}" SYMBOLIC)
+  string(APPEND script "addlib ${name}\n")
+endforeach()
+file(WRITE "${work}/script" "${script}save\nend\n")
+execute_process(COMMAND "${ar}" -M INPUT_FILE "${work}/script" WORKING_DIRECTORY "${work}" COMMAND_ERROR_IS_FATAL ANY)
+file(RENAME "${work}/libtouchline.a" "${folder}/libtouchline.a")
+file(CHMOD "${folder}/libtouchline.a" PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ)
+file(REMOVE_RECURSE "${work}")
+list(APPEND CMAKE_INSTALL_MANIFEST_FILES "${library_prefix}/lib/libtouchline.a")

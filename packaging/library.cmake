@@ -1,0 +1,24 @@
+# The component "library": the public headers, the runtime as one archive, and what find_package(Touchline) reads.
+set(package_folder lib/cmake/Touchline)
+
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/touchline DESTINATION include COMPONENT library)
+install(FILES ${touchline_generated}/touchline/errors.pb.h ${touchline_generated}/touchline/options.pb.h
+  DESTINATION include/touchline COMPONENT library)
+install(TARGETS touchline_catalogue_generator RUNTIME DESTINATION libexec/touchline COMPONENT library)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/libtouchline-dev COMPONENT library)
+install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/libtouchline-dev RENAME copyright COMPONENT library)
+
+include(CMakePackageConfigHelpers)
+configure_package_config_file(TouchlineConfig.cmake.in TouchlineConfig.cmake INSTALL_DESTINATION ${package_folder}
+  NO_SET_AND_CHECK_MACRO NO_CHECK_REQUIRED_COMPONENTS_MACRO)
+write_basic_package_version_file(TouchlineConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfigVersion.cmake
+  ${PROJECT_SOURCE_DIR}/cmake/touchline_catalogue.cmake DESTINATION ${package_folder} COMPONENT library)
+
+# CAF and C-Raft go into the archive too, because Debian does not have the versions that the runtime needs.
+list(TRANSFORM touchline_runtime_libraries REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE archives)
+install(CODE "
+  set(ar [[${CMAKE_AR}]])
+  set(archives [[${archives};$<TARGET_FILE:CAF::core>;$<TARGET_FILE:CAF::io>;$<TARGET_FILE:CAF::openssl>;$<TARGET_FILE:touchline_raft>]])"
+  COMPONENT library)
+install(SCRIPT install_archive.cmake COMPONENT library)
