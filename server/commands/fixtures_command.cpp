@@ -204,7 +204,7 @@ int generate(const generation& what) {
     return fail(text.error());
   if (timetable::looks_like_robinx(*text))
     return solve_instance(what, *text);
-  auto decoded = read_text(*text);
+  auto decoded = touchline::read_text(*text);
   if (!decoded)
     return fail(what.file + ' ' + decoded.error() + '.');
   return timetable::looks_like_robinx(decoded->text) ? solve_instance(what, decoded->text)
