@@ -77,8 +77,8 @@ using reply_of = typename detail::message_traits<Message>::reply;
 /// function `NAME()` that returns it.
 struct message_catalogue {
   std::span<const detail::message_type> types;
-  /// The names of its .proto files.
-  std::span<const std::string_view> files;
+  /// The options of its .proto files, as one serialized google.protobuf.FileOptions.
+  std::string_view file_options;
   /// Sorted by field.
   std::span<const detail::field_comment> comments;
 };

@@ -67,13 +67,8 @@ struct loaded_catalogue {
       messages.push_back(info_of(type));
     for (const auto& comment : source.comments)
       comments.emplace(comment.field, comment.text);
-    const auto& pool = *google::protobuf::DescriptorPool::generated_pool();
-    for (auto name : source.files)
-      if (const auto* file = pool.FindFileByName(std::string{name}))
-        add(file->options());
-  }
-
-  void add(const google::protobuf::FileOptions& options) {
+    google::protobuf::FileOptions options;
+    options.ParseFromString(std::string{source.file_options});
     for (const auto& x : options.GetRepeatedExtension(flow))
       flows.push_back({x.name(), {x.step().begin(), x.step().end()}});
     for (const auto& x : options.GetRepeatedExtension(context)) {

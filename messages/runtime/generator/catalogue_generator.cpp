@@ -111,6 +111,16 @@ std::map<std::string, std::string> comments_of(const file_list& files) {
   return comments;
 }
 
+/// The initializer of a string view of any bytes.
+std::string literal_of(const std::string& bytes) {
+  std::ostringstream out;
+  out << "{\"" << std::oct;
+  for (const char c : bytes)
+    out << '\\' << unsigned{static_cast<unsigned char>(c)};
+  out << "\", " << std::dec << bytes.size() << '}';
+  return out.str();
+}
+
 std::string declaration_of(const std::string& function, const file_list& files) {
   std::ostringstream out;
   out << notice << "#pragma once\n\n";
@@ -128,14 +138,20 @@ std::string definition_of(const std::string& name, const std::string& function,
       << "  static const std::vector<touchline::detail::message_type> types{\n";
   for (const auto* type : messages_of(files))
     out << "    touchline::detail::type_of<" << class_of(*type) << ">(),\n";
-  out << "  };\n  static const std::vector<std::string_view> files{\n";
-  for (const auto* file : files)
-    out << "    std::string_view{\"" << file->name() << "\"},\n";
-  out << "  };\n  static const std::vector<touchline::detail::field_comment> comments{\n";
+  out << "  };\n";
+  google::protobuf::FileOptions options;
+  for (const auto* file : files) {
+    options.MergeFrom(file->options());
+    // Links the file even if it has only types that `reply` options name.
+    if (file->message_type_count() > 0)
+      out << "  " << class_of(*file->message_type(0)) << "::descriptor();\n";
+  }
+  out << "  static const std::vector<touchline::detail::field_comment> comments{\n";
   for (const auto& [field, text] : comments_of(files))
     out << "    touchline::detail::field_comment{\"" << field << "\", R\"comment(" << text
         << ")comment\"},\n";
-  out << "  };\n  return {types, files, comments};\n}\n";
+  out << "  };\n  return {types, " << literal_of(options.SerializeAsString())
+      << ", comments};\n}\n";
   return out.str();
 }
 
