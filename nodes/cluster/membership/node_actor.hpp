@@ -63,71 +63,86 @@ private:
     int64_t until_ms = 0;
   };
 
-  // -- connections --------------------------------------------------------------------------------
+  /// Gossip goes out when something changes, and at this interval in case it was lost.
+  static constexpr int64_t news_interval_ms = 1'000;
+  /// The timeout of a change of the map, and of a request to another node.
+  static constexpr int64_t wish_patience_ms = 10'000;
 
-  caf::result<wire_welcome> greet(const wire_hello& x);
-  wire_welcome welcome(const wire_hello& x, const std::string& wrong);
+  void tick();
+
+  // -- node_handshake.cpp -------------------------------------------------------------------------
+
   std::string why_not(const wire_hello& x) const;
   bool is_of_other_cluster(uint64_t birth) const;
   void note_rejection(const peer_identity& who);
+  caf::result<wire_welcome> greet(const wire_hello& x);
   std::string host_of(uint32_t node) const;
+  wire_welcome welcome(const wire_hello& x, const std::string& wrong);
   void peer_came(const peer_up& x);
-  void peer_went(const peer_down& x);
   void let_in(const caf::actor& connection);
-  void admit_replicas_of(const known_peer& peer);
   void settle_rivalries();
   void turn_away(known_peer& peer);
+  void peer_went(const peer_down& x);
+  void admit_replicas_of(const known_peer& peer);
+
+  // -- node_gossip.cpp ----------------------------------------------------------------------------
+
   void take_news(const news_input& x);
-  void stand_apart();
-  void spread_news(bool everything);
   News news_for(const known_peer& peer) const;
+  void spread_news(bool everything);
 
-  // -- leaders ------------------------------------------------------------------------------------
+  // -- node_routing.cpp ---------------------------------------------------------------------------
 
-  void replica_said(const replica_news& x);
-  void show(const replica_news& x);
   void learn_leader(uint32_t partition, uint64_t term, uint32_t node);
   void route(uint32_t partition);
   refusal no_leader(uint32_t partition) const;
   void refuse(const caf::message& content);
-  bool is_controller() const;
   bool is_led(uint32_t partition) const;
-  bool has_successor(uint32_t partition) const;
 
-  // -- what is wrong ------------------------------------------------------------------------------
+  // -- node_bootstrap.cpp -------------------------------------------------------------------------
 
-  void watch();
-  void yield_leadership(bool yields);
-
-  // -- the map ------------------------------------------------------------------------------------
-
-  void tick();
   void found_cluster();
   void finish_founding();
+  void join();
+  void end_when_removed();
+
+  // -- node_map.cpp -------------------------------------------------------------------------------
+
   void read_map();
   void take_map(ClusterMap map);
   void act_by_map();
   void connect_to(std::vector<node_address> others);
-  void join();
+
+  // -- node_controller.cpp ------------------------------------------------------------------------
+
+  bool is_controller() const;
+  caf::result<Reply> to_controller(const Request& x);
+  bool is_gone(uint32_t node, uint32_t incarnation) const;
   caf::result<Reply> change_map(tl::expected<ClusterMap, refusal> next);
   void answer_wishes();
-  void end_when_removed();
-  bool is_gone(uint32_t node, uint32_t incarnation) const;
 
-  // -- replicas -----------------------------------------------------------------------------------
+  // -- node_replicas.cpp --------------------------------------------------------------------------
 
-  void start_replica(uint32_t partition);
   void start_stored_replicas();
+  void start_replica(uint32_t partition);
+  void replica_said(const replica_news& x);
+  void show(const replica_news& x);
+  void stand_apart();
   void dissolve_superfluous();
 
-  // -- questions ----------------------------------------------------------------------------------
+  // -- node_queries.cpp ---------------------------------------------------------------------------
 
-  caf::result<Reply> serve(const serve_request& x);
   bool is_for_desk(const serve_request& x) const;
+  caf::result<Reply> serve(const serve_request& x);
   caf::result<Reply> serve_partition(const PartitionQuery& x);
   caf::result<Reply> serve_status();
   caf::result<Reply> serve_activity(int64_t begun_until_ms);
-  caf::result<Reply> to_controller(const Request& x);
+
+  // -- node_health.cpp ----------------------------------------------------------------------------
+
+  void watch();
+  void yield_leadership(bool yields);
+  bool has_successor(uint32_t partition) const;
   caf::result<uint32_t> drain();
 
   int64_t now_ms() const { return environment_->time->steady_ms(); }

@@ -1,0 +1,94 @@
+// node_actor: changes the cluster map while it leads partition 0.
+#include "nodes/cluster/membership/node_actor.hpp"
+
+#include "nodes/cluster/admin/failed_reply.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::cluster {
+
+namespace {
+
+/// Before a change of the map that was proposed and did not happen is proposed again.
+constexpr int64_t proposal_patience_ms = 3'000;
+
+} // namespace
+
+bool node_actor::is_controller() const {
+  return !leaders_.empty() && leaders_[0].node == environment_->self.id() && map_.version() > 0;
+}
+
+caf::result<Reply> node_actor::to_controller(const Request& x) {
+  if (is_controller()) {
+    if (x.has_finish_upgrade())
+      return change_map(with_finished_upgrade(map_, environment_->self));
+    if (x.has_change())
+      return change_map(with_wish(map_, x.change(), [this](const Node& node) {
+        return node.id() == environment_->self.id() || !is_gone(node.id(), node.incarnation());
+      }));
+    const auto& node = x.join().node();
+    const auto* known = find_node(map_, node.id());
+    return change_map(with_node(map_, node, known && is_gone(node.id(), known->incarnation())));
+  }
+  auto controller = leaders_.empty() ? caf::actor{} : environment_->peers->at(leaders_[0].node);
+  if (!controller || x.forwarded())
+    return failed(UNAVAILABLE,
+                  "Partition 0, which keeps the map of the cluster, has no leader that "
+                  "this node reaches; ask again a little later.");
+  auto onward = x;
+  onward.set_forwarded(true);
+  auto promise = make_response_promise();
+  request(controller, std::chrono::milliseconds{2 * wish_patience_ms},
+          peer_request{std::move(onward)})
+    .then([promise](Reply& reply) mutable { promise.deliver(std::move(reply)); },
+          [promise](const caf::error&) mutable {
+            promise.deliver(failed(UNAVAILABLE, "The controller did not answer; ask again."));
+          });
+  return promise;
+}
+
+bool node_actor::is_gone(uint32_t node, uint32_t incarnation) const {
+  return std::ranges::none_of(peers_, [&](auto& peer) {
+    return peer.who.node == node && peer.who.incarnation == incarnation;
+  });
+}
+
+/// One change at a time: the next one begins when the one before is in the map.
+caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next) {
+  if (!next)
+    return failed(next.error());
+  if (next->version() == map_.version())
+    return Reply{};
+  if (proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms)
+    return failed(UNAVAILABLE, "Another change of the cluster is under way; ask again.");
+  auto replica = environment_->replicas->at(0);
+  if (!replica)
+    return failed(UNAVAILABLE, "This node does not lead partition 0 any more; ask again.");
+  storage::write_batch batch;
+  batch.put_snapshot(map_address, next->version(), next->SerializeAsString());
+  proposed_version_ = next->version();
+  proposed_ms_ = now_ms();
+  send(replica, map_proposal{batch.encode()});
+  auto promise = make_response_promise();
+  wishes_.push_back({next->version(), promise, now_ms() + wish_patience_ms});
+  return promise;
+}
+
+void node_actor::answer_wishes() {
+  auto now = now_ms();
+  for (auto at = wishes_.begin(); at != wishes_.end();) {
+    if (at->version <= map_.version())
+      at->promise.deliver(Reply{});
+    else if (now > at->until_ms)
+      at->promise.deliver(failed(UNAVAILABLE, "The change was not confirmed in time; look whether "
+                                              "it happened, and ask again."));
+    else {
+      ++at;
+      continue;
+    }
+    at = wishes_.erase(at);
+  }
+}
+
+} // namespace touchline::cluster

@@ -1,0 +1,72 @@
+// node_actor: exchanges leaders, maps and health with its peers.
+#include "nodes/cluster/membership/node_actor.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::cluster {
+
+void node_actor::take_news(const news_input& x) {
+  auto from = caf::actor_cast<caf::actor_addr>(current_sender());
+  auto peer = std::ranges::find_if(peers_, [&](auto& y) { return y.connection.address() == from; });
+  if (x.who.node == 0 || peer == peers_.end())
+    return;
+  if (directory_.hear(x.who, x.news, !peer->waits))
+    stand_apart();
+  if (!x.news.turned_away().empty())
+    split_.note_duplicate(now_ms());
+  if (x.news.has_twin() || !x.news.turned_away().empty())
+    return;
+  peer->map_version = x.news.map_version();
+  peer->in_cluster = peer->in_cluster || x.news.map_version() > 0;
+  peer->mark = x.news.life().mark();
+  environment_->peers->set_leaving(x.who.node, x.news.leaving());
+  // What comes late makes a clock look slow, and never fast.
+  peer->ahead_ms = x.news.time_ms() - environment_->time->now_ms();
+  peer->write_ms = x.news.write_ms();
+  peer->leaderless.assign(x.news.leaderless().begin(), x.news.leaderless().end());
+  if (!std::exchange(peer->is_known, true))
+    admit_replicas_of(*peer);
+  settle_rivalries();
+  if (x.news.has_map())
+    take_map(x.news.map());
+  for (auto& leader : x.news.leader())
+    learn_leader(leader.partition(), leader.term(), leader.node());
+}
+
+News node_actor::news_for(const known_peer& peer) const {
+  News news;
+  news.set_map_version(map_.version());
+  news.set_leaving(environment_->peers->leaving(environment_->self.id()));
+  for (uint32_t i = 0; i < leaders_.size(); ++i)
+    if (leaders_[i].node != 0) {
+      auto* leader = news.add_leader();
+      leader->set_partition(i);
+      leader->set_term(leaders_[i].term);
+      leader->set_node(leaders_[i].node);
+    }
+  if (peer.who.node != 0)
+    directory_.introduce(news);
+  for (uint32_t i = 0; i < environment_->partitions; ++i)
+    if (!is_led(i))
+      news.add_leaderless(i);
+  news.set_time_ms(environment_->time->now_ms());
+  news.set_write_ms(watch_.write_ms());
+  if (peer.map_version < map_.version())
+    *news.mutable_map() = map_;
+  if (peer.who.node == 0 && news.has_map())
+    news.mutable_map()->clear_identity_key();
+  return news;
+}
+
+void node_actor::spread_news(bool everything) {
+  auto now = now_ms();
+  for (auto& peer : peers_) {
+    if (!everything && now - peer.told_ms < news_interval_ms)
+      continue;
+    peer.told_ms = now;
+    send(peer.connection, news_output{news_for(peer).SerializeAsString()});
+  }
+}
+
+} // namespace touchline::cluster

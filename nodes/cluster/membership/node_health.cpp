@@ -1,0 +1,85 @@
+// node_actor: reports problems, and hands over leadership when it is slow or stopping.
+#include "nodes/cluster/membership/node_actor.hpp"
+
+#include "nodes/telemetry/shown_metrics.hpp"
+#include "storage/writer.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::cluster {
+
+void node_actor::watch() {
+  constexpr int64_t interval_ms = 500;
+  auto now = now_ms();
+  for (uint32_t i = 0; i < environment_->partitions; ++i)
+    environment_->leaders->note(i, is_led(i), now);
+  seen_cluster seen{environment_->self.id(),     map_, replica_states_,
+                    *environment_->leaders,      {},   now,
+                    environment_->time->now_ms()};
+  seen.has_twin = directory_.has_twin();
+  seen.conflicts = directory_.conflicts();
+  split_.expire(now);
+  seen.other_cluster = split_.trouble();
+  auto& routes = environment_->runtime->routes();
+  if (auto why = split_.why_unready(static_cast<size_t>(map_.node_size()));
+      why != routes.suspension())
+    routes.set_suspension(std::move(why));
+  for (auto& peer : peers_)
+    if (peer.who.node != 0)
+      seen.others.push_back({peer.who.node, peer.ahead_ms, peer.write_ms});
+  auto yields = watch_.yields(seen, environment_->replicas_of->writer->statistics());
+  if (std::exchange(yields_, yields) || yields)
+    yield_leadership(yields || ends_);
+  // Nothing is wrong with a cluster that is about to elect its first leaders.
+  constexpr int64_t start_ms = 3'000;
+  if (watched_ms_ == 0) {
+    watched_ms_ = now + start_ms;
+    for (auto kind : trouble_kinds)
+      nodes::show_trouble(system(), kind, 0);
+  }
+  if (map_.version() == 0 || now - watched_ms_ < interval_ms)
+    return;
+  watched_ms_ = now;
+  for (auto& [begins, text] : watch_.look(seen))
+    spdlog::log(begins ? spdlog::level::warn : spdlog::level::info, "{}", text);
+  for (auto kind : trouble_kinds)
+    nodes::show_trouble(system(), kind, watch_.troubles().count(kind));
+}
+
+/// Hands over what the node leads, as long as leadership is not for it.
+void node_actor::yield_leadership(bool yields) {
+  auto self = environment_->self.id();
+  if (environment_->peers->leaving(self) != yields) {
+    environment_->peers->set_leaving(self, yields);
+    spread_news(true);
+  }
+  if (yields)
+    for (auto& [partition, replica] : environment_->replicas->all())
+      if (environment_->runtime->routes().here(partition))
+        send(replica, hand_over{0});
+}
+
+/// Whether another node can take a partition over.
+bool node_actor::has_successor(uint32_t partition) const {
+  return std::ranges::any_of(servers_of(map_, partition), [this](consensus::server_id id) {
+    auto node = consensus::node_of(id);
+    return node != environment_->self.id() && environment_->peers->at(node)
+           && !environment_->peers->leaving(node);
+  });
+}
+
+/// What nobody else can take over is not waited for: all others may be ending as well.
+caf::result<uint32_t> node_actor::drain() {
+  ends_ = true;
+  yield_leadership(true);
+  uint32_t led = 0;
+  for (auto& [partition, replica] : environment_->replicas->all())
+    if (environment_->runtime->routes().here(partition) && has_successor(partition))
+      ++led;
+  return led;
+}
+
+} // namespace touchline::cluster

@@ -1,0 +1,77 @@
+// node_actor: loads the newest cluster map and follows it.
+#include "nodes/cluster/membership/node_actor.hpp"
+
+#include "nodes/cluster/membership/directory_rows.hpp"
+#include "storage/writer.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::cluster {
+
+/// Partition 0 has the map. A node without it, or one that starts, knows the one that it saw last.
+void node_actor::read_map() {
+  auto stored = environment_->store->read_snapshot(map_address);
+  if (stored && *stored && (*stored)->position > map_.version()) {
+    ClusterMap map;
+    if (map.ParseFromString((*stored)->bytes))
+      take_map(std::move(map));
+  }
+  if (map_.version() > 0)
+    return;
+  auto kept = environment_->store->meta(map_row);
+  if (ClusterMap map; kept && *kept && map.ParseFromString(**kept))
+    take_map(std::move(map));
+}
+
+void node_actor::take_map(ClusterMap map) {
+  if (map.version() <= map_.version() || map.cluster() != environment_->cluster)
+    return;
+  if (static_cast<uint32_t>(map.placement_size()) != environment_->partitions) {
+    spdlog::error("the cluster has {} partitions and this node is configured for {}; set "
+                  "touchline.partitions to {}",
+                  map.placement_size(), environment_->partitions, map.placement_size());
+    return;
+  }
+  if (map_.birth() != 0 && map.birth() != map_.birth())
+    return;
+  map_ = std::move(map);
+  former_peers_.record(map_, environment_->self.id());
+  environment_->connections->birth = map_.birth();
+  environment_->identity_key = map_.identity_key();
+  if (!environment_->alone)
+    environment_->runtime->routes().set_revision(revision_in_use(map_));
+  storage::write_batch batch;
+  batch.put_meta(map_row, map_.SerializeAsString());
+  environment_->replicas_of->writer->submit(std::move(batch), 0, storage::urgency::later);
+  act_by_map();
+  answer_wishes();
+  spread_news(true);
+}
+
+void node_actor::act_by_map() {
+  // The higher id calls the lower. But nobody finds a node that has moved until the map says where.
+  const auto& self = environment_->self;
+  const auto* known = find_node(map_, self.id());
+  const auto has_moved = known && (known->host() != self.host() || known->port() != self.port());
+  std::vector<node_address> others;
+  for (auto& node : map_.node())
+    if (node.id() < self.id() || (has_moved && node.id() != self.id()))
+      others.push_back({node.id(), node.host(), static_cast<uint16_t>(node.port())});
+  connect_to(std::move(others));
+  for (auto& [partition, replica] : environment_->replicas->all())
+    send(replica, place_replicas{servers_of(map_, partition)});
+}
+
+void node_actor::connect_to(std::vector<node_address> others) {
+  // Nodes of the configuration may be about to join, or have moved as well.
+  for (auto& founder : environment_->founder_addresses)
+    if (founder.node < environment_->self.id() && std::ranges::count(others, founder) == 0)
+      others.push_back(founder);
+  if (environment_->connect_to)
+    environment_->connect_to(std::move(others));
+}
+
+} // namespace touchline::cluster
