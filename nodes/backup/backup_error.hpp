@@ -15,6 +15,8 @@ struct backup_error {
     unreadable_file,
     /// Another process is writing to the folder, or wrote this backup first.
     other_writer,
+    /// The backup belongs to another application.
+    other_application,
   };
 
   /// What is wrong and what to do, on one line.

@@ -1,6 +1,7 @@
 #include "nodes/backup/backup_file.hpp"
 
 #include "storage/private_files.hpp"
+#include "text/program_name.hpp"
 
 #include <xxhash.h>
 
@@ -39,6 +40,7 @@ tl::expected<std::unique_ptr<backup_file>, std::string> backup_file::create(
     return tl::unexpected{out.error()};
   if (auto begun = out->begin_section(backup_section::records); !begun)
     return tl::unexpected{begun.error()};
+  head.set_application(program_name());
   head.clear_entities();
   head.clear_records();
   return std::unique_ptr<backup_file>{

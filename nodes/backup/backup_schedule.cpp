@@ -96,9 +96,7 @@ backup_result<void> backup_schedule::back_up_if_due() {
   if (!opened)
     return tl::unexpected{opened.error()};
   auto& place = **opened;
-  if (auto begun = place.begin_writing(); !begun)
-    return begun;
-  const auto series = read_complete_series(place, key);
+  const auto series = begin_next_backup(place, key);
   if (!series)
     return tl::unexpected{series.error()};
   if (auto same = check_same_cluster(place, series->usable, source->birth); !same)

@@ -1,5 +1,6 @@
 #include "nodes/backup/backup_series.hpp"
 
+#include "nodes/application/application_name.hpp"
 #include "nodes/records/flow_text.hpp"
 
 #include <algorithm>
@@ -35,6 +36,8 @@ backup_result<stored_backup> open_backup(backup_place& place, const listed_backu
   stored_backup out{std::move(*file), place.name_of(x.name), x.bytes};
   if (auto read = read_backup_head(out, key); !read)
     return backup_failure(read.error(), backup_error::kind::unreadable_file);
+  if (auto foreign = check_application_name(out.head.application(), "The backup " + out.name))
+    return backup_failure(std::move(*foreign), backup_error::kind::other_application);
   return out;
 }
 
@@ -123,6 +126,18 @@ backup_result<backup_series> read_complete_series(backup_place& place, const opt
   if (out && !out->problem.empty())
     return backup_failure(out->problem);
   return out;
+}
+
+backup_result<backup_series> begin_next_backup(backup_place& place, const optional_key& key) {
+  // Taking a local folder changes modes and owners, and deletes unfinished files.
+  if (place.is_local())
+    if (const auto files = newest_first(place); files && !files->empty())
+      if (const auto newest = open_backup(place, files->front(), key);
+          !newest && newest.error().cause == backup_error::kind::other_application)
+        return tl::unexpected{newest.error()};
+  if (auto begun = place.begin_writing(); !begun)
+    return tl::unexpected{begun.error()};
+  return read_complete_series(place, key);
 }
 
 backup_result<void> remove_leftovers(backup_place& place, const backup_series& series,

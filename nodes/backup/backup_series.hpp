@@ -24,6 +24,10 @@ backup_result<backup_series> read_series(backup_place& place, const optional_key
 /// The same, but a broken series is an error.
 backup_result<backup_series> read_complete_series(backup_place& place, const optional_key& key);
 
+/// Takes the place for writing and reads its complete series. A place with the backups of another
+/// application is rejected and left unchanged.
+backup_result<backup_series> begin_next_backup(backup_place& place, const optional_key& key);
+
 /// Deletes the leftovers of a complete series, after checking that each belongs to it. Fails with
 /// the reason why one stays; that affects neither backups nor restores.
 backup_result<void> remove_leftovers(backup_place& place, const backup_series& series,

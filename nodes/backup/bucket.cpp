@@ -2,6 +2,7 @@
 
 #include "nodes/configuration/whole_file.hpp"
 #include "storage/private_files.hpp"
+#include "text/program_name.hpp"
 
 #include <openssl/evp.h>
 #include <pugixml.hpp>
@@ -174,7 +175,7 @@ backup_result<void> bucket::store(const std::filesystem::path& from, const std::
     return backup_failure("Another process wrote " + name + " to " + where + " first. Try again.",
                           backup_error::kind::other_writer);
   return backup_failure("What was read back of " + name + " in " + where
-                        + " is not what was written. Run `touchline backup verify`.");
+                        + " is not what was written. Run `" + program_name() + " backup verify`.");
 }
 
 backup_result<void> bucket::remove(const std::string& name) {

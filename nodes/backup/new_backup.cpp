@@ -282,10 +282,10 @@ private:
     }
     if (!is_recognised)
       return tl::unexpected{
-        "The league does not have what the backups in the folder have: " + entity.address()
+        "The cluster does not have what the backups in the folder have: " + entity.address()
         + " had a record " + std::to_string(known.position)
         + " that is another one now, or is missing. Name another folder for the backups of this "
-          "league as it is now."};
+          "cluster as it is now."};
     return {};
   }
 
@@ -383,7 +383,7 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
                             + ": it belongs to a node of a larger cluster. Start the cluster, and "
                               "name one of its nodes with --connect."};
   if (count == 0 || !*kept || !map.ParseFromString((*kept)->bytes))
-    return tl::unexpected{std::string{"The data directory has no league yet."}};
+    return tl::unexpected{std::string{"The data directory has no data yet."}};
   return backup_source{std::make_shared<stored_channel>(std::move(stored), count), count,
                        map.birth(), map.cluster(), false};
 }

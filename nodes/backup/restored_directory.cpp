@@ -1,6 +1,8 @@
 #include "nodes/backup/restored_directory.hpp"
 
+#include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/membership/founded_directory.hpp"
+#include "nodes/records/store_check.hpp"
 #include "storage/data_directory.hpp"
 #include "storage/private_files.hpp"
 
@@ -67,17 +69,6 @@ tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_new(const f
   return std::move(*store);
 }
 
-tl::expected<std::vector<std::string>, std::string> problems_of(const storage::store& store) {
-  auto audit = audit_store(store);
-  if (!audit)
-    return tl::unexpected{audit.error()};
-  std::vector<std::string> out;
-  for (auto& pyramid : *audit)
-    for (auto& problem : pyramid.problems)
-      out.push_back(pyramid.pyramid + ": " + problem);
-  return out;
-}
-
 /// A service cannot open what root has restored unless it owns it. Returns a warning, or nothing.
 std::string give_to_service_user(const fs::path& directory) {
   std::error_code failed;
@@ -98,7 +89,7 @@ tl::expected<void, std::string> check_vacant(const fs::path& directory) {
   std::error_code ignored;
   for (const auto* file : {"data.mdb", "journal"})
     if (fs::exists(directory / file, ignored))
-      return tl::unexpected{"There is a league in " + directory.string()
+      return tl::unexpected{"There is data in " + directory.string()
                             + " already, and it stays as it is: name a new folder with "
                               "--data-dir, or move that one away."};
   return {};
@@ -117,7 +108,7 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   if (auto vacant = check_vacant(where.directory); !vacant)
     return tl::unexpected{vacant.error()};
   const work_folder work{where.directory};
-  auto store = open_new(work / "league");
+  auto store = open_new(work / "data");
   if (!store)
     return tl::unexpected{store.error()};
   auto notes = open_new(work / "notes");
@@ -126,7 +117,7 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   auto built = rebuild_league(from, what, **store, **notes);
   if (!built)
     return tl::unexpected{built.error()};
-  auto problems = problems_of(**store);
+  auto problems = extension<store_check>().problems(**store);
   if (!problems)
     return tl::unexpected{problems.error()};
   restored_league out{*built, std::move(*problems), {}};
@@ -143,9 +134,9 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
     return tl::unexpected{founded.error().text + '.'};
   store->reset();
   std::error_code failed;
-  fs::rename(work / "league" / "data.mdb", taken->data_file(), failed);
+  fs::rename(work / "data" / "data.mdb", taken->data_file(), failed);
   if (failed)
-    return tl::unexpected{"The league cannot be put into " + where.directory.string() + ": "
+    return tl::unexpected{"The data cannot be put into " + where.directory.string() + ": "
                           + failed.message() + '.'};
   folder.keep();
   out.warning = give_to_service_user(where.directory);

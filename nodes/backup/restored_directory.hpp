@@ -3,7 +3,6 @@
 #pragma once
 
 #include "nodes/backup/league_rebuild.hpp"
-#include "server/history/audit.hpp"
 #include "nodes/security/identity_key.hpp"
 
 #include <tl/expected.hpp>
@@ -24,7 +23,7 @@ struct directory_request {
   /// What the league signs with; nothing for the key that is in the directory already, or else a
   /// new one.
   std::optional<identity_key> key = {};
-  /// Go on although the audit finds something.
+  /// Go on although the store_check finds something.
   bool accept_problems = false;
 };
 
@@ -41,7 +40,7 @@ tl::expected<void, std::string> check_vacant(const std::filesystem::path& direct
 
 /// Builds a league in a directory that has no data. One sentence why not, and then there is
 /// nothing: it has data, the records are damaged, the disk is full. There is nothing either when
-/// there were no records, and when the audit found `problems` that are not accepted.
+/// there were no records, and when the store_check found `problems` that are not accepted.
 tl::expected<restored_league, std::string> restore_directory(league_records& from,
                                                              const rebuild_request& what,
                                                              const directory_request& where);

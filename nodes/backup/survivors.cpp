@@ -2,12 +2,13 @@
 
 #include "actors/runtime/placement.hpp"
 #include "messages/runtime/record.pb.h"
+#include "nodes/cluster/admin/store_query.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_life.hpp"
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/cluster/replicas/log_reach.hpp"
-#include "nodes/cluster/admin/store_query.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "storage/lmdb_store.hpp"
 
@@ -148,7 +149,7 @@ tl::expected<void, std::string> survivors::add(const fs::path& directory, const 
   storage::lmdb_options options;
   options.path = copy;
   options.accept_loss = true;
-  auto opened = storage::lmdb_store::open(options);
+  auto opened = cluster::open_own_directory(options, directory);
   if (!opened)
     return tl::unexpected{opened.error().text + '.'};
   std::shared_ptr<const storage::lmdb_store> stored{std::move(*opened)};

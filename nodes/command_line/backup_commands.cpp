@@ -1,10 +1,11 @@
 #include "nodes/command_line/backup_commands.hpp"
 
-#include "messages/pyramid.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/connect_access.hpp"
+#include "nodes/access/open_access.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_series.hpp"
 #include "nodes/backup/joined_records.hpp"
@@ -13,11 +14,13 @@
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/backup/restored_directory.hpp"
 #include "nodes/backup/survivors.hpp"
+#include "nodes/backup/tenant_option.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/password_input.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <iomanip>
@@ -36,7 +39,7 @@ struct backup_arguments {
   std::string folder;
   std::string key_file;
   std::string moment;
-  std::string league;
+  std::string tenant;
   std::vector<std::string> directories;
   std::string into;
   std::uint32_t node = 0;
@@ -44,7 +47,7 @@ struct backup_arguments {
   bool yes = false;
 };
 
-using shared_arguments = std::shared_ptr<backup_arguments>;
+using shared_backup_arguments = std::shared_ptr<backup_arguments>;
 
 tl::expected<optional_key, std::string> find_key(const backup_arguments& args) {
   if (args.key_file.empty())
@@ -72,8 +75,8 @@ tl::expected<some_backups, std::string> find_some(const backup_arguments& args,
   if (series->usable.empty() && !series->problem.empty())
     return tl::unexpected{series->problem};
   if (series->usable.empty())
-    return tl::unexpected{"There are no backups in " + args.folder + "; `touchline backup "
-                          + args.folder + "` makes one."};
+    return tl::unexpected{"There are no backups in " + args.folder + "; `" + program_name()
+                          + " backup " + args.folder + "` makes one."};
   return some_backups{std::move(*place), std::move(series->usable), std::move(series->problem)};
 }
 
@@ -81,7 +84,7 @@ std::string counted(std::uint64_t count, const char* what) {
   return std::to_string(count) + ' ' + what + (count == 1 ? "" : "s");
 }
 
-int done() {
+int end_backup_output() {
   return std::cout.flush() ? 0 : fail("Standard output cannot be written.");
 }
 
@@ -99,7 +102,7 @@ tl::expected<opened_league, std::string> open_league(common_options options,
   if (!options.connect) {
     if (auto there = check_stored(options.config); !there)
       return tl::unexpected{there.error()};
-    auto stored = open_stored(options.config);
+    auto stored = open_data_directory(options.config);
     if (stored) {
       auto content = cluster::with_logs(std::move(*stored));
       auto source = content
@@ -139,9 +142,7 @@ int back_up(const common_options& options, const backup_arguments& args) {
   auto place = backup_place::open(args.folder, {.stop = stop});
   if (!place)
     return fail(place.error().text);
-  if (auto begun = (*place)->begin_writing(); !begun)
-    return fail(begun.error().text);
-  auto earlier = read_complete_series(**place, *key);
+  auto earlier = begin_next_backup(**place, *key);
   if (!earlier)
     return fail(earlier.error().text);
   // A new backup is useless after a damaged one. Backups in a bucket would have to be downloaded.
@@ -158,7 +159,7 @@ int back_up(const common_options& options, const backup_arguments& args) {
   if (head.number() == 1)
     std::cout << "The key that signs tokens and invitations is in no backup: docs/backup.md says "
                  "what follows.\n";
-  return done();
+  return end_backup_output();
 }
 
 int list_backups(const backup_arguments& args, output_format format) {
@@ -187,7 +188,7 @@ int list_backups(const backup_arguments& args, output_format format) {
                 << std::setw(12) << x.head.records() << std::setw(11) << (x.file_bytes >> 10U)
                 << "  " << x.file.filename().string() << '\n';
   }
-  const auto status = done();
+  const auto status = end_backup_output();
   return found->problem.empty() ? status : fail(found->problem);
 }
 
@@ -213,7 +214,7 @@ int verify_backups(const backup_arguments& args) {
   std::cout << "All " << counted(found->records, "record") << " of " << found->entities
             << " entities in " << counted(all.size(), "backup") << " can be restored, up to "
             << time_text(all.back().head.moment_ms()) << " UTC.\n";
-  return done();
+  return end_backup_output();
 }
 
 // -- restore --------------------------------------------------------------------------------------
@@ -224,7 +225,7 @@ int print_problems(const std::vector<std::string>& problems, bool accepted) {
   std::cout << std::flush;
   return accepted ? 0
                   : fail("What was restored does not add up, as the lines above say, so that there "
-                         "is nothing yet. The league may have been like that: --accept-problems "
+                         "is nothing yet. The data may have been like that: --accept-problems "
                          "takes it as it is.");
 }
 
@@ -237,8 +238,8 @@ void print_next_steps(const directory_request& where, const restored_league& res
             << " of a new cluster. Start it with touchline.partitions = " << where.partitions
             << "; other nodes join with empty data directories. Its backups need a new folder.\n";
   if (has_new_key)
-    std::cout << "It signs with a new key: everybody logs in again, and invitations and calendar "
-                 "links are to be sent anew.\n";
+    std::cout << "It has a new signing key: users must sign in again, and invitations and signed "
+                 "links must be sent again.\n";
 }
 
 /// The moment that is asked for, if the backups have it.
@@ -259,17 +260,17 @@ tl::expected<std::int64_t, std::string> find_moment(const backup_arguments& args
   return *moment;
 }
 
-/// The entities of one league, with those of its pyramid.
-std::function<bool(std::string_view)> only_league(const std::string& league) {
-  if (league.empty())
+/// Selects the entities of the tenant that the option names; empty without the option.
+std::function<bool(std::string_view)> only_tenant(const std::string& named) {
+  if (named.empty())
     return {};
-  return [pyramid = std::string{pyramid_of(league)}](std::string_view address) {
-    const auto kind = kind_of(address);
-    return kind != "identity" && kind != "audit" && pyramid_of_address(address) == pyramid;
+  return [tenant = extension<tenant_option>().tenant_of(named)](std::string_view address) {
+    const auto* context = catalogue_data::context_of_kind(kind_of(address));
+    return !(context && context->is_built_in) && policy().tenant_of(address) == tenant;
   };
 }
 
-std::uint32_t own_node(const configuration& config) {
+std::uint32_t configured_node_id(const configuration& config) {
   if (config.cluster)
     for (auto& node : config.cluster->nodes)
       if (node.name() == config.node)
@@ -279,7 +280,7 @@ std::uint32_t own_node(const configuration& config) {
 
 int restore(const common_options& options, const arguments& common, const backup_arguments& args) {
   if (options.connect)
-    return fail("A league is restored into a data directory that no node uses yet: name it with "
+    return fail("A backup is restored into a data directory that no node uses yet: name it with "
                 "--data-dir, and start the cluster from there.");
   const end_signals signals;
   auto key = find_key(args);
@@ -293,7 +294,7 @@ int restore(const common_options& options, const arguments& common, const backup
     return fail(moment.error());
   const auto used = backups_until(some->all, *moment);
   directory_request where;
-  where.node = args.node != 0 ? args.node : own_node(options.config);
+  where.node = args.node != 0 ? args.node : configured_node_id(options.config);
   where.directory = options.config.data_directory;
   if (const auto* own = options.config.cluster ? options.config.cluster->find(where.node) : nullptr;
       own && common.data_directory.empty())
@@ -317,7 +318,7 @@ int restore(const common_options& options, const arguments& common, const backup
   std::unique_ptr<league_records> of_others;
   std::optional<joined_records> joined;
   if (args.directories.empty()) {
-    what.wanted = only_league(args.league);
+    what.wanted = only_tenant(args.tenant);
   } else {
     auto opened
       = survivors::open({args.directories.begin(), args.directories.end()}, where.directory);
@@ -325,7 +326,7 @@ int restore(const common_options& options, const arguments& common, const backup
       return fail(opened.error());
     others = std::move(*opened);
     of_others = others->records();
-    what.earlier = only_league(args.league);
+    what.earlier = only_tenant(args.tenant);
     joined.emplace(*of_others, **records, what.earlier);
     from = &*joined;
     where.key = others->key();
@@ -338,7 +339,9 @@ int restore(const common_options& options, const arguments& common, const backup
     return fail(restored.error());
   if (restored->league.records == 0)
     return fail("The backups in " + args.folder + " have nothing "
-                + (args.league.empty() ? "" : "of the league " + excerpt(args.league) + ' ')
+                + (args.tenant.empty() ? ""
+                                       : "of the " + extension<tenant_option>().name + ' '
+                                           + excerpt(args.tenant) + ' ')
                 + "that is as old as " + time_text(*moment) + " UTC.");
   if (!restored->problems.empty())
     if (auto status = print_problems(restored->problems, args.accept_problems); status != 0)
@@ -348,7 +351,7 @@ int restore(const common_options& options, const arguments& common, const backup
             << " UTC, into " << where.directory.string()
             << (restored->problems.empty() ? ". Everything adds up.\n" : ".\n");
   print_next_steps(where, *restored, !has_key);
-  return done();
+  return end_backup_output();
 }
 
 // -- recover --------------------------------------------------------------------------------------
@@ -428,32 +431,32 @@ int recover(const backup_arguments& args) {
   print_next_steps(where, *restored, !where.key);
   std::cout << "The old nodes cannot join it with the data that they have: empty their data "
                "directories first.\n";
-  return done();
+  return end_backup_output();
 }
 
 // -- options --------------------------------------------------------------------------------------
 
-void add_key(CLI::App& command, const shared_arguments& args) {
+void add_key(CLI::App& command, const shared_backup_arguments& args) {
   command.add_option("--key", args->key_file,
                      "File with the key that the backups are encrypted with");
 }
 
-CLI::Option* add_folder(CLI::App& command, const shared_arguments& args) {
+CLI::Option* add_folder(CLI::App& command, const shared_backup_arguments& args) {
   return command.add_option("FOLDER", args->folder,
                             "Where the backups are: a folder, or s3://BUCKET/FOLDER");
 }
 
-void add_node(CLI::App& command, const shared_arguments& args) {
-  command.add_option("--node", args->node, "Id of the node that is to have the league")
+void add_node(CLI::App& command, const shared_backup_arguments& args) {
+  command.add_option("--node", args->node, "Id of the node that gets the data")
     ->check(CLI::Range(std::uint32_t{1}, max_node_id));
   command.add_flag("--accept-problems", args->accept_problems,
-                   "Go on although the audit finds something");
+                   "Continue even if the check of the data finds problems");
 }
 
 void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,
-                const shared_arguments& args) {
+                const shared_backup_arguments& args) {
   auto* backup = app.add_subcommand(
-    "backup", "Back a league up while it runs: what is new since the last time");
+    "backup", "Back up a running or stopped cluster: everything since the last backup");
   backup->require_subcommand(0, 1);
   add_folder(*backup, args);
   add_key(*backup, args);
@@ -482,23 +485,22 @@ void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,
 }
 
 void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
-                 const shared_arguments& args) {
-  auto* command
-    = app.add_subcommand("restore", "Make a league of backups, in a data directory of its own");
+                 const shared_backup_arguments& args) {
+  auto* command = app.add_subcommand("restore", "Restore backups into a new data directory");
   add_folder(*command, args)->required();
   add_key(*command, args);
   command->add_option(
     "--at", args->moment,
     "As it was at this moment, such as \"2026-12-23 14:30\", in UTC (default: the "
     "newest)");
-  auto* league
-    = command->add_option("--league", args->league, "Only this league, with its pyramid");
-  command
-    ->add_option(
-      "--beside", args->directories,
-      "Data directories of the nodes of a cluster that is stopped: the other leagues are "
-      "as they are there")
-    ->needs(league);
+  if (const auto& option = extension<tenant_option>(); option.tenant_of) {
+    auto* tenant = command->add_option("--" + option.name, args->tenant, option.help);
+    command
+      ->add_option("--beside", args->directories,
+                   "Data directories of the nodes of a stopped cluster, from which everything else "
+                   "is taken")
+      ->needs(tenant);
+  }
   add_node(*command, args);
   on_chosen(
     *command, common, chosen,
@@ -506,7 +508,7 @@ void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
     cluster_file::settings_only);
 }
 
-void add_recover(CLI::App& app, chosen_command& chosen, const shared_arguments& args) {
+void add_recover(CLI::App& app, chosen_command& chosen, const shared_backup_arguments& args) {
   auto* command = app.add_subcommand(
     "recover", "Make a new cluster of what is left of one that lost its majority");
   command

@@ -1,4 +1,4 @@
-// backup, restore, recover: what saves a league, and what brings it back.
+// backup, restore, recover: the commands that save data and bring it back.
 #pragma once
 
 #include "nodes/command_line/command_line.hpp"

@@ -2,6 +2,7 @@
 #include "nodes/access/connect_access.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/shell/shell.hpp"
+#include "text/program_name.hpp"
 
 #include <memory>
 
@@ -34,8 +35,8 @@ void add_shell_command(CLI::App& app, arguments& args, chosen_command& chosen) {
         options.connect = find_door(options.config);
       if (!options.connect)
         return fail("The shell works against what runs: name a node of a cluster with --connect "
-                    "HOST:PORT, or with --data-dir the data directory of `touchline front` or "
-                    "`touchline run`.");
+                    "HOST:PORT, or with --data-dir the data directory that `"
+                    + program_name() + " front` serves.");
       if (request->user.empty()) {
         auto token = find_token(args.token_file);
         if (!token)

@@ -1,10 +1,16 @@
 // What to do about a data directory that was copied while its node ran.
 #pragma once
 
+#include "text/program_name.hpp"
+
+#include <string>
+
 namespace touchline::nodes {
 
-/// Behind what is said of a damaged data directory.
-inline constexpr const char* advice_on_copies
-  = " If it was copied while its node ran, it is no copy: `touchline backup` makes a good one.";
+/// Follows the error about a damaged data directory.
+inline std::string advice_on_copies() {
+  return " If it was copied while its node ran, it is no copy: `" + program_name()
+         + " backup` makes a good one.";
+}
 
 } // namespace touchline::nodes

@@ -1,10 +1,11 @@
 #include "nodes/records/message_fields.hpp"
 
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/configuration/nearest_name.hpp"
-#include "server/history/kick_off.hpp"
 #include "nodes/records/needed_fields.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -60,8 +61,21 @@ std::vector<std::string> cut_path(std::string_view path) {
 std::string names_of_fields(const Descriptor& type) {
   std::string out;
   for (int i = 0; i < type.field_count(); ++i)
-    out += (i == 0 ? "" : ", ") + type.field(i)->name();
+    if (is_offered(*type.field(i)))
+      out += (out.empty() ? "" : ", ") + type.field(i)->name();
   return out.empty() ? "no fields" : out;
+}
+
+/// For examples. A type may have no fields.
+std::string first_field(const Descriptor& type) {
+  return type.field_count() > 0 ? type.field(0)->name() : "FIELD";
+}
+
+/// Whether JSON writes a type as one value: "2026-12-23T14:30:00Z", "1.5s", or a wrapped scalar.
+bool is_json_scalar(const Descriptor& type) {
+  const auto& file = type.file()->name();
+  return file == "google/protobuf/timestamp.proto" || file == "google/protobuf/duration.proto"
+         || file == "google/protobuf/wrappers.proto";
 }
 
 std::string unknown_field(const Descriptor& type, const std::string& name,
@@ -97,6 +111,8 @@ std::optional<bool> to_bool(const std::string& text) {
 }
 
 std::optional<int> to_enum(const FieldDescriptor& field, const std::string& text) {
+  if (const auto* exact = field.enum_type()->FindValueByName(text))
+    return exact->number();
   auto name = text;
   std::ranges::transform(name, name.begin(), [](unsigned char c) {
     return c == '-' ? '_' : static_cast<char>(std::toupper(c));
@@ -139,28 +155,35 @@ bool put_scalar(Message& message, const FieldDescriptor& field, const std::strin
   return false;
 }
 
-/// Adds what a JSON value of a field says to its message.
-checked merge_json(Message& message, const FieldDescriptor& field, const std::string& path,
-                   const std::string& value) {
-  if (!nlohmann::json::accept(value))
-    return wrong_value(path, field, value);
+/// Adds a JSON value of a field to its message; false if the value does not fit.
+bool merge_json(Message& message, const FieldDescriptor& field, const std::string& value) {
   std::unique_ptr<Message> part{message.New()};
-  auto done = google::protobuf::util::JsonStringToMessage(
-    "{\"" + field.name() + "\":" + value + '}', part.get());
-  if (!done.ok())
-    return wrong_value(path, field, value);
+  if (!nlohmann::json::accept(value)
+      || !google::protobuf::util::JsonStringToMessage("{\"" + field.name() + "\":" + value + '}',
+                                                      part.get())
+            .ok())
+    return false;
   message.MergeFrom(*part);
-  return {};
+  return true;
+}
+
+/// The same for text that JSON has in quotes.
+bool merge_quoted(Message& message, const FieldDescriptor& field, const std::string& text) {
+  const auto value = nlohmann::json(text).dump();
+  return merge_json(message, field, field.is_repeated() ? '[' + value + ']' : value);
 }
 
 checked put_value(Message& message, const FieldDescriptor& field, const std::string& path,
                   const std::string& value) {
-  auto is_message = field.cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE;
-  auto is_list = field.is_repeated() && value.starts_with('[');
-  if (is_message || is_list || field.type() == FieldDescriptor::TYPE_BYTES)
-    return merge_json(message, field, path,
-                      field.type() == FieldDescriptor::TYPE_BYTES && !is_list ? '"' + value + '"'
-                                                                              : value);
+  const auto* type = field.message_type();
+  const auto is_list = field.is_repeated() && value.starts_with('[');
+  const auto is_quoted
+    = !is_list && (field.type() == FieldDescriptor::TYPE_BYTES || (type && is_json_scalar(*type)));
+  if (type || is_list || is_quoted) {
+    const auto done
+      = is_quoted ? merge_quoted(message, field, value) : merge_json(message, field, value);
+    return done ? checked{} : wrong_value(path, field, value);
+  }
   if (!field.is_repeated())
     return put_scalar(message, field, value) ? checked{} : wrong_value(path, field, value);
   for (std::string_view left = value;;) {
@@ -215,7 +238,7 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
     message = *found;
     if (i + 1 == parts.size())
       return tl::unexpected{path + " needs a field behind the place, as " + path + '.'
-                            + field->message_type()->field(0)->name() + "=…."};
+                            + first_field(*field->message_type()) + "=…."};
   }
 }
 
@@ -234,6 +257,13 @@ bool may_be_typed(const message_info& info) {
   return info.is_sent_by("outside") && !may_hold_secrets(*info.descriptor);
 }
 
+bool is_offered(const FieldDescriptor& field) {
+  if (field.file() != Grant::descriptor()->file())
+    return true;
+  return (field.name() != "teams" || policy().find_role(TEAM_OWNER))
+         && (field.name() != "sponsors" || policy().find_role(SPONSOR));
+}
+
 std::vector<std::string> receiver_fields(const message_info& info) {
   std::vector<std::string> out;
   for (auto& receiver : info.receivers)
@@ -247,6 +277,8 @@ std::vector<std::string> receiver_fields(const message_info& info) {
 }
 
 std::string describe_value(const FieldDescriptor& field) {
+  if (field.is_map())
+    return "a map, as JSON: {\"KEY\":VALUE}";
   auto list = field.is_repeated() ? std::string{"a list, each element "} : std::string{};
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_INT32:
@@ -266,8 +298,13 @@ std::string describe_value(const FieldDescriptor& field) {
     case FieldDescriptor::CPPTYPE_ENUM:
       break;
     case FieldDescriptor::CPPTYPE_MESSAGE:
+      if (const auto& type = *field.message_type(); is_json_scalar(type))
+        return list
+               + (type.name() == "Timestamp"  ? "a time such as 2026-12-23T14:30:00Z"
+                  : type.name() == "Duration" ? "seconds such as 1.5s"
+                                              : describe_value(*type.field(0)));
       return list + "made of " + names_of_fields(*field.message_type()) + " (" + field.name()
-             + (field.is_repeated() ? ".0" : "") + '.' + field.message_type()->field(0)->name()
+             + (field.is_repeated() ? ".0" : "") + '.' + first_field(*field.message_type())
              + "=…, or JSON)";
   }
   auto names = values_of(field);
@@ -310,7 +347,9 @@ std::vector<field_choice> fields_at(const Descriptor& type, std::string_view pat
   }
   std::vector<field_choice> out;
   for (int i = 0; at && i < at->field_count(); ++i)
-    out.push_back({at->field(i)->name(), at->field(i)->message_type() != nullptr});
+    if (const auto& field = *at->field(i); is_offered(field))
+      out.push_back({field.name(), field.message_type() && !field.is_map()
+                                     && !is_json_scalar(*field.message_type())});
   return out;
 }
 
@@ -320,7 +359,9 @@ std::vector<std::string> values_of(const FieldDescriptor& field) {
   std::vector<std::string> out;
   if (const auto* names = field.enum_type())
     for (int i = 0; i < names->value_count(); ++i)
-      out.push_back(names->value(i)->name());
+      if (const auto& value = *names->value(i);
+          names != Role_descriptor() || value.number() == 0 || policy().find_role(value.number()))
+        out.push_back(value.name());
   return out;
 }
 
@@ -335,7 +376,7 @@ tl::expected<std::unique_ptr<Message>, std::string> make_message(
     auto equals = text.find('=');
     if (equals == std::string::npos || equals == 0)
       return tl::unexpected{"\"" + excerpt(text) + "\" is not FIELD=VALUE, as "
-                            + info.descriptor->field(0)->name() + "=…; " + info.name + " has "
+                            + first_field(*info.descriptor) + "=…; " + info.name + " has "
                             + names_of_fields(*info.descriptor) + '.'};
     auto path = text.substr(0, equals);
     const auto* field = find_field(*info.descriptor, path);
@@ -348,8 +389,8 @@ tl::expected<std::unique_ptr<Message>, std::string> make_message(
   mask_written_fields(said, *message);
   if (auto missing = find_missing(said, *info.descriptor, warnings))
     return tl::unexpected{missing->text};
-  if (auto wrong = check_time_zones(*message))
-    return tl::unexpected{*wrong};
+  if (auto wrong = extension<input_rules>().check(*message))
+    return tl::unexpected{wrong->text};
   if (auto known = check_receiver(info, *message); !known)
     return tl::unexpected{known.error()};
   return message;

@@ -39,17 +39,4 @@ json body_of(const answer& reply, const message_info& info) {
   return body->ParseFromString(reply.body) ? to_json(*body) : json{};
 }
 
-std::optional<std::string> check_score(const json& score) {
-  if (!score.is_object())
-    return std::nullopt;
-  auto says = [&score](const char* name) {
-    auto at = score.find(name);
-    return at != score.end() && !at->is_null();
-  };
-  if (says("home") ? says("away") : !says("away") && says("award"))
-    return std::nullopt;
-  return "A score has the goals of both sides, home and away; a match that was not played has "
-         "none.";
-}
-
 } // namespace touchline::nodes

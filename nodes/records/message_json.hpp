@@ -4,7 +4,6 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
 
-#include <optional>
 #include <string>
 
 #include <nlohmann/json.hpp>
@@ -19,10 +18,5 @@ std::string message_json(const google::protobuf::Message& message);
 
 /// The body of an answer to a message, of the type that the catalogue names; null for none.
 nlohmann::json body_of(const answer& reply, const message_info& info);
-
-/// What is wrong with a score that a person or a program wrote as JSON, if anything: the goals of
-/// one side are missing. In bytes what is absent is 0, so that only text shows it. An award needs
-/// none.
-std::optional<std::string> check_score(const nlohmann::json& score);
 
 } // namespace touchline::nodes

@@ -1,6 +1,6 @@
 #include "nodes/records/needed_fields.hpp"
 
-#include "nodes/records/message_json.hpp"
+#include "nodes/application/installed_application.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -11,6 +11,8 @@
 #include <set>
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 namespace touchline::nodes {
 
 namespace {
@@ -19,30 +21,16 @@ using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 using nlohmann::json;
 
-struct needed {
-  std::string_view type;
-  /// Missing ones are always refused.
-  std::vector<std::string_view> fields;
-  /// Numbers that programs written for 0.1.0 omit when they are 0.
-  std::vector<std::string_view> numbers = {};
-};
-
-const std::vector<needed>& all_needed() {
-  static const std::vector<needed> all{{"Deduction", {}, {"points"}},
-                                       {"FixtureRequestAnswer", {"granted"}},
-                                       {"Money", {"currency"}, {"minor_units"}},
-                                       {"Points", {"win", "draw"}},
-                                       {"PositionBonus", {"from", "to", "minor_units"}},
-                                       {"Score", {}, {"home", "away"}},
-                                       {"SeasonClose", {"how"}},
-                                       {"TableAdjust", {"points"}}};
-  return all;
+const required_fields* rule_for(const Descriptor& type) {
+  const auto all = extension<input_rules>().required();
+  const auto at = std::ranges::find(all, type.full_name(), &required_fields::type);
+  return at == all.end() ? nullptr : &*at;
 }
 
 bool has_needed(const Descriptor& type, std::set<const Descriptor*>& seen) {
   if (!seen.insert(&type).second)
     return false;
-  if (std::ranges::count(all_needed(), type.name(), &needed::type) > 0)
+  if (rule_for(type))
     return true;
   for (int i = 0; i < type.field_count(); ++i)
     if (const auto* part = type.field(i)->message_type(); part && has_needed(*part, seen))
@@ -63,7 +51,7 @@ class search {
 public:
   explicit search(std::vector<std::string>* warnings) : warnings_{warnings} {}
 
-  std::optional<missing_field> in_message(const json& said, const Descriptor& type,
+  std::optional<field_mistake> in_message(const json& said, const Descriptor& type,
                                           const std::string& path) {
     // What is of another type is refused elsewhere.
     if (!said.is_object())
@@ -83,24 +71,24 @@ public:
   }
 
 private:
-  static missing_field missing(const FieldDescriptor& field, const std::string& prefix) {
+  static field_mistake missing(const FieldDescriptor& field, const std::string& prefix) {
     return {prefix + field.name(), prefix + field.name() + " is missing; say it, also when it is "
                                      + (field.type() == FieldDescriptor::TYPE_BOOL ? "false."
                                         : field.enum_type() ? "the usual one."
                                                             : "0.")};
   }
 
-  std::optional<missing_field> in_numbers(const json& said, const Descriptor& type,
+  std::optional<field_mistake> in_numbers(const json& said, const Descriptor& type,
                                           const std::string& path, const std::string& prefix) {
-    const auto rule = std::ranges::find(all_needed(), type.name(), &needed::type);
-    if (rule == all_needed().end())
+    const auto* rule = rule_for(type);
+    if (!rule)
       return std::nullopt;
-    if (type.name() == "Score") {
-      const auto why = check_score(said);
+    if (rule->check_numbers) {
+      const auto why = rule->check_numbers(said);
       if (!why)
         return std::nullopt;
       if (!warnings_)
-        return missing_field{path, *why};
+        return field_mistake{path, *why};
     }
     for (auto name : rule->numbers) {
       const auto& field = *type.FindFieldByName(std::string{name});
@@ -113,7 +101,7 @@ private:
     return std::nullopt;
   }
 
-  std::optional<missing_field> in_part(const json& said, const FieldDescriptor& field,
+  std::optional<field_mistake> in_part(const json& said, const FieldDescriptor& field,
                                        const std::string& path) {
     if (!field.is_repeated())
       return in_message(said, *field.message_type(), path);
@@ -138,19 +126,19 @@ private:
 } // namespace
 
 std::span<const std::string_view> needed_fields(const Descriptor& type) {
-  auto at = std::ranges::find(all_needed(), type.name(), &needed::type);
-  return at == all_needed().end() ? std::span<const std::string_view>{} : at->fields;
+  const auto* rule = rule_for(type);
+  return rule ? rule->fields : std::span<const std::string_view>{};
 }
 
 bool may_need_fields(const Descriptor& type) {
   std::set<const Descriptor*> seen;
-  return type.FindFieldByName("mask") || has_needed(type, seen);
+  return extension<input_rules>().mask_of(type) || has_needed(type, seen);
 }
 
 void mask_written_fields(const json& said, google::protobuf::Message& message) {
   const auto& type = *message.GetDescriptor();
   const auto& access = *message.GetReflection();
-  const auto* mask = type.FindFieldByName("mask");
+  const auto* mask = extension<input_rules>().mask_of(type);
   if (!mask || access.FieldSize(message, mask) > 0)
     return;
   for (int i = 0; i < type.field_count(); ++i) {
@@ -167,7 +155,7 @@ void mask_written_fields(const json& said, google::protobuf::Message& message) {
   }
 }
 
-std::optional<missing_field> find_missing(const json& said, const Descriptor& type,
+std::optional<field_mistake> find_missing(const json& said, const Descriptor& type,
                                           std::vector<std::string>* warnings) {
   return search{warnings}.in_message(said, type, {});
 }

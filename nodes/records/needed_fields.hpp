@@ -2,6 +2,8 @@
 // one of them would have said something that he never meant; only what he wrote shows it.
 #pragma once
 
+#include "nodes/records/input_rules.hpp"
+
 #include <nlohmann/json_fwd.hpp>
 
 #include <optional>
@@ -26,23 +28,16 @@ std::span<const std::string_view> needed_fields(const google::protobuf::Descript
 /// Whether messages of this type, or messages in them, have such fields, or a mask.
 bool may_need_fields(const google::protobuf::Descriptor& type);
 
-struct missing_field {
-  /// Where it is: "fee.minor_units".
-  std::string path;
-  /// One sentence.
-  std::string text;
-};
-
 /// The first of them that is missing in what somebody wrote for a message of this type, as JSON.
 ///
 /// Protobuf's JSON printers omit zeros, and 0.1.0 accepted that. With `warnings`, an omitted number
 /// in a type of 0.1.0 therefore counts as 0 and adds a sentence there, up to `max_warnings`.
-std::optional<missing_field> find_missing(const nlohmann::json& said,
+std::optional<field_mistake> find_missing(const nlohmann::json& said,
                                           const google::protobuf::Descriptor& type,
                                           std::vector<std::string>* warnings = nullptr);
 
-/// Gives a message that has a `mask` (messages/field_mask.hpp) the fields that somebody wrote of
-/// its part, unless he wrote a mask too.
+/// Fills the mask of a message (input_rules::mask_of) with the written fields of its parts, unless
+/// the mask was written too.
 void mask_written_fields(const nlohmann::json& said, google::protobuf::Message& message);
 
 /// What was typed as FIELD=VALUE, with points between the parts of a field, as JSON.

@@ -43,6 +43,9 @@ json record_json(const std::string& address, const Record& record, const fact_fi
   }
   for (auto& x : record.outgoing())
     out["sent"].push_back({{"message", name_of(x.message())}, {"to", x.to()}});
+  for (const auto& x : record.timer())
+    out["timers"].push_back(x.due_ms() == 0 ? json{{"name", x.name()}, {"removed", true}}
+                                            : json{{"name", x.name()}, {"due_ms", x.due_ms()}});
   if (!record.dead_letter().empty())
     out["dead_letter"] = record.dead_letter();
   return out;

@@ -18,7 +18,7 @@ namespace touchline::nodes {
 using fact_filter = std::function<void(google::protobuf::Message&)>;
 
 /// What a record says: who caused it, when, in which flow, how many `events` it holds, what they
-/// are (`facts`, without secrets), and what it `sent`.
+/// are (`facts`, without secrets), what it `sent`, and the `timers` that it started or removed.
 nlohmann::json record_json(const std::string& address, const Record& record,
                            const fact_filter& filter = {});
 

@@ -43,6 +43,7 @@ tl::expected<std::unique_ptr<state_replay>, refusal> state_replay::begin(const s
     if (!x.ParseFromString((*snapshot)->bytes) || !out->entity_->load(x.state()))
       return tl::unexpected{out->damaged()};
     out->position_ = x.position();
+    out->timers_.load(x);
   }
   return out;
 }
@@ -79,7 +80,16 @@ bool state_replay::apply(std::string_view bytes) {
   Record record;
   if (!record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
     return false;
+  timers_.apply(record);
   return std::ranges::all_of(record.event(), [this](auto& event) { return entity_->apply(event); });
+}
+
+std::vector<Timer> state_replay::timers() const {
+  EntitySnapshot saved;
+  timers_.save(saved);
+  std::vector<Timer> out{saved.timer().begin(), saved.timer().end()};
+  std::ranges::stable_sort(out, {}, &Timer::due_ms);
+  return out;
 }
 
 refusal state_replay::damaged() const {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/runtime/entity.hpp"
+#include "actors/runtime/timer_table.hpp"
 #include "messages/runtime/error.hpp"
 #include "storage/store.hpp"
 
@@ -11,6 +12,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace touchline::nodes {
 
@@ -31,6 +33,8 @@ public:
   tl::expected<bool, refusal> step(size_t max_records = step_records);
 
   const actors::entity& state() const noexcept { return *entity_; }
+  /// The timers that are running, the earliest first.
+  std::vector<Timer> timers() const;
   /// Of the last record that was applied; 0 for none.
   uint64_t position() const noexcept { return position_; }
   const std::string& address() const noexcept { return address_; }
@@ -47,6 +51,7 @@ private:
   uint64_t until_;
   const actors::entity_kind& kind_;
   std::unique_ptr<actors::entity> entity_;
+  actors::timer_table timers_;
   uint64_t position_ = 0;
 };
 

@@ -4,6 +4,7 @@
 #include "actors/runtime/outbox.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 #include <algorithm>
@@ -173,7 +174,8 @@ public:
       return;
     }
     ++summary.handled;
-    add_part(cause, summary);
+    if (auto part = parts_.begun_by(cause))
+      summary.parts.push_back(std::move(*part));
     if (cause.from().empty())
       if (auto letter = actors::letter_of_retry(address, cause.id()))
         settled_.insert(std::move(*letter));
@@ -195,15 +197,7 @@ public:
   std::map<std::string, flow_summary> flows;
 
 private:
-  static void add_part(const Cause& cause, flow_summary& summary) {
-    static const auto season_completed = catalogue_data::find("info.seasoncompleted")->number;
-    static const auto generate = catalogue_data::find("fixturelist.generate")->number;
-    if (cause.message() == season_completed)
-      summary.parts.emplace_back("Season completed");
-    else if (cause.message() == generate && !cause.from().empty())
-      summary.parts.push_back(flow_name(message_name(generate)));
-  }
-
+  const flow_parts& parts_ = extension<flow_parts>();
   /// By id of the dead letter: the flow and the step.
   std::map<std::string, std::pair<std::string, lost_step>> set_aside_;
   /// Dead letters that are there still, or were handled.
@@ -285,6 +279,14 @@ private:
 
 } // namespace
 
+std::optional<std::string> flow_parts::begun_by(const Cause& cause) const {
+  if (cause.from().empty())
+    return std::nullopt;
+  auto message = message_name(cause.message());
+  auto name = flow_name(message);
+  return name == message ? std::nullopt : std::optional{std::move(name)};
+}
+
 std::string_view name_of(flow_state state) {
   switch (state) {
     case flow_state::running:
@@ -358,7 +360,7 @@ result<flow_story> read_flow(const storage::store& from, const std::string& id) 
 
 std::string flow_name(const std::string& message) {
   for (auto& x : catalogue_data::flows())
-    if (x.steps.front() == message)
+    if (!x.steps.empty() && x.steps.front() == message)
       return x.name;
   return message;
 }

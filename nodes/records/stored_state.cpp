@@ -1,6 +1,5 @@
 #include "nodes/records/stored_state.hpp"
 
-#include "nodes/records/copy_advice.hpp"
 #include "nodes/records/state_replay.hpp"
 
 namespace touchline::nodes {
@@ -15,20 +14,6 @@ tl::expected<void, std::string> check_stored(const configuration& config) {
                           + ". Run the command as the directory's owner."};
   return tl::unexpected{"There is no data in " + config.data_directory.string()
                         + "; name a data directory with --data-dir."};
-}
-
-tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_stored(
-  const configuration& config) {
-  if (auto there = check_stored(config); !there)
-    return tl::unexpected{there.error()};
-  storage::lmdb_options options;
-  options.path = config.data_directory;
-  auto store = storage::lmdb_store::open(options);
-  if (!store)
-    return tl::unexpected{
-      store.error().text + '.'
-      + (store.error().code == storage::error_code::damaged ? advice_on_copies : "")};
-  return std::move(*store);
 }
 
 tl::expected<std::string, std::string> read_state(const storage::store& from,

@@ -18,11 +18,6 @@ namespace touchline::nodes {
 /// work on what is stored make no new directory.
 tl::expected<void, std::string> check_stored(const configuration& config);
 
-/// Opens the data directory of a configuration for reading. Fails with one sentence: there is none,
-/// it is in use, it is damaged.
-tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_stored(
-  const configuration& config);
-
 /// The bytes of an entity's state: its snapshot, and the records behind it applied. Fails with one
 /// sentence when the entity is unknown or its records cannot be read.
 tl::expected<std::string, std::string> read_state(const storage::store& from,

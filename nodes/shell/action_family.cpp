@@ -1,31 +1,14 @@
-// send, fixtures draft, season simulate, season replay.
-#include "text/text_encoding.hpp"
-#include "league/timetable/draft_text.hpp"
+// send.
 #include "messages/runtime/catalogue.hpp"
-#include "messages/fixtures.hpp"
 #include "messages/runtime/redact.hpp"
-#include "messages/tables.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
-#include "server/seasons/league_grounds.hpp"
-#include "server/seasons/progress.hpp"
-#include "server/simulation/pyramid_player.hpp"
-#include "server/simulation/pyramid_report.hpp"
-#include "server/seasons/season_client.hpp"
-#include "server/imports/season_importer.hpp"
-#include "server/seasons/season_messages.hpp"
-#include "server/imports/season_player.hpp"
-#include "server/seasons/wished_list.hpp"
 #include "nodes/security/password.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
+#include "text/program_name.hpp"
 
-#include <algorithm>
-#include <charconv>
-#include <chrono>
-#include <fstream>
-#include <iostream>
 #include <set>
 
 namespace touchline::shell {
@@ -34,8 +17,6 @@ namespace {
 
 using nlohmann::json;
 using result = tl::expected<report, std::string>;
-
-// -- send -----------------------------------------------------------------------------------------
 
 std::string unknown_message(const std::string& name) {
   std::set<std::string> names;
@@ -52,11 +33,11 @@ tl::expected<const message_info*, std::string> find_sendable(const std::string& 
   if (!info)
     return tl::unexpected{unknown_message(name)};
   if (may_hold_secrets(*info->descriptor))
-    return tl::unexpected{
-      name
-      + " carries secrets, which do not belong on a screen; `touchline account` asks for them."};
+    return tl::unexpected{name + " carries secrets, which do not belong on a screen; `"
+                          + program_name() + " account` asks for them."};
   if (!info->is_sent_by("outside"))
-    return tl::unexpected{name + " is sent by " + info->senders.front()
+    return tl::unexpected{name + " is sent by "
+                          + (info->senders.empty() ? "entities" : info->senders.front())
                           + " alone, not from outside; `help messages` lists those that are."};
   return info;
 }
@@ -69,7 +50,8 @@ result send(session& with, const invocation& how) {
   std::vector<std::string> warnings;
   auto message = nodes::make_message(**info, fields, &warnings);
   if (!message)
-    return tl::unexpected{message.error()};
+    return tl::unexpected{
+      message.error() + (fields.empty() ? " `help " + (*info)->name + "` lists its fields." : "")};
   auto is_read = (*info)->mode == message_mode::read;
   constexpr size_t id_bytes = 16;
   auto id = how.has("--id") ? how.value("--id") : nodes::random_hex(id_bytes);
@@ -98,6 +80,8 @@ result send(session& with, const invocation& how) {
   constexpr int indent = 2;
   if (!body.is_null())
     out.before = body.dump(indent) + '\n';
+  else if (is_read)
+    out.before = "{}\n";
   if (!is_read)
     out.before += (reply.repeated ? "It was handled before, as record " : "Handled as record ")
                   + std::to_string(reply.position) + " of " + to + "; `flow " + id
@@ -106,231 +90,34 @@ result send(session& with, const invocation& how) {
   return out;
 }
 
-// -- seasons --------------------------------------------------------------------------------------
-
-/// A positive number with a fraction; 0 when it was not given.
-tl::expected<double, std::string> pace_of(const invocation& how) {
-  const auto& text = how.value("--pace");
-  double out = 0;
-  if (text.empty())
+/// The application's first message that can be typed, with the fields that name its receiver.
+std::string send_example() {
+  for (const auto& info : catalogue_data::messages()) {
+    if (!nodes::may_be_typed(info) || is_for_built_in(info))
+      continue;
+    auto out = "send " + info.name;
+    for (const auto& name : nodes::receiver_fields(info))
+      out.append(" ").append(name).append("=KEY");
     return out;
-  auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), out);
-  if (failed != std::errc{} || end != text.data() + text.size() || !(out > 0))
-    return tl::unexpected{"--pace is the number of matches in a second, above 0, not \"" + text
-                          + "\"."};
-  return out;
-}
-
-/// Tables as `touchline season` prints them.
-report tables_report(const std::vector<LeagueTable>& tables) {
-  using nodes::output_format;
-  report out{json::parse(nodes::format_tables(tables, output_format::json))};
-  out.before = nodes::format_tables(tables, output_format::text);
-  out.csv = nodes::format_tables(tables, output_format::csv);
-  return out;
-}
-
-/// A season that is played is an action like others, recorded before and after.
-template <class Play>
-auto play_noted(session& with, const std::string& what, Play play) {
-  with.questions().note(what, "begun");
-  nodes::progress display{stderr};
-  auto played = play(display);
-  display.end();
-  with.questions().note(what, played ? "ok" : std::string{error_name(played.error().code)});
-  return played;
-}
-
-std::string seed_of(const nodes::simulation& what) {
-  return " --seed " + std::to_string(what.seed) + " --seasons " + std::to_string(what.seasons);
-}
-
-/// What was played is kept, whatever stopped it.
-tl::unexpected<std::string> stopped_season(const session& with, const refusal& why) {
-  return tl::unexpected{with.explain(why)
-                        + " What was played is kept: the same command goes on from there."};
-}
-
-result simulate_pyramid(session& with, const invocation& how, const nodes::simulation& what,
-                        double pace) {
-  auto config = nodes::read_pyramid(how.value("--pyramid"));
-  if (!config)
-    return tl::unexpected{config.error()};
-  if (auto wrong = nodes::check_seasons(*config, what.seasons))
-    return tl::unexpected{*wrong};
-  auto played
-    = play_noted(with, "season simulate --pyramid " + how.value("--pyramid") + seed_of(what),
-                 [&](auto& display) {
-                   return nodes::play_pyramid(with.access(), *config, what, pace, display);
-                 });
-  if (!played)
-    return stopped_season(with, played.error());
-  report out{json::parse(nodes::format_seasons(played->seasons, nodes::output_format::json))};
-  out.before = nodes::format_seasons(played->seasons, nodes::output_format::text);
-  out.csv = nodes::format_seasons(played->seasons, nodes::output_format::csv);
-  return out;
-}
-
-result simulate(session& with, const invocation& how) {
-  auto pace = pace_of(how);
-  if (!pace)
-    return tl::unexpected{pace.error()};
-  nodes::simulation what;
-  auto teams = how.number("--teams", what.teams);
-  auto seasons = how.number("--seasons", 1);
-  if (teams < 2 || teams > 64 || seasons < 1 || seasons > 1'000)
-    return tl::unexpected{std::string{"A simulation has 2 to 64 --teams and 1 to 1000 --seasons."}};
-  what.teams = static_cast<uint32_t>(teams);
-  what.seasons = static_cast<uint32_t>(seasons);
-  what.seed = how.number("--seed", what.seed);
-  if (how.has("--pyramid"))
-    return simulate_pyramid(with, how, what, *pace);
-  auto played = play_noted(
-    with, "season simulate --teams " + std::to_string(what.teams) + seed_of(what),
-    [&](auto& display) {
-      return nodes::play_simulation(with.access(), with.config(), what, *pace, display);
-    });
-  if (!played)
-    return stopped_season(with, played.error());
-  std::vector<LeagueTable> tables;
-  for (auto& season : *played)
-    tables.push_back(std::move(season.table));
-  return tables_report(tables);
-}
-
-result replay(session& with, const invocation& how) {
-  auto pace = pace_of(how);
-  if (!pace)
-    return tl::unexpected{pace.error()};
-  auto file = nodes::read_season_file(how.argument(0), {});
-  if (!file)
-    return tl::unexpected{file.error()};
-  nodes::import_choice choice;
-  choice.rules.rule_set = how.value("--rules");
-  std::vector<LeagueTable> tables;
-  for (auto& season : file->seasons) {
-    auto played = play_noted(with, "season replay " + how.argument(0), [&](auto& display) {
-      return nodes::season_importer{with.access(), *pace, display}.replay(
-        season, choice, how.argument(0), nodes::sponsor_messages(with.config().sponsors),
-        with.config().rules);
-    });
-    if (!played)
-      return stopped_season(with, played.error());
-    tables.push_back(std::move(played->table));
   }
-  return tables_report(tables);
-}
-
-// -- fixture lists --------------------------------------------------------------------------------
-
-tl::expected<std::string, std::string> read_wishes_file(const std::string& file) {
-  std::ifstream in{file, std::ios::binary};
-  std::string text(timetable::most_wish_bytes + 1, '\0');
-  in.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<size_t>(in.gcount()));
-  if (text.empty())
-    return tl::unexpected{"The file " + file + " is not there, or is empty."};
-  if (text.size() > timetable::most_wish_bytes)
-    return tl::unexpected{"The file " + file + " has more than "
-                          + std::to_string(timetable::most_wish_bytes) + " bytes."};
-  auto decoded = read_text(text);
-  if (!decoded)
-    return tl::unexpected{file + ' ' + decoded.error() + '.'};
-  return std::move(decoded->text);
-}
-
-/// The list becomes that of the season.
-result accept_list(session& with, const FixtureListGenerate& list, report out) {
-  const auto& info = *catalogue_data::find(number_of<FixtureListGenerate>);
-  const auto id = nodes::command_id("draft/" + list.league() + '/' + list.season(),
-                                    number_of<FixtureListGenerate>, list);
-  with.questions().note("fixtures draft " + list.league() + ' ' + list.season() + ", id " + id,
-                        "begun");
-  auto reply = with.send(id, std::make_shared<const FixtureListGenerate>(list), info);
-  if (!reply.ok())
-    return tl::unexpected{with.explain({reply.code, reply.text})};
-  out.after += "The league plays by this list.\n";
-  return out;
-}
-
-result draft_fixtures(session& with, const invocation& how) {
-  constexpr uint64_t usual_seconds = 2;
-  auto text = read_wishes_file(how.argument(2));
-  if (!text)
-    return tl::unexpected{text.error()};
-  auto about = nodes::read_wished_season(with.access(), how.argument(0), how.argument(1));
-  if (!about)
-    return tl::unexpected{with.explain(about.error())};
-  timetable::draft_options search;
-  search.seed = how.number("--seed", 0);
-  search.steps = std::clamp<uint64_t>(how.number("--seconds", usual_seconds), 1, 3600)
-                 * timetable::draft_steps_a_second;
-  search.report = [&with](const timetable::search_progress&) { return !with.stopped(); };
-  const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-  auto made = nodes::draft_list(*text, *about, today, search);
-  if (!made)
-    return tl::unexpected{made.error()};
-  report out{nodes::to_json(made->list)};
-  out.before = timetable::list_text(made->wishes, made->draft) + '\n'
-               + timetable::calendar_text(made->wishes, made->draft) + '\n'
-               + timetable::report_text(made->wishes, made->draft);
-  if (how.has("--accept"))
-    return accept_list(with, made->list, std::move(out));
-  out.after = "It is a draft; with --accept the league plays by it.\n";
-  return out;
+  return "send MESSAGE FIELD=VALUE";
 }
 
 } // namespace
 
 std::vector<command> action_family() {
-  const option pace{"--pace", "N", word_kind::text, "at most so many matches in a second"};
   return {
     {"send",
      {{"MESSAGE", word_kind::message}, {"FIELD=VALUE", word_kind::field, false, true}},
      {{"--id", "ID", word_kind::text, "the command's id; drawn when there is none"}},
      "Send a message of the catalogue, or read, and show the answer",
-     "Parts of parts are named with points, elements of lists by their place, enums by name:\n"
-     "  send result.create league=en.1 season=2022-23 home=arsenal-fc away=fulham-fc score.home=2\n"
-     "       score.away=1 goals.0.team=arsenal-fc goals.0.minute=12\n"
-     "  send fixture.update league=en.1 season=2022-23 number=17 date=2022-12-20 time=20:00\n"
-     "JSON does for whole parts: player='{\"name\":\"Ada\"}'. A command that is sent again under "
-     "the\n"
+     "Write nested fields with points, list elements by their index, and enums by name:\n"
+     "  address.city=Leeds items.0.count=2 colour=RED\n"
+     "A whole part can be JSON: address='{\"city\":\"Leeds\"}'. Sending a command again with the\n"
      "same --id has no second effect. `help MESSAGE` lists the fields of a message.",
-     "send team.update league=en.1 team=fulham-fc stadium=\"Craven Cottage\"",
+     send_example(),
      nullptr,
      send},
-    {"fixtures draft",
-     {{"LEAGUE", word_kind::league}, {"SEASON", word_kind::season}, {"FILE", word_kind::file}},
-     {{"--accept", "", word_kind::text, "make it the list of the season"},
-      {"--seconds", "N", word_kind::number, "how long to search, about (2)"},
-      {"--seed", "N", word_kind::number, "the same seed, the same list (0)"}},
-     "Make a fixture list from a file of wishes",
-     "A season that has a list keeps it as far as the wishes allow. Ctrl-C takes the best so far.",
-     "fixtures draft northern.1 2026-27 wishes.txt --accept",
-     nullptr,
-     draft_fixtures},
-    {"season simulate",
-     {},
-     {{"--teams", "N", word_kind::number, "2 to 64 (20)"},
-      {"--seasons", "N", word_kind::number, "1 to 1000 (1)"},
-      {"--seed", "N", word_kind::number, "the same seed, the same seasons (1)"},
-      {"--pyramid", "FILE", word_kind::file,
-       "the leagues of a configuration, as config/england.conf"},
-      pace},
-     "Play seasons that are drawn from a seed",
-     "Ctrl-C stops it; the same command goes on where it stopped.",
-     "season simulate --teams 20 --seasons 2 --seed 7",
-     nullptr,
-     simulate},
-    {"season replay",
-     {{"FILE", word_kind::file}},
-     {{"--rules", "NAME", word_kind::text, "england, spain, italy, germany, france or standard"},
-      pace},
-     "Play a season that was played, from a file",
-     "Ctrl-C stops it; the same command goes on where it stopped.",
-     "season replay data/2022-23/en.1.json --pace 30",
-     nullptr,
-     replay},
   };
 }
 

@@ -3,8 +3,10 @@
 #include "nodes/access/operator_report.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/record_json.hpp"
+#include "nodes/records/state_replay.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
+#include "nodes/shell/shell_extension.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -102,7 +104,32 @@ result show_actors(session& with, const invocation& how) {
                    "once.\n";
   if (out.table->rows.empty())
     out.after += "No entity is called " + (how.argument(0).empty() ? "*" : how.argument(0))
-                 + "; * stands for any text, as in team/*.\n";
+                 + "; * stands for any text, as in " + application_shell().example_kind() + "/*.\n";
+  return out;
+}
+
+/// Adds the timers that ran after a record, for an entity of a kind that has timers.
+result add_timers(session& with, const std::string& address, uint64_t position, report out) {
+  const auto* kind = actors::installed_kinds().find(kind_of(address));
+  if (!kind || !kind->has_timers)
+    return out;
+  const auto replay = nodes::state_replay::begin(with.store(), address, position);
+  if (!replay)
+    return tl::unexpected{with.explain(replay.error())};
+  for (auto at_end = false; !at_end;) {
+    const auto step = (*replay)->step();
+    if (!step)
+      return tl::unexpected{with.explain(step.error())};
+    at_end = *step;
+  }
+  out.data["timers"] = json::array();
+  text_table table{{{"Timer", false, 12}, {"Due (UTC)"}}, {}};
+  for (const auto& x : (*replay)->timers()) {
+    out.data["timers"].push_back({{"name", x.name()}, {"due_ms", x.due_ms()}});
+    table.rows.push_back({x.name(), nodes::time_text(x.due_ms())});
+  }
+  if (!table.rows.empty())
+    out.after = to_text(table, with.options().style);
   return out;
 }
 
@@ -123,7 +150,7 @@ result show_inspection(session& with, const std::string& address, uint64_t posit
                + std::to_string(x.actor().partition()) + ", on node "
                + std::to_string(x.actor().node()) + (x.actor().passive() ? ", not in memory" : "")
                + '\n' + (state.is_discarded() ? x.state() : state.dump(indent)) + '\n';
-  return out;
+  return add_timers(with, address, x.position(), std::move(out));
 }
 
 result inspect(session& with, const invocation& how) {
@@ -337,6 +364,8 @@ std::string ask_restart(const invocation& how) {
 } // namespace
 
 std::vector<command> actor_family() {
+  const auto kind = application_shell().example_kind();
+  const auto example = kind + "/KEY";
   const parameter address{"ADDRESS", word_kind::address};
   const parameter pattern{"PATTERN", word_kind::pattern, false};
   return {
@@ -349,7 +378,7 @@ std::vector<command> actor_family() {
      "A pattern has * for any text and ? for one byte. Mailbox: messages that wait. Handled: since "
      "it\n"
      "came into memory. Position: its last record. A passive one is not in memory.",
-     "actors team/en/*",
+     "actors " + kind + "/*",
      nullptr,
      show_actors},
     {"inspect",
@@ -357,7 +386,7 @@ std::vector<command> actor_family() {
      {},
      "The state of an entity as JSON",
      "As of its last record. `at ADDRESS N` shows an earlier one, `history ADDRESS` the records.",
-     "inspect team/en/arsenal-fc",
+     "inspect " + example,
      nullptr,
      inspect},
     {"at",
@@ -365,7 +394,7 @@ std::vector<command> actor_family() {
      {},
      "The state of an entity after record N",
      "Made from the records, so that the entity itself notices nothing.",
-     "at team/en/arsenal-fc 12",
+     "at " + example + " 12",
      nullptr,
      inspect_at},
     {"supervisors",
@@ -389,7 +418,7 @@ std::vector<command> actor_family() {
      {{"--count", "N", word_kind::number, "end after so many records"}},
      "Records as they are committed, across the cluster, until Ctrl-C",
      "What comes faster than it can be shown is left out and counted.",
-     "tail fixture-manager/*",
+     "tail " + kind + "/*",
      nullptr,
      tail},
     {"restart",
@@ -397,7 +426,7 @@ std::vector<command> actor_family() {
      {},
      "End an entity's actor; its supervisor starts it again",
      "It comes back from its snapshot and records; messages that wait for it are kept.",
-     "restart team/en/arsenal-fc",
+     "restart " + example,
      ask_restart,
      restart},
     {"passivate",
@@ -405,7 +434,7 @@ std::vector<command> actor_family() {
      {},
      "Let an entity leave memory",
      "",
-     "passivate team/en/arsenal-fc",
+     "passivate " + example,
      nullptr,
      passivate},
     {"log-level",

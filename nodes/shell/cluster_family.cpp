@@ -2,6 +2,7 @@
 #include "nodes/access/membership_report.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 
@@ -191,7 +192,8 @@ result join(session& with, const invocation&) {
     free = std::max(free, node.id() + 1);
     where = nodes::address_of(node);
   }
-  auto line = "touchline node --config FILE --id " + std::to_string(free) + " --join " + where;
+  auto line
+    = program_name() + " node --config FILE --id " + std::to_string(free) + " --join " + where;
   return sentence("A node joins when it is started, on its own host, with an id that is free:\n\n  "
                     + line
                     + "\n\nFILE is the cluster's configuration with the new node in its "

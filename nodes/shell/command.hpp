@@ -31,15 +31,19 @@ enum class word_kind {
   address,
   node,
   partition,
-  league,
-  season,
-  team,
   flow,
   dead_letter,
   log_level,
   file,
   pattern,
+  /// A name of the application that limits the completion of the words after it.
+  scope,
 };
+
+/// Further kinds of names that the application completes (shell_extension::names), counted from 1.
+constexpr word_kind application_word(uint8_t number) {
+  return static_cast<word_kind>(static_cast<int>(word_kind::scope) + number);
+}
 
 /// What a `log_level` may be.
 inline constexpr std::array log_levels{"trace", "debug", "info", "warning", "error", "off"};

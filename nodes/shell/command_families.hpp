@@ -13,16 +13,16 @@ std::vector<command> cluster_family();
 /// history, flows, flow, dead-letters.
 std::vector<command> record_family();
 
-/// leagues, table, fixtures, results, teams, team, squad, ledger.
-std::vector<command> league_family();
+/// Runs `history`, for an application that extends the command.
+tl::expected<report, std::string> show_history(session& with, const invocation& how);
 
-/// send, season simulate, season replay.
+/// send.
 std::vector<command> action_family();
 
 /// actors, inspect, at, supervisors, metrics, tail, restart, passivate, log-level, snapshot.
 std::vector<command> actor_family();
 
-/// All commands: the families, and those that the shell itself has, help, login, whoami and exit.
+/// All commands: the families, the shell's own (help, login, whoami, exit), and the application's.
 const command_table& all_commands();
 
 } // namespace touchline::shell

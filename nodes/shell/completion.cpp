@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/message_fields.hpp"
+#include "nodes/shell/shell_extension.hpp"
 
 #include <google/protobuf/descriptor.h>
 
@@ -93,11 +94,11 @@ private:
     if (kind == word_kind::log_level)
       for (const auto* x : log_levels)
         offer(x);
-    std::string league;
+    std::string scope;
     for (size_t i = 0; i < std::min(places.size(), what_->parameters.size()); ++i)
-      if (what_->parameters[i].kind == word_kind::league)
-        league = places[i];
-    for (auto& name : names_.names(kind, typed_, league))
+      if (what_->parameters[i].kind == word_kind::scope)
+        scope = places[i];
+    for (auto& name : names_.names(kind, typed_, scope))
       // An address is typed a part at a time.
       offer(name, {}, !name.ends_with('/'));
   }
@@ -139,26 +140,17 @@ private:
       return;
     for (auto& value : nodes::values_of(*field))
       offer(name_and_equals + value);
-    auto kind = kind_of_field(path.substr(path.rfind('.') + 1));
+    auto kind = application_shell().kind_of_field(path.substr(path.rfind('.') + 1));
     if (kind == word_kind::text)
       return;
-    std::string league;
+    std::string scope;
     for (auto& place : places)
-      if (place.starts_with("league="))
-        league = place.substr(place.find('=') + 1);
-    for (auto& name : names_.names(kind, typed_.substr(name_and_equals.size()), league))
+      if (const auto equals = place.find('=');
+          equals != std::string::npos
+          && application_shell().kind_of_field(place.substr(0, equals)) == word_kind::scope)
+        scope = place.substr(equals + 1);
+    for (auto& name : names_.names(kind, typed_.substr(name_and_equals.size()), scope))
       offer(name_and_equals + name);
-  }
-
-  static word_kind kind_of_field(std::string_view name) {
-    if (name == "league" || name == "to_league")
-      return word_kind::league;
-    if (name == "season")
-      return word_kind::season;
-    if (name == "team" || name == "from_team" || name == "to_team" || name == "home"
-        || name == "away")
-      return word_kind::team;
-    return word_kind::text;
   }
 
   const command_table& commands_;

@@ -21,10 +21,10 @@ public:
   name_source& operator=(const name_source&) = delete;
   virtual ~name_source() = default;
 
-  /// Names of a kind that begin with `prefix`, at most `max_names`. `league` is the one that was
-  /// typed before, for seasons and teams; empty when there was none.
+  /// Names of a kind that begin with `prefix`, at most `max_names`. `scope` is the word of the
+  /// kind `word_kind::scope` that was typed before; empty when there was none.
   virtual std::vector<std::string> names(word_kind kind, const std::string& prefix,
-                                         const std::string& league)
+                                         const std::string& scope)
     = 0;
 };
 

@@ -3,12 +3,11 @@
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/message_fields.hpp"
-#include "server/shell/message_examples.hpp"
+#include "nodes/shell/shell_extension.hpp"
 
 #include <google/protobuf/descriptor.h>
 
 #include <algorithm>
-#include <array>
 #include <set>
 #include <utility>
 
@@ -18,33 +17,30 @@ namespace {
 
 using nlohmann::json;
 
-/// The commands as the overview puts them together.
-struct group {
-  const char* title;
-  std::vector<const char*> names;
-};
-
-const std::array<group, 5>& groups() {
-  static const std::array<group, 5> all{{
-    {"The cluster",
-     {"nodes", "partitions", "actors", "inspect", "at", "supervisors", "metrics", "tail"}},
-    {"What happened", {"history", "flows", "flow", "dead-letters", "dead-letters show"}},
-    {"The leagues",
-     {"leagues", "table", "fixtures", "results", "teams", "team", "squad", "ledger"}},
-    {"Acting",
-     {"send", "fixtures draft", "season simulate", "season replay", "dead-letters retry",
-      "dead-letters drop", "transfer", "drain", "undrain", "join", "remove", "restart", "passivate",
-      "log-level", "snapshot"}},
-    {"The shell", {"help", "login", "whoami", "exit"}},
-  }};
-  return all;
+help_contents overview_contents(const command_table& commands) {
+  help_contents out{
+    {{"The cluster",
+      {"nodes", "partitions", "actors", "inspect", "at", "supervisors", "metrics", "tail"}},
+     {"What happened", {"history", "flows", "flow", "dead-letters", "dead-letters show"}},
+     {"Acting",
+      {"send", "dead-letters retry", "dead-letters drop", "transfer", "drain", "undrain", "join",
+       "remove", "restart", "passivate", "log-level", "snapshot"}},
+     {"The shell", {"help", "login", "whoami", "exit"}}},
+    "`help messages` lists the messages that you can send, and `help MESSAGE` their fields.\n"};
+  application_shell().change_help(out);
+  command_group others{"Other commands", {}};
+  for (const auto& x : commands.all())
+    if (std::ranges::none_of(out.groups, [&x](const command_group& group) {
+          return std::ranges::count(group.names, x.name) > 0;
+        }))
+      others.names.push_back(x.name);
+  if (!others.names.empty())
+    out.groups.push_back(std::move(others));
+  return out;
 }
 
 constexpr std::string_view stuck
-  = "\nTo run a league, `help messages` lists what can be sent: results, moved matches, points, "
-    "the\n"
-    "end of a season. `help MESSAGE` has its fields and an example.\n"
-    "A flow is stuck? `flows --overdue` lists those that wait too long, `flow ID` draws one and\n"
+  = "A flow is stuck? `flows --overdue` lists those that wait too long, `flow ID` draws one and\n"
     "says what it waits for; `dead-letters show ID` has the error of a message that was set "
     "aside.\n"
     "TAB completes, `help COMMAND` explains, Ctrl-C stops a command, Ctrl-D ends the shell.\n";
@@ -63,28 +59,38 @@ report help_messages() {
 
 /// Parts of a field that are made of others, or have names to choose from.
 void add_parts(const google::protobuf::FieldDescriptor& field, text_table& to) {
-  const auto* type = field.message_type();
+  const auto* type = field.is_map() ? nullptr : field.message_type();
   for (int i = 0; type && i < type->field_count(); ++i)
     if (const auto& part = *type->field(i); part.message_type() || part.enum_type())
       to.rows.push_back({"  " + field.name() + (field.is_repeated() ? ".0." : ".") + part.name(),
                          nodes::describe_value(part)});
 }
 
+/// Without an example, the comments in the application's .proto file explain the fields.
 report help_message(const message_info& info) {
+  const std::string example{application_shell().message_example(info.name)};
   report out{{{"message", info.name}, {"description", info.description}, {"fields", json::array()}},
              text_table{{{"Field"}, {"Value", false, 20}}, {}}};
   for (int i = 0; i < info.descriptor->field_count(); ++i) {
     const auto& field = *info.descriptor->field(i);
+    if (!nodes::is_offered(field))
+      continue;
     auto value = nodes::describe_value(field);
     out.data["fields"].push_back({{"field", field.name()}, {"value", value}});
+    if (const auto comment = catalogue_data::comment_on(field);
+        example.empty() && !comment.empty() && !is_for_built_in(info)) {
+      value.append(". ").append(comment);
+      std::ranges::replace(value, '\n', ' ');
+    }
     out.table->rows.push_back({field.name(), value});
     add_parts(field, *out.table);
   }
   std::string needs;
   for (auto& name : nodes::receiver_fields(info))
     needs += ' ' + name + "=…";
-  out.before = info.name + ": " + info.description + ".\n\n  send " + info.name + needs + " …\n\n";
-  if (const std::string example{example_of(info.name)}; !example.empty()) {
+  out.before = info.name + (info.description.empty() ? "" : ": " + info.description + '.')
+               + "\n\n  send " + info.name + needs + " …\n\n";
+  if (!example.empty()) {
     out.data["example"] = "send " + info.name + ' ' + example;
     out.after = "\nExample: " + out.data["example"].get<std::string>() + '\n';
   }
@@ -128,15 +134,17 @@ report help_overview(const command_table& commands) {
   report out{json::array()};
   for (auto& x : commands.all())
     out.data.push_back({{"command", x.name}, {"usage", x.usage()}, {"summary", x.summary}});
-  for (auto& group : groups()) {
-    out.before += (out.before.empty() ? "" : "\n") + std::string{group.title} + '\n';
-    for (const auto* name : group.names)
+  const auto contents = overview_contents(commands);
+  for (const auto& group : contents.groups) {
+    out.before += (out.before.empty() ? "" : "\n") + group.title + '\n';
+    for (const auto& name : group.names)
       if (const auto* x = commands.find(name)) {
         constexpr size_t width = 20;
         out.before += "  " + x->name + std::string(width - std::min(width - 1, x->name.size()), ' ')
                       + x->summary + '\n';
       }
   }
+  out.before += '\n' + contents.about_messages;
   out.before += stuck;
   return out;
 }

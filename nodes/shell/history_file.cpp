@@ -3,6 +3,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/redact.hpp"
 #include "nodes/shell/words.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -87,7 +88,7 @@ std::filesystem::path default_history_path() {
       return {};
     folder = folder / ".local" / "state";
   }
-  return folder / "touchline" / "history";
+  return folder / program_name() / "history";
 }
 
 } // namespace touchline::shell

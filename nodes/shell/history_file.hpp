@@ -30,7 +30,7 @@ private:
   std::filesystem::path path_;
 };
 
-/// Where the history is kept: $XDG_STATE_HOME/touchline/history, by default in ~/.local/state.
+/// Where the history is kept: $XDG_STATE_HOME/PROGRAM/history, by default in ~/.local/state.
 /// Empty without a home.
 std::filesystem::path default_history_path();
 

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/shell/terminal.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <array>
@@ -214,7 +215,7 @@ line_editor::line_editor(editor_callbacks callbacks, history_file history, bool 
   : state_{std::make_unique<state>(std::move(callbacks), std::move(history), colours)} {
   use_utf8();
   auto& x = *state_;
-  x.editor = ::el_init("touchline", stdin, stdout, stderr);
+  x.editor = ::el_init(program_name().c_str(), stdin, stdout, stderr);
   x.history = ::history_init();
   HistEvent event;
   ::history(x.history, &event, H_SETSIZE, static_cast<int>(max_history_lines));

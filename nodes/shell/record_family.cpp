@@ -2,11 +2,12 @@
 #include "actors/runtime/clock.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/flow_json.hpp"
-#include "server/history/minute_book.hpp"
+#include "nodes/records/flow_text.hpp"
 #include "nodes/records/record_json.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/flow_drawing.hpp"
 #include "nodes/shell/session.hpp"
+#include "nodes/shell/shell_extension.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -39,6 +40,26 @@ std::vector<std::string> history_row(const json& x) {
           cell_text(x["correlation"]),
           std::to_string(x["events"].get<int>()),
           sent};
+}
+
+/// What a record did to the timers of its entity.
+std::string timers_text(const json& record) {
+  std::string out;
+  for (const auto& x : record.value("timers", json::array()))
+    out.append(out.empty() ? "" : ", ")
+      .append(cell_text(x["name"]))
+      .append(x.contains("due_ms") ? " at " + nodes::time_text(x["due_ms"].get<int64_t>())
+                                   : " removed");
+  return out;
+}
+
+/// Adds a column for timers if any of the records has changed one.
+void add_timer_column(const json& records, text_table& table) {
+  if (std::ranges::none_of(records, [](const json& x) { return x.contains("timers"); }))
+    return;
+  table.columns.push_back({"Timers (UTC)", false, 12});
+  for (size_t i = 0; i < records.size(); ++i)
+    table.rows[i].push_back(timers_text(records[i]));
 }
 
 text_table history_table() {
@@ -77,115 +98,6 @@ std::vector<std::string> audit_row(const json& x) {
           acted.value("from", ""),
           acted.value("what", cell_text(x["message"])),
           acted.value("result", "")};
-}
-
-// -- the minute book of a season ------------------------------------------------------------------
-
-/// Whether a word is an address and not a league: addresses begin with the kind of an entity.
-bool is_address(const std::string& word) {
-  auto kind = kind_of(word);
-  return word.find('/') != std::string::npos
-         && std::ranges::any_of(catalogue_data::messages(), [kind](auto& message) {
-              return std::ranges::any_of(message.receivers,
-                                         [kind](auto& x) { return x.kind == kind; });
-            });
-}
-
-json minute_json(const nodes::minute& x) {
-  json out{{"position", x.position}, {"handled_ms", x.handled_ms}, {"text", x.text}};
-  if (!x.by.account().empty())
-    out["by"] = x.by.account();
-  if (!x.by.from().empty())
-    out["from"] = x.by.from();
-  if (!x.reason.empty())
-    out["reason"] = x.reason;
-  if (x.match > 0)
-    out["match"] = x.match;
-  if (!x.teams.empty())
-    out["teams"] = x.teams;
-  return out;
-}
-
-/// The account, or what a certificate names.
-std::string name_of(const Origin& by) {
-  constexpr std::string_view certificate = "certificate:";
-  const auto& who = by.account().empty() ? by.from() : by.account();
-  return who.starts_with(certificate) ? who.substr(certificate.size()) : who;
-}
-
-/// "sunday" or "sunday/2026-27".
-result show_minutes(session& with, const invocation& how) {
-  const auto& word = how.argument(0);
-  auto slash = std::min(word.find('/'), word.size());
-  auto league = word.substr(0, slash);
-  auto season = with.season_of(league, word.substr(std::min(slash + 1, word.size())));
-  if (!season)
-    return tl::unexpected{season.error()};
-  nodes::minute_filter wanted;
-  wanted.match = static_cast<uint32_t>(how.number("--match", 0));
-  wanted.team = how.value("--team");
-  wanted.limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, nodes::max_minutes);
-  auto minutes
-    = nodes::read_minutes(with.store(), "fixture-manager/" + league + '/' + *season, wanted);
-  if (!minutes)
-    return tl::unexpected{with.explain(minutes.error())};
-  report out{
-    json::array(),
-    text_table{
-      {{"When (UTC)", false, 12}, {"Who", false, 8}, {"What", false, 24}, {"Why", false, 12}}, {}}};
-  for (auto& x : *minutes) {
-    out.data.push_back(minute_json(x));
-    out.table->rows.push_back({nodes::time_text(x.handled_ms), name_of(x.by), x.text, x.reason});
-  }
-  if (minutes->empty())
-    out.after = "Nothing is recorded of it in " + league + ' ' + *season + ".\n";
-  return out;
-}
-
-result show_history(session& with, const invocation& how) {
-  const auto& address = how.argument(0);
-  if (!is_address(address))
-    return show_minutes(with, how);
-  if (how.has("--match") || how.has("--team"))
-    return tl::unexpected{
-      std::string{"--match and --team go with a league, as in `history sunday --match 3`."}};
-  auto last = with.store().last_position(address);
-  if (!last)
-    return tl::unexpected{with.explain(last.error())};
-  if (*last == 0)
-    return tl::unexpected{"There is no entity " + address + "; `actors " + address
-                          + "*` lists those that are."};
-  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
-  auto to = std::min(how.number("--to", *last), *last);
-  // Without a beginning the newest records are shown.
-  auto from = std::max<uint64_t>(how.number("--from", to >= limit ? to - limit + 1 : 1), 1);
-  auto is_audit = address.starts_with(audit_kind);
-  report out{json::array(), is_audit ? audit_table() : history_table()};
-  for (auto next = from; next <= to && out.data.size() < limit;) {
-    auto progress
-      = with.store().read_stream(address, next, {}, [&](uint64_t position, std::string_view bytes) {
-          Record record;
-          if (position > to || out.data.size() >= limit)
-            return false;
-          if (record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
-            out.data.push_back(nodes::record_json(address, record));
-            const auto& line = out.data.back();
-            out.table->rows.push_back(is_audit ? audit_row(line) : history_row(line));
-          }
-          next = position + 1;
-          return true;
-        });
-    if (!progress)
-      return tl::unexpected{with.explain(progress.error())};
-    if (progress->at_end)
-      break;
-    next = progress->next_position;
-  }
-  auto shown_to = from + out.data.size();
-  if (from > 1 || shown_to <= *last)
-    out.after = "Records " + std::to_string(from) + " to " + std::to_string(shown_to - 1) + " of "
-                + std::to_string(*last) + "; --from N, --to N and --limit N show others.\n";
-  return out;
 }
 
 // -- flows ----------------------------------------------------------------------------------------
@@ -356,23 +268,62 @@ std::string ask_drop(const invocation& how) {
 
 } // namespace
 
+result show_history(session& with, const invocation& how) {
+  const auto& address = how.argument(0);
+  auto last = with.store().last_position(address);
+  if (!last)
+    return tl::unexpected{with.explain(last.error())};
+  if (*last == 0)
+    return tl::unexpected{"There is no entity " + address + "; `actors " + address
+                          + "*` lists those that are."};
+  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
+  auto to = std::min(how.number("--to", *last), *last);
+  // Without a beginning the newest records are shown.
+  auto from = std::max<uint64_t>(how.number("--from", to >= limit ? to - limit + 1 : 1), 1);
+  auto is_audit = address.starts_with(audit_kind);
+  report out{json::array(), is_audit ? audit_table() : history_table()};
+  for (auto next = from; next <= to && out.data.size() < limit;) {
+    auto progress
+      = with.store().read_stream(address, next, {}, [&](uint64_t position, std::string_view bytes) {
+          Record record;
+          if (position > to || out.data.size() >= limit)
+            return false;
+          if (record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
+            out.data.push_back(nodes::record_json(address, record));
+            const auto& line = out.data.back();
+            out.table->rows.push_back(is_audit ? audit_row(line) : history_row(line));
+          }
+          next = position + 1;
+          return true;
+        });
+    if (!progress)
+      return tl::unexpected{with.explain(progress.error())};
+    if (progress->at_end)
+      break;
+    next = progress->next_position;
+  }
+  add_timer_column(out.data, *out.table);
+  auto shown_to = from + out.data.size();
+  if (from > 1 || shown_to <= *last)
+    out.after = "Records " + std::to_string(from) + " to " + std::to_string(shown_to - 1) + " of "
+                + std::to_string(*last) + "; --from N, --to N and --limit N show others.\n";
+  return out;
+}
+
 std::vector<command> record_family() {
   const option limit{"--limit", "N", word_kind::number, "at most so many"};
+  const auto example = application_shell().example_kind() + "/KEY";
   const parameter letter{"ID", word_kind::dead_letter};
   return {
     {"history",
      {{"ADDRESS", word_kind::address}},
      {{"--from", "N", word_kind::number, "from this record on"},
       {"--to", "N", word_kind::number, "up to this record"},
-      {"--match", "N", word_kind::number, "of a league: only about the match with this number"},
-      {"--team", "TEAM", word_kind::text, "of a league: only about this team"},
       limit},
-     "What happened in a league, or the records of an entity: who, when and why",
-     "A league has a minute book: `history sunday`, or `history sunday/2026-27` for another "
-     "season\n"
-     "than the one that is played. An ADDRESS has records. The newest 100 unless told otherwise.\n"
-     "`at ADDRESS N` shows the state after record N, `flow ID` what else belongs to the same flow.",
-     "history sunday --match 3",
+     "The records of an entity: what it handled, when, and what followed",
+     "Shows the newest 100 records by default. `at ADDRESS N` shows the state after record N, and\n"
+     "`flow ID` the other records of the same flow.",
+     "history " + example,
      nullptr,
      show_history},
     {"flows",
@@ -416,7 +367,7 @@ std::vector<command> record_family() {
      {},
      "One of them, with the message itself",
      "",
-     "dead-letters show team/en/arsenal-fc@7",
+     "dead-letters show " + example + "@7",
      nullptr,
      show_letter},
     {"dead-letters retry",
@@ -424,7 +375,7 @@ std::vector<command> record_family() {
      {},
      "Send it to its receiver again",
      "It is dropped when it is handled, and stays when it fails again.",
-     "dead-letters retry team/en/arsenal-fc@7",
+     "dead-letters retry " + example + "@7",
      nullptr,
      retry_letter},
     {"dead-letters drop",
@@ -432,7 +383,7 @@ std::vector<command> record_family() {
      {},
      "Forget it for good",
      "Its flow has lost a step then, and `flows --state lost` says so.",
-     "dead-letters drop team/en/arsenal-fc@7",
+     "dead-letters drop " + example + "@7",
      ask_drop,
      drop_letter},
   };

@@ -1,7 +1,7 @@
 // What a command has found out: the same for people, for programs and for spreadsheets.
 #pragma once
 
-#include "server/seasons/table_format.hpp"
+#include "nodes/configuration/output_format.hpp"
 #include "nodes/shell/text_table.hpp"
 
 #include <optional>

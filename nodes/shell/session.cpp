@@ -2,12 +2,11 @@
 
 #include "actors/runtime/clock.hpp"
 #include "messages/runtime/permissions.hpp"
-#include "messages/pyramid.hpp"
-#include "messages/teams.hpp"
 #include "nodes/access/membership_report.hpp"
-#include "server/history/known_seasons.hpp"
 #include "nodes/security/authentication.hpp"
+#include "nodes/shell/shell_extension.hpp"
 #include "nodes/shell/terminal.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -60,25 +59,15 @@ std::vector<std::string> files(const std::string& prefix) {
   return out;
 }
 
-/// A part of "kind/first/second", from 0.
-std::string part_of(const std::string& address, size_t place) {
-  size_t begin = 0;
-  for (; place > 0 && begin != std::string::npos; --place)
-    begin = address.find('/', begin) == std::string::npos ? std::string::npos
-                                                          : address.find('/', begin) + 1;
-  if (begin == std::string::npos)
-    return {};
-  return address.substr(begin, address.find('/', begin) - begin);
-}
-
 } // namespace
 
 tl::expected<std::unique_ptr<session>, std::string> session::open(
   const nodes::common_options& common, const session_options& options) {
   auto access = nodes::connect_access(*common.connect, common.config);
   if (!access)
-    return tl::unexpected{access.error().text
-                          + " Look whether a node runs there (`touchline nodes`, its log), and "
+    return tl::unexpected{access.error().text + " Look whether a node runs there (`"
+                          + program_name()
+                          + " nodes`, its log), and "
                             "whether the cluster wants --tls-ca, --tls-certificate and --tls-key."};
   std::unique_ptr<session> out{new session{common, options, std::move(*access)}};
   if (const auto& tls = common.connect->tls;
@@ -222,37 +211,8 @@ tl::expected<std::vector<std::string>, std::string> session::addresses(const std
   });
 }
 
-tl::expected<std::vector<std::string>, std::string> session::leagues() const {
-  const std::string kind = "fixture-manager/";
-  std::vector<std::string> out;
-  // Past all seasons of one league to the next: 0xff is in no address.
-  for (std::string after; out.size() < max_names && !stopped();) {
-    auto next = addresses(kind, after, 1);
-    if (!next)
-      return tl::unexpected{next.error()};
-    if (next->empty())
-      break;
-    auto league = part_of(next->front(), 1);
-    after = kind + league + "/\xff";
-    auto known = seasons(league);
-    if (!known)
-      return tl::unexpected{known.error()};
-    if (!known->empty())
-      out.push_back(std::move(league));
-  }
-  return out;
-}
-
-tl::expected<std::vector<std::string>, std::string> session::seasons(
-  const std::string& league) const {
-  auto found = nodes::seasons_of(store(), league, max_names);
-  if (!found)
-    return tl::unexpected{explain(found.error())};
-  return *found;
-}
-
 std::vector<std::string> session::look_up(word_kind kind, const std::string& prefix,
-                                          const std::string& league) {
+                                          const std::string& scope) {
   std::vector<std::string> out;
   switch (kind) {
     case word_kind::address:
@@ -267,16 +227,6 @@ std::vector<std::string> session::look_up(word_kind kind, const std::string& pre
       for (uint32_t i = 0; i < access_->routes().partitions(); ++i)
         out.push_back(std::to_string(i));
       return out;
-    case word_kind::league:
-      return leagues().value_or(out);
-    case word_kind::season:
-      return league.empty() ? out : seasons(league).value_or(out);
-    case word_kind::team: {
-      auto pyramid = std::string{pyramid_of(league)};
-      for (auto& address : addresses("team/" + pyramid + '/' + prefix, {}, max_names).value_or(out))
-        out.push_back(part_of(address, 2));
-      return league.empty() ? std::vector<std::string>{} : out;
-    }
     case word_kind::file:
       return files(prefix);
     case word_kind::dead_letter:
@@ -285,21 +235,21 @@ std::vector<std::string> session::look_up(word_kind kind, const std::string& pre
           out.push_back(x.id);
       return out;
     default:
-      return out;
+      return kind >= word_kind::scope ? application_shell().names(*this, kind, prefix, scope) : out;
   }
 }
 
 std::vector<std::string> session::names(word_kind kind, const std::string& prefix,
-                                        const std::string& league) {
-  // Of addresses and teams there are too many to ask for all.
+                                        const std::string& scope) {
+  // There may be too many of these to ask for all.
   auto by_prefix = kind == word_kind::address || kind == word_kind::pattern
-                   || kind == word_kind::team || kind == word_kind::file;
-  auto key = std::to_string(static_cast<int>(kind)) + '/' + league + '/'
+                   || kind >= word_kind::scope || kind == word_kind::file;
+  auto key = std::to_string(static_cast<int>(kind)) + '/' + scope + '/'
              + (by_prefix ? prefix : std::string{});
   auto at = remembered_.find(key);
   if (at == remembered_.end() || steady_clock::now() > at->second.until) {
     give_up_ = steady_clock::now() + name_patience;
-    auto found = look_up(kind, prefix, league);
+    auto found = look_up(kind, prefix, scope);
     auto complete = steady_clock::now() <= *give_up_;
     give_up_.reset();
     // What took too long may be a part only.
@@ -322,27 +272,6 @@ void session::remember(word_kind kind, std::vector<std::string> names) {
   names.resize(std::min(names.size(), max_names));
   remembered_[std::to_string(static_cast<int>(kind)) + "//"]
     = {std::move(names), steady_clock::time_point::max()};
-}
-
-tl::expected<std::string, std::string> session::season_of(const std::string& league,
-                                                          const std::string& named) {
-  if (!named.empty())
-    return named;
-  TeamList question;
-  question.set_league(league);
-  auto teams = read<Teams>(question);
-  if (teams && !teams->season().empty())
-    return teams->season();
-  // Also of a league whose teams are not known.
-  auto all = seasons(league);
-  if (!all)
-    return tl::unexpected{all.error()};
-  if (stopped())
-    return tl::unexpected{std::string{"Stopped."}};
-  if (!all->empty())
-    return all->back();
-  return tl::unexpected{"There is no season of a league " + league
-                        + "; `leagues` lists the leagues."};
 }
 
 } // namespace touchline::shell

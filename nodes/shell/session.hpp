@@ -108,17 +108,15 @@ public:
   // -- names --------------------------------------------------------------------------------------
 
   std::vector<std::string> names(word_kind kind, const std::string& prefix,
-                                 const std::string& league) override;
+                                 const std::string& scope) override;
 
   /// Names that a command came across, for completion.
   void remember(word_kind kind, std::vector<std::string> names);
 
-  /// The leagues that have a season, at most `max_names`.
-  tl::expected<std::vector<std::string>, std::string> leagues() const;
-
-  /// The season of a league that was named, or else the one that is being played or was last.
-  tl::expected<std::string, std::string> season_of(const std::string& league,
-                                                   const std::string& named);
+  /// At most `limit` addresses with a prefix, in order, beginning behind `after`.
+  tl::expected<std::vector<std::string>, std::string> addresses(const std::string& prefix,
+                                                                const std::string& after,
+                                                                size_t limit) const;
 
 private:
   struct remembered {
@@ -132,11 +130,7 @@ private:
   tl::expected<void, std::string> be(tl::expected<Grant, refusal> who);
   answer wait(const std::string& id, std::optional<answer>& reply);
   std::vector<std::string> look_up(word_kind kind, const std::string& prefix,
-                                   const std::string& league);
-  tl::expected<std::vector<std::string>, std::string> addresses(const std::string& prefix,
-                                                                const std::string& after,
-                                                                size_t limit) const;
-  tl::expected<std::vector<std::string>, std::string> seasons(const std::string& league) const;
+                                   const std::string& scope);
 
   nodes::configuration config_;
   session_options options_;

@@ -5,6 +5,7 @@
 #include "nodes/shell/line_editor.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/terminal.hpp"
+#include "text/program_name.hpp"
 
 #include <iostream>
 
@@ -151,7 +152,7 @@ int run_script(shell& commands, const shell_request& request) {
 
 std::string prompt_of(const session& with) {
   auto node = with.node() == 0 ? std::string{"no node"} : nodes::node_name(with.node());
-  return (with.cluster().empty() ? "touchline" : with.cluster()) + '/' + node + "> ";
+  return (with.cluster().empty() ? program_name() : with.cluster()) + '/' + node + "> ";
 }
 
 void greet(session& with) {

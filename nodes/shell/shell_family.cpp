@@ -3,6 +3,7 @@
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/help.hpp"
 #include "nodes/shell/session.hpp"
+#include "nodes/shell/shell_extension.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -69,7 +70,7 @@ std::vector<command> shell_family() {
      {},
      "Ask as an account from now on",
      "The password is asked for and not shown. After 15 minutes it is asked for again.",
-     "login en/arsenal-fc",
+     "login ann",
      nullptr,
      login},
     {"whoami",
@@ -86,11 +87,11 @@ std::vector<command> shell_family() {
 
 command_table make_table() {
   std::vector<command> all;
-  for (auto family :
-       {cluster_family, record_family, league_family, action_family, actor_family, shell_family}) {
+  for (auto family : {cluster_family, record_family, action_family, actor_family, shell_family}) {
     auto some = family();
     std::ranges::move(some, std::back_inserter(all));
   }
+  application_shell().change_commands(all);
   for (auto& x : all)
     if (x.question)
       x.options.push_back({"--yes", "", word_kind::text, "do it without asking"});

@@ -1,6 +1,6 @@
 #include "nodes/shell/text_table.hpp"
 
-#include "server/seasons/table_format.hpp"
+#include "nodes/configuration/output_format.hpp"
 
 #include <algorithm>
 #include <cctype>

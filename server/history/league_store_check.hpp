@@ -4,7 +4,8 @@
 
 namespace touchline {
 
-/// Adds to the league the audit of teams and money in a store.
+/// Adds the league's extensions of nodes/records and nodes/backup: the audit of teams and money,
+/// the parts of flows, the rules for written messages, and `restore --league`.
 void add_store_check(application& app);
 
 } // namespace touchline

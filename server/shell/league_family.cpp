@@ -7,8 +7,8 @@
 #include "messages/values.hpp"
 #include "nodes/records/message_json.hpp"
 #include "server/seasons/table_format.hpp"
-#include "nodes/shell/command_families.hpp"
-#include "nodes/shell/session.hpp"
+#include "server/shell/league_families.hpp"
+#include "server/shell/league_names.hpp"
 
 #include <algorithm>
 #include <map>
@@ -24,11 +24,11 @@ using result = tl::expected<report, std::string>;
 
 result show_leagues(session& with, const invocation&) {
   report out{json::array(), text_table{{{"League"}, {"Season"}}, {}}};
-  auto leagues = with.leagues();
+  auto leagues = known_leagues(with);
   if (!leagues)
     return tl::unexpected{leagues.error()};
   for (auto& league : *leagues) {
-    auto season = with.season_of(league, {});
+    auto season = season_of(with, league, {});
     if (!season)
       return tl::unexpected{season.error()};
     out.data.push_back({{"league", league}, {"season", *season}});
@@ -124,7 +124,7 @@ result show_ledger(session& with, const invocation& how) {
 // -- seasons --------------------------------------------------------------------------------------
 
 result show_table(session& with, const invocation& how) {
-  auto season = with.season_of(how.argument(0), how.argument(1));
+  auto season = season_of(with, how.argument(0), how.argument(1));
   if (!season)
     return tl::unexpected{season.error()};
   LeagueTableGet question;
@@ -175,7 +175,7 @@ std::string middle_of(const Fixture& x, const SeasonRules& rules) {
 
 /// The matches of a season, those that were played (results) or all (fixtures).
 result show_matches(session& with, const invocation& how, bool only_played) {
-  auto season = with.season_of(how.argument(0), how.argument(1));
+  auto season = season_of(with, how.argument(0), how.argument(1));
   if (!season)
     return tl::unexpected{season.error()};
   FixtureListGet question;
@@ -234,10 +234,10 @@ result show_results(session& with, const invocation& how) {
 } // namespace
 
 std::vector<command> league_family() {
-  const parameter league{"LEAGUE", word_kind::league};
-  const parameter season{"SEASON", word_kind::season, false};
-  const parameter team{"TEAM", word_kind::team};
-  const option of_team{"--team", "TEAM", word_kind::team, "only those of a team"};
+  const parameter league{"LEAGUE", league_word};
+  const parameter season{"SEASON", season_word, false};
+  const parameter team{"TEAM", team_word};
+  const option of_team{"--team", "TEAM", team_word, "only those of a team"};
   const std::string latest = "Without a season, the one that is being played or was last.";
   return {
     {"leagues",

@@ -1,4 +1,4 @@
-// An example for each message that people may type.
+// Examples for `help MESSAGE`. They are optional: help shows the fields of every message.
 #pragma once
 
 #include <string_view>

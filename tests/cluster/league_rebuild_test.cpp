@@ -168,3 +168,57 @@ BOOST_AUTO_TEST_CASE(a_record_that_is_missing_or_no_record_is_refused) {
   BOOST_TEST_REQUIRE(!built.has_value());
   BOOST_TEST(built.error() == "Record 1 of team/en/ash is damaged.");
 }
+
+BOOST_AUTO_TEST_CASE(timers_and_used_deadlines_are_those_of_the_records_that_stay) {
+  const auto set_timer = [](Record& record, const char* name, int64_t due_ms) {
+    auto& timer = *record.add_timer();
+    timer.set_name(name);
+    timer.set_due_ms(due_ms);
+  };
+  const auto fire = [&](Record& record, const char* name, int64_t deadline_ms) {
+    record.mutable_cause()->set_id("deadline/" + std::to_string(deadline_ms));
+    record.set_used_deadline_ms(deadline_ms);
+    set_timer(record, name, 0);
+  };
+  // Elm's second timer fires after a message that Ash sends later than the moment of the restore.
+  const auto write = [&](written_records& to) {
+    send(to.add(ash, 9'000), elm);
+    auto& first = to.add(elm, 1'000);
+    set_timer(first, "a", 2'000);
+    set_timer(first, "b", 2'000);
+    fire(to.add(elm, 2'000), "a", 2'000);
+    to.handle(elm, 2'001, ash, 1);
+    fire(to.add(elm, 2'002), "b", 2'001);
+  };
+  const auto snapshot_of = [](const storage::store& store) {
+    EntitySnapshot out;
+    BOOST_TEST_REQUIRE(out.ParseFromString(store.read_snapshot(elm)->value().bytes));
+    return out;
+  };
+
+  written_records from;
+  write(from);
+  const built shortened{from, 3'000};
+  const auto snapshot = snapshot_of(shortened.store);
+  BOOST_TEST(snapshot.used_deadline_ms() == 2'000);
+  BOOST_TEST_REQUIRE(snapshot.timer_size() == 1);
+  BOOST_TEST(snapshot.timer(0).name() == "b");
+  const auto deadlines = *shortened.store.deadlines({}, 10);
+  BOOST_TEST_REQUIRE(deadlines.size() == 1u);
+  BOOST_TEST(deadlines[0].deadline_ms == 2'001u);
+  BOOST_TEST(shortened.store.find_command(elm, "deadline/2000")->has_value());
+  BOOST_TEST(!shortened.store.find_command(elm, "deadline/2001")->has_value());
+
+  // Only Ash goes back, so Elm keeps its records and its snapshot is rewritten.
+  written_records again;
+  write(again);
+  rebuild_request what;
+  what.until_ms = 3'000;
+  what.earlier = [](std::string_view address) { return address == ash; };
+  storage::memory_store store;
+  storage::memory_store notes;
+  BOOST_TEST_REQUIRE(rebuild_league(again, what, store, notes).has_value());
+  BOOST_TEST(snapshot_of(store).used_deadline_ms() == 2'001);
+  BOOST_TEST(snapshot_of(store).timer().empty());
+  BOOST_TEST(store.deadlines({}, 10)->empty());
+}

@@ -12,3 +12,7 @@ touchline_tests(shell_program_tests
   NEEDS touchline
   LABELS cluster
   TIMEOUT 600)
+
+# An application other than the league, which needs a process of its own.
+touchline_catalogue(typed_messages typed.proto)
+touchline_test(shell_any_application_test SOURCES any_application_test.cpp LINKS typed_messages touchline_shell)

@@ -3,6 +3,7 @@
 
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/completion.hpp"
+#include "server/shell/league_names.hpp"
 
 #include <algorithm>
 #include <map>
@@ -19,10 +20,10 @@ public:
     static const std::map<word_kind, std::vector<std::string>> all{
       {word_kind::address, {"team/en/arsenal-fc", "team/en/fulham-fc", "team-manager/en"}},
       {word_kind::node, {"1", "2", "3"}},
-      {word_kind::league, {"en.1", "en.2"}},
-      {word_kind::team, {"arsenal-fc", "fulham-fc"}}};
+      {league_word, {"en.1", "en.2"}},
+      {team_word, {"arsenal-fc", "fulham-fc"}}};
     std::vector<std::string> out;
-    if (kind == word_kind::season && league == "en.1")
+    if (kind == season_word && league == "en.1")
       out = {"2021-22", "2022-23"};
     if (auto at = all.find(kind); at != all.end())
       out = at->second;

@@ -1,0 +1,62 @@
+// An application's checks of the messages that people and programs write, as JSON or as
+// FIELD=VALUE.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace google::protobuf {
+class Descriptor;
+class FieldDescriptor;
+class Message;
+} // namespace google::protobuf
+
+namespace touchline::nodes {
+
+/// A field that is missing or wrong.
+struct field_mistake {
+  /// Where it is: "fee.minor_units".
+  std::string path;
+  /// One sentence.
+  std::string text;
+};
+
+/// The fields of a type that must be written even when they are 0 or false.
+struct required_fields {
+  /// The type's full name: "bank.Money".
+  std::string_view type;
+  /// A message without one of these is always refused.
+  std::vector<std::string_view> fields;
+  /// Where warnings are allowed, a missing one of these is read as 0.
+  std::vector<std::string_view> numbers = {};
+  /// If set, `numbers` are required only when this returns a sentence, which is the refusal.
+  std::optional<std::string> (*check_numbers)(const nlohmann::json& written) = nullptr;
+};
+
+/// An extension. By default every message that parses is accepted.
+class input_rules {
+public:
+  virtual ~input_rules() = default;
+
+  /// At most one entry for each type.
+  virtual std::span<const required_fields> required() const { return {}; }
+
+  /// The list of strings in a message that receives the names of the written fields of its parts;
+  /// null if the message has none.
+  virtual const google::protobuf::FieldDescriptor* mask_of(
+    const google::protobuf::Descriptor&) const {
+    return nullptr;
+  }
+
+  /// A check that `decide` cannot make, because the result depends on the machine.
+  virtual std::optional<field_mistake> check(const google::protobuf::Message&) const {
+    return std::nullopt;
+  }
+};
+
+} // namespace touchline::nodes

@@ -1,0 +1,17 @@
+#include "nodes/records/store_check.hpp"
+
+#include "nodes/records/reading_check.hpp"
+
+namespace touchline::nodes {
+
+tl::expected<std::vector<std::string>, std::string> store_check::problems(
+  const storage::store& from) const {
+  auto found = check_reading(from);
+  if (!found)
+    return tl::unexpected{found.error()};
+  if (const auto more = found->unreadable - found->problems.size(); more > 0)
+    found->problems.push_back("more entities that cannot be read: " + std::to_string(more));
+  return std::move(found->problems);
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,25 @@
+// The names of leagues, seasons and teams, for commands and completion.
+#pragma once
+
+#include "nodes/shell/session.hpp"
+
+namespace touchline::shell {
+
+/// The league of a line, which limits the seasons and teams that are offered.
+inline constexpr word_kind league_word = word_kind::scope;
+inline constexpr word_kind other_league_word = application_word(1);
+inline constexpr word_kind season_word = application_word(2);
+inline constexpr word_kind team_word = application_word(3);
+
+/// The leagues that have a season, at most `max_names`.
+tl::expected<std::vector<std::string>, std::string> known_leagues(const session& with);
+
+/// The season that was named, or else the league's current or last one.
+tl::expected<std::string, std::string> season_of(session& with, const std::string& league,
+                                                 const std::string& named);
+
+/// Names of one of the kinds above. Empty if the cluster does not answer.
+std::vector<std::string> league_names(const session& with, word_kind kind,
+                                      const std::string& prefix, const std::string& league);
+
+} // namespace touchline::shell
