@@ -1,4 +1,4 @@
-#include "nodes/configuration/mail_settings.hpp"
+#include "server/settings/mail_settings.hpp"
 
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/text.hpp"
