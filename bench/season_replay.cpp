@@ -16,7 +16,8 @@ int main(int argc, char** argv) {
   auto file
     = nodes::read_season_file(std::string{TOUCHLINE_SOURCE_DIR} + "/data/2022-23/en.1.json", {});
   nodes::configuration config;
-  auto sponsors = nodes::sponsor_messages(config.sponsors);
+  const nodes::league_settings settings;
+  auto sponsors = nodes::sponsor_messages(settings.sponsors);
   std::vector<double> times;
   int64_t messages = 0;
   uint64_t syncs = 0;
@@ -27,7 +28,7 @@ int main(int argc, char** argv) {
     nodes::progress silent{nullptr};
     nodes::season_importer importer{*access, 0, silent};
     auto begin = std::chrono::steady_clock::now();
-    auto played = importer.replay(file->seasons.front(), {}, "en.1.json", sponsors, config.rules);
+    auto played = importer.replay(file->seasons.front(), {}, "en.1.json", sponsors, settings.rules);
     times.push_back(seconds_since(begin));
     if (!played || !played->table.complete()) {
       std::fprintf(stderr, "the season was not played to its end\n");

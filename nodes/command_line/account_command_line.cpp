@@ -1,24 +1,21 @@
 // account.
 #include "nodes/command_line/command_line.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 namespace touchline::nodes {
 
 namespace {
 
 void add_rights(CLI::App& command, account_request& request) {
-  command
-    .add_option("--role", request.role,
-                "league-administrator, team-owner, sponsor, viewer or operator")
-    ->check(CLI::IsMember(account_roles()));
+  const auto roles = account_roles();
+  const auto listed
+    = roles.size() == 1
+        ? roles.back()
+        : fmt::format("{} or {}", fmt::join(roles.begin(), roles.end() - 1, ", "), roles.back());
+  command.add_option("--role", request.role, listed)->check(CLI::IsMember(roles));
   command.add_option("--name", request.name, "What the holder is called");
-  command.add_option("--team", request.teams, "Key of a team that the account owns")
-    ->take_all()
-    ->expected(1)
-    ->allow_extra_args(false);
-  command.add_option("--sponsor", request.sponsors, "Key of a sponsor that the account is")
-    ->take_all()
-    ->expected(1)
-    ->allow_extra_args(false);
 }
 
 using account_command = int (*)(const common_options&, const account_request&);
@@ -27,10 +24,7 @@ using account_command = int (*)(const common_options&, const account_request&);
 CLI::App* add_account_command(CLI::App& account, const char* name, const char* description,
                               account_command run, arguments& args, chosen_command& chosen) {
   auto* command = account.add_subcommand(name, description);
-  command
-    ->add_option("ACCOUNT", args.account.account,
-                 "PYRAMID/NAME, or NAME for an account that belongs to no pyramid")
-    ->required();
+  command->add_option("ACCOUNT", args.account.account, "The account's name")->required();
   add_common(*command, args);
   command->callback([&args, &chosen, run] {
     chosen = [&args, run] {

@@ -3,6 +3,7 @@
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/password_input.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -59,15 +60,15 @@ int send_and_print_code(league_session& session, const std::string& id, const Me
   auto code = session.signer().invitation(details);
   if (!code)
     return fail(code.error().text);
-  std::cerr << "The invitation of " << details.account()
-            << ", good for one use with `touchline account activate`:\n";
+  std::cerr << "The invitation of " << details.account() << ", good for one use with `"
+            << program_name() << " account activate`:\n";
   return print(*code);
 }
 
-void set_subjects(const std::vector<std::string>& from,
-                  google::protobuf::RepeatedPtrField<std::string>& to) {
-  for (auto& key : from)
-    *to.Add() = key;
+void set_lists(const account_request& from, google::protobuf::Message& to) {
+  for (auto& [name, values] : from.lists)
+    for (auto& value : values)
+      to.GetReflection()->AddString(&to, to.GetDescriptor()->FindFieldByName(name), value);
 }
 
 /// Writes a token where only its owner can read it.
@@ -94,8 +95,7 @@ int create_account(const common_options& options, const account_request& request
   message.set_account(request.account);
   message.set_name(request.name.empty() ? request.account : request.name);
   message.set_role(role_named(request.role));
-  set_subjects(request.teams, *message.mutable_teams());
-  set_subjects(request.sponsors, *message.mutable_sponsors());
+  set_lists(request, message);
   return with_session(options, request.token, [&](league_session& session) {
     return send_and_print_code(session, id_of(request), message);
   });
@@ -114,8 +114,7 @@ int update_account(const common_options& options, const account_request& request
   message.set_account(request.account);
   message.set_name(request.name);
   message.set_role(role_named(request.role));
-  set_subjects(request.teams, *message.mutable_teams());
-  set_subjects(request.sponsors, *message.mutable_sponsors());
+  set_lists(request, message);
   if (request.suspend || request.restore)
     message.set_suspended(request.suspend);
   return with_session(options, request.token, [&](league_session& session) {

@@ -8,8 +8,8 @@
 #include "nodes/command_line/run_node.hpp"
 #include "nodes/command_line/service_notice.hpp"
 #include "nodes/front/front_role.hpp"
-#include "server/mail/mail_role.hpp"
 #include "nodes/security/certificates.hpp"
+#include "text/program_name.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -41,8 +41,7 @@ using shared_arguments = std::shared_ptr<cluster_arguments>;
 constexpr const char* unsafe_option = "--unsafe-plain-text-beyond-loopback";
 
 void add_config(CLI::App& command, const shared_arguments& args) {
-  command.add_option("--config", args->config_file, "A cluster's file, as config/cluster-3.conf")
-    ->required();
+  command.add_option("--config", args->config_file, "A cluster's configuration file")->required();
   command.add_flag(unsafe_option, args->unsafe_plain_text,
                    "Listen beyond loopback without TLS: everybody on the network can read and "
                    "change everything");
@@ -93,8 +92,9 @@ tl::expected<described_cluster, std::string> read_for(const cluster_arguments& a
   auto config = read_configuration(*file, args.unsafe_plain_text);
   config.accept_loss = args.accept_loss;
   if (!config.cluster)
-    file->refuse_sentence("",
-                          "There is no section cluster { ... }; config/cluster-3.conf has one.");
+    file->refuse_sentence("", "There is no section cluster { ... }. Add one with a name and a list "
+                              "of nodes, or run a single node with \""
+                                + program_name() + " front\".");
   else
     find_nodes(*file, config, nodes);
   if (file->refused() == 0)
@@ -148,8 +148,7 @@ int start_node(const cluster_arguments& args) {
     fail(wrong);
     return exit_refused;
   }
-  auto beside = mail::mail_beside_node(
-    described->config.mail, front::front_beside_node(described->config, id, described->served));
+  auto beside = front::front_beside_node(described->config, id, described->served);
   cluster_node_options options{std::move(described->config), id, std::nullopt, std::move(beside)};
   options.config_file = args.config_file;
   options.backups = std::move(described->backups);
@@ -236,7 +235,7 @@ void add_config_check(CLI::App& app, std::function<int()>& chosen) {
   auto* check = config->add_subcommand(
     "check", "Explain every mistake in a configuration with its line, or say what it describes");
   check->add_option("FILE", args->config_file,
-                    "As config/default.conf or config/cluster-3.conf (default: the service's)");
+                    "The configuration (default: " + installed_configuration().string() + ')');
   add_only(*check, args,
            "Look for the certificates of this node alone, as on its host; may come several times");
   check->add_option("--format", args->format, "text or json")
@@ -279,7 +278,8 @@ void add_certs(CLI::App& app, std::function<int()>& chosen) {
     ->allow_extra_args(false);
   certs
     ->add_option("--role", request.role,
-                 "What the clients may be in `touchline shell`, as in operator (default: nothing)")
+                 "What the clients may be in `" + program_name()
+                   + " shell`, as in operator (default: nothing)")
     ->check(CLI::IsMember(account_roles()));
   certs->add_option("--cluster", request.cluster,
                     "The cluster's name (default: that of the authority, or trial)");

@@ -65,7 +65,7 @@ std::filesystem::path configuration_for(const arguments& args, cluster_file use)
 
 void add_common(CLI::App& command, arguments& args) {
   command.add_option("--config", args.config_file,
-                     "A node's configuration, as config/default.conf. With that of a server, the "
+                     "A node's configuration file. With that of a server, the "
                      "command works against its running cluster");
   auto* data = command.add_option("--data-dir", args.data_directory, "Where the state is kept");
   auto* connect = command.add_option("--connect", args.connect,
@@ -145,7 +145,6 @@ std::optional<common_options> resolve(const arguments& args, cluster_file use) {
       }
   }
   result.format = *format_named(args.format);
-  result.pace = args.pace;
   return result;
 }
 

@@ -1,5 +1,5 @@
 // What the command line can say, and the options that commands share. Each family of commands has a
-// file of its own, which registers them; main.cpp runs the one that was chosen.
+// file of its own, which registers them; program.cpp runs the one that was chosen.
 #pragma once
 
 #include "nodes/command_line/commands.hpp"
@@ -13,7 +13,7 @@
 
 namespace touchline::nodes {
 
-/// Everything that the command line can say.
+/// The option values of the runtime's commands.
 struct arguments {
   std::string config_file;
   std::string data_directory;
@@ -22,17 +22,6 @@ struct arguments {
   std::string connect;
   tls_files tls;
   std::string format = "text";
-  double pace = 0;
-  bool fresh = false;
-  std::string file;
-  std::vector<std::string> deductions;
-  import_choice choice;
-  std::string dates;
-  std::vector<std::string> columns;
-  std::vector<std::string> teams;
-  bool preview = false;
-  simulation simulated;
-  std::string pyramid_file;
   std::string name;
   std::vector<std::string> fields;
   std::string id;
@@ -83,13 +72,10 @@ void on_chosen(CLI::App& command, arguments& args, chosen_command& chosen,
 
 // -- families of commands -------------------------------------------------------------------------
 
-/// run, season replay, season simulate.
-void add_season_commands(CLI::App& app, arguments& args, chosen_command& chosen);
-
 /// account ...
 void add_account_commands(CLI::App& app, arguments& args, chosen_command& chosen);
 
-/// send, history, dead-letters, flows, flow, catalogue, audit.
+/// send, history, dead-letters, flows, flow, catalogue.
 void add_inspection_commands(CLI::App& app, arguments& args, chosen_command& chosen);
 
 /// nodes, partitions.

@@ -4,13 +4,9 @@
 #pragma once
 
 #include "nodes/access/common_options.hpp"
-#include "server/settings/pyramid_configuration.hpp"
-#include "server/seasons/season_guest.hpp"
-#include "server/seasons/season_plan.hpp"
-#include "server/imports/season_update.hpp"
 #include "nodes/security/account_roles.hpp"
 
-#include <filesystem>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -19,33 +15,6 @@ namespace touchline::nodes {
 /// Of the option `--accept-loss`.
 inline constexpr const char* accept_loss_help
   = "Go on although the data directory lacks something that was acknowledged";
-
-/// Plays the configured season and prints table and summary. `fresh` forgets what the data
-/// directory holds.
-int run_default_node(const common_options& options, bool fresh);
-
-/// The same, and stays until the guest ends. A season that the guest ends early is no success: 130,
-/// and nothing of it is lost.
-int run_default_node(const common_options& options, bool fresh, const season_guest_start& let_in);
-
-/// Plays the season of a file and prints its table.
-int replay_season(const common_options& options, const std::filesystem::path& file,
-                  const import_choice& choice);
-
-/// Brings a season up to date from a file and prints what that changes; a preview changes nothing.
-int import_season(const common_options& options, const std::filesystem::path& file,
-                  const import_choice& choice, bool is_preview);
-
-/// Takes an import back, the newest one when `import` is empty.
-int undo_import(const common_options& options, const std::string& league, const std::string& season,
-                const std::string& import);
-
-/// Plays generated seasons.
-int simulate_seasons(const common_options& options, const simulation& what);
-
-/// Plays a pyramid of leagues; of `what`, the seasons and the seed.
-int simulate_pyramid(const common_options& options, const pyramid_configuration& config,
-                     const simulation& what);
 
 /// Sends one message of the catalogue, its fields given as name=value (JSON for parts that are no
 /// plain text), and prints the answer as JSON. With a token it is sent as the token's account, else
@@ -68,9 +37,6 @@ int print_flow(const common_options& options, const std::string& id);
 /// Prints the catalogue as a document in Markdown.
 int print_catalogue();
 
-/// Checks that teams, players and money add up. Fails when they do not.
-int print_audit(const common_options& options);
-
 /// Prints the messages that were set aside, a JSON line each.
 int print_dead_letters(const common_options& options);
 
@@ -89,8 +55,9 @@ struct account_request {
   std::string name;
   /// One of `account_roles`; empty for none.
   std::string role;
-  std::vector<std::string> teams;
-  std::vector<std::string> sponsors;
+  /// Values for repeated string fields of account.create and account.update, by field name. An
+  /// application binds its own options to them.
+  std::map<std::string, std::vector<std::string>> lists;
   bool suspend = false;
   bool restore = false;
   /// Of the token to revoke; empty for all.

@@ -1,5 +1,6 @@
 #include "nodes/command_line/config_check.hpp"
 
+#include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_configuration.hpp"
 #include "nodes/command_line/file_check.hpp"
 #include "nodes/front/front_configuration.hpp"
@@ -50,14 +51,7 @@ std::vector<std::string> roles_of(const node_configuration& node) {
   if (node.front)
     result.emplace_back("front");
   if (node.hosts_partitions)
-    result.emplace_back("league");
-  return result;
-}
-
-int teams_of(const pyramid_configuration& pyramid) {
-  int result = 0;
-  for (auto& tier : pyramid.pyramid.tiers())
-    result += tier.teams_size();
+    result.push_back(data_role());
   return result;
 }
 
@@ -96,10 +90,8 @@ void print_text(const std::filesystem::path& file, const checked_configuration& 
   else
     std::cout << "A node with " << counted(checked.config->runtime.partitions, "partition")
               << " that keeps its state in " << checked.config->data_directory.string() << ".\n";
-  if (checked.pyramid)
-    std::cout << "Pyramid " << checked.pyramid->pyramid.pyramid() << ": "
-              << counted(static_cast<size_t>(checked.pyramid->pyramid.tiers_size()), "tier") << ", "
-              << counted(static_cast<size_t>(teams_of(*checked.pyramid)), "team") << ".\n";
+  for (auto& summary : checked.summaries)
+    std::cout << summary.text << '\n';
 }
 
 // -- for machines ---------------------------------------------------------------------------------
@@ -134,10 +126,9 @@ void print_json(const std::filesystem::path& file, const checked_configuration& 
   if (checked.usable() && !checked.config->cluster)
     result["node"] = {{"partitions", checked.config->runtime.partitions},
                       {"dataDirectory", checked.config->data_directory.string()}};
-  if (checked.usable() && checked.pyramid)
-    result["pyramid"] = {{"key", checked.pyramid->pyramid.pyramid()},
-                         {"tiers", checked.pyramid->pyramid.tiers_size()},
-                         {"teams", teams_of(*checked.pyramid)}};
+  if (checked.usable())
+    for (auto& summary : checked.summaries)
+      result[summary.section] = summary.json;
   std::cout << result.dump(2, ' ', false, ordered_json::error_handler_t::replace) << '\n';
 }
 
@@ -214,15 +205,9 @@ checked_configuration check_configuration(const std::filesystem::path& path,
   auto served = front::read_front(*file);
   if (served && result.config->cluster)
     front::check_fronts(*file, *result.config->cluster);
-  else if (result.config->cluster && result.config->mail)
-    file->add("mail.address",
-              "Links in emails will not work: the nodes of a cluster serve HTTP only if the file "
-              "has a section front { ... }.",
-              true);
   if (result.config->cluster)
     check_front_certificates(*file, *result.config->cluster, nodes);
-  if (file->settings().contains("pyramid"))
-    result.pyramid = read_pyramid(*file);
+  result.summaries = extension<application_settings>().check(*file, *result.config);
   result.mistakes = file->mistakes();
   return result;
 }

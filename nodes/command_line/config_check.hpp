@@ -1,10 +1,10 @@
 // All that can be said about a configuration file without running anything.
 #pragma once
 
+#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/configuration.hpp"
-#include "server/settings/pyramid_configuration.hpp"
+#include "nodes/configuration/output_format.hpp"
 #include "nodes/configuration/settings_file.hpp"
-#include "server/seasons/table_format.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -19,8 +19,8 @@ struct checked_configuration {
   std::vector<mistake> mistakes;
   /// Nothing when the file could not be parsed.
   std::optional<configuration> config;
-  /// Of a file with such a section.
-  std::optional<pyramid_configuration> pyramid;
+  /// Of the application's own sections.
+  std::vector<section_summary> summaries;
 
   /// True when there is nothing but warnings.
   bool usable() const;

@@ -4,6 +4,7 @@
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/record_json.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "text/program_name.hpp"
 
 #include <iostream>
 
@@ -21,8 +22,8 @@ tl::expected<DeadLetter, std::string> find_letter(const storage::store& store,
   if (!bytes)
     return tl::unexpected{bytes.error().text + '.'};
   if (!*bytes)
-    return tl::unexpected{"There is no dead letter \"" + id
-                          + "\"; touchline dead-letters lists them."};
+    return tl::unexpected{"There is no dead letter \"" + id + "\"; " + program_name()
+                          + " dead-letters lists them."};
   DeadLetter letter;
   if (!letter.ParseFromString(**bytes))
     return tl::unexpected{"The dead letter " + id + " is unreadable."};

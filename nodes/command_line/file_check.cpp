@@ -1,7 +1,9 @@
 #include "nodes/command_line/file_check.hpp"
 
+#include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_configuration.hpp"
 #include "nodes/command_line/service_user.hpp"
+#include "nodes/configuration/application_settings.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/readable_file.hpp"
@@ -22,9 +24,6 @@ bool is_to_check(const node_configuration& node, const std::vector<uint32_t>& no
   return node.id != 0 && (nodes.empty() || std::ranges::find(nodes, node.id) != nodes.end());
 }
 
-/// Settings with the files that they name.
-using named_files = std::vector<std::pair<std::string, std::filesystem::path>>;
-
 /// The file is a copy: reading its sections again must not add mistakes twice.
 named_files files_of_node(settings_file file, const configuration& config,
                           const node_configuration& node) {
@@ -41,10 +40,7 @@ named_files files_of_node(settings_file file, const configuration& config,
   }
   if (const auto backups = read_backup(file, node.id))
     out.emplace_back("backup.key", backups->key);
-  if (config.mail) {
-    out.emplace_back("mail.password-file", config.mail->password_file);
-    out.emplace_back("mail.ca", config.mail->ca);
-  }
+  std::ranges::move(extension<application_settings>().files(config), std::back_inserter(out));
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include "nodes/records/flow_json.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_flows.hpp"
+#include "text/program_name.hpp"
 
 #include <iostream>
 
@@ -38,7 +39,7 @@ int print_flow(const common_options& options, const std::string& id) {
   if (!story)
     return fail(story.error().text + '.');
   if (story->steps.empty())
-    return fail("There is no flow \"" + id + "\"; touchline flows lists them.");
+    return fail("There is no flow \"" + id + "\"; " + program_name() + " flows lists them.");
   auto now_ms = actors::system_clock().now_ms();
   if (options.format == output_format::json)
     std::cout << flow_json(*story, now_ms).dump(2) << '\n';

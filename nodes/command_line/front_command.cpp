@@ -1,11 +1,12 @@
 #include "nodes/command_line/front_command.hpp"
 
 #include "nodes/access/embedded_access.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
-#include "server/mail/mail_sender.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
 
 #include <spdlog/spdlog.h>
@@ -81,12 +82,9 @@ int serve(const nodes::common_options& options, const front_configuration& confi
     **league, *key, config, {.traces = {(*league)->node().spans(), options.config.tracing.ratio}});
   if (!running)
     return nodes::fail(running.error().text);
-  std::unique_ptr<mail::mail_sender> letters;
-  if (options.config.mail)
-    letters = std::make_unique<mail::mail_sender>(
-      mail::sender_surroundings{(*league)->system(), (*league)->node().runtime(),
-                                [key = *key] { return std::optional{key}; }},
-      *options.config.mail);
+  auto tasks = nodes::extension<nodes::background_tasks>().start(
+    options.config, {(*league)->system(), (*league)->node().runtime(),
+                     [key = *key] { return std::optional{key}; }});
   served = running->get();
   spdlog::info("serves http{}://{}", config.server.certificate.empty() ? "" : "s",
                to_string(config.server.listen));
@@ -97,7 +95,7 @@ int serve(const nodes::common_options& options, const front_configuration& confi
     if (auto why = (*league)->failure())
       return nodes::fail(why->text);
   spdlog::info("answers what is under way and ends");
-  letters.reset();
+  tasks.reset();
   if (!(*running)->drain())
     spdlog::warn("ends although clients have not taken their responses");
   return 0;
@@ -116,7 +114,7 @@ void add_front_command(CLI::App& app, nodes::arguments& args, std::function<int(
   certificate->needs(key)->check(CLI::ExistingFile);
   key->needs(certificate)->check(CLI::ExistingFile);
   command->add_flag("--public-reads", own->public_reads,
-                    "Let everybody read leagues without a token, as a viewer may");
+                    "Let everybody read without a token, as a viewer may");
   command->add_flag("--unsafe-plain-http-beyond-loopback", own->unsafe_plain_http,
                     "Listen beyond loopback without TLS: everybody on the network can read "
                     "passwords and tokens");

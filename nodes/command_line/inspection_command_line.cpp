@@ -1,8 +1,6 @@
-// send, history, export, dead-letters, flows, flow, catalogue, audit.
+// send, history, dead-letters, flows, flow, catalogue.
 #include "nodes/command_line/command_line.hpp"
-#include "server/commands/event_export.hpp"
-
-#include <memory>
+#include "text/program_name.hpp"
 
 namespace touchline::nodes {
 
@@ -10,7 +8,8 @@ namespace {
 
 void add_message_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
   auto* send = app.add_subcommand("send", "Send one message of the catalogue, or read");
-  send->add_option("MESSAGE", args.name, "Its name, as in team.update or stats.get")->required();
+  send->add_option("MESSAGE", args.name, "Its name; `" + program_name() + " catalogue` lists them")
+    ->required();
   send->add_option("FIELDS", args.fields, "Its fields: NAME=VALUE");
   send->add_option("--id", args.id, "The command's id; the same id has no second effect");
   add_token(*send, args);
@@ -20,30 +19,9 @@ void add_message_commands(CLI::App& app, arguments& args, chosen_command& chosen
                  : fail(token.error());
   });
   auto* history = app.add_subcommand("history", "Print the records of an entity, a JSON line each");
-  history->add_option("ADDRESS", args.name, "As in fixture-manager/english-premier-league/2022-23")
-    ->required();
+  history->add_option("ADDRESS", args.name, "The entity, as KIND/KEY")->required();
   on_chosen(*history, args, chosen,
             [&args](const common_options& options) { return print_history(options, args.name); });
-}
-
-void add_export(CLI::App& app, arguments& args, chosen_command& chosen) {
-  auto what = std::make_shared<export_request>();
-  auto* command = app.add_subcommand("export", "Write the events of all seasons to a file");
-  command->add_option("FILE", what->file, "Where to; - for standard output")->required();
-  command->add_flag("--force", what->force, "Replace a file that is there");
-  command->add_option("--league", what->league, "Only what names this league");
-  command->add_option("--team", what->team, "Only what names this team");
-  command
-    ->add_option("--message", what->messages,
-                 "Only of these messages, as in result.create,team.update")
-    ->delimiter(',');
-  command->add_flag("--public", what->is_public,
-                    "Only what everybody sees: no wages, and no people whom a league hides");
-  command
-    ->add_option("--format", what->format, "jsonl, a JSON object a line, or csv (default: jsonl)")
-    ->check(CLI::IsMember({"jsonl", "csv"}));
-  on_chosen(*command, args, chosen,
-            [what](const common_options& options) { return export_events(options, *what); });
 }
 
 void add_dead_letter_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
@@ -52,7 +30,7 @@ void add_dead_letter_commands(CLI::App& app, arguments& args, chosen_command& ch
   auto add = [&](const char* name, const char* description,
                  int (*run)(const common_options&, const std::string&)) {
     auto* command = letters->add_subcommand(name, description);
-    command->add_option("ID", args.name, "As in team/en/arsenal-fc@7")->required();
+    command->add_option("ID", args.name, "As the list prints it: KIND/KEY@NUMBER")->required();
     on_chosen(*command, args, chosen,
               [&args, run](const common_options& options) { return run(options, args.name); });
   };
@@ -97,16 +75,11 @@ void add_flow_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
 
 void add_inspection_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
   add_message_commands(app, args, chosen);
-  add_export(app, args, chosen);
   add_dead_letter_commands(app, args, chosen);
   add_flow_commands(app, args, chosen);
   auto* catalogue
     = app.add_subcommand("catalogue", "Print messages, flows, contexts and roles in Markdown");
   catalogue->callback([&chosen] { chosen = print_catalogue; });
-  auto* audit
-    = app.add_subcommand("audit", "Check that teams, players and money add up in what is stored");
-  add_report_output(*audit, args);
-  on_chosen(*audit, args, chosen, print_audit);
 }
 
 } // namespace touchline::nodes

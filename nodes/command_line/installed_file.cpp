@@ -1,6 +1,7 @@
 #include "nodes/command_line/installed_file.hpp"
 
 #include "nodes/command_line/launcher.hpp"
+#include "text/program_name.hpp"
 
 #include <system_error>
 
@@ -15,14 +16,15 @@ std::filesystem::path prefix() {
 } // namespace
 
 std::filesystem::path installed_file(const std::filesystem::path& name) {
-  auto file = prefix() / "share/touchline" / name;
+  auto file = prefix() / "share" / program_name() / name;
   std::error_code none;
   return std::filesystem::exists(file, none) ? file : std::filesystem::path{};
 }
 
 std::filesystem::path installed_configuration() {
   const auto below = prefix();
-  return (below == "/usr" ? std::filesystem::path{"/"} : below) / "etc/touchline/touchline.conf";
+  return (below == "/usr" ? std::filesystem::path{"/"} : below) / "etc" / program_name()
+         / (program_name() + ".conf");
 }
 
 } // namespace touchline::nodes

@@ -5,7 +5,7 @@
 
 namespace touchline::nodes {
 
-/// The path of a file of PREFIX/share/touchline, where the running program is PREFIX/bin/touchline;
+/// The path of a file of PREFIX/share/NAME, where the running program is PREFIX/bin/NAME;
 /// empty when it is not there.
 std::filesystem::path installed_file(const std::filesystem::path& name);
 

@@ -4,6 +4,7 @@
 #include "nodes/access/membership_report.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/telemetry/program_version.hpp"
+#include "text/program_name.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -64,9 +65,9 @@ int print_nodes(const common_options& options) {
     if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
       std::cout << std::setw(4) << id << "  not reached" << troubles_text(found, id) << '\n';
   if (auto revision = ask_revision(**access); revision && *revision < current_revision())
-    std::cout
-      << "What is new since " << version_of_revision(*revision)
-      << " is switched off; when all nodes are upgraded, run \"touchline upgrade finish\".\n";
+    std::cout << "The features of version " << version_of_revision(*revision + 1)
+              << " are switched off; when all nodes are upgraded, run \"" << program_name()
+              << " upgrade finish\".\n";
   std::cout << std::flush;
   return std::cout ? 0 : fail("Standard output cannot be written.");
 }

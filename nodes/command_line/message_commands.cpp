@@ -8,6 +8,7 @@
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/records/record_json.hpp"
+#include "text/program_name.hpp"
 
 #include <iostream>
 
@@ -24,8 +25,8 @@ int send_message(const common_options& options, const std::string& name,
   if (!info)
     return fail("The catalogue has no message \"" + name + "\".");
   if (may_hold_secrets(*info->descriptor))
-    return fail(name
-                + " carries secrets, and arguments are seen by others; use `touchline account`, "
+    return fail(name + " carries secrets, and arguments are seen by others; use `" + program_name()
+                + " account`, "
                   "which reads passwords from the terminal.");
   std::vector<std::string> warnings;
   auto message = make_message(*info, fields, &warnings);

@@ -7,6 +7,7 @@
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/security/server_certificate.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <fstream>
@@ -97,8 +98,8 @@ tl::expected<std::vector<std::string>, std::string> change_page(const fs::path& 
   if (auto wrong = file->first_problem())
     return tl::unexpected{*wrong};
   if (!served || served->server.certificate.empty())
-    return tl::unexpected{config_file.string()
-                          + " does not serve HTTPS yet. Run touchline setup --address NAME first."};
+    return tl::unexpected{config_file.string() + " does not serve HTTPS yet. Run " + program_name()
+                          + " setup --address NAME first."};
 
   std::map<std::string, std::string> wanted;
   if (request.port != 0)

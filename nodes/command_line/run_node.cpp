@@ -2,8 +2,10 @@
 
 #include "actors/runtime/clock.hpp"
 #include "nodes/access/beside_access.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_schedule.hpp"
 #include "nodes/cluster/cluster_node.hpp"
+#include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/command_line/service_notice.hpp"
@@ -52,7 +54,7 @@ whole_store_opener::result_type connect_to_store(const cluster_node_options& opt
   if (!key)
     return tl::unexpected{refusal{UNAVAILABLE, "The node does not know its cluster yet."}};
   auto opened = connect_beside(options.config, options.id, *key,
-                               "forecasts-of-node-" + std::to_string(options.id), std::move(stop));
+                               "reader-of-node-" + std::to_string(options.id), std::move(stop));
   if (!opened)
     return tl::unexpected{opened.error()};
   const std::shared_ptr<league_access> access = std::move(*opened);
@@ -94,6 +96,8 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
     return 0;
   std::shared_ptr<companion> beside = options.beside ? options.beside(**node) : nullptr;
   served = beside;
+  auto tasks = extension<background_tasks>().start(
+    options.config, {(*node)->system(), (*node)->runtime(), [&node] { return (*node)->key(); }});
   std::optional<backup_schedule> backups;
   if (options.backups)
     backups.emplace(**node, options.config, options.id, *options.backups);
@@ -112,6 +116,7 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
   }
   manager.stopping();
   backups.reset();
+  tasks.reset();
   if (beside)
     beside->drain();
   spdlog::info("hands over what it leads and ends");

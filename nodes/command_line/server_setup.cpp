@@ -3,6 +3,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/access/local_cluster.hpp"
 #include "nodes/access/membership_report.hpp"
+#include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/config_check.hpp"
 #include "nodes/command_line/page_setup.hpp"
 #include "nodes/command_line/service_user.hpp"
@@ -62,7 +63,8 @@ void write_node(std::ostream& out, const node_configuration& x, bool is_own) {
   if (x.listen)
     out << ",\n      listen = " << quoted_setting(to_string(*x.listen));
   if (!is_own)
-    out << ",\n      roles = [" << quoted_setting(x.hosts_partitions ? "league" : "front") << ']';
+    out << ",\n      roles = [" << quoted_setting(x.hosts_partitions ? data_role() : "front")
+        << ']';
   out << "\n    }";
 }
 
@@ -73,9 +75,14 @@ std::string text_of(const plan& x, const caf::settings& before) {
   }
 )";
   std::ostringstream out;
-  out << "# Made by \"touchline setup\". touchline.conf(5) explains every setting, and \"touchline "
-         "config check\"\n# every mistake.\n\ncluster {\n  name = "
-      << quoted_setting(x.cluster)
+  const auto& name = program_name();
+  out << "# Made by \"" << name << " setup\". ";
+  if (this_program().is_packaged)
+    out << name << ".conf(5) explains every setting, and \"" << name
+        << " config check\"\n# every mistake.";
+  else
+    out << '"' << name << " config check FILE\" explains every mistake.";
+  out << "\n\ncluster {\n  name = " << quoted_setting(x.cluster)
       << "\n  # Copies of each partition, as soon as so many nodes have joined.\n  replicas = "
       << caf::get_or(before, "cluster.replicas", int64_t{default_replicas}) << "\n  nodes = [\n";
   for (auto& other : x.others) {
@@ -177,7 +184,7 @@ fs::path data_directory_of(const server_request& request,
   if (!request.data_directory.empty())
     return fs::absolute(request.data_directory).lexically_normal();
   return present ? present->data_directory
-                 : fs::absolute(request.config_file).parent_path() / "touchline-data";
+                 : fs::absolute(request.config_file).parent_path() / configuration{}.data_directory;
 }
 
 /// The request, with the ports that it leaves open as they are now.
@@ -321,7 +328,9 @@ tl::expected<made_server, std::string> found_server(const server_request& reques
   what.data_directory = data_directory_of(request, *present);
   if (*present)
     what.partitions = (*present)->runtime.partitions;
-  what.cluster = !request.cluster.empty() ? request.cluster : known ? known->name : "league";
+  what.cluster = !request.cluster.empty() ? request.cluster
+                 : known                  ? known->name
+                                          : this_program().cluster_name;
   if (auto wrong = check_key("The cluster's name", what.cluster))
     return tl::unexpected{*wrong};
   if (auto wrong = check_address(request.address))
@@ -331,8 +340,8 @@ tl::expected<made_server, std::string> found_server(const server_request& reques
   std::error_code none;
   if (known && what.cluster != known->name
       && fs::exists(what.data_directory / what.own.name() / "data.mdb", none))
-    return tl::unexpected{"The league in " + what.data_directory.string()
-                          + " is that of the cluster " + known->name
+    return tl::unexpected{"The data in " + what.data_directory.string() + " belongs to the cluster "
+                          + known->name
                           + "; leave the name as it is, or name another data "
                             "directory."};
   auto made = make_server(request.config_file, what);

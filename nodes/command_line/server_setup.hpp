@@ -27,7 +27,7 @@ struct server_request {
   /// Where browsers and other servers reach this one. Of a server that joins it may be empty: the
   /// address from which it reaches the cluster.
   std::string address;
-  /// Name of the cluster; empty for that of the configuration that is there, or "league".
+  /// Name of the cluster; empty for that of the configuration that is there, or the application's.
   std::string cluster;
   /// Whether other servers can join.
   bool is_open = true;

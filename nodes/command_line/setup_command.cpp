@@ -2,6 +2,7 @@
 
 #include "nodes/access/common_options.hpp"
 #include "nodes/access/local_cluster.hpp"
+#include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/installed_file.hpp"
 #include "nodes/command_line/page_setup.hpp"
 #include "nodes/command_line/server_setup.hpp"
@@ -42,9 +43,16 @@ void ask_for_rest(setup_arguments& args) {
   auto& request = args.request;
   request.address = ask("Name or address at which browsers and other servers reach this one", "");
   if (request.cluster.empty())
-    request.cluster = ask("Name of the cluster, the one that there is or league", "");
+    request.cluster
+      = ask("Name of the cluster, the one that there is or " + this_program().cluster_name, "");
   if (!args.alone)
     args.alone = ask("Will other servers join, now or later?", "yes").starts_with('n');
+}
+
+/// The command that starts this server's node.
+std::string start_command(const std::filesystem::path& config_file) {
+  return this_program().is_packaged ? "sudo systemctl restart " + program_name()
+                                    : program_name() + " node --config " + config_file.string();
 }
 
 /// The line for another server. The code is no argument, as others could see it there.
@@ -53,8 +61,11 @@ tl::expected<std::string, std::string> joining_line(const std::filesystem::path&
   auto code = authority_code(certificates);
   if (!code)
     return tl::unexpected{code.error()};
-  return "echo " + *code + " | sudo touchline setup --join " + to_string(member)
-         + " && sudo systemctl restart touchline";
+  const auto join = program_name() + " setup --join " + to_string(member);
+  if (this_program().is_packaged)
+    return "echo " + *code + " | sudo " + join + " && " + start_command({});
+  const auto file = program_name() + ".conf";
+  return "echo " + *code + " | " + join + " --config " + file + " && " + start_command(file);
 }
 
 int print_invitation(const std::filesystem::path& config_file) {
@@ -62,9 +73,8 @@ int print_invitation(const std::filesystem::path& config_file) {
   if (!config)
     return fail(config.error());
   if (!config->cluster || !config->cluster->tls)
-    return fail(config_file.string()
-                + " describes a server that others cannot join; touchline setup "
-                  "makes one that they can.");
+    return fail(config_file.string() + " describes a server that others cannot join; "
+                + program_name() + " setup makes one that they can.");
   for (auto& node : config->cluster->nodes)
     if (node.name() == config->node) {
       auto line = joining_line(certificates_beside(config_file), {node.host, node.port});
@@ -103,7 +113,7 @@ int set_up_page(const std::filesystem::path& config_file, const page_request& pa
     std::cout << "The page is at port " << page.port << ".\n";
   print_changed_settings(*changes);
   if (!changes->empty())
-    std::cout << "\nRestart the service to apply them:\n\n  sudo systemctl restart touchline\n";
+    std::cout << "\nRestart the service to apply them:\n\n  " << start_command(config_file) << '\n';
   return 0;
 }
 
@@ -116,7 +126,7 @@ void print_made(const server_request& request, const made_server& server) {
             << server.data_directory.string() << "\n  Page           https://"
             << to_string(server.page) << "/\n";
   print_changed_settings(server.changes);
-  std::cout << "\nStart it:\n\n  sudo systemctl restart touchline\n";
+  std::cout << "\nStart it:\n\n  " << start_command(request.config_file) << '\n';
   if (!server.first_account.empty())
     std::cout << "\nThe first administrator, if there is none yet, signs up here:\n\n  "
               << server.first_account << '\n';
@@ -156,7 +166,8 @@ int set_up(setup_arguments args) {
   auto line = joining_line(made->certificates, made->address);
   if (!line)
     return fail(line.error());
-  std::cout << "\nFurther servers join with this line, once Touchline is installed there and this "
+  std::cout << "\nFurther servers join with this line, once " << this_program().title
+            << " is installed there and this "
                "one runs. Whoever has it\ncan read and change everything:\n\n  "
             << *line << '\n';
   return 0;
@@ -167,11 +178,13 @@ int set_up(setup_arguments args) {
 void add_setup_command(CLI::App& app, std::function<int()>& chosen) {
   auto args = std::make_shared<setup_arguments>();
   auto& request = args->request;
+  const auto program = this_program();
   auto* setup = app.add_subcommand(
     "setup", "Make a server of this machine: configuration, certificates, first account");
   setup->add_option("--address", request.address,
                     "Name or address at which browsers and other servers reach this one");
-  setup->add_option("--name", request.cluster, "Name of the cluster (default: league)");
+  setup->add_option("--name", request.cluster,
+                    "Name of the cluster (default: " + program.cluster_name + ')');
   auto* alone = setup->add_flag("--alone", args->alone, "No other server will join");
   auto* join
     = setup->add_option("--join", args->join,
@@ -188,10 +201,13 @@ void add_setup_command(CLI::App& app, std::function<int()>& chosen) {
     ->add_option("--node-port", request.node_port,
                  "Port for other nodes (default: as it is, or 7401)")
     ->check(CLI::Range(1, 65'535));
-  setup->add_option("--config", request.config_file,
-                    "The configuration to write (default: the service's)");
+  setup
+    ->add_option("--config", request.config_file,
+                 program.is_packaged ? "The configuration to write (default: the service's)"
+                                     : "The configuration to write")
+    ->required(!program.is_packaged);
   setup->add_option("--data-dir", request.data_directory,
-                    "Where leagues are kept (default: as in the configuration that is there)");
+                    "Where the data is kept (default: as in the configuration that is there)");
   auto* certificate = setup->add_option(
     "--page-certificate", args->page.certificate,
     "On a server that is set up: install a copy of this PEM certificate chain for the page");

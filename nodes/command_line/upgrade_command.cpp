@@ -3,6 +3,7 @@
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/local_cluster.hpp"
 #include "nodes/access/open_access.hpp"
+#include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/config_check.hpp"
 #include "nodes/command_line/installed_file.hpp"
 #include "nodes/command_line/membership_commands.hpp"
@@ -100,7 +101,7 @@ int check_upgrade(arguments args) {
   if (!understood)
     return 1;
   is_fine &= *understood;
-  std::cout << "Touchline " << program_version()
+  std::cout << this_program().title << ' ' << program_version()
             << (is_fine ? " can go on with this.\n" : " cannot go on with this.\n") << std::flush;
   return is_fine ? 0 : 1;
 }

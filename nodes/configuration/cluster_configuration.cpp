@@ -1,8 +1,11 @@
 #include "nodes/configuration/cluster_configuration.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/nearest_name.hpp"
+#include "text/program_name.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,8 +19,6 @@ namespace touchline::nodes {
 namespace {
 
 constexpr int64_t an_hour_ms = 3'600'000;
-
-const std::set<std::string> known_roles{"front", "league"};
 
 /// The address in an IPv6 address that holds an IPv4 address, or what it is.
 std::string_view without_mapping(std::string_view host) {
@@ -59,19 +60,21 @@ void read_listen(settings_section& from, node_configuration& out) {
 }
 
 void read_roles(settings_section& from, node_configuration& out) {
-  auto roles = from.texts_or("roles", {"league", "front"});
+  const auto data = data_role();
+  const std::set<std::string> known_roles{data, "front"};
+  auto roles = from.texts_or("roles", {data, "front"});
   for (auto& role : roles) {
     if (known_roles.contains(role))
       continue;
     auto nearest = nearest_name(role, known_roles);
     from.refuse("roles", "has \"" + excerpt(role) + "\", which is no role; "
                            + (nearest ? "the nearest that is one is \"" + *nearest + '"'
-                                      : "the roles are \"league\" and \"front\""));
+                                      : R"(the roles are ")" + data + R"(" and "front")"));
   }
-  out.hosts_partitions = std::ranges::find(roles, "league") != roles.end();
+  out.hosts_partitions = std::ranges::find(roles, data) != roles.end();
   out.front = std::ranges::find(roles, "front") != roles.end();
   if (roles.empty())
-    from.refuse("roles", R"(must have "league", "front" or both)");
+    from.refuse("roles", R"(must have ")" + data + R"(", "front" or both)");
 }
 
 node_configuration read_node(settings_section& from, const std::filesystem::path& data_directory) {
@@ -156,11 +159,12 @@ void read_replicas(settings_section& from, cluster_configuration& out) {
     return;
   auto text = std::to_string(out.replicas);
   if (hosts == 0)
-    from.refuse("nodes", "has nobody with the role \"league\", so that no node has partitions");
+    from.refuse("nodes",
+                "has nobody with the role \"" + data_role() + "\", so that no node has partitions");
   // Three may be wanted before there are so many: the others join later.
   else if (hosts < int64_t{out.replicas} && out.replicas > default_replicas)
     from.refuse("replicas", "is " + text + ", and there are only " + std::to_string(hosts)
-                              + " nodes with the role \"league\"");
+                              + " nodes with the role \"" + data_role() + '"');
   else if (out.replicas % 2 == 0)
     from.warn("replicas", "is " + text + ", an even number, which bears the loss of no more nodes "
                             + "than " + std::to_string(out.replicas - 1));
@@ -237,8 +241,9 @@ void read_tls(settings_section from, cluster_configuration& out) {
 void check_exposure(settings_section& from, std::vector<settings_section> nodes,
                     const cluster_configuration& out) {
   constexpr auto option = "unsafe-plain-text-beyond-loopback";
-  const auto remedy = "make certificates with touchline certs and name them there, or set cluster."
-                      + std::string{option} + " = true where nobody else is on the network";
+  const auto remedy = "make certificates with " + program_name()
+                      + " certs and name them there, or set cluster." + option
+                      + " = true where nobody else is on the network";
   std::set<size_t> exposed;
   for (size_t i = 0; i < out.nodes.size(); ++i)
     if (!nodes[i].refused("host") && !is_loopback(out.nodes[i].host))
@@ -268,6 +273,10 @@ std::string with_node_id(std::string pattern, uint32_t node) {
   for (auto at = pattern.find(mark); at != std::string::npos; at = pattern.find(mark))
     pattern.replace(at, mark.size(), std::to_string(node));
   return pattern;
+}
+
+std::string data_role() {
+  return extension<application_settings>().data_role();
 }
 
 std::string node_name(uint32_t id) {

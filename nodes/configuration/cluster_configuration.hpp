@@ -27,6 +27,9 @@ inline constexpr uint32_t max_node_id = 65'535;
 /// "node-1": how people see a node, and the common name in its certificate.
 std::string node_name(uint32_t id);
 
+/// The name of the node role that hosts partitions: "data", unless the application has another.
+std::string data_role();
+
 /// A pattern with the id of a node in the place of each {id}.
 std::string with_node_id(std::string pattern, uint32_t node);
 
@@ -42,7 +45,7 @@ struct node_configuration {
   std::optional<host_port> listen;
   /// Absolute.
   std::filesystem::path data_directory;
-  /// The role "league": it has replicas of partitions.
+  /// The role `data_role()`: it has replicas of partitions.
   bool hosts_partitions = true;
   /// The role "front": it serves HTTP, when the file has a section `front` (docs/front.md).
   bool front = true;

@@ -1,13 +1,16 @@
 #include "nodes/configuration/configuration.hpp"
 
-#include "actors/team_manager/squad_rules.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/nearest_name.hpp"
-#include "server/settings/windows_section.hpp"
 
 #include <caf/config_value.hpp>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include <limits>
+#include <algorithm>
+#include <iterator>
 
 namespace touchline::nodes {
 
@@ -15,9 +18,6 @@ namespace {
 
 using actors::restart_policy;
 using actors::runtime_options;
-
-const std::set<std::string> known_sections{"touchline", "cluster", "front", "backup",
-                                           "mail",      "pyramid", "caf"};
 
 void read_limits(settings_section from, runtime_options& out) {
   from.optional_number("commands-in-flight", 1, 8'192, out.max_in_flight_commands);
@@ -44,63 +44,39 @@ void read_supervision(settings_section from, runtime_options& out) {
   from.refuse_others();
 }
 
-/// All of them together replace the default.
-void read_rules(settings_section from, LeagueRules& out) {
-  out.Clear();
-  auto most = static_cast<int64_t>(actors::max_squad);
-  out.set_squad_max(static_cast<uint32_t>(from.number("squad-max", 1, most)));
-  out.set_squad_min(static_cast<uint32_t>(from.number("squad-min", 0, int64_t{out.squad_max()})));
-  read_windows(from, out);
-  from.refuse_others();
-}
-
-void read_sponsors(settings_section& from, std::vector<sponsor_deal>& out) {
-  auto deals = from.sections("sponsors");
-  if (from.has("sponsors"))
-    out.clear();
-  for (auto& x : deals) {
-    sponsor_deal deal;
-    deal.key = x.text("key");
-    deal.name = x.text("name");
-    deal.amount = x.number("amount", 1, std::numeric_limits<int64_t>::max());
-    deal.currency = x.text("currency");
-    x.refuse_others();
-    out.push_back(std::move(deal));
-  }
-}
-
-void read_node(settings_section from, configuration& out) {
+void read_node(settings_file& file, configuration& out) {
+  auto from = settings_section::of_file(file, "touchline");
   auto& runtime = out.runtime;
   from.optional_path("data-directory", out.data_directory);
   out.node = from.text_or("node", out.node);
   if (check_key("", out.node))
     from.refuse("node", "must be a name of 1 to 64 lower case letters, digits, hyphens and points "
                         "in quotes");
-  from.optional_path("season", out.season);
   from.optional_number("partitions", 1, 256, runtime.partitions);
   from.optional_number("snapshot-every", 1, 1'000'000, runtime.snapshot_every);
   from.optional_time("idle-timeout", 1, a_day_ms, runtime.idle_ms);
   from.optional_number("max-active-entities", 16, 10'000'000, runtime.max_active_entities);
   read_limits(from.optional_section("limits"), runtime);
   read_supervision(from.optional_section("supervision"), runtime);
-  auto rules = from.optional_section("league-rules");
-  if (from.has("league-rules"))
-    read_rules(std::move(rules), out.rules);
-  read_sponsors(from, out.sponsors);
   read_log(from.optional_section("log"), out.log);
   read_tracing(from.optional_section("tracing"), out.tracing);
+  out.application = extension<application_settings>().read(file, from);
   from.refuse_others();
 }
 
 void refuse_other_sections(settings_file& file) {
+  std::vector<std::string> listed{"touchline", "cluster", "front", "backup"};
+  std::ranges::move(extension<application_settings>().sections(), std::back_inserter(listed));
+  std::set<std::string> known{listed.begin(), listed.end()};
+  known.insert("caf");
   for (auto& [name, value] : file.settings()) {
-    if (known_sections.contains(name))
+    if (known.contains(name))
       continue;
-    auto nearest = nearest_name(name, known_sections);
-    file.refuse(name, "is no section; "
-                        + (nearest ? "the nearest that is one is " + *nearest
-                                   : "the sections are touchline, cluster, front, backup, mail, "
-                                     "pyramid and caf"));
+    auto nearest = nearest_name(name, known);
+    file.refuse(
+      name, "is no section; "
+              + (nearest ? "the nearest that is one is " + *nearest
+                         : fmt::format("the sections are {} and caf", fmt::join(listed, ", "))));
   }
 }
 
@@ -119,28 +95,13 @@ void check_scheduler(settings_section caf) {
 
 } // namespace
 
-LeagueRules default_rules() {
-  LeagueRules rules;
-  rules.set_squad_max(actors::max_squad);
-  auto add_window = [&rules](const char* name, const char* from, const char* to) {
-    auto& window = *rules.add_windows();
-    window.set_name(name);
-    window.set_from(from);
-    window.set_to(to);
-  };
-  add_window("summer", "06-10", "09-01");
-  add_window("winter", "01-01", "02-01");
-  return rules;
-}
-
 configuration read_configuration(settings_file& file, bool unsafe_plain_text) {
   configuration result;
   result.data_directory = file.absolute(result.data_directory);
   refuse_other_sections(file);
-  read_node(settings_section::of_file(file, "touchline"), result);
+  read_node(file, result);
   if (file.settings().contains("cluster"))
     result.cluster = read_cluster(file, result.data_directory, unsafe_plain_text);
-  result.mail = read_mail(file);
   const auto& log = result.log.file;
   if (result.cluster && result.cluster->nodes.size() > 1 && !log.empty()
       && log.string().find("{id}") == std::string::npos)

@@ -1,6 +1,7 @@
 #include "nodes/configuration/log_settings.hpp"
 
 #include "messages/runtime/log_context.hpp"
+#include "text/program_name.hpp"
 
 #include <spdlog/formatter.h>
 #include <spdlog/sinks/base_sink.h>
@@ -156,7 +157,7 @@ std::string use_log(const log_settings& how, const std::string& node) {
       sink = std::make_shared<spdlog::sinks::stderr_color_sink_mt>();
     else
       sink = std::make_shared<log_file>(how);
-    auto logger = std::make_shared<spdlog::logger>("touchline", std::move(sink));
+    auto logger = std::make_shared<spdlog::logger>(program_name(), std::move(sink));
     logger->set_level(spdlog::get_level());
     if (how.format == log_format::json)
       logger->set_formatter(std::make_unique<json_formatter>(node));

@@ -21,7 +21,7 @@ std::string number_range(int64_t low, int64_t high);
 /// once, at the end.
 class settings_section {
 public:
-  /// `name` is what sentences call it ("pyramid.tiers[2]"). `file` must outlive the section.
+  /// `name` is what sentences call it ("cluster.nodes[2]"). `file` must outlive the section.
   settings_section(std::string name, const caf::settings& entries, settings_file& file);
 
   /// A section of the file itself; empty when the file has none of this name.

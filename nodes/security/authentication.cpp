@@ -30,12 +30,13 @@ Grant bare(const Grant& grant) {
 }
 
 tl::unexpected<refusal> not_a_token() {
-  return refuse(UNAUTHENTICATED, "This is not a token of this league, or not all of it.");
+  return refuse(UNAUTHENTICATED, "This is not a token of this cluster, or not all of it.");
 }
 
 tl::unexpected<refusal> not_an_invitation() {
-  return refuse(UNAUTHENTICATED, "This is not an invitation code of this league, or not all of it; "
-                                 "it looks like ACCOUNT:NUMBER:SIGNATURE.");
+  return refuse(UNAUTHENTICATED,
+                "This is not an invitation code of this cluster, or not all of it; "
+                "it looks like ACCOUNT:NUMBER:SIGNATURE.");
 }
 
 std::string signed_invitation(const invitation& x) {

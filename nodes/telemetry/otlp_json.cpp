@@ -1,6 +1,7 @@
 #include "nodes/telemetry/otlp_json.hpp"
 
 #include "nodes/telemetry/program_version.hpp"
+#include "text/program_name.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -49,7 +50,7 @@ std::string otlp_json(std::span<const actors::span> spans, const std::string& no
   json out{{"resourceSpans",
             {{{"resource",
                {{"attributes",
-                 {attribute("service.name", "touchline"), attribute("service.instance.id", node),
+                 {attribute("service.name", program_name()), attribute("service.instance.id", node),
                   attribute("service.version", program_version())}}}},
               {"scopeSpans", {{{"scope", {{"name", "touchline"}}}, {"spans", std::move(all)}}}}}}}};
   return out.dump(-1, ' ', false, json::error_handler_t::replace);

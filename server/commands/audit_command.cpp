@@ -1,11 +1,11 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/open_access.hpp"
-#include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/cluster/health/troubles.hpp"
-#include "nodes/command_line/commands.hpp"
-#include "server/history/audit.hpp"
+#include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/records/stored_flows.hpp"
+#include "server/commands/league_command_line.hpp"
+#include "server/history/audit.hpp"
 
 #include <algorithm>
 #include <iostream>
@@ -79,8 +79,6 @@ int fail_for_conflicts(const std::string& conflicts) {
   return fail("The audit fails while a conflict is open: " + conflicts + '.');
 }
 
-} // namespace
-
 int print_audit(const common_options& options) {
   if (options.connect) {
     const auto conflicts = conflicts_of_cluster(options);
@@ -122,6 +120,15 @@ int print_audit(const common_options& options) {
   if (!std::cout.flush())
     return fail("Standard output cannot be written.");
   return sound ? 0 : fail("What is stored does not add up; the audit says where.");
+}
+
+} // namespace
+
+void add_audit_command(CLI::App& app, arguments& args, chosen_command& chosen) {
+  auto* audit
+    = app.add_subcommand("audit", "Check that teams, players and money add up in what is stored");
+  add_report_output(*audit, args);
+  on_chosen(*audit, args, chosen, print_audit);
 }
 
 } // namespace touchline::nodes

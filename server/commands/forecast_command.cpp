@@ -3,8 +3,8 @@
 #include "league/forecast/evaluation.hpp"
 #include "league/season_label.hpp"
 #include "nodes/access/open_access.hpp"
-#include "server/commands/reading_options.hpp"
 #include "nodes/command_line/standard_output.hpp"
+#include "server/commands/reading_options.hpp"
 #include "server/forecasts/forecast_answer.hpp"
 #include "server/forecasts/forecast_format.hpp"
 #include "server/forecasts/league_material.hpp"
@@ -85,7 +85,7 @@ tl::expected<forecast_material, std::string> read_league(const common_options& o
   });
 }
 
-int print_outlook(const outlook_request& request, const arguments& args) {
+int print_outlook(const outlook_request& request, const league_arguments& args) {
   std::error_code failed;
   const auto is_league = request.what.size() == 2
                          && !std::filesystem::exists(request.what.front(), failed)
@@ -114,7 +114,7 @@ int print_outlook(const outlook_request& request, const arguments& args) {
                                          : format_forecast(about, *found, options->format));
 }
 
-std::shared_ptr<outlook_request> add_outlook(CLI::App& command, arguments& args) {
+std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments& args) {
   auto request = std::make_shared<outlook_request>();
   command.add_option("WHAT", request->what,
                      "Files, of which the newest season is forecast; or a league and a season");
@@ -133,7 +133,7 @@ std::shared_ptr<outlook_request> add_outlook(CLI::App& command, arguments& args)
   return request;
 }
 
-int run_outlook(const outlook_request& request, arguments& args) {
+int run_outlook(const outlook_request& request, league_arguments& args) {
   if (request.what.empty()) {
     constexpr int wrong_usage = 2;
     fail("Name the file of a season, or the keys of a league and a season.");
@@ -142,7 +142,7 @@ int run_outlook(const outlook_request& request, arguments& args) {
   return parse_reading(args) && parse_deductions(args) ? print_outlook(request, args) : 1;
 }
 
-void add_matches(CLI::App& forecast, arguments& args, chosen_command& chosen) {
+void add_matches(CLI::App& forecast, league_arguments& args, chosen_command& chosen) {
   auto* matches
     = forecast.add_subcommand("matches", "Say of each match to come how it may end, and what "
                                          "hangs on it");
@@ -157,7 +157,7 @@ void add_matches(CLI::App& forecast, arguments& args, chosen_command& chosen) {
 
 // -- how good forecasts were ----------------------------------------------------------------------
 
-int evaluate_files(const std::vector<std::string>& files, const arguments& args) {
+int evaluate_files(const std::vector<std::string>& files, const league_arguments& args) {
   auto read = read_all(files, args.choice.reading);
   if (!read)
     return fail(read.error());
@@ -174,7 +174,7 @@ int evaluate_files(const std::vector<std::string>& files, const arguments& args)
     format_evaluation(found, args.format == "json" ? output_format::json : output_format::text));
 }
 
-void add_evaluate(CLI::App& forecast, arguments& args, chosen_command& chosen) {
+void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& chosen) {
   auto files = std::make_shared<std::vector<std::string>>();
   auto* evaluate = forecast.add_subcommand(
     "evaluate", "Forecast the matches of past seasons from earlier days, and say how good it was");
@@ -189,7 +189,7 @@ void add_evaluate(CLI::App& forecast, arguments& args, chosen_command& chosen) {
 
 } // namespace
 
-void add_forecast_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
+void add_forecast_commands(CLI::App& app, league_arguments& args, chosen_command& chosen) {
   auto* forecast = app.add_subcommand("forecast", "Say how a season will end");
   auto request = add_outlook(*forecast, args);
   add_matches(*forecast, args, chosen);

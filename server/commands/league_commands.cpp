@@ -1,7 +1,70 @@
 #include "server/commands/league_commands.hpp"
 
-namespace touchline {
+#include "nodes/command_line/application_commands.hpp"
+#include "nodes/command_line/background_tasks.hpp"
+#include "server/commands/fixtures_command.hpp"
+#include "server/commands/forecast_command.hpp"
+#include "server/commands/league_command_line.hpp"
+#include "server/mail/mail_sender.hpp"
+#include "server/settings/league_settings.hpp"
 
-void add_commands(application&) {}
+namespace touchline::nodes {
 
-} // namespace touchline
+namespace {
+
+class league_commands final : public application_commands {
+public:
+  program_details details() const override {
+    return {.title = "Touchline",
+            .description = "Touchline runs football leagues on actors that keep their state.",
+            .cluster_name = "league",
+            .is_packaged = true};
+  }
+
+  std::shared_ptr<void> add(CLI::App& app, chosen_command& chosen) const override {
+    auto args = std::make_shared<league_arguments>();
+    add_season_commands(app, *args, chosen);
+    add_fixtures_command(app, chosen);
+    add_forecast_commands(app, *args, chosen);
+    add_export_command(app, *args, chosen);
+    add_audit_command(app, *args, chosen);
+    return args;
+  }
+
+  void adapt(CLI::App& app, arguments& args) const override {
+    for (const auto* name : {"create", "update"}) {
+      auto* command = app.get_subcommand("account")->get_subcommand(name);
+      auto add_list = [&](const char* option, const char* field, const char* help) {
+        command->add_option(option, args.account.lists[field], help)
+          ->take_all()
+          ->expected(1)
+          ->allow_extra_args(false);
+      };
+      add_list("--team", "teams", "Key of a team that the account owns");
+      add_list("--sponsor", "sponsors", "Key of a sponsor that the account is");
+    }
+    use_league_help(app);
+  }
+};
+
+/// Sends the leagues' email if the configuration has a section `mail`.
+class mail_task final : public background_tasks {
+public:
+  std::shared_ptr<void> start(const configuration& config, const task_host& host) const override {
+    const auto& settings = league_settings_of(config).mail;
+    if (!settings)
+      return nullptr;
+    return std::make_shared<mail::mail_sender>(
+      mail::sender_surroundings{host.system, host.runtime, host.key}, *settings);
+  }
+};
+
+} // namespace
+
+} // namespace touchline::nodes
+
+void touchline::add_commands(application& app) {
+  nodes::add_settings(app);
+  app.extend<nodes::application_commands>(std::make_shared<nodes::league_commands>());
+  app.extend<nodes::background_tasks>(std::make_shared<nodes::mail_task>());
+}

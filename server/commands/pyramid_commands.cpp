@@ -1,9 +1,9 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
-#include "nodes/command_line/commands.hpp"
+#include "nodes/telemetry/resident_memory.hpp"
+#include "server/commands/season_commands.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/simulation/pyramid_player.hpp"
-#include "nodes/telemetry/resident_memory.hpp"
 
 #include "actors/runtime/clock.hpp"
 
@@ -29,7 +29,7 @@ std::string speed(uint32_t seasons, uint32_t matches, int64_t elapsed_ms) {
 
 } // namespace
 
-int simulate_pyramid(const common_options& options, const pyramid_configuration& config,
+int simulate_pyramid(const season_options& options, const pyramid_configuration& config,
                      const simulation& what) {
   if (auto wrong = check_seasons(config, what.seasons))
     return fail(*wrong);

@@ -32,7 +32,7 @@ bool parse_pairs(const std::vector<std::string>& texts, const char* option,
 
 } // namespace
 
-void add_reading(CLI::App& command, arguments& args) {
+void add_reading(CLI::App& command, league_arguments& args) {
   command.add_option("--name", args.choice.reading.name,
                      "League and season, as \"Sunday League 2026/27\" (default: from the file)");
   command.add_option(
@@ -52,7 +52,7 @@ void add_reading(CLI::App& command, arguments& args) {
     ->allow_extra_args(false);
 }
 
-void add_deductions(CLI::App& command, arguments& args) {
+void add_deductions(CLI::App& command, league_arguments& args) {
   command.add_option("--deduct", args.deductions, "TEAM=POINTS: take points from a team")
     ->take_all()
     ->expected(1)
@@ -60,7 +60,7 @@ void add_deductions(CLI::App& command, arguments& args) {
 }
 
 // The last equals sign counts, as a name may have one.
-bool parse_deductions(arguments& args) {
+bool parse_deductions(league_arguments& args) {
   for (auto& text : args.deductions) {
     auto equals = text.rfind('=');
     int points = 0;
@@ -83,7 +83,7 @@ void allow_rules_file(CLI::App& command) {
     "written out (default: from the file's name)");
 }
 
-bool parse_rules(arguments& args) {
+bool parse_rules(league_arguments& args) {
   auto& chosen = args.choice.rules.rule_set;
   if (chosen.find_first_of("./") == std::string::npos)
     return true;
@@ -110,7 +110,7 @@ bool parse_rules(arguments& args) {
   return true;
 }
 
-bool parse_reading(arguments& args) {
+bool parse_reading(league_arguments& args) {
   if (!args.dates.empty())
     args.choice.reading.order
       = args.dates == "day" ? league::day_order::day_first : league::day_order::month_first;

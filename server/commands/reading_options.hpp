@@ -1,24 +1,24 @@
 // The options of all commands that read a season's file, for what the file does not say itself.
 #pragma once
 
-#include "nodes/command_line/command_line.hpp"
+#include "server/commands/league_command_line.hpp"
 
 namespace touchline::nodes {
 
 /// `--name`, `--rules`, `--dates`, `--column`.
-void add_reading(CLI::App& command, arguments& args);
+void add_reading(CLI::App& command, league_arguments& args);
 
 /// Takes them, and the names of teams of `--team`, into `args.choice`; false after a sentence on
 /// standard error.
-bool parse_reading(arguments& args);
+bool parse_reading(league_arguments& args);
 
 /// `--rules` may name a file in the place of a rule set. `parse_rules` reads it; false after a
 /// sentence on standard error.
 void allow_rules_file(CLI::App& command);
-bool parse_rules(arguments& args);
+bool parse_rules(league_arguments& args);
 
 /// `--deduct`, and the same for it.
-void add_deductions(CLI::App& command, arguments& args);
-bool parse_deductions(arguments& args);
+void add_deductions(CLI::App& command, league_arguments& args);
+bool parse_deductions(league_arguments& args);
 
 } // namespace touchline::nodes

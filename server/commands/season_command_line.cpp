@@ -1,9 +1,9 @@
 // run and season.
-#include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/installed_file.hpp"
+#include "nodes/front/front_configuration.hpp"
+#include "server/commands/league_command_line.hpp"
 #include "server/commands/reading_options.hpp"
 #include "server/commands/terminal_page.hpp"
-#include "nodes/front/front_configuration.hpp"
 
 namespace touchline::nodes {
 
@@ -11,14 +11,14 @@ namespace {
 
 constexpr const char* default_config_file = "config/default.conf";
 
-void add_pace(CLI::App& command, arguments& args) {
+void add_pace(CLI::App& command, league_arguments& args) {
   command.add_option("--pace", args.pace, "At most so many matches a second")
     ->check(CLI::Range(0.001, 1e9));
 }
 
 /// The configuration of the current folder; without one that which was installed with the program,
 /// which keeps its data in the current folder.
-void choose_configuration(arguments& args) {
+void choose_configuration(league_arguments& args) {
   args.config_file = default_config_file;
   std::error_code none;
   auto installed = installed_file("default.conf");
@@ -30,7 +30,7 @@ void choose_configuration(arguments& args) {
 }
 
 /// On a terminal with the page beside it; the nodes of a cluster have pages of their own.
-int run_as_seen(const common_options& options, const arguments& args) {
+int run_as_seen(const season_options& options, const league_arguments& args) {
   if (options.connect || !front::is_on_terminal())
     return run_default_node(options, args.fresh);
   auto page = front::read_terminal_page(args.config_file);
@@ -41,7 +41,7 @@ int run_as_seen(const common_options& options, const arguments& args) {
   return run_default_node(options, args.fresh, front::terminal_page(*page, options, signals));
 }
 
-void add_run(CLI::App& app, arguments& args, chosen_command& chosen) {
+void add_run(CLI::App& app, league_arguments& args, chosen_command& chosen) {
   auto* run
     = app.add_subcommand("run", "Play the configured season on the default node; on a terminal "
                                 "with the page beside it, until Ctrl-C");
@@ -54,12 +54,12 @@ void add_run(CLI::App& app, arguments& args, chosen_command& chosen) {
       if (args.config_file.empty())
         choose_configuration(args);
       auto options = resolve(args, cluster_file::settings_only);
-      return options ? run_as_seen(*options, args) : 1;
+      return options ? run_as_seen({*options, args.pace}, args) : 1;
     };
   });
 }
 
-void add_replay(CLI::App& season, arguments& args, chosen_command& chosen) {
+void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen) {
   auto* replay = season.add_subcommand("replay", "Play a season that was played, from a file");
   replay->add_option("FILE", args.file, "football.json, CSV, XLSX, Football.TXT")->required();
   add_reading(*replay, args);
@@ -74,13 +74,13 @@ void add_replay(CLI::App& season, arguments& args, chosen_command& chosen) {
     chosen = [&args] {
       auto options = resolve(args);
       return options && parse_deductions(args) && parse_rules(args) && parse_reading(args)
-               ? replay_season(*options, args.file, args.choice)
+               ? replay_season({*options, args.pace}, args.file, args.choice)
                : 1;
     };
   });
 }
 
-void add_import(CLI::App& season, arguments& args, chosen_command& chosen) {
+void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen) {
   // clang-format takes a variable "import" for a keyword.
   auto* command
     = season.add_subcommand("import", "Bring a season up to date from a file, again and again");
@@ -105,13 +105,13 @@ void add_import(CLI::App& season, arguments& args, chosen_command& chosen) {
     chosen = [&args] {
       auto options = resolve(args);
       return options && parse_rules(args) && parse_reading(args)
-               ? import_season(*options, args.file, args.choice, args.preview)
+               ? import_season({*options, args.pace}, args.file, args.choice, args.preview)
                : 1;
     };
   });
 }
 
-void add_undo_import(CLI::App& season, arguments& args, chosen_command& chosen) {
+void add_undo_import(CLI::App& season, league_arguments& args, chosen_command& chosen) {
   auto* command = season.add_subcommand("undo-import", "Take an import back as a whole");
   command->add_option("LEAGUE", args.choice.league, "Key of the league")->required();
   command->add_option("SEASON", args.choice.season, "Key of the season")->required();
@@ -122,7 +122,7 @@ void add_undo_import(CLI::App& season, arguments& args, chosen_command& chosen) 
 }
 
 /// The file of the pyramid is the node's configuration as well, unless there is another one.
-int play_simulation(arguments& args) {
+int play_simulation(league_arguments& args) {
   std::optional<pyramid_configuration> pyramid;
   if (!args.pyramid_file.empty()) {
     auto read = read_pyramid(args.pyramid_file);
@@ -135,11 +135,11 @@ int play_simulation(arguments& args) {
   auto options = resolve(args);
   if (!options)
     return 1;
-  return pyramid ? simulate_pyramid(*options, *pyramid, args.simulated)
-                 : simulate_seasons(*options, args.simulated);
+  return pyramid ? simulate_pyramid({*options, args.pace}, *pyramid, args.simulated)
+                 : simulate_seasons({*options, args.pace}, args.simulated);
 }
 
-void add_simulate(CLI::App& season, arguments& args, chosen_command& chosen) {
+void add_simulate(CLI::App& season, league_arguments& args, chosen_command& chosen) {
   auto* simulate = season.add_subcommand("simulate", "Play seasons that are drawn from a seed");
   auto* league = simulate->add_option_group("league", "Who plays");
   league->add_option("--teams", args.simulated.teams, "A league of 2 to 64 drawn teams")
@@ -167,7 +167,7 @@ void add_simulate(CLI::App& season, arguments& args, chosen_command& chosen) {
 
 } // namespace
 
-void add_season_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
+void add_season_commands(CLI::App& app, league_arguments& args, chosen_command& chosen) {
   add_run(app, args, chosen);
   auto* season = app.add_subcommand("season", "Import, replay or simulate seasons");
   season->require_subcommand(1);

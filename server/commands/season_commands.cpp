@@ -1,18 +1,19 @@
+#include "server/commands/season_commands.hpp"
+
 #include "messages/amount_text.hpp"
 #include "messages/tables.hpp"
 #include "messages/values.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
-#include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/standard_output.hpp"
-#include "server/seasons/progress.hpp"
-#include "server/seasons/season_guest.hpp"
 #include "server/imports/season_importer.hpp"
-#include "server/seasons/season_messages.hpp"
 #include "server/imports/season_player.hpp"
 #include "server/imports/single_target.hpp"
-#include "server/seasons/table_format.hpp"
 #include "server/imports/update_text.hpp"
+#include "server/seasons/progress.hpp"
+#include "server/seasons/season_guest.hpp"
+#include "server/seasons/season_messages.hpp"
+#include "server/seasons/table_format.hpp"
 #include "storage/data_directory.hpp"
 
 #include <nlohmann/json.hpp>
@@ -66,7 +67,7 @@ tl::expected<void, std::string> forget(const std::filesystem::path& directory) {
 
 /// Plays the seasons of a file, one after the other.
 tl::expected<std::vector<played_season>, refusal> play_file(
-  league_access& access, const common_options& options, const league::file_contents& file,
+  league_access& access, const season_options& options, const league::file_contents& file,
   const import_choice& choice, const std::string& name, std::function<bool()> stop = {}) {
   progress display{stderr};
   season_importer importer{access, options.pace, display, std::move(stop)};
@@ -77,10 +78,11 @@ tl::expected<std::vector<played_season>, refusal> play_file(
       if (!plan || plan->other_result)
         return tl::unexpected{plan ? *plan->other_result : plan.error()};
     }
+  const auto& settings = league_settings_of(options.config);
   std::vector<played_season> seasons;
   for (auto& season : file.seasons) {
-    auto played = importer.replay(season, choice, name, sponsor_messages(options.config.sponsors),
-                                  options.config.rules);
+    auto played
+      = importer.replay(season, choice, name, sponsor_messages(settings.sponsors), settings.rules);
     if (!played)
       return tl::unexpected{played.error()};
     seasons.push_back(std::move(*played));
@@ -100,14 +102,15 @@ void tell_oddities(const update_report& report) {
 
 } // namespace
 
-int run_default_node(const common_options& options, bool fresh) {
+int run_default_node(const season_options& options, bool fresh) {
   return run_default_node(options, fresh, {});
 }
 
-int run_default_node(const common_options& options, bool fresh, const season_guest_start& let_in) {
-  if (options.config.season.empty())
+int run_default_node(const season_options& options, bool fresh, const season_guest_start& let_in) {
+  const auto& path = league_settings_of(options.config).season;
+  if (path.empty())
     return fail("The configuration names no season; set touchline.season.");
-  auto file = read_season_file(options.config.season, {});
+  auto file = read_season_file(path, {});
   if (!file)
     return fail(file.error());
   if (fresh)
@@ -120,7 +123,7 @@ int run_default_node(const common_options& options, bool fresh, const season_gue
   // What was corrected since stays.
   import_choice choice;
   choice.keep_recorded = true;
-  auto season = play_file(**access, options, *file, choice, options.config.season,
+  auto season = play_file(**access, options, *file, choice, path,
                           [&guest] { return guest && guest->wants_end(); });
   if (!season && guest && guest->wants_end()) {
     constexpr int interrupted = 130;
@@ -142,7 +145,7 @@ int run_default_node(const common_options& options, bool fresh, const season_gue
   return stayed ? 0 : fail(stayed.error().text);
 }
 
-int replay_season(const common_options& options, const std::filesystem::path& file,
+int replay_season(const season_options& options, const std::filesystem::path& file,
                   const import_choice& choice) {
   auto contents = read_season_file(file, choice.reading);
   if (!contents)
@@ -166,7 +169,7 @@ int replay_season(const common_options& options, const std::filesystem::path& fi
   return print_result(format_tables(tables, options.format));
 }
 
-int import_season(const common_options& options, const std::filesystem::path& file,
+int import_season(const season_options& options, const std::filesystem::path& file,
                   const import_choice& choice, bool is_preview) {
   auto reading = choice.reading;
   reading.season = choice.season;
@@ -213,7 +216,7 @@ int undo_import(const common_options& options, const std::string& league, const 
   return print_result(undo_text(*undone));
 }
 
-int simulate_seasons(const common_options& options, const simulation& what) {
+int simulate_seasons(const season_options& options, const simulation& what) {
   auto access = open_access(options);
   if (!access)
     return fail(access.error().text);

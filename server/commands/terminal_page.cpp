@@ -84,7 +84,7 @@ tl::expected<front_configuration, std::string> read_terminal_page(const std::str
 }
 
 nodes::season_guest_start terminal_page(const front_configuration& config,
-                                        const nodes::common_options& options,
+                                        const nodes::season_options& options,
                                         const nodes::end_signals& signals) {
   return [&config, &options,
           &signals](nodes::league_access& league) -> std::unique_ptr<nodes::season_guest> {

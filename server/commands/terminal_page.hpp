@@ -2,8 +2,8 @@
 // afterwards.
 #pragma once
 
-#include "nodes/access/common_options.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "server/commands/season_commands.hpp"
 #include "server/seasons/season_guest.hpp"
 
 #include <tl/expected.hpp>
@@ -26,7 +26,7 @@ tl::expected<front_configuration, std::string> read_terminal_page(const std::str
 /// to be had it says so and nothing is served: the season is played all the same, and nobody waits
 /// behind it.
 nodes::season_guest_start terminal_page(const front_configuration& config,
-                                        const nodes::common_options& options,
+                                        const nodes::season_options& options,
                                         const nodes::end_signals& signals);
 
 } // namespace touchline::front

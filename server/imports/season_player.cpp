@@ -179,11 +179,12 @@ tl::expected<std::vector<played_season>, refusal> play_simulation(league_access&
     what, begun.map([](const FixtureList& x) { return x.rules().simulation_model(); }));
   if (!model)
     return tl::unexpected{model.error()};
-  simulated_league league{{what.teams, what.seasons, what.seed, *model}, config.sponsors};
+  simulated_league league{{what.teams, what.seasons, what.seed, *model},
+                          league_settings_of(config).sponsors};
   std::vector<played_season> seasons;
   for (uint32_t i = 0; i < what.seasons; ++i) {
     auto plan = league.plan(i, seasons.empty() ? LeagueTable{} : seasons.back().table);
-    plan.rules = config.rules;
+    plan.rules = league_settings_of(config).rules;
     auto season = player.play(plan);
     if (!season)
       return tl::unexpected{season.error()};

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "messages/mail.hpp"
-#include "nodes/configuration/mail_settings.hpp"
+#include "nodes/security/identity_key.hpp"
 #include "server/mail/league_news.hpp"
 #include "server/mail/letter.hpp"
-#include "nodes/security/identity_key.hpp"
+#include "server/settings/mail_settings.hpp"
 
 #include <tl/expected.hpp>
 

@@ -6,10 +6,10 @@
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "messages/mail.hpp"
-#include "nodes/configuration/mail_settings.hpp"
+#include "nodes/security/identity_key.hpp"
 #include "server/mail/letter_writer.hpp"
 #include "server/mail/smtp_connection.hpp"
-#include "nodes/security/identity_key.hpp"
+#include "server/settings/mail_settings.hpp"
 
 #include <caf/fwd.hpp>
 #include <caf/telemetry/counter.hpp>

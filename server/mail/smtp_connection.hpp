@@ -2,9 +2,9 @@
 #pragma once
 
 #include "messages/mail.hpp"
-#include "nodes/configuration/mail_settings.hpp"
 #include "server/mail/letter.hpp"
 #include "server/mail/smtp_reply.hpp"
+#include "server/settings/mail_settings.hpp"
 
 #include <functional>
 #include <memory>

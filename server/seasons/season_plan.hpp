@@ -3,13 +3,13 @@
 #pragma once
 
 #include "league/club_fortunes.hpp"
-#include "messages/runtime/error.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/runtime/error.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
 #include "messages/values.hpp"
-#include "nodes/configuration/configuration.hpp"
+#include "server/settings/league_settings.hpp"
 
 #include <tl/expected.hpp>
 

@@ -315,7 +315,7 @@ BOOST_AUTO_TEST_CASE(an_invitation_code_is_good_once_and_not_in_another_league) 
   league other;
   other.line({"account", "create", "en/jane", "--role", "viewer"});
   BOOST_TEST(contains(other.refusal({"account", "activate", code}, password),
-                      "not an invitation code of this league"));
+                      "not an invitation code of this cluster"));
   BOOST_TEST(program({"account", "activate", code}, password).status == 0);
   BOOST_TEST(contains(program.refusal({"account", "activate", code}, password), "used or void"));
   BOOST_TEST(contains(program.refusal({"account", "create", "en/jane", "--role", "viewer"}),

@@ -3,6 +3,7 @@
 
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/configuration/configuration.hpp"
+#include "server/settings/league_settings.hpp"
 #include "tests/temporary_folder.hpp"
 
 #include <caf/actor_system_config.hpp>
@@ -47,9 +48,11 @@ BOOST_AUTO_TEST_CASE(the_default_configuration_says_what_applies_without_one) {
     BOOST_TEST((a.*policy).backoff_min_ms == (b.*policy).backoff_min_ms);
     BOOST_TEST((a.*policy).backoff_max_ms == (b.*policy).backoff_max_ms);
   }
-  BOOST_TEST((read->sponsors == built_in.sponsors));
+  const auto& league = league_settings_of(*read);
+  BOOST_TEST(league.season.filename() == "en.1.json");
+  BOOST_TEST((league.sponsors == league_settings_of(built_in).sponsors));
   BOOST_TEST(read->node == built_in.node);
-  BOOST_TEST(read->rules.ShortDebugString() == built_in.rules.ShortDebugString());
+  BOOST_TEST(league.rules.ShortDebugString() == default_rules().ShortDebugString());
 }
 
 BOOST_AUTO_TEST_CASE(connections_are_watched_by_the_cluster_and_not_by_caf) {

@@ -1,0 +1,116 @@
+#include "server/settings/league_settings.hpp"
+
+#include "actors/team_manager/squad_rules.hpp"
+#include "nodes/configuration/application_settings.hpp"
+#include "server/settings/pyramid_configuration.hpp"
+#include "server/settings/windows_section.hpp"
+
+#include <fmt/format.h>
+
+#include <limits>
+#include <memory>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// All of them together replace the default.
+void read_rules(settings_section from, LeagueRules& out) {
+  out.Clear();
+  auto most = static_cast<int64_t>(actors::max_squad);
+  out.set_squad_max(static_cast<uint32_t>(from.number("squad-max", 1, most)));
+  out.set_squad_min(static_cast<uint32_t>(from.number("squad-min", 0, int64_t{out.squad_max()})));
+  read_windows(from, out);
+  from.refuse_others();
+}
+
+void read_deals(settings_section& from, std::vector<sponsor_deal>& out) {
+  auto deals = from.sections("sponsors");
+  if (from.has("sponsors"))
+    out.clear();
+  for (auto& x : deals) {
+    sponsor_deal deal;
+    deal.key = x.text("key");
+    deal.name = x.text("name");
+    deal.amount = x.number("amount", 1, std::numeric_limits<int64_t>::max());
+    deal.currency = x.text("currency");
+    x.refuse_others();
+    out.push_back(std::move(deal));
+  }
+}
+
+section_summary summary_of(const PyramidCreate& pyramid) {
+  const auto tiers = pyramid.tiers_size();
+  int teams = 0;
+  for (auto& tier : pyramid.tiers())
+    teams += tier.teams_size();
+  return {"pyramid",
+          fmt::format("Pyramid {}: {} tier{}, {} teams.", pyramid.pyramid(), tiers,
+                      tiers == 1 ? "" : "s", teams),
+          {{"key", pyramid.pyramid()}, {"tiers", tiers}, {"teams", teams}}};
+}
+
+class league_settings_reader final : public application_settings {
+public:
+  std::vector<std::string> sections() const override { return {"mail", "pyramid"}; }
+
+  std::any read(settings_file& file, settings_section& node) const override {
+    league_settings out;
+    node.optional_path("season", out.season);
+    auto rules = node.optional_section("league-rules");
+    if (node.has("league-rules"))
+      read_rules(std::move(rules), out.rules);
+    read_deals(node, out.sponsors);
+    out.mail = read_mail(file);
+    return out;
+  }
+
+  std::vector<section_summary> check(settings_file& file,
+                                     const configuration& config) const override {
+    if (config.cluster && league_settings_of(config).mail && !file.settings().contains("front"))
+      file.add("mail.address",
+               "Links in emails will not work: the nodes of a cluster serve HTTP only if the file "
+               "has a section front { ... }.",
+               true);
+    if (!file.settings().contains("pyramid"))
+      return {};
+    return {summary_of(read_pyramid(file).pyramid)};
+  }
+
+  named_files files(const configuration& config) const override {
+    const auto& mail = league_settings_of(config).mail;
+    if (!mail)
+      return {};
+    return {{"mail.password-file", mail->password_file}, {"mail.ca", mail->ca}};
+  }
+
+  std::string data_role() const override { return "league"; }
+};
+
+} // namespace
+
+LeagueRules default_rules() {
+  LeagueRules rules;
+  rules.set_squad_max(actors::max_squad);
+  auto add_window = [&rules](const char* name, const char* from, const char* to) {
+    auto& window = *rules.add_windows();
+    window.set_name(name);
+    window.set_from(from);
+    window.set_to(to);
+  };
+  add_window("summer", "06-10", "09-01");
+  add_window("winter", "01-01", "02-01");
+  return rules;
+}
+
+const league_settings& league_settings_of(const configuration& config) {
+  static const league_settings defaults;
+  const auto* read = std::any_cast<league_settings>(&config.application);
+  return read ? *read : defaults;
+}
+
+void add_settings(application& app) {
+  app.extend<application_settings>(std::make_shared<league_settings_reader>());
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,50 @@
+// The league's part of a configuration file. The keys are those of config/default.conf.
+#pragma once
+
+#include "messages/values.hpp"
+#include "nodes/configuration/configuration.hpp"
+#include "server/settings/mail_settings.hpp"
+#include "touchline/application.hpp"
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// A deal that a replayed or simulated season begins with.
+struct sponsor_deal {
+  std::string key;
+  std::string name;
+  /// Per season, in minor units of the currency.
+  int64_t amount = 0;
+  std::string currency;
+
+  friend bool operator==(const sponsor_deal&, const sponsor_deal&) = default;
+};
+
+/// Squads of any size up to 64, and the two transfer windows of most of Europe's leagues.
+LeagueRules default_rules();
+
+/// The league's settings, apart from the section `pyramid`, which `read_pyramid` reads.
+struct league_settings {
+  /// The season that `touchline run` plays; empty for none.
+  std::filesystem::path season;
+  std::vector<sponsor_deal> sponsors{
+    {"title-sponsor", "Kestrel Assurance", 9'750'000'001, "GBP"},
+    {"kit-sponsor", "Harrow & Pike Outfitters", 1'234'567'890, "GBP"}};
+  /// Squad sizes and transfer windows of the leagues that are replayed or simulated.
+  LeagueRules rules = default_rules();
+  /// The mail server; nothing when no email is sent.
+  std::optional<mail_settings> mail;
+};
+
+/// The league's settings in a configuration, or the defaults if it was not read from a file.
+const league_settings& league_settings_of(const configuration& config);
+
+/// Makes `read_configuration` and `config check` accept the league's settings.
+void add_settings(application& app);
+
+} // namespace touchline::nodes
