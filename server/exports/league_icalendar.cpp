@@ -1,0 +1,158 @@
+#include "server/exports/league_icalendar.hpp"
+
+#include "actors/season_rules.hpp"
+#include "messages/values.hpp"
+#include "server/exports/league_rows.hpp"
+#include "server/history/kick_off.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+
+namespace touchline::front {
+
+namespace {
+
+/// "2022-08-05" as "20220805"; empty when it is none.
+std::string digits_of(const std::string& text) {
+  std::string out;
+  std::ranges::copy_if(text, std::back_inserter(out), [](char c) { return c >= '0' && c <= '9'; });
+  return out;
+}
+
+std::string utc_text(int64_t ms) {
+  auto seconds = std::chrono::floor<std::chrono::seconds>(
+    std::chrono::sys_time<std::chrono::milliseconds>{std::chrono::milliseconds{ms}});
+  auto day = std::chrono::floor<std::chrono::days>(seconds);
+  const std::chrono::year_month_day date{day};
+  const std::chrono::hh_mm_ss time{seconds - day};
+  char text[32];
+  std::snprintf(text, sizeof text, "%04d%02u%02uT%02d%02d%02dZ", static_cast<int>(date.year()),
+                static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
+                static_cast<int>(time.hours().count()), static_cast<int>(time.minutes().count()),
+                static_cast<int>(time.seconds().count()));
+  return text;
+}
+
+/// A postponed match keeps the day that it had: whoever has it in a calendar reads there that it is
+/// not played.
+const std::string& day_of(const Fixture& x) {
+  return x.state() == POSTPONED ? x.postponed_from() : x.date();
+}
+
+/// An instant where the league's time zone is known, else what the clocks at the ground show.
+std::string begin_of(const Fixture& x, const std::string& time_zone) {
+  constexpr size_t hour_and_minute = 4;
+  if (auto instant = nodes::kick_off_ms(x, time_zone))
+    return calendar_line("DTSTART:" + utc_text(*instant)) + calendar_line("DURATION:PT2H");
+  auto date = digits_of(day_of(x));
+  auto time = digits_of(x.time());
+  if (time.size() != hour_and_minute)
+    return calendar_line("DTSTART;VALUE=DATE:" + date);
+  return calendar_line("DTSTART:" + date + 'T' + time + "00") + calendar_line("DURATION:PT2H");
+}
+
+/// Where a match is: at the ground that it was given, or at that of its hosts.
+std::string place_of(const Fixture& x, const std::map<std::string, std::string>& grounds) {
+  auto own = grounds.find(x.home());
+  return x.ground().empty() && own != grounds.end() ? own->second : x.ground();
+}
+
+std::string event_of(const FixtureList& list, const Fixture& x,
+                     const std::map<std::string, std::string>& names,
+                     const std::map<std::string, std::string>& grounds, const std::string& stamp) {
+  auto name = [&names](const std::string& team) {
+    auto at = names.find(team);
+    return at == names.end() || at->second.empty() ? team : at->second;
+  };
+  auto summary = name(x.home()) + " – " + name(x.away());
+  if (x.has_score())
+    summary += ' ' + actors::score_text(x.score());
+  const auto is_off = x.state() == POSTPONED || x.state() == VOID;
+  if (is_off || x.state() == ABANDONED)
+    summary += x.state() == VOID ? " (not played)" : " (" + fixture_state_name(x.state()) + ')';
+  auto about = list.league_name().empty() ? list.league() : list.league_name();
+  const auto place = place_of(x, grounds);
+  // A match without a time takes up nobody's whole day, and one that is off no time at all.
+  const auto is_free = is_off || x.time().empty();
+  return calendar_line("BEGIN:VEVENT")
+         + calendar_line("UID:" + list.league() + '/' + list.season() + '/'
+                         + std::to_string(x.number()) + "@touchline")
+         + calendar_line("DTSTAMP:" + stamp)
+         + calendar_line("SEQUENCE:" + std::to_string(x.revision()))
+         + begin_of(x, list.rules().time_zone()) + (is_off ? calendar_line("STATUS:CANCELLED") : "")
+         + (is_free ? calendar_line("TRANSP:TRANSPARENT") : "")
+         + calendar_line("SUMMARY:" + calendar_text(summary))
+         + (place.empty() ? "" : calendar_line("LOCATION:" + calendar_text(place)))
+         + calendar_line("DESCRIPTION:"
+                         + calendar_text(x.round().empty() ? about : about + ", " + x.round()))
+         + calendar_line("END:VEVENT");
+}
+
+} // namespace
+
+std::optional<std::string> season_calendar(const FixtureList& list, const std::string& team,
+                                           int64_t stamp_ms,
+                                           const std::map<std::string, std::string>& grounds) {
+  auto names = team_names_of(list);
+  auto stamp = utc_text(stamp_ms);
+  auto title = !team.empty() && names[team].empty() ? team : names[team];
+  if (team.empty())
+    title = list.league_name().empty() ? list.league() : list.league_name();
+  title += ' ' + list.season();
+  const auto& zone = list.rules().time_zone();
+  // Programs that subscribe look again after an hour (RFC 7986, 5.7; Outlook has a name of its
+  // own).
+  auto out = calendar_line("BEGIN:VCALENDAR") + calendar_line("VERSION:2.0")
+             + calendar_line("PRODID:-//Touchline//EN") + calendar_line("CALSCALE:GREGORIAN")
+             + calendar_line("REFRESH-INTERVAL;VALUE=DURATION:PT1H")
+             + calendar_line("X-PUBLISHED-TTL:PT1H") + calendar_line("NAME:" + calendar_text(title))
+             + calendar_line("X-WR-CALNAME:" + calendar_text(title))
+             + (zone.empty() ? "" : calendar_line("X-WR-TIMEZONE:" + calendar_text(zone)));
+  constexpr size_t date_digits = 8;
+  bool found = false;
+  for (auto& x : list.fixtures()) {
+    const bool is_meant = team.empty() || x.home() == team || x.away() == team;
+    if (!is_meant || digits_of(day_of(x)).size() != date_digits)
+      continue;
+    found = true;
+    out += event_of(list, x, names, grounds, stamp);
+  }
+  if (!found)
+    return std::nullopt;
+  return out + calendar_line("END:VCALENDAR");
+}
+
+std::string calendar_text(std::string_view text) {
+  std::string out;
+  for (auto c : text) {
+    if (c == '\\' || c == ';' || c == ',')
+      out += '\\';
+    if (c == '\n')
+      out += "\\n";
+    else if (static_cast<unsigned char>(c) >= ' ' || c == '\t')
+      out += c;
+  }
+  return out;
+}
+
+std::string calendar_line(std::string_view line) {
+  constexpr size_t longest = 75;
+  std::string out;
+  // Every part but the first begins with a space.
+  for (auto room = longest; line.size() > room; room = longest - 1) {
+    auto cut = room;
+    auto is_within
+      = [&line](size_t at) { return (static_cast<unsigned char>(line[at]) & 0xc0U) == 0x80U; };
+    while (cut > 0 && is_within(cut))
+      --cut;
+    // What is no UTF-8 is cut anywhere.
+    if (cut == 0)
+      cut = room;
+    out.append(line.substr(0, cut)).append("\r\n ");
+    line.remove_prefix(cut);
+  }
+  return out.append(line).append("\r\n");
+}
+
+} // namespace touchline::front

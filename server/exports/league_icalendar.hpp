@@ -1,0 +1,29 @@
+// Fixtures as an iCalendar file.
+#pragma once
+
+#include "messages/fixtures.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace touchline::front {
+
+/// The fixtures of a team, or of all with an empty key, as a calendar (RFC 5545) as of `stamp_ms`
+/// since 1970. Nothing when there are none. A match takes two hours, and is where the fixture says,
+/// or at the stadium of its hosts, `grounds` by team. Times are instants where the league's time
+/// zone is known, else what the clocks at the ground show.
+std::optional<std::string> season_calendar(const FixtureList& list, const std::string& team,
+                                           int64_t stamp_ms,
+                                           const std::map<std::string, std::string>& grounds = {});
+
+/// A text of a calendar with what means something there escaped (RFC 5545, 3.3.11).
+std::string calendar_text(std::string_view text);
+
+/// A line of a calendar with its end, folded so that no part is longer than 75 bytes and no
+/// character is cut (RFC 5545, 3.1).
+std::string calendar_line(std::string_view line);
+
+} // namespace touchline::front

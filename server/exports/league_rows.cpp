@@ -1,0 +1,192 @@
+#include "server/exports/league_rows.hpp"
+
+#include "actors/season_rules.hpp"
+#include "league/files/point_decisions.hpp"
+#include "league/match_reader.hpp"
+#include "messages/values.hpp"
+
+#include <google/protobuf/util/json_util.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::front {
+
+namespace {
+
+std::string award_name(Award award) {
+  return award == TO_HOME ? "home" : award == TO_AWAY ? "away" : award == TO_NOBODY ? "nobody" : "";
+}
+
+/// The results of a team that has left count for nothing, whoever adds them up.
+std::string state_of(const FixtureList& list, const Fixture& x) {
+  const auto is_struck
+    = actors::is_expelled(list.rules(), x.home()) || actors::is_expelled(list.rules(), x.away());
+  return fixture_state_name(is_struck ? VOID : x.state());
+}
+
+std::vector<league::sheet_column> table_columns() {
+  using enum league::cell_kind;
+  return {{"position", number, 9},
+          {"team", text, 20},
+          {"name", text, 30},
+          {"played", number, 8},
+          {"won", number, 8},
+          {"drawn", number, 8},
+          {"lost", number, 8},
+          {"goals_for", number, 10},
+          {"goals_against", number, 13},
+          {"goal_difference", number, 15},
+          {"points", number, 8},
+          {"deducted", number, 10},
+          {"note", text, 40},
+          {"place", number, 7},
+          {"decided_by", text, 25},
+          {"group", text, 10}};
+}
+
+std::vector<std::vector<std::string>> table_rows(const LeagueTable& table) {
+  std::vector<std::vector<std::string>> rows;
+  auto text = [](auto number) { return std::to_string(number); };
+  for (auto& x : table.rows())
+    rows.push_back({text(x.position()), x.team(), x.name(), text(x.played()), text(x.won()),
+                    text(x.drawn()), text(x.lost()), text(x.goals_for()), text(x.goals_against()),
+                    text(int64_t{x.goals_for()} - int64_t{x.goals_against()}), text(x.points()),
+                    text(x.deducted()), x.note(), text(x.place()), x.decided_by(), x.group()});
+  return rows;
+}
+
+std::vector<league::sheet_column> fixture_columns() {
+  using enum league::cell_kind;
+  return {{"number", number, 9},
+          {"round", text, 14},
+          {"date", day, 12},
+          {"time", time, 8},
+          {"home", text, 20},
+          {"home_name", text, 28},
+          {"away", text, 20},
+          {"away_name", text, 28},
+          {"home_goals", number, 11},
+          {"away_goals", number, 11},
+          {"award", text, 8},
+          {"shootout_home", number, 14},
+          {"shootout_away", number, 14},
+          {"play_off", text, 9},
+          {"state", text, 11},
+          {"ground", text, 20},
+          {"reason", text, 30},
+          {league::home_points_heading, text, 30},
+          {league::away_points_heading, text, 30},
+          {"season_rules", text, 14}};
+}
+
+/// What an import needs beside the matches and the points, as a cell of the first row has it.
+std::string rules_cell(const FixtureList& list) {
+  FixtureList season;
+  for (auto& x : list.teams()) {
+    auto& team = *season.add_teams();
+    team.set_team(x.team());
+    team.set_name(x.name());
+  }
+  *season.mutable_rules() = list.rules();
+  season.mutable_rules()->clear_adjustments();
+  google::protobuf::util::JsonPrintOptions options;
+  options.preserve_proto_field_names = true;
+  std::string out;
+  return google::protobuf::util::MessageToJsonString(season, &out, options).ok() ? out : "";
+}
+
+/// What was decided about the points of each team, as a cell of its first match has it.
+std::map<std::string, std::string> points_of(const FixtureList& list) {
+  std::map<std::string, std::vector<league::point_decision>> all;
+  for (auto& x : list.rules().deductions())
+    all[x.team()].push_back({x.team(), -static_cast<int>(x.points()), {}, {}});
+  for (auto& x : list.rules().adjustments())
+    all[x.team()].push_back({x.team(), x.points(), x.date(), x.reason()});
+  std::map<std::string, std::string> out;
+  for (auto& [team, decisions] : all)
+    out[team] = league::point_text(decisions);
+  return out;
+}
+
+std::vector<std::vector<std::string>> fixture_rows(const FixtureList& list, bool played_only) {
+  std::vector<std::vector<std::string>> rows;
+  auto names = team_names_of(list);
+  auto points = points_of(list);
+  auto points_once
+    = [&points](const std::string& team) { return std::exchange(points[team], std::string{}); };
+  for (auto& x : list.fixtures()) {
+    if (played_only && !x.has_score())
+      continue;
+    const auto& score = x.score();
+    auto goals = [&x](uint32_t number) { return x.has_score() ? std::to_string(number) : ""; };
+    const bool shootout = score.shootout_home() > 0 || score.shootout_away() > 0;
+    auto penalties
+      = [shootout](uint32_t number) { return shootout ? std::to_string(number) : std::string{}; };
+    rows.push_back({std::to_string(x.number()),
+                    x.round(),
+                    x.date(),
+                    x.time(),
+                    x.home(),
+                    names[x.home()],
+                    x.away(),
+                    names[x.away()],
+                    goals(score.home()),
+                    goals(score.away()),
+                    award_name(score.award()),
+                    penalties(score.shootout_home()),
+                    penalties(score.shootout_away()),
+                    x.play_off() ? "true" : "false",
+                    state_of(list, x),
+                    x.ground(),
+                    x.reason(),
+                    points_once(x.home()),
+                    points_once(x.away()),
+                    rows.empty() ? rules_cell(list) : ""});
+  }
+  return rows;
+}
+
+} // namespace
+
+sheet for_people(sheet x) {
+  for (size_t i = x.columns.size(); i-- > 0;) {
+    auto& heading = x.columns[i].heading;
+    if (heading == "home" || heading == "away" || heading == "team") {
+      x.columns.erase(x.columns.begin() + static_cast<std::ptrdiff_t>(i));
+      for (auto& row : x.rows)
+        row.erase(row.begin() + static_cast<std::ptrdiff_t>(i));
+      continue;
+    }
+    if (heading.ends_with("_name"))
+      heading.resize(heading.size() - std::string_view{"_name"}.size());
+    std::ranges::replace(heading, '_', ' ');
+    heading.front() = static_cast<char>(heading.front() - 'a' + 'A');
+  }
+  return x;
+}
+
+sheet table_sheet(const LeagueTable& table) {
+  return {table_columns(), table_rows(table)};
+}
+
+sheet fixture_sheet(const FixtureList& list, bool played_only) {
+  return {fixture_columns(), fixture_rows(list, played_only)};
+}
+
+std::map<std::string, std::string> team_names_of(const FixtureList& list) {
+  std::map<std::string, std::string> out;
+  for (auto& x : list.teams())
+    out[x.team()] = x.name();
+  return out;
+}
+
+std::string fixture_state_name(FixtureState state) {
+  auto name = FixtureState_Name(state);
+  std::ranges::transform(name, name.begin(), [](char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  });
+  return name;
+}
+
+} // namespace touchline::front
