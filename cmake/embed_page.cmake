@@ -1,6 +1,7 @@
-# Makes one C++ source of the files of the front's page:
+# Makes one C++ source of the files of a web page; touchline_page() runs it:
 #
-#   cmake -D FOLDER=web -D OUTPUT=page_content.cpp -D FILES="app.js;..." [-D GZIP=...] [-D ESBUILD=...] -P embed_page.cmake
+#   cmake -D FOLDER=web -D OUTPUT=page.cpp -D FUNCTION=my_page_files -D FILES="index.html;app.js;..." -D INDEX=index.html
+#     [-D GZIP=...] [-D ESBUILD=...] -P embed_page.cmake
 #
 # FILES are relative to FOLDER. The same files give the same source. With GZIP each file is there compressed as well, unless that
 # saves nothing. With ESBUILD the page loads packed files; its sources are there to be read.
@@ -47,7 +48,7 @@ foreach(name IN LISTS FILES)
     endif()
   endif()
   set(path "/page/${name}")
-  if(name STREQUAL "index.html")
+  if(name STREQUAL INDEX)
     set(path "/")
   endif()
   string(APPEND table "  {\"${path}\", {plain_${number}, ${size}}, ${compressed}, \"${etag}\"},\n")
@@ -66,7 +67,7 @@ namespace {
 ${arrays}
 } // namespace
 
-std::span<const page_file> page_files() {
+std::span<const page_file> ${FUNCTION}() {
   static const page_file files[] = {
 ${table}  };
   return files;

@@ -4,7 +4,7 @@
 
 namespace touchline {
 
-/// Adds to the league its web page.
+/// Replaces the operator's page with the league's, which includes the cluster's pages.
 void add_page(application& app);
 
 } // namespace touchline

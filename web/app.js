@@ -2,7 +2,6 @@
 import {
   a,
   button,
-  Component,
   div,
   el,
   footer,
@@ -20,39 +19,44 @@ import {
   path,
   circle,
   unseen
-} from './elements.js';
-import { holder } from './account.js';
+} from './components/elements.js';
+import { holder } from './components/account.js';
 import {
   afterEarlyReplies,
   begin,
   connection,
   isStreaming,
-  leagueChanged,
   read,
-  refresh,
   setStreaming,
   startReading
-} from './data.js';
-import { EventStream } from './events.js';
+} from './components/data.js';
+import { leagueChanged } from './league_data.js';
+import { EventStream } from './components/events.js';
+import { accountIcon, Banner, Guard, oncePerFrame } from './components/frame.js';
 import { FixturesPage } from './fixtures_page.js';
-import { language, languages, speak, texts } from './language.js';
+import { language, languages, offerLanguages, speak, texts } from './components/language.js';
 import { later, loadOffice } from './lazy.js';
+import { loadStyle } from './components/load_style.js';
 import { wear, writtenSite } from './look.js';
-import { empty, englishOnly, heading, icon, instead, notice } from './pieces.js';
+import { empty, heading, icon, instead } from './components/pieces.js';
+import { englishOnly } from './league_pieces.js';
 import {
   current,
   followLinks,
   go,
   leaguePath,
   mayLeave,
-  navLink,
   replace,
   settle,
   to,
   toLeague
 } from './route.js';
+import { navLink } from './components/address.js';
 import { TablePage } from './table_page.js';
-import { timeOfDay, today, withoutSeason } from './words.js';
+import { translations } from './texts/translations.js';
+import { today, withoutSeason } from './words.js';
+
+offerLanguages(translations);
 
 const leaguePages = {
   table: TablePage,
@@ -66,7 +70,12 @@ const leaguePages = {
   seasons: later(() => import('./seasons_page.js').then(x => x.SeasonsPage))
 };
 const AccountPage = later(() => import('./account_page.js').then(x => x.AccountPage));
-const ClusterPage = later(() => import('./cluster_pages.js').then(x => x.ClusterPage));
+const ClusterPage = later(() =>
+  Promise.all([
+    import('./operator/cluster_pages.js'),
+    loadStyle('/page/operator/cluster.css')
+  ]).then(([x]) => x.ClusterPage)
+);
 
 /** Where a page is entered in the navigation that has no entry of its own. */
 const entryOf = { team: 'table', seasons: 'table', match: 'fixtures', player: 'scorers' };
@@ -95,7 +104,7 @@ const drawings = {
     'M6.5 17.5L5 19'
   ],
   dark: ['M20 14.5A8.5 8.5 0 1 1 9.5 4a7 7 0 0 0 10.5 10.5z'],
-  account: ['M12 4a4 4 0 1 0 .01 0', 'M4 21c0-4 3.5-6.5 8-6.5s8 2.5 8 6.5'],
+  account: accountIcon,
   weekend: ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4', 'M8.5 13l2.5 2.5 4.5-5'],
   office: ['M4 9h16v11H4z', 'M9 9V5h6v4', 'M4 14h16'],
   club: ['M5 4h14v9c0 4-3 6-7 8-4-2-7-4-7-8z', 'M9 12l2 2 4-4'],
@@ -218,35 +227,6 @@ function Picker({ where, leagues, isTruncated, names }) {
   );
 }
 
-class Countdown extends Component {
-  componentDidMount() {
-    this.timer = setInterval(() => this.setState({}), 1000);
-  }
-
-  componentWillUnmount() {
-    clearInterval(this.timer);
-  }
-
-  render() {
-    return Math.max(0, Math.ceil((connection.retry - Date.now()) / 1000)) + ' s';
-  }
-}
-
-function Banner() {
-  if (connection.state !== 'lost') return null;
-  return div(
-    { class: 'banner', role: 'alert' },
-    span(
-      {},
-      strong({}, connection.sentence),
-      connection.heard ? texts.frame.isFrom(timeOfDay(connection.heard)) : ''
-    ),
-    // The clock is for eyes: read aloud each second it would drown everything else.
-    span({ class: 'retry', 'aria-hidden': 'true' }, texts.frame.next, el(Countdown, {})),
-    button({ type: 'button', class: 'button', onClick: () => refresh() }, texts.frame.now)
-  );
-}
-
 /** What a programme begins with, and where on the web it is from. */
 function PaperHead({ where, site, name }) {
   const crest = crestOf(where, site);
@@ -273,7 +253,7 @@ function Footer() {
       a({ href: '/openapi.json' }, texts.frame.data),
       span(
         { class: 'languages', role: 'group', 'aria-label': texts.frame.language },
-        ...languages.map(([tag, name]) =>
+        ...languages().map(([tag, name]) =>
           button(
             {
               key: tag,
@@ -294,7 +274,7 @@ function Footer() {
 // -- what is said aloud ---------------------------------------------------------------------------
 
 const quietMs = 8000;
-const aloud = { words: '', at: 0, results: null, key: '' };
+const aloud = { words: '', at: 0, results: 0, key: '' };
 
 /** New results, at most every few seconds. */
 function listen(where) {
@@ -330,25 +310,8 @@ function follow(league) {
   if (wanted === streamed) return;
   streamed = wanted;
   stream?.close();
-  stream = wanted ? new EventStream(wanted, leagueChanged, setStreaming) : null;
-}
-
-/** When a page cannot be drawn, the frame around it stays, and the next data may be better. */
-class Guard extends Component {
-  componentDidCatch(why) {
-    console.error(why);
-    this.setState({ broken: this.props.children });
-  }
-
-  render({ children }, { broken }) {
-    return broken === undefined || broken !== children
-      ? children
-      : div(
-          {},
-          heading(texts.frame.broken),
-          notice('bad', texts.frame.brokenTitle, texts.frame.brokenHelp)
-        );
-  }
+  const url = '/v1/events?league=' + encodeURIComponent(wanted);
+  stream = wanted ? new EventStream(url, leagueChanged, setStreaming) : null;
 }
 
 /** What waited when the page was closed goes as soon as it is open again. */
@@ -484,7 +447,7 @@ function App() {
   const isOfficial = Boolean(office?.isOfficial(office.me(), lastLeague ? lastLeague.league : ''));
   const who = office?.me();
   const own =
-    !lastLeague || !who
+    !lastLeague || !office || !who
       ? ''
       : office.ownTeam(who, lastLeague.league)
         ? 'club'
@@ -596,18 +559,8 @@ function App() {
   );
 }
 
-const root = document.getElementById('app');
-let drawn = false;
-
-/** Draws at most once a frame. */
-function draw() {
-  if (drawn) return;
-  drawn = true;
-  requestAnimationFrame(() => {
-    drawn = false;
-    show();
-  });
-}
+const root = /** @type {HTMLElement} */ (document.getElementById('app'));
+const draw = oncePerFrame(show);
 
 function show() {
   render(el(App, {}), root);

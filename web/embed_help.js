@@ -1,6 +1,6 @@
 // One line of HTML with which a club has the table, or its matches, on its own site.
-import { code, details, p, summary } from './elements.js';
-import { texts } from './language.js';
+import { code, details, p, summary } from './components/elements.js';
+import { texts } from './components/language.js';
 
 /** `path` is behind the league: "table", or "fixtures?team=ash-rovers". */
 export function EmbedHelp({ where, path, title }) {

@@ -1,14 +1,18 @@
 // The table, or the next matches, within somebody else's web site: /embed/LEAGUE/table and
 // /embed/LEAGUE/fixtures, with ?team=KEY for those of one team. What one clicks opens beside it.
-import { a, div, el, h2, p, render, ul } from './elements.js';
-import { begin, read, startReading } from './data.js';
-import { texts } from './language.js';
+import { a, div, el, h2, p, render, ul } from './components/elements.js';
+import { begin, read, startReading } from './components/data.js';
+import { oncePerFrame } from './components/frame.js';
+import { offerLanguages, texts } from './components/language.js';
 import { leagueTable } from './league_table.js';
 import { wear } from './look.js';
 import { byDay, comingLine, isOpen, matchLine } from './match_list.js';
-import { instead } from './pieces.js';
+import { instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
+import { translations } from './texts/translations.js';
 import { withoutSeason } from './words.js';
+
+offerLanguages(translations);
 
 const minuteMs = 60000;
 const listed = 6;
@@ -86,16 +90,7 @@ function Embedded() {
 }
 
 const root = document.getElementById('app');
-let drawn = false;
-
-function draw() {
-  if (drawn) return;
-  drawn = true;
-  requestAnimationFrame(() => {
-    drawn = false;
-    render(el(Embedded, {}), root);
-  });
-}
+const draw = oncePerFrame(() => render(el(Embedded, {}), root));
 
 begin(draw, minuteMs);
 draw();

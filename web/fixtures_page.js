@@ -13,13 +13,15 @@ import {
   select,
   ul,
   unseen
-} from './elements.js';
-import { read } from './data.js';
-import { texts } from './language.js';
+} from './components/elements.js';
+import { read } from './components/data.js';
+import { texts } from './components/language.js';
 import { byDay, matchLine, roundsOf } from './match_list.js';
-import { empty, heading, icon, instead, progress } from './pieces.js';
+import { empty, heading, icon, instead } from './components/pieces.js';
+import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
-import { go, leaguePath, navLink, toLeague } from './route.js';
+import { go, leaguePath, toLeague } from './route.js';
+import { navLink } from './components/address.js';
 import { day, month } from './words.js';
 
 /** The round that is being played: the last one that has begun. */

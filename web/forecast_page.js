@@ -25,13 +25,15 @@ import {
   thead,
   tr,
   ul
-} from './elements.js';
-import { Chart, colourOf } from './chart.js';
-import { read, refresh } from './data.js';
-import { texts } from './language.js';
-import { crest, empty, heading, instead, scroller } from './pieces.js';
+} from './components/elements.js';
+import { Chart, colourOf } from './components/chart.js';
+import { read, refresh } from './components/data.js';
+import { texts } from './components/language.js';
+import { crest } from './league_pieces.js';
+import { empty, heading, instead, scroller } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
-import { day, number, shortName } from './words.js';
+import { day, shortName } from './words.js';
+import { number } from './components/formats.js';
 
 /** "34 %"; 0 and 1 only when arithmetic says so. */
 const percent = x =>

@@ -1,10 +1,11 @@
 // What few need is loaded when one of them is there: the office, and the pages that a visitor does
 // not begin with.
-import { Component, div, el } from './elements.js';
-import { holder } from './account.js';
-import { read, redraw } from './data.js';
-import { texts } from './language.js';
-import { heading } from './pieces.js';
+import { Component, div, el } from './components/elements.js';
+import { holder } from './components/account.js';
+import { read, redraw } from './components/data.js';
+import { texts } from './components/language.js';
+import { loadStyle } from './components/load_style.js';
+import { heading } from './components/pieces.js';
 
 /** After an upgrade the front has other files than this page asks for: then it is loaded anew. */
 const again = (asked, pauseMs = 2000) =>
@@ -56,15 +57,6 @@ export function later(load) {
 let office = null;
 const asked = { yet: false };
 
-const styled = () =>
-  new Promise(done => {
-    const link = document.createElement('link');
-    link.rel = 'stylesheet';
-    link.href = '/page/office/office.css';
-    link.onload = link.onerror = done;
-    document.head.append(link);
-  });
-
 /** The office, when it is there. */
 export const loadedOffice = () => office;
 
@@ -77,7 +69,7 @@ export function loadOffice() {
       read('/openapi.json');
       read('/v1/accounts/' + encodeURIComponent(holder().account));
     }
-    Promise.all([import('./office/office.js'), styled()]).then(
+    Promise.all([import('./office/office.js'), loadStyle('/page/office/office.css')]).then(
       ([found]) => {
         office = found;
         redraw();

@@ -12,9 +12,9 @@ import {
   thead,
   tr,
   unseen
-} from './elements.js';
-import { texts } from './language.js';
-import { crest, formMarks, movement } from './pieces.js';
+} from './components/elements.js';
+import { texts } from './components/language.js';
+import { crest, formMarks, movement } from './league_pieces.js';
 import { toLeague } from './route.js';
 import { shortName, signed } from './words.js';
 

@@ -9,7 +9,7 @@ import {
   p,
   span,
   summary
-} from './elements.js';
+} from './components/elements.js';
 
 /** What the league answers, which is the same for every name; or why it does not. */
 const askForLetter = account =>

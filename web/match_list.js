@@ -1,7 +1,7 @@
 // Matches as lists have them: a line that leads to the match.
-import { a, classes, li, span } from './elements.js';
-import { texts } from './language.js';
-import { crest } from './pieces.js';
+import { a, classes, li, span } from './components/elements.js';
+import { texts } from './components/language.js';
+import { crest } from './league_pieces.js';
 import { toLeague } from './route.js';
 import { dayOfSeason, outcome, shortName } from './words.js';
 

@@ -1,9 +1,10 @@
 // One match: when and where, who scored, and how both teams stand.
-import { a, div, el, h2, li, p, section, span, strong, ul } from './elements.js';
-import { read } from './data.js';
-import { texts } from './language.js';
+import { a, div, el, h2, li, p, section, span, strong, ul } from './components/elements.js';
+import { read } from './components/data.js';
+import { texts } from './components/language.js';
 import { byDay, matchLine, stateOf } from './match_list.js';
-import { crest, empty, formMarks, heading, instead } from './pieces.js';
+import { crest, formMarks } from './league_pieces.js';
+import { empty, heading, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { day, shortName } from './words.js';

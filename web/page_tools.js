@@ -1,7 +1,7 @@
 // What one does with a page: on paper, or to somebody else.
-import { button, Component, div, span } from './elements.js';
-import { texts } from './language.js';
-import { icon } from './pieces.js';
+import { button, Component, div, span } from './components/elements.js';
+import { texts } from './components/language.js';
+import { icon } from './components/pieces.js';
 
 /** Addresses are shared, not what somebody typed into them. */
 const address = () => location.origin + location.pathname + location.search;

@@ -1,11 +1,13 @@
 // Somebody who plays: as much as the league shows of him.
-import { a, div, h2, li, p, section, span, ul } from './elements.js';
-import { read } from './data.js';
-import { texts } from './language.js';
+import { a, div, h2, li, p, section, span, ul } from './components/elements.js';
+import { read } from './components/data.js';
+import { texts } from './components/language.js';
 import { byDay } from './match_list.js';
-import { crest, empty, heading, instead, tile } from './pieces.js';
+import { crest } from './league_pieces.js';
+import { empty, heading, instead, tile } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
-import { birthday, dayOfSeason, number, shortName } from './words.js';
+import { birthday, dayOfSeason, shortName } from './words.js';
+import { number } from './components/formats.js';
 
 /** Address: player/TEAM/NAME. Scorers are known by their names. */
 export function PlayerPage({ where }) {

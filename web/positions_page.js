@@ -16,11 +16,12 @@ import {
   th,
   thead,
   tr
-} from './elements.js';
-import { Chart, colourOf } from './chart.js';
-import { read } from './data.js';
-import { texts } from './language.js';
-import { crest, empty, heading, instead, scroller } from './pieces.js';
+} from './components/elements.js';
+import { Chart, colourOf } from './components/chart.js';
+import { read } from './components/data.js';
+import { texts } from './components/language.js';
+import { crest } from './league_pieces.js';
+import { empty, heading, instead, scroller } from './components/pieces.js';
 import { leaguePath } from './route.js';
 import { initials, shortName } from './words.js';
 

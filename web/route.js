@@ -1,26 +1,11 @@
 // Where one is. What everybody may look at has an address that can be shared: /league/en.1/2026-27.
 // What only those need who are signed in stands behind #, and so do codes: no server sees them.
-import { a } from './elements.js';
-
-const decoded = x => {
-  try {
-    return decodeURIComponent(x);
-  } catch {
-    return x;
-  }
-};
-
-/** Old links have everything behind #, and lead where they did. */
-const place = () =>
-  location.hash.length > 1
-    ? location.hash.replace(/^#\/?/, '/')
-    : location.pathname + location.search;
+import { currentAddress, place } from './components/address.js';
 
 /** {area, league, season, page, rest, query} */
 export function current() {
-  const [path, search = ''] = place().split('?');
-  const [first, ...more] = path.split('/').filter(Boolean).map(decoded);
-  const query = new URLSearchParams(search);
+  const { names, query } = currentAddress();
+  const [first, ...more] = names;
   if (first === 'league')
     return {
       area: 'league',
@@ -97,13 +82,3 @@ export function followLinks() {
     go(to_.pathname + to_.search + to_.hash);
   });
 }
-
-/** A link that knows whether one is there. */
-export const navLink = (to_, isHere, ...children) =>
-  a(
-    {
-      ...(typeof to_ === 'string' ? { href: to_ } : to_),
-      'aria-current': isHere ? 'page' : undefined
-    },
-    ...children
-  );

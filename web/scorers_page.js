@@ -12,11 +12,12 @@ import {
   thead,
   tr,
   unseen
-} from './elements.js';
-import { read } from './data.js';
-import { texts } from './language.js';
+} from './components/elements.js';
+import { read } from './components/data.js';
+import { texts } from './components/language.js';
 import { column } from './league_table.js';
-import { crest, empty, heading, instead } from './pieces.js';
+import { crest } from './league_pieces.js';
+import { empty, heading, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { shortName } from './words.js';

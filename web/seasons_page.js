@@ -1,8 +1,9 @@
 // The seasons of a league, the newest first, with who won them.
-import { a, button, Component, div, li, p, span, strong, ul } from './elements.js';
-import { read, readOnce } from './data.js';
-import { texts } from './language.js';
-import { crest, heading, instead } from './pieces.js';
+import { a, button, Component, div, li, p, span, strong, ul } from './components/elements.js';
+import { read, readOnce } from './components/data.js';
+import { texts } from './components/language.js';
+import { crest } from './league_pieces.js';
+import { heading, instead } from './components/pieces.js';
 import { leaguePath, to } from './route.js';
 
 /** Seasons that are read at a time: each is a table of its own. */

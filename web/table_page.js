@@ -1,14 +1,15 @@
 // Where a visitor begins: the table, what was played, and what comes next.
-import { a, div, el, h2, p, section, ul } from './elements.js';
-import { read } from './data.js';
+import { a, div, el, h2, p, section, ul } from './components/elements.js';
+import { read } from './components/data.js';
 import { EmbedHelp } from './embed_help.js';
-import { texts } from './language.js';
+import { texts } from './components/language.js';
 import { leagueTable } from './league_table.js';
 import { byDay, comingLine, isOpen, matchLine } from './match_list.js';
-import { empty, heading, instead, progress } from './pieces.js';
+import { empty, heading, instead } from './components/pieces.js';
+import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
-import { number } from './words.js';
+import { number } from './components/formats.js';
 
 const listed = 6;
 

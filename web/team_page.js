@@ -21,25 +21,19 @@ import {
   ul,
   unseen,
   h2
-} from './elements.js';
-import { Chart, colourOf } from './chart.js';
-import { read } from './data.js';
+} from './components/elements.js';
+import { Chart, colourOf } from './components/chart.js';
+import { read } from './components/data.js';
 import { EmbedHelp } from './embed_help.js';
-import { texts } from './language.js';
+import { texts } from './components/language.js';
 import { loadedOffice } from './lazy.js';
 import { PageTools } from './page_tools.js';
-import { leaguePath, navLink, toLeague } from './route.js';
-import { crest, empty, formMarks, instead, tile } from './pieces.js';
-import {
-  birthday,
-  day,
-  dayOfSeason,
-  money,
-  number,
-  outcome,
-  shortName,
-  signed
-} from './words.js';
+import { leaguePath, toLeague } from './route.js';
+import { navLink } from './components/address.js';
+import { crest, formMarks } from './league_pieces.js';
+import { empty, instead, tile } from './components/pieces.js';
+import { birthday, day, dayOfSeason, money, outcome, shortName, signed } from './words.js';
+import { number } from './components/formats.js';
 
 const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
 

@@ -1,23 +1,9 @@
-// How numbers, days and names are written, in the language of the page.
-import { localeOf, texts } from './language.js';
+// How days, money and names are written, in the language of the page.
+import { dates, number } from './components/formats.js';
+import { localeOf, texts } from './components/language.js';
 
 const dateParts = { day: 'numeric', month: 'short', timeZone: 'UTC' };
 const dayParts = { ...dateParts, weekday: 'short' };
-const minuteParts = { hour: '2-digit', minute: '2-digit' };
-
-/** Formats are dear: each is made once for a language. */
-const formats = new Map();
-const formatOf = (kind, make) => {
-  const key = localeOf() + kind;
-  if (!formats.has(key)) formats.set(key, make(localeOf()));
-  return formats.get(key);
-};
-const dates = (kind, parts) => formatOf(kind, x => new Intl.DateTimeFormat(x, parts));
-
-export const number = x => formatOf('number', y => new Intl.NumberFormat(y)).format(x);
-
-export const plural = (count, one, many = one + 's') =>
-  `${number(count)} ${count === 1 ? one : many}`;
 
 export const ordinal = n => texts.ordinal(n);
 
@@ -43,14 +29,6 @@ export const month = text =>
 export const today = () =>
   dates('today', { day: 'numeric', month: 'long', year: 'numeric' }).format(new Date());
 
-export const timeOfDay = ms =>
-  dates('clock', { ...minuteParts, second: '2-digit' }).format(new Date(ms));
-
-/** Of today or another day, where the reader is. */
-export const timeOfMinute = ms => dates('minutes', minuteParts).format(new Date(ms));
-
-export const dayAndTime = ms => new Date(ms).toISOString().slice(0, 19).replace('T', ' ') + ' UTC';
-
 /** Minor units of a currency. 64-bit numbers come as texts. */
 export const money = amount => {
   if (!amount || !amount.currency) return '–';
@@ -75,20 +53,6 @@ export const money = amount => {
 };
 
 export const signed = n => (n > 0 ? '+' : n < 0 ? '−' : '') + Math.abs(n);
-
-export const bytes = n => {
-  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
-  let at = 0;
-  for (; n >= 1024 && at < units.length - 1; ++at) n /= 1024;
-  return `${n < 10 && at > 0 ? n.toFixed(1) : Math.round(n)} ${units[at]}`;
-};
-
-export const duration = ms => {
-  const s = Math.floor(ms / 1000);
-  if (s < 120) return `${s} s`;
-  if (s < 7200) return `${Math.floor(s / 60)} min`;
-  return s < 172800 ? `${Math.floor(s / 3600)} h` : `${Math.floor(s / 86400)} days`;
-};
 
 const ending = /\s+(FC|AFC|CF|SC|SV|AC)$/u;
 

@@ -1,5 +1,6 @@
 #include "nodes/front/page_files.hpp"
 
+#include "nodes/application/installed_application.hpp"
 #include "nodes/front/http/entity_tag.hpp"
 #include "nodes/front/http/packed_text.hpp"
 
@@ -35,6 +36,10 @@ void add_page_headers(http_response& out) {
 }
 
 } // namespace
+
+std::span<const page_file> page_files() {
+  return nodes::extension<application_page>().files();
+}
 
 const page_file* find_page_file(std::string_view path) {
   auto files = page_files();

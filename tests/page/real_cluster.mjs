@@ -5,8 +5,6 @@ import os from 'node:os';
 import path from 'node:path';
 import { freePorts } from '../free_ports.mjs';
 
-const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
-
 export const pause = ms => new Promise(done => setTimeout(done, ms));
 
 /** Waits until `isTrue` answers with something; throws after `patienceMs`. */
@@ -21,8 +19,9 @@ export async function eventually(isTrue, what, patienceMs = 30000) {
 }
 
 export class RealCluster {
-  /** `front` is what its section says beside the address. */
-  constructor({ name = 'page', front = 'public-reads = true' } = {}) {
+  /** `front` is what its section says beside the address; `program` is in the build folder. */
+  constructor({ name = 'page', front = 'public-reads = true', program = 'touchline' } = {}) {
+    this.program = path.join(process.env.TOUCHLINE_BINARY_DIR, program);
     this.name = name;
     this.front = front;
     this.folder = mkdtempSync(path.join(os.tmpdir(), `touchline-${name}-`));
@@ -71,9 +70,8 @@ front {
 
   startNode(id) {
     const log = openSync(path.join(this.folder, `node-${id}.log`), 'a');
-    const child = spawn(program, ['node', '--config', this.configuration, '--id', String(id)], {
-      stdio: ['ignore', log, log]
-    });
+    const words = ['node', '--config', this.configuration, '--id', String(id)];
+    const child = spawn(this.program, words, { stdio: ['ignore', log, log] });
     this.nodes.set(id, child);
   }
 
@@ -96,7 +94,7 @@ front {
   /** Begins a command against the cluster. */
   begin(...words) {
     const nodes = this.ports.map(x => `127.0.0.1:${x}`).join(',');
-    const child = spawn(program, [...words, '--connect', nodes], {
+    const child = spawn(this.program, [...words, '--connect', nodes], {
       stdio: ['pipe', 'pipe', 'pipe'],
       env: this.token ? { ...process.env, TOUCHLINE_TOKEN: this.token } : process.env
     });

@@ -16,7 +16,7 @@ const faults = {
 
 export default [
   { ignores: ['**/vendor/**'] },
-  { files: ['nodes/**/*.js'], languageOptions: { globals: globals.browser }, rules: faults },
+  { files: ['web/**/*.js'], languageOptions: { globals: globals.browser }, rules: faults },
   {
     files: ['tests/**/*.mjs', 'tools/**/*.mjs'],
     // Some of their functions are run by the browser.

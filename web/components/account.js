@@ -5,7 +5,7 @@ const hour = 3600000;
 let now = null;
 
 try {
-  now = JSON.parse(sessionStorage.getItem(key) ?? localStorage.getItem(key));
+  now = JSON.parse(sessionStorage.getItem(key) ?? localStorage.getItem(key) ?? 'null');
 } catch {
   now = null;
 }

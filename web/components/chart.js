@@ -1,22 +1,15 @@
 // uPlot in the page: it is told its data anew when they change, its size when the room changes, and
 // it takes its colours from the style sheet.
 import { Component, div } from './elements.js';
+import { loadStyle } from './load_style.js';
 
 let library = null;
 
-const styled = () =>
-  new Promise(done => {
-    const link = document.createElement('link');
-    link.rel = 'stylesheet';
-    link.href = '/page/vendor/uplot-1.6.32/uPlot.min.css';
-    link.onload = link.onerror = done;
-    document.head.append(link);
-  });
-
 const load = () => {
-  library ??= Promise.all([import('./vendor/uplot-1.6.32/uPlot.esm.js'), styled()]).then(
-    ([x]) => x.default
-  );
+  library ??= Promise.all([
+    import('../vendor/uplot-1.6.32/uPlot.esm.js'),
+    loadStyle('/page/vendor/uplot-1.6.32/uPlot.min.css')
+  ]).then(([x]) => x.default);
   return library;
 };
 

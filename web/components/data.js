@@ -4,6 +4,12 @@ import { forget, headers, holder } from './account.js';
 import { texts } from './language.js';
 import { abortAfter } from './timeout.js';
 
+/**
+ * @typedef {object} PathRules
+ * @property {(url: string) => boolean} isStreamed Whether the event stream announces its changes.
+ * @property {(source: any) => boolean} isSlow Whether it changes so rarely that it is polled less.
+ */
+
 const most = 128;
 const pollMs = 2000;
 /** With a stream of events too: it may be silent for a wrong reason. */
@@ -21,8 +27,9 @@ let failures = 0;
 let usualMs = pollMs;
 let timer = 0;
 let streaming = false;
-let lastTold = 0;
-let lastLeagueCheck = 0;
+let lastFullCheck = 0;
+/** @type {PathRules} */
+let rules = { isStreamed: () => false, isSlow: () => false };
 
 /** How the connection is, 'good' or 'lost', when it last was, and when it is tried again. */
 export const connection = { state: 'good', heard: 0, retry: 0, sentence: '' };
@@ -36,6 +43,11 @@ export function begin(draw, pauseMs = pollMs) {
     if (!document.hidden) refresh();
   });
   addEventListener('online', () => refresh());
+}
+
+/** @param {PathRules} own How the application's own paths are kept fresh. */
+export function setPathRules(own) {
+  rules = own;
 }
 
 /** The page is drawn from here on: what it reads now is in sight. */
@@ -206,8 +218,7 @@ function lost(problem) {
 /** What is read from everything that is stored, or hardly ever changes, is asked for less often. */
 const slowMs = 10000;
 const isSlow = x =>
-  /^\/v1\/(cluster\/flows|accounts|first-account)/u.test(x.url) ||
-  (x.url === '/v1/leagues' && x.data?.leagues.length > 0);
+  /^\/v1\/(cluster\/flows|accounts|first-account)/u.test(x.url) || rules.isSlow(x);
 
 /** What changes with the program only is asked for once. */
 const isLasting = x =>
@@ -217,9 +228,7 @@ const isLasting = x =>
 
 const isDue = x => !isLasting(x) && (!isSlow(x) || performance.now() - x.at > slowMs || x.problem);
 
-const isOfLeague = url => url.startsWith('/v1/leagues');
-
-/** Asks for everything that is in sight. */
+/** @param {(url: string) => boolean} which Of the paths in sight, those to request again. */
 export function refresh(which = () => true) {
   const now = performance.now();
   for (const url of wanted) {
@@ -227,19 +236,18 @@ export function refresh(which = () => true) {
     if (x && which(url) && isDue(x) && !(x.problem && [401, 403].includes(x.problem.status)))
       load(x);
   }
-  lastLeagueCheck = now;
+  lastFullCheck = now;
   schedule(usualMs);
 }
 
-/** A league has changed: what is in sight of it is asked for at once, the rest when it is shown. */
-export function refreshLeague() {
+/** @param {string} prefix Everything below this path has changed, and is stale from now on. */
+export function invalidate(prefix) {
   for (const x of known.values())
-    if (x.url.startsWith('/v1/leagues/')) {
+    if (x.url.startsWith(prefix)) {
       // An answer that is on its way may be from before.
       x.isOutrun = x.loading;
       if (!wanted.has(x.url)) x.at = 0;
     }
-  refresh(isOfLeague);
 }
 
 function schedule(pause) {
@@ -247,12 +255,13 @@ function schedule(pause) {
   timer = setTimeout(() => {
     if (document.hidden) return schedule(usualMs);
     const due =
-      !streaming || performance.now() - lastLeagueCheck > checkMs || connection.state === 'lost';
+      !streaming || performance.now() - lastFullCheck > checkMs || connection.state === 'lost';
     if (due) return refresh();
-    // The stream tells what happens in leagues; nobody tells what happens in the cluster.
-    for (const url of wanted)
-      if (!isOfLeague(url) && known.has(url) && !known.get(url).problem && isDue(known.get(url)))
-        load(known.get(url));
+    // Paths that the stream does not cover, such as those of the cluster, are still polled.
+    for (const url of wanted) {
+      const x = known.get(url);
+      if (x && !rules.isStreamed(url) && !x.problem && isDue(x)) load(x);
+    }
     schedule(usualMs);
   }, pause);
 }
@@ -266,13 +275,3 @@ export function setStreaming(is) {
 }
 
 export const isStreaming = () => streaming;
-
-/** Something changed in the league that is shown: at most twice a second it is asked what. */
-export function leagueChanged() {
-  const gapMs = 500;
-  const now = performance.now();
-  if (lastTold > now) return;
-  const wait = Math.max(0, lastTold + gapMs - now);
-  lastTold = now + wait;
-  setTimeout(() => refresh(isOfLeague), wait);
-}

@@ -1,5 +1,5 @@
 // Elements as functions: div({class: 'card'}, 'text'). Text is always text, never markup.
-import { Component, createElement, Fragment, render } from './vendor/preact-11.2.0/preact.mjs';
+import { Component, createElement, Fragment, render } from '../vendor/preact-11.2.0/preact.mjs';
 
 export { Component, createElement as el, Fragment, render };
 
@@ -59,7 +59,7 @@ export const {
   marker,
   polygon
 } = new Proxy(
-  {},
+  /** @type {Record<string, (properties: object | null, ...children: any[]) => any>} */ ({}),
   {
     get:
       (_, name) =>

@@ -8,12 +8,12 @@ const longestPauseMs = 30000;
 const absentMs = 60000;
 
 /**
- * Follows a league's events until `close()`. `told` is called for each, `state` with whether it is
- * there.
+ * Follows the events at `url` until `close()`. `told` is called for each, and `state` with
+ * whether the stream is connected.
  */
 export class EventStream {
-  constructor(league, told, state) {
-    this.url = '/v1/events?league=' + encodeURIComponent(league);
+  constructor(url, told, state) {
+    this.url = url;
     this.told = told;
     this.state = state;
     this.ended = new AbortController();

@@ -1,13 +1,13 @@
-// In which language the public pages speak: the one that was chosen, else the first of the browser's
-// that they know.
-import { english } from './texts/english.js';
-import { german } from './texts/german.js';
+// The language of the page: the one that was chosen, else the first of the browser's languages that
+// the page has texts for.
+import { common } from './texts.js';
 
-const all = { en: english, de: german };
+/** @type {Record<string, any>} */
+let all = { en: common };
 const key = 'touchline.language';
 
 /** The languages there are: [['en', 'English'], …]. */
-export const languages = Object.entries(all).map(([tag, x]) => [tag, x.name]);
+export const languages = () => Object.entries(all).map(([tag, x]) => [tag, x.name]);
 
 const isKnown = tag => Object.hasOwn(all, tag);
 
@@ -24,7 +24,7 @@ function wanted() {
 }
 
 /** "de". */
-export let language = wanted();
+export let language = 'en';
 /** The texts of the language: whoever uses them reads them anew each time. */
 export let texts = all[language];
 
@@ -34,7 +34,16 @@ export const localeOf = () =>
     ? texts.locale
     : (navigator.languages.find(x => x.startsWith(language + '-')) ?? texts.locale);
 
-document.documentElement.lang = language;
+/**
+ * Replaces the common English texts. Call it before anything is drawn.
+ * @param {Record<string, object>} translations By language tag; each has every name of `common`.
+ */
+export function offerLanguages(translations) {
+  all = translations;
+  language = wanted();
+  texts = all[language];
+  document.documentElement.lang = language;
+}
 
 /** Everything is said in another language from now on. */
 export function speak(tag) {

@@ -18,9 +18,10 @@ import {
   summary,
   textarea,
   ul
-} from '../elements.js';
-import { read, refresh } from '../data.js';
-import { crest, heading, instead } from '../pieces.js';
+} from '../components/elements.js';
+import { read, refresh } from '../components/data.js';
+import { crest } from '../league_pieces.js';
+import { heading, instead } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../route.js';
 import { note } from './audience.js';
 import { accountsOf, may, me, pyramidOf } from './catalogue.js';

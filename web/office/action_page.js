@@ -1,7 +1,7 @@
 // A page for any message of the catalogue: #/league/LEAGUE/SEASON/do/NAME/field=value/…
-import { a, button, div, el, p, Component } from '../elements.js';
-import { read } from '../data.js';
-import { empty, heading, instead } from '../pieces.js';
+import { a, button, div, el, p, Component } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { empty, heading, instead } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../route.js';
 import { catalogue, isOfficial, leagueOf, may, me, squadOf } from './catalogue.js';
 import { nameOfField, CatalogueForm } from './form.js';

@@ -1,5 +1,5 @@
 // Tells people who will see the text that they type into a field.
-import { span } from '../elements.js';
+import { span } from '../components/elements.js';
 import { catalogue } from './catalogue.js';
 import { texts } from './texts.js';
 

@@ -1,7 +1,7 @@
 // A calendar to subscribe to: an address with a key of its own, made when somebody wants it.
-import { button, Component, input, label, p, span } from '../elements.js';
-import { postSecret } from '../account.js';
-import { notice } from '../pieces.js';
+import { button, Component, input, label, p, span } from '../components/elements.js';
+import { postSecret } from '../components/account.js';
+import { notice } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
 import { copy } from './invitation.js';
 import { texts } from './texts.js';

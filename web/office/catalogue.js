@@ -1,7 +1,7 @@
 // The catalogue's messages as /openapi.json describes them: what there is to do, with which fields,
 // and who may.
-import { holder } from '../account.js';
-import { read } from '../data.js';
+import { holder } from '../components/account.js';
+import { read } from '../components/data.js';
 
 /**
  * @typedef {object} Field

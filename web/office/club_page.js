@@ -17,10 +17,12 @@ import {
   span,
   strong,
   ul
-} from '../elements.js';
-import { read } from '../data.js';
-import { crest, empty, heading, icon, instead } from '../pieces.js';
-import { leaguePath, navLink, toLeague } from '../route.js';
+} from '../components/elements.js';
+import { read } from '../components/data.js';
+import { crest } from '../league_pieces.js';
+import { empty, heading, icon, instead } from '../components/pieces.js';
+import { leaguePath, toLeague } from '../route.js';
+import { navLink } from '../components/address.js';
 import { day, dayOfSeason, shortName } from '../words.js';
 import { audienceNote } from './audience.js';
 import { CalendarLink } from './calendar_link.js';

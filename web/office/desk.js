@@ -1,6 +1,6 @@
 // What clubs say about their matches before the league has decided, as the league has it, and what
 // they and the league say next, as commands.
-import { read } from '../data.js';
+import { read } from '../components/data.js';
 import { leaguePath } from '../route.js';
 import { aboutOf } from './matches.js';
 import { latest } from './outbox.js';

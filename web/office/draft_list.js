@@ -1,8 +1,20 @@
 // The draft of a fixture list: what of the wishes it does not keep, and its rounds, to be changed by
 // hand.
-import { button, div, h2, input, label, li, p, section, span, strong, ul } from '../elements.js';
+import {
+  button,
+  div,
+  h2,
+  input,
+  label,
+  li,
+  p,
+  section,
+  span,
+  strong,
+  ul
+} from '../components/elements.js';
 import { roundsOf } from '../match_list.js';
-import { icon, notice } from '../pieces.js';
+import { icon, notice } from '../components/pieces.js';
 import { day } from '../words.js';
 import { texts } from './texts.js';
 import { usualTime } from './weeks.js';

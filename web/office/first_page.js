@@ -1,92 +1,37 @@
 // Getting in for the first time: the first account of a league, and whoever was invited.
-import { button, Component, div, el, form, input, label, p, span } from '../elements.js';
-import { keep, postSecret, signIn } from '../account.js';
-import { clear } from '../data.js';
-import { heading } from '../pieces.js';
+import { div, el, input, p } from '../components/elements.js';
+import { postSecret, signIn } from '../components/account.js';
+import { heading } from '../components/pieces.js';
+import {
+  fewestLetters,
+  field,
+  makeFirst,
+  passwordField,
+  SecretForm
+} from '../components/secret_form.js';
 import { keyOf } from './keys.js';
 import { texts } from './texts.js';
 
-const fewestLetters = 8;
-
-const field = (name, words, more, help) =>
-  label(
-    { class: 'field' },
-    span({}, words),
-    input({ name, required: true, maxlength: 200, ...more }),
-    help && span({ class: 'quiet' }, help)
-  );
-
 const newPassword = () =>
-  field(
-    'password',
-    texts.first.password,
-    {
-      type: 'password',
-      autocomplete: 'new-password',
-      minlength: fewestLetters,
-      maxlength: 1024
-    },
-    texts.first.passwordHelp(fewestLetters)
-  );
+  passwordField(texts.first.password, texts.first.passwordHelp(fewestLetters));
 
-/** A form that sends secrets, and says why they were not taken. `send` gets its fields. */
-class SecretForm extends Component {
-  constructor(properties) {
-    super(properties);
-    this.state = { busy: false, wrong: '', isDone: false };
-  }
-
-  async submit(event) {
-    event.preventDefault();
-    const whole = event.currentTarget;
-    this.setState({ busy: true, wrong: '', isDone: false });
-    try {
-      await this.props.send(whole.elements);
-      whole.reset();
-      this.setState({ busy: false, isDone: true });
-      clear();
-      this.props.entered();
-    } catch (/** @type {any} */ why) {
-      this.setState({
-        busy: false,
-        wrong: why instanceof TypeError ? texts.outbox.notReached : why.message
-      });
-    }
-  }
-
-  render({ children, submit = texts.first.begin }, { busy, wrong, isDone }) {
-    return form(
-      { class: 'stack', onSubmit: event => this.submit(event) },
-      children,
-      wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
-      isDone && p({ role: 'status' }, texts.form.done),
-      button(
-        { class: 'button main', type: 'submit', disabled: busy },
-        busy ? texts.form.busy : submit
-      )
-    );
-  }
-}
+/** @param {string} submit */
+const wordsOf = submit => ({
+  submit,
+  busy: texts.form.busy,
+  done: texts.form.done,
+  notReached: texts.outbox.notReached
+});
 
 const page = (title, properties, ...children) =>
   div(
     { class: 'narrow' },
     heading(title),
-    div({ class: 'card' }, el(SecretForm, properties, ...children))
+    div(
+      { class: 'card' },
+      el(SecretForm, { ...properties, words: wordsOf(texts.first.begin) }, ...children)
+    )
   );
-
-async function makeFirst({ code, name, account, password }) {
-  const answer = await postSecret('/v1/first-account', {
-    code: code.value.trim(),
-    name: name.value.trim(),
-    account: account.value.trim().toLowerCase(),
-    password: password.value
-  });
-  // The token of the answer would end a quarter of an hour into the making of the league.
-  await signIn(answer.account, password.value).catch(() =>
-    keep(answer.account, answer.token, answer.id)
-  );
-}
 
 /** #/first/CODE, as the start of the program prints it. */
 export const FirstAccountPage = ({ code, entered }) =>
@@ -169,7 +114,7 @@ export function PasswordForm({ account, entered }) {
   };
   return el(
     SecretForm,
-    { send, entered, submit: texts.first.change },
+    { send, entered, words: wordsOf(texts.first.change) },
     field('old', texts.first.oldPassword, {
       type: 'password',
       autocomplete: 'current-password',

@@ -14,7 +14,7 @@ import {
   select,
   span,
   textarea
-} from '../elements.js';
+} from '../components/elements.js';
 import { audienceNote } from './audience.js';
 import { addressed, me, sendsMail, squadOf } from './catalogue.js';
 import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from './form_hints.js';

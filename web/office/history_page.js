@@ -12,11 +12,13 @@ import {
   time,
   ul,
   h2
-} from '../elements.js';
-import { read, refreshLeague } from '../data.js';
-import { empty, heading, instead } from '../pieces.js';
+} from '../components/elements.js';
+import { read } from '../components/data.js';
+import { refreshLeague } from '../league_data.js';
+import { empty, heading, instead } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
-import { day, timeOfMinute } from '../words.js';
+import { day } from '../words.js';
+import { timeOfMinute } from '../components/formats.js';
 import { may } from './catalogue.js';
 import { detailsOfChange, sentenceOfChange, wayBack } from './changes.js';
 import { isUndone, reasonOf, restores, sentenceOf, undoing } from './decisions.js';

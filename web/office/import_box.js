@@ -19,9 +19,9 @@ import {
   summary,
   textarea,
   ul
-} from '../elements.js';
-import { headers } from '../account.js';
-import { refreshLeague } from '../data.js';
+} from '../components/elements.js';
+import { headers } from '../components/account.js';
+import { refreshLeague } from '../league_data.js';
 import { to } from '../route.js';
 import { withoutSeason } from '../words.js';
 import { note } from './audience.js';

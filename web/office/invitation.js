@@ -1,5 +1,5 @@
 // An invitation as something to send: a link that opens this page, and a text around it.
-import { button, Component, div, el, input, label, p, span } from '../elements.js';
+import { button, Component, div, el, input, label, p, span } from '../components/elements.js';
 import { texts } from './texts.js';
 
 /** The part behind # never leaves the browser. */

@@ -1,5 +1,5 @@
 // The key of a new league. The list of leagues only suggests one; the server decides who gets it.
-import { read } from '../data.js';
+import { read } from '../components/data.js';
 import { leagueOf, me, pyramidOfAccount } from './catalogue.js';
 import { ask, send } from './outbox.js';
 import { texts } from './texts.js';

@@ -1,5 +1,17 @@
 // Who plays, chosen from the squad, with what is against it; and who is registered.
-import { button, Component, div, h2, input, label, li, p, section, span, ul } from '../elements.js';
+import {
+  button,
+  Component,
+  div,
+  h2,
+  input,
+  label,
+  li,
+  p,
+  section,
+  span,
+  ul
+} from '../components/elements.js';
 import { leaguePath } from '../route.js';
 import { dayOfSeason, shortName } from '../words.js';
 import { squadOf } from './catalogue.js';

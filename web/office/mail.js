@@ -13,8 +13,8 @@ import {
   span,
   strong,
   ul
-} from '../elements.js';
-import { read, refresh } from '../data.js';
+} from '../components/elements.js';
+import { read, refresh } from '../components/data.js';
 import { audienceNote } from './audience.js';
 import { me, sendsMail } from './catalogue.js';
 import { send } from './outbox.js';

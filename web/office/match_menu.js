@@ -18,9 +18,9 @@ import {
   select,
   span,
   ul
-} from '../elements.js';
-import { read } from '../data.js';
-import { instead } from '../pieces.js';
+} from '../components/elements.js';
+import { read } from '../components/data.js';
+import { instead } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../route.js';
 import { dayOfSeason, shortName } from '../words.js';
 import { audienceNote, note } from './audience.js';

@@ -14,8 +14,8 @@ import {
   span,
   textarea,
   ul
-} from '../elements.js';
-import { icon } from '../pieces.js';
+} from '../components/elements.js';
+import { icon } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
 import { shortName } from '../words.js';
 import { audienceNote } from './audience.js';

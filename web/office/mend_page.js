@@ -1,8 +1,8 @@
 // New days for matches that were called off, around what was played, and with as few changes of the
 // rest as possible.
-import { button, Component, div, el, form, h2, li, p, ul } from '../elements.js';
-import { read } from '../data.js';
-import { heading, instead } from '../pieces.js';
+import { button, Component, div, el, form, h2, li, p, ul } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { heading, instead } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
 import { day } from '../words.js';
 import { closedWishes, deskOf } from './desk.js';

@@ -19,12 +19,13 @@ import {
   strong,
   summary,
   textarea
-} from '../elements.js';
-import { holder } from '../account.js';
-import { read } from '../data.js';
-import { heading, instead, notice } from '../pieces.js';
+} from '../components/elements.js';
+import { holder } from '../components/account.js';
+import { read } from '../components/data.js';
+import { heading, instead, notice } from '../components/pieces.js';
 import { leaguePath, to } from '../route.js';
-import { day, plural } from '../words.js';
+import { day } from '../words.js';
+import { plural } from '../components/formats.js';
 import { note } from './audience.js';
 import { isOfficial, leagueOf, me } from './catalogue.js';
 import { closedWishes } from './desk.js';

@@ -1,10 +1,10 @@
 // All that only those need who run a league: loaded when one of them is there.
 import { AccountsPage } from './accounts_page.js';
 import { ActionPage } from './action_page.js';
-import { a, div, el } from '../elements.js';
-import { holder } from '../account.js';
-import { read } from '../data.js';
-import { empty, heading, instead, notice } from '../pieces.js';
+import { a, div, el } from '../components/elements.js';
+import { holder } from '../components/account.js';
+import { read } from '../components/data.js';
+import { empty, heading, instead, notice } from '../components/pieces.js';
 import { catalogue, homeOf, isOfficial, isReferee, may, me, ownTeam } from './catalogue.js';
 import { ClubPage } from './club_page.js';
 import { FirstAccountPage, InvitationPage, PasswordForm } from './first_page.js';

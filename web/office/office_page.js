@@ -1,8 +1,21 @@
 // The office of a league: what there is to do, by what it is about.
-import { a, button, div, el, h2, li, p, section, span, strong, ul } from '../elements.js';
-import { headers } from '../account.js';
-import { read } from '../data.js';
-import { crest, heading, icon, notice } from '../pieces.js';
+import {
+  a,
+  button,
+  div,
+  el,
+  h2,
+  li,
+  p,
+  section,
+  span,
+  strong,
+  ul
+} from '../components/elements.js';
+import { headers } from '../components/account.js';
+import { read } from '../components/data.js';
+import { crest } from '../league_pieces.js';
+import { heading, icon, notice } from '../components/pieces.js';
 import { leaguePath, to, toLeague } from '../route.js';
 import { money } from '../words.js';
 import { catalogue, isOfficial, leagueOf, may, me } from './catalogue.js';

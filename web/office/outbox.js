@@ -1,9 +1,10 @@
 // What somebody changed, on its way to the league. An entry waits on this device until the league
 // has answered, also over a lost connection and a closed tab, and takes effect once: it keeps its
 // Idempotency-Key.
-import { forget, headers, holder } from '../account.js';
-import { redraw, refreshLeague } from '../data.js';
-import { abortAfter } from '../timeout.js';
+import { forget, headers, holder } from '../components/account.js';
+import { redraw } from '../components/data.js';
+import { refreshLeague } from '../league_data.js';
+import { abortAfter } from '../components/timeout.js';
 import { texts } from './texts.js';
 
 /**

@@ -1,5 +1,5 @@
 // Who referees a match: an account of the league, which is asked.
-import { label, option, select, span } from '../elements.js';
+import { label, option, select, span } from '../components/elements.js';
 import { leaguePath } from '../route.js';
 import { accountsOf, pyramidOf } from './catalogue.js';
 import { aboutOf } from './matches.js';

@@ -1,8 +1,8 @@
 // The matches that somebody referees: to accept or decline, and to report on.
-import { button, Component, div, el, h2, p, section, strong } from '../elements.js';
-import { holder } from '../account.js';
-import { read } from '../data.js';
-import { empty, heading, instead } from '../pieces.js';
+import { button, Component, div, el, h2, p, section, strong } from '../components/elements.js';
+import { holder } from '../components/account.js';
+import { read } from '../components/data.js';
+import { empty, heading, instead } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
 import { day, shortName } from '../words.js';
 import { refereePath } from './catalogue.js';

@@ -1,6 +1,7 @@
 // A score for two thumbs.
-import { button, classes, Component, div, span, strong } from '../elements.js';
-import { crest, icon } from '../pieces.js';
+import { button, classes, Component, div, span, strong } from '../components/elements.js';
+import { crest } from '../league_pieces.js';
+import { icon } from '../components/pieces.js';
 import { shortName } from '../words.js';
 import { texts } from './texts.js';
 import { unsaved } from './unsaved.js';

@@ -15,10 +15,11 @@ import {
   select,
   span,
   ul
-} from '../elements.js';
-import { postSecret } from '../account.js';
-import { read, refreshLeague } from '../data.js';
-import { heading, instead } from '../pieces.js';
+} from '../components/elements.js';
+import { postSecret } from '../components/account.js';
+import { read } from '../components/data.js';
+import { refreshLeague } from '../league_data.js';
+import { heading, instead } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
 import { audienceNote, note } from './audience.js';
 import { texts } from './texts.js';

@@ -1,6 +1,6 @@
 // What waits for a decision of the league: clubs that do not agree, and wishes for other days. Each
 // is settled where it stands.
-import { button, div, el, h2, li, p, section, span, strong, ul } from '../elements.js';
+import { button, div, el, h2, li, p, section, span, strong, ul } from '../components/elements.js';
 import { leaguePath } from '../route.js';
 import { dayOfSeason, shortName } from '../words.js';
 import {

@@ -1,7 +1,7 @@
 // What a transfer needs beside its form: a window, and the word of the other side.
-import { a, button, div, h2, li, p, section, strong, ul } from '../elements.js';
-import { read } from '../data.js';
-import { instead, notice } from '../pieces.js';
+import { a, button, div, h2, li, p, section, strong, ul } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { instead, notice } from '../components/pieces.js';
 import { toLeague } from '../route.js';
 import { money } from '../words.js';
 import { isOfficial, leagueOf, may, me, squadOf, teamPath } from './catalogue.js';

@@ -1,6 +1,17 @@
 // What waits on this device, said on every page until it has gone.
-import { a, button, details, div, li, p, span, strong, summary, ul } from '../elements.js';
-import { holder } from '../account.js';
+import {
+  a,
+  button,
+  details,
+  div,
+  li,
+  p,
+  span,
+  strong,
+  summary,
+  ul
+} from '../components/elements.js';
+import { holder } from '../components/account.js';
 import { drop, lost, needsSignIn, open, retry } from './outbox.js';
 import { texts } from './texts.js';
 

@@ -22,9 +22,10 @@ import {
   tr,
   ul,
   unseen
-} from '../elements.js';
-import { read } from '../data.js';
-import { crest, empty, heading, icon, instead, progress } from '../pieces.js';
+} from '../components/elements.js';
+import { read } from '../components/data.js';
+import { crest, progress } from '../league_pieces.js';
+import { empty, heading, icon, instead } from '../components/pieces.js';
 import { leaguePath, replace, toLeague } from '../route.js';
 import { day, shortName } from '../words.js';
 import { accountsOf, isOfficial, me, pyramidOf } from './catalogue.js';

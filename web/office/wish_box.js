@@ -10,8 +10,8 @@ import {
   select,
   span,
   ul
-} from '../elements.js';
-import { icon } from '../pieces.js';
+} from '../components/elements.js';
+import { icon } from '../components/pieces.js';
 import { note } from './audience.js';
 import { texts } from './texts.js';
 import { optional, wishKinds } from './wishes.js';

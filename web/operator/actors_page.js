@@ -16,10 +16,12 @@ import {
   thead,
   tr,
   unseen
-} from './elements.js';
-import { read } from './data.js';
-import { absent, empty, instead, scroller } from './pieces.js';
-import { duration, number } from './words.js';
+} from '../components/elements.js';
+import { read } from '../components/data.js';
+import { absent } from './absent.js';
+import { empty, instead, scroller } from '../components/pieces.js';
+import { duration } from './units.js';
+import { number } from '../components/formats.js';
 
 export class ActorsPage extends Component {
   constructor(properties) {
@@ -59,7 +61,7 @@ export class ActorsPage extends Component {
           input({
             name: 'pattern',
             type: 'search',
-            placeholder: 'team/*, or a part of an address',
+            placeholder: 'Part of an address; * matches any text',
             maxlength: 200,
             autocomplete: 'off'
           })

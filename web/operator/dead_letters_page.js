@@ -1,9 +1,9 @@
 // Messages that were set aside.
-import { a, div, h2, li, p, span, strong, ul } from './elements.js';
-import { read } from './data.js';
-import { to } from './route.js';
-import { empty, instead } from './pieces.js';
-import { plural } from './words.js';
+import { a, div, h2, li, p, span, strong, ul } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { hashLink } from '../components/address.js';
+import { empty, instead } from '../components/pieces.js';
+import { plural } from '../components/formats.js';
 
 export function DeadLettersPage() {
   const source = read('/v1/cluster/dead-letters');
@@ -38,7 +38,8 @@ export function DeadLettersPage() {
             span({ class: 'address' }, x.to)
           ),
           p({ class: 'bad-words' }, x.error),
-          x.flow && a({ class: 'more', href: to('cluster', 'flows', x.flow) }, `The flow ${x.flow}`)
+          x.flow &&
+            a({ class: 'more', href: hashLink('cluster', 'flows', x.flow) }, `The flow ${x.flow}`)
         )
       )
     ),

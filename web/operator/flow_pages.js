@@ -30,16 +30,17 @@ import {
   title,
   tr,
   unseen
-} from './elements.js';
-import { read } from './data.js';
-import { to } from './route.js';
-import { empty, instead, scroller, tile } from './pieces.js';
-import { dayAndTime, number, plural } from './words.js';
+} from '../components/elements.js';
+import { read } from '../components/data.js';
+import { hashLink } from '../components/address.js';
+import { empty, instead, scroller, tile } from '../components/pieces.js';
+import { dayAndTime } from './units.js';
+import { number, plural } from '../components/formats.js';
 
 const findFlow = event => {
   event.preventDefault();
   const id = event.currentTarget.elements.flow.value.trim();
-  if (id) location.hash = to('cluster', 'flows', id);
+  if (id) location.hash = hashLink('cluster', 'flows', id);
 };
 
 const finder = () =>
@@ -94,7 +95,7 @@ export function FlowsPage() {
       )
     ),
     list.length === 0
-      ? empty('No flows', 'Nothing was asked of the league yet.')
+      ? empty('No flows', 'The cluster has not handled a command yet.')
       : div(
           { class: 'card flush' },
           table(
@@ -117,7 +118,7 @@ export function FlowsPage() {
                   { key: x.id },
                   th(
                     { scope: 'row' },
-                    a({ href: to('cluster', 'flows', x.id) }, x.flow),
+                    a({ href: hashLink('cluster', 'flows', x.id) }, x.flow),
                     span({ class: 'reference address' }, x.id)
                   ),
                   td({}, stateTag(x.state)),

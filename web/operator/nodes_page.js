@@ -15,11 +15,12 @@ import {
   thead,
   tr,
   unseen
-} from './elements.js';
-import { Chart, colourOf } from './chart.js';
-import { read } from './data.js';
-import { instead, scroller, tile } from './pieces.js';
-import { bytes, duration, number } from './words.js';
+} from '../components/elements.js';
+import { Chart, colourOf } from '../components/chart.js';
+import { read } from '../components/data.js';
+import { instead, scroller, tile } from '../components/pieces.js';
+import { bytes, duration } from './units.js';
+import { number } from '../components/formats.js';
 
 /** How far the slowest replica is behind what the leader has committed. */
 export function lagOf(partition) {

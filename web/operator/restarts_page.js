@@ -1,8 +1,10 @@
 // Supervisors: what they restarted, and why.
-import { classes, div, h2, li, p, section, span, strong, ul } from './elements.js';
-import { read } from './data.js';
-import { absent, instead } from './pieces.js';
-import { dayAndTime, duration, number, plural } from './words.js';
+import { classes, div, h2, li, p, section, span, strong, ul } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { absent } from './absent.js';
+import { instead } from '../components/pieces.js';
+import { dayAndTime, duration } from './units.js';
+import { number, plural } from '../components/formats.js';
 
 export function RestartsPage() {
   const source = read('/v1/cluster/supervisors');

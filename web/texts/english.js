@@ -1,5 +1,7 @@
-// Every text of the public pages, in English. Another language is another file like this one, with
-// the same names in it.
+// The texts of the public pages, in English. Another language is another file with the same names,
+// including those of `common`.
+import { common } from '../components/texts.js';
+
 const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
 
 const ordinal = n => {
@@ -8,23 +10,18 @@ const ordinal = n => {
 };
 
 export const english = {
-  name: 'English',
-  /** How days and numbers are written. */
-  locale: 'en-GB',
+  ...common,
   /** Said on every page while nobody who speaks the language has read these texts. */
   notRead: '',
 
   ordinal,
   /** Of a round that the program has named itself. */
   round: name => name,
-  /** What the front says is English already. */
-  problem: sentence => sentence,
   /** Between the goals of both sides. */
   dash: '–',
-  notReached: 'The front cannot be reached.',
-  status: status => `The front answered with status ${status}.`,
 
   frame: {
+    ...common.frame,
     toTheStart: 'Touchline, to the table',
     skip: 'Skip to the content',
     pages: 'Pages',
@@ -47,20 +44,12 @@ export const english = {
     live: 'Live',
     streaming: 'Live: every change is shown at once',
     polling: 'Live: asked for every two seconds',
-    isFrom: time => ` What you see is from ${time}.`,
-    next: 'Next attempt in ',
-    now: 'Try now',
     light: 'Light colours',
     dark: 'Dark colours',
-    account: name => `Account ${name}`,
-    signIn: 'Sign in',
     data: 'The same data as JSON',
     language: 'Language',
     news: (results, name, points) =>
       `${many(results, 'new result')}. ${name} lead with ${many(points, 'point')}.`,
-    broken: 'Something is wrong',
-    brokenTitle: 'This page cannot be shown',
-    brokenHelp: 'It is tried again with the next change.',
     nobodyYet: 'Nobody runs this league yet.',
     hasCode: ' The start of the program printed a code: with it you become its administrator.',
     iHaveIt: 'I have the code',
@@ -80,17 +69,6 @@ export const english = {
     copied: 'The address is copied.',
     asOf: date => `As of ${date}`,
     thePage: 'the page'
-  },
-
-  missing: {
-    loading: what => `Loading ${what}…`,
-    signIn: 'Sign in to see this',
-    whoAreYou: what => `To see ${what} the front wants to know who you are.`,
-    notForYou: 'Not for this account',
-    another: 'Use another account',
-    nothing: 'Nothing here',
-    notNow: what => `Cannot show ${what} at the moment`,
-    again: ' It is tried again every few seconds.'
   },
 
   form: {
@@ -371,22 +349,9 @@ export const english = {
   },
 
   account: {
-    title: 'Account',
-    signIn: 'Sign in',
-    signedIn: 'You are signed in as ',
-    token: 'You are signed out when this tab is closed, or after 12 hours.',
-    stay: 'Stay signed in on this device',
-    stays: 'You stay signed in on this device for 30 days.',
+    ...common.account,
     machines: 'The machines that keep the leagues',
-    signOut: 'Sign out',
     another: 'Another password',
-    account: 'Account',
-    password: 'Password',
-    busy: 'Signing in…',
-    withToken: 'With a token',
-    ofToken: 'the holder of a token',
-    aToken: 'Token',
-    tokenHelp: 'As touchline account login prints it.',
-    use: 'Use it'
+    tokenHelp: 'As touchline account login prints it.'
   }
 };

@@ -1,0 +1,24 @@
+// Numbers and times in the language of the page.
+import { localeOf } from './language.js';
+
+const minuteParts = { hour: '2-digit', minute: '2-digit' };
+
+/** Formats are dear: each is made once for a language. */
+const formats = new Map();
+const formatOf = (kind, make) => {
+  const key = localeOf() + kind;
+  if (!formats.has(key)) formats.set(key, make(localeOf()));
+  return formats.get(key);
+};
+export const dates = (kind, parts) => formatOf(kind, x => new Intl.DateTimeFormat(x, parts));
+
+export const number = x => formatOf('number', y => new Intl.NumberFormat(y)).format(x);
+
+export const plural = (count, one, many = one + 's') =>
+  `${number(count)} ${count === 1 ? one : many}`;
+
+export const timeOfDay = ms =>
+  dates('clock', { ...minuteParts, second: '2-digit' }).format(new Date(ms));
+
+/** Of today or another day, where the reader is. */
+export const timeOfMinute = ms => dates('minutes', minuteParts).format(new Date(ms));
