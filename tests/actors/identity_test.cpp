@@ -1033,18 +1033,18 @@ BOOST_AUTO_TEST_CASE(the_owner_of_a_team_that_a_season_relegated_out_of_the_pyra
 
 BOOST_AUTO_TEST_CASE(no_proof_is_in_the_data_file) {
   test_node node;
-  auto secret = std::string{"a proof that is nowhere else...."};
-  BOOST_TEST_REQUIRE(secret.size() == actors::proof_bytes);
+  auto unique_proof = std::string{"a proof that is nowhere else...."};
+  BOOST_TEST_REQUIRE(unique_proof.size() == actors::proof_bytes);
   node.ask("create", create(VIEWER));
   auto activation = activate(1);
-  activation.set_proof(secret);
+  activation.set_proof(unique_proof);
   BOOST_TEST(node.ask("activate", activation).ok());
-  BOOST_TEST(node.ask("issue", issue(1, secret)).ok());
-  auto almost = secret;
+  BOOST_TEST(node.ask("issue", issue(1, unique_proof)).ok());
+  auto almost = unique_proof;
   almost.back() = '!';
   BOOST_TEST(node.ask("wrong", issue(2, almost)).code == UNAUTHENTICATED);
   node.restart();
   auto bytes = data_of(node);
   BOOST_TEST(bytes.find("en/arsenal") != std::string::npos);
-  BOOST_TEST(bytes.find(secret.substr(0, 24)) == std::string::npos);
+  BOOST_TEST(bytes.find(unique_proof.substr(0, 24)) == std::string::npos);
 }

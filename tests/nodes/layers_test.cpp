@@ -1,6 +1,6 @@
-// Who may enter whom: an include that runs against the order of docs/architecture.md fails here,
-// and so does one of two files that include each other. That each folder of nodes/ links without
-// those above it is seen when it is built (links_alone.cmake).
+// The layers of docs/architecture.md. Their order is read from the CMake files, and the files from
+// the tree. The build itself checks that the runtime neither includes nor links the league
+// (cmake/runtime_boundary.cmake, links_alone.cmake).
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
@@ -20,32 +20,35 @@ namespace fs = std::filesystem;
 
 const fs::path project{TOUCHLINE_SOURCE_DIR};
 
-/// What each room sees of the others.
+/// What each top-level folder may include of the others. "touchline" is the public API in include/.
 const std::map<std::string, std::set<std::string>> may_enter{
-  {"league", {}},
-  {"messages", {}},
-  {"storage", {"messages"}},
-  {"actors", {"storage", "messages", "league"}},
-  {"nodes", {"actors", "storage", "messages", "league"}}};
+  {"text", {}},
+  {"include", {"touchline"}},
+  {"league", {"text"}},
+  {"messages", {"text", "touchline"}},
+  {"storage", {"text"}},
+  {"actors", {"text", "touchline", "storage", "messages", "league"}},
+  {"nodes", {"text", "touchline", "actors", "storage", "messages"}},
+  {"server", {"text", "touchline", "nodes", "actors", "storage", "messages", "league"}}};
 
-/// Libraries that only some folders may know; a room's name stands for all of its folders.
+/// Libraries that only some folders, and those below them, may include.
 const std::map<std::string, std::set<std::string>> may_know{
   {"boost/beast", {"nodes/front"}},
-  {"caf/", {"messages", "actors", "nodes"}},
-  {"CLI/", {"nodes/command_line"}},
+  {"caf/", {"messages/runtime", "actors/runtime", "nodes", "server"}},
+  {"CLI/", {"nodes/command_line", "server/commands"}},
   {"csv.h", {"league/files"}},
-  {"google/protobuf", {"messages", "actors", "nodes"}},
+  {"google/protobuf", {"include", "messages", "actors", "nodes", "server"}},
   {"histedit.h", {"nodes/shell"}},
   {"libxml/", {"league/files"}},
   {"lmdb.h", {"storage"}},
   {"pugixml.hpp", {"league", "nodes/backup"}},
   {"openssl/", {"nodes/security", "nodes/cluster", "nodes/backup"}},
   {"raft", {"nodes/consensus"}},
-  {"sodium.h", {"actors", "nodes"}},
-  {"spdlog/", {"actors", "nodes"}},
-  {"unicode/", {"league/files"}},
+  {"sodium.h", {"actors", "nodes", "server"}},
+  {"spdlog/", {"actors/runtime", "nodes", "server"}},
+  {"unicode/", {"text", "league/files"}},
   {"zip.h", {"league/files"}},
-  {"thread", {"storage", "actors", "nodes"}}};
+  {"thread", {"storage", "actors/runtime", "nodes", "server"}}};
 
 struct source {
   fs::path path;
@@ -53,7 +56,7 @@ struct source {
   std::vector<std::string> foreign; // <caf/actor.hpp>, without its brackets
 
   std::string room() const { return path.begin()->string(); }
-  std::string folder() const { return path.parent_path().generic_string(); }
+  bool is_in(const std::string& folder) const { return path.string().starts_with(folder + '/'); }
 };
 
 const std::vector<source>& sources() {
@@ -78,14 +81,44 @@ const std::vector<source>& sources() {
   return all;
 }
 
-/// The folders of nodes/ in the order in which its CMakeLists.txt adds them, lowest first.
-std::vector<std::string> folders_of_nodes() {
+/// The words in every call `command(...)` of a CMake file, in order.
+std::vector<std::string> arguments_of(const std::string& file, const std::string& command) {
   std::vector<std::string> found;
-  std::ifstream in{project / "nodes/CMakeLists.txt"};
-  constexpr std::string_view start = "add_subdirectory(";
-  for (std::string line; std::getline(in, line);)
-    if (line.starts_with(start))
-      found.push_back("nodes/" + line.substr(start.size(), line.find(')') - start.size()));
+  std::ifstream in{project / file};
+  for (std::string line; std::getline(in, line);) {
+    if (!line.starts_with(command))
+      continue;
+    std::istringstream words{line.substr(command.size(), line.find(')') - command.size())};
+    for (std::string word; words >> word;)
+      found.push_back(word);
+  }
+  return found;
+}
+
+/// Every folder below `top` is one of `layers`, and includes only from those before it.
+void check_order(const std::string& top, const std::vector<std::string>& layers) {
+  const auto place = [&](const std::string& file) {
+    const auto first = top.size() + 1;
+    const auto folder = file.substr(first, file.find('/', first) - first);
+    return std::ranges::find(layers, folder) - layers.begin();
+  };
+  for (const auto& entry : fs::directory_iterator{project / top})
+    BOOST_TEST((!entry.is_directory() || std::ranges::count(layers, entry.path().filename()) == 1),
+               entry.path() << " is not listed in " << top << "/CMakeLists.txt");
+  for (const auto& x : sources())
+    for (const auto& file : x.own)
+      if (x.is_in(top) && file.starts_with(top + '/'))
+        BOOST_TEST(place(file) <= place(x.path.generic_string()), x.path << " includes " << file);
+}
+
+/// The files of all contexts, and of the examples: whatever decides and applies.
+std::vector<fs::path> context_files() {
+  std::vector<fs::path> found;
+  for (const auto* top : {"actors", "examples"})
+    for (const auto& entry : fs::recursive_directory_iterator{project / top})
+      if (const auto file = fs::relative(entry.path(), project).string();
+          file.ends_with("pp") && !file.starts_with("actors/runtime/"))
+        found.emplace_back(file);
   return found;
 }
 
@@ -106,18 +139,17 @@ BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_rooms) {
     }
 }
 
-BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_folders_of_nodes) {
-  auto folders = folders_of_nodes();
-  BOOST_TEST(folders.size() == 15);
-  auto place = [&](const std::string& file) {
-    auto end = file.find('/', std::string_view{"nodes/"}.size());
-    return std::find(folders.begin(), folders.end(), file.substr(0, end)) - folders.begin();
-  };
-  for (auto& x : sources())
-    if (x.room() == "nodes")
-      for (auto& file : x.own)
-        if (file.starts_with("nodes/"))
-          BOOST_TEST(place(file) <= place(x.path.generic_string()), x.path << " includes " << file);
+BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_folders_of_nodes_and_server) {
+  check_order("nodes", arguments_of("nodes/CMakeLists.txt", "add_subdirectory("));
+  check_order("server", arguments_of("server/CMakeLists.txt", "set(layers "));
+}
+
+BOOST_AUTO_TEST_CASE(contexts_use_the_public_api_and_not_the_runtimes_own_headers) {
+  for (const auto& x : sources())
+    if (x.is_in("actors") && !x.is_in("actors/runtime"))
+      for (const auto& file : x.own)
+        BOOST_TEST((!file.starts_with("actors/runtime/") && !file.starts_with("storage/")),
+                   x.path << " includes " << file);
 }
 
 BOOST_AUTO_TEST_CASE(each_library_is_known_where_it_belongs) {
@@ -127,8 +159,9 @@ BOOST_AUTO_TEST_CASE(each_library_is_known_where_it_belongs) {
       for (auto& [library, places] : may_know)
         if (file.starts_with(library)) {
           used.insert(library);
-          BOOST_TEST((places.contains(x.room()) || places.contains(x.folder())),
-                     x.path << " knows " << library);
+          BOOST_TEST(
+            std::ranges::any_of(places, [&x](const auto& place) { return x.is_in(place); }),
+            x.path << " knows " << library);
         }
   BOOST_TEST(used.size() == may_know.size());
 }
@@ -165,12 +198,12 @@ BOOST_AUTO_TEST_CASE(no_two_files_include_each_other) {
 BOOST_AUTO_TEST_CASE(decisions_know_no_clock_and_no_chance) {
   const std::set<std::string> forbidden{"<random>",     "<ctime>", "system_clock",
                                         "steady_clock", "rand(",   "clock()"};
-  for (auto* context : {"team_manager", "fixture_manager", "stats_manager", "sponsor_manager",
-                        "transfer_manager", "identity", "mail_manager", "operations", "site"})
-    for (auto& entry : fs::directory_iterator{project / "actors" / context}) {
-      std::ifstream in{entry.path()};
-      for (std::string line; std::getline(in, line);)
-        for (auto& word : forbidden)
-          BOOST_TEST(line.find(word) == std::string::npos, entry.path() << " uses " << word);
-    }
+  const auto files = context_files();
+  BOOST_TEST(std::ranges::count(files, "actors/match_desk/match_desk.cpp") == 1);
+  for (const auto& file : files) {
+    std::ifstream in{project / file};
+    for (std::string line; std::getline(in, line);)
+      for (const auto& word : forbidden)
+        BOOST_TEST(line.find(word) == std::string::npos, file << " uses " << word);
+  }
 }

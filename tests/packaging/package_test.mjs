@@ -13,10 +13,10 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 const missing = ['dpkg-deb', 'dpkg-shlibdeps', 'file'].find(x => spawnSync(x, ['--version']).error);
 
 /** Makes the package, quickly, and returns where it is. */
-function made(name) {
+function made(name, config = 'CPackConfig.cmake') {
   const out = path.join(folder, name);
   mkdirSync(out);
-  const words = ['--config', path.join(build, 'CPackConfig.cmake'), '-B', out];
+  const words = ['--config', path.join(build, config), '-B', out];
   execFileSync('cpack', [...words, '-D', 'CPACK_DEBIAN_COMPRESSION_TYPE=none'], {
     encoding: 'utf8',
     env: { ...process.env, SOURCE_DATE_EPOCH: '1700000000' }
@@ -74,4 +74,22 @@ test('the package has what a Debian package has', { skip: missing && `no ${missi
   assert.doesNotMatch(sections, /\.debug_|\.symtab/);
 
   assert.ok(readFileSync(file).equals(readFileSync(made('second'))), 'the same bytes again');
+});
+
+test('libtouchline-dev has the library, and nothing of the program', { skip: missing && `no ${missing}` }, () => {
+  const file = made('library', 'CPackLibraryConfig.cmake');
+  assert.match(path.basename(file), /^libtouchline-dev_[\d.]+_\w+\.deb$/);
+  assert.match(deb('--field', file, 'Depends'), /libprotobuf-dev.*protobuf-compiler/);
+  const content = deb('--contents', file);
+  for (const name of [
+    'include/touchline/application.hpp',
+    'include/touchline/options.proto',
+    'lib/libtouchline.a',
+    'lib/cmake/Touchline/TouchlineConfig.cmake',
+    'libexec/touchline/touchline-catalogue',
+    'share/doc/libtouchline-dev/examples/bank/bank.proto'
+  ])
+    assert.ok(content.includes(` ./usr/${name}\n`), name);
+  assert.doesNotMatch(content, /usr\/bin|\.\/etc|\.parts/);
+  assert.doesNotMatch(deb('--contents', made('program')), /usr\/include|libtouchline/);
 });

@@ -1,0 +1,50 @@
+// A project gets Touchline with FetchContent, from a git repository that has no league in it.
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { after, test } from 'node:test';
+import { Project, attempt, cached, skip, source, succeed } from './project.mjs';
+
+const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-fetch-'));
+after(() => rmSync(folder, { recursive: true, force: true }));
+
+const runtime = [
+  'CMakeLists.txt', 'cmake', 'setup', 'text', 'include', 'messages/runtime', 'storage', 'actors/runtime',
+  'actors/identity', 'actors/operations', 'nodes', 'web'
+];
+
+function copyRuntime(name) {
+  const copy = path.join(folder, name);
+  for (const part of runtime) cpSync(path.join(source, part), path.join(copy, part), { recursive: true });
+  return copy;
+}
+
+test('the bank builds with FetchContent and passes its simulation', { skip }, () => {
+  const repository = copyRuntime('touchline');
+  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
+  for (const words of [['init', '--initial-branch=main'], ['add', '.'], [...author, 'commit', '-m', 'The runtime']])
+    succeed('git', words, { cwd: repository });
+
+  const bank = new Project('bank', path.join(folder, 'bank'));
+  bank.edit('CMakeLists.txt', 'project(bank CXX)\n', `project(bank CXX)
+include(FetchContent)
+FetchContent_Declare(touchline GIT_REPOSITORY file://${repository} GIT_TAG main)
+FetchContent_MakeAvailable(touchline)
+`);
+  // With the compilers of this build, CAF and C-Raft come from the machine's cache.
+  bank.configure('-GNinja', ...['CMAKE_C_COMPILER', 'CMAKE_CXX_COMPILER'].map(x => `-D${x}=${cached(x)}`));
+  bank.compile();
+  assert.ok(readdirSync(bank.build).includes('bank'));
+  assert.match(succeed(path.join(bank.build, 'bank'), ['catalogue']), /transfer\.start/);
+  succeed(path.join(bank.build, 'bank_simulation_test'), []);
+});
+
+test('the build rejects a file of the runtime that includes the league', () => {
+  const tree = copyRuntime('mixed');
+  const check = () => attempt('cmake', ['-P', path.join(tree, 'cmake/runtime_boundary.cmake')]);
+  assert.equal(check().status, 0, check().text);
+  writeFileSync(path.join(tree, 'nodes/cluster/table.cpp'), '#include "messages/teams.hpp"\n');
+  assert.notEqual(check().status, 0);
+  assert.match(check().text, /nodes\/cluster\/table.cpp is part of the runtime[^]*messages\/teams.hpp/);
+});

@@ -1,0 +1,115 @@
+// A mistake in an application gives one readable error: while it is built, or when it starts.
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import path from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { Installed } from '../packaging/installed.mjs';
+import { Project, attempt, cached, skip, source, succeed } from './project.mjs';
+
+const inProto = [
+  ['a duplicate number', 'number: 1001', 'number: 1000', /counter.proto:\d+: error: Get has the same number 1000 as demo.Add/],
+  ['a number of the runtime', 'number: 1001', 'number: 52', /Get has the number 52. Choose one from 1000 to 9999/],
+  ['a name of the runtime', '"counter.get"', '"account.get"', /same name account.get as touchline.AccountGet/],
+  ['a route of the runtime', 'GET /v1/counters/', 'GET /v1/accounts/', /same route .* as touchline.AccountGet/],
+  ['a route without allow', /(GET [^]*?)( *allow.*\n)+/, '$1', /Get has the route .* but no `allow` option/],
+  ['an unknown field in a key', 'key: "{name}"', 'key: "{nam}"', /Add has \{nam\} in its receiver's key/],
+  ['an unknown field in a route', 'counters/{name}', 'counters/{id}', /Add has \{id\} in its route/],
+  ['an unknown reply', 'reply: "Count"', 'reply: "Total"', /Add has the reply "Total"/],
+  ['no mode', 'mode: READ', '', /Get has no `mode`/],
+  ['no receiver', /receiver.*/, '', /Add has no receiver/],
+  ['a GET that changes state', 'mode: READ', 'mode: SYNCHRONOUS', /Get has a GET route but changes state/],
+  ['OWN_ACCOUNT without an account', 'MEMBER about: ANYONE', 'MEMBER about: OWN_ACCOUNT', /no field `account`/]
+];
+
+const inSource = [
+  ['a missing handler', /  static decided<event> decide\(const state& count[^]*?\n  }\n/, '', /no handler for it/, /demo::Get/],
+  ['a missing apply', /\bapply\(/g, 'add_to(', /has no `apply`/, /counter/],
+  ['a missing kind', /.*kind = .*/, '', /An entity needs `kind`/, /counter/],
+  ['a type that is no message', 'demo::Get>', 'demo::Get, demo::Count>', /not a catalogue message/, /demo::Count/]
+];
+
+/** Expressions for the application, and why each does not start. */
+const atStart = [
+  ['app', /counter.add goes to entities of the kind "counter", but there is no such entity type/],
+  ['app.entity<adder>()', /counter.get goes to entities of the kind "counter", which do not handle it/],
+  ['app.entity<counter>().entity<counter>()', /Two entity types have the kind "counter"/],
+  ['app.entity<counter>().entity<other>()', /"other" handles counter.add, but is not among its receivers/],
+  ['app.entity<counter>().revision(3, "2.0.0")', /Revision 3 is out of sequence/],
+  ['app.entity<counter>().version("two")', /"two" is not a valid version/],
+  ['app.entity<counter>().revision(2, "2.0.0").version("1.0.0")', /1.0.0 is older than the last revision/],
+  ['application{"My Counter", counter_messages()}.entity<counter>()', /The application's name/]
+];
+
+describe('the counter, built against the installed package', { skip }, () => {
+  let installed;
+  let counter;
+  before(() => {
+    installed = new Installed();
+    counter = new Project('counter', path.join(installed.folder, 'my counter'));
+    counter.configure('-GNinja', `-DCMAKE_PREFIX_PATH=${installed.prefix}`, `-DCMAKE_CXX_COMPILER=${cached('CMAKE_CXX_COMPILER')}`);
+    counter.compile();
+  });
+  after(() => installed?.remove());
+
+  test('has at most 30 lines of C++, and keeps its value between runs', () => {
+    assert.ok(counter.read('main.cpp').trimEnd().split('\n').length <= 30);
+    const add = ['send', '--data', 'counts', 'counter.add', 'name=visits', 'amount=21'];
+    const send = () => succeed(path.join(counter.build, 'counter'), add, { cwd: counter.folder });
+    assert.match(send(), /\b21\b/);
+    assert.match(send(), /\b42\b/);
+  });
+
+  test('is what the guide prints', () => {
+    const guide = readFileSync(path.join(source, 'docs/library.md'), 'utf8');
+    for (const file of readdirSync(path.join(source, 'examples/counter')))
+      assert.ok(guide.includes(counter.read(file)), `${file} differs from the guide`);
+  });
+
+  test('sees neither CAF nor a header of the runtime that is not public', () => {
+    const headers = succeed('ninja', ['-C', counter.build, '-t', 'deps']);
+    assert.match(headers, /touchline\/application.hpp/);
+    assert.doesNotMatch(headers, /\/caf\//);
+    assert.ok(!headers.includes(path.resolve(source) + '/'));
+  });
+
+  /** The output of a build that must fail with exactly one error. */
+  function failure(file, old, replacement) {
+    const undo = counter.edit(file, old, replacement);
+    const { status, text } = counter.tryToCompile();
+    undo();
+    assert.notEqual(status, 0);
+    assert.equal(text.match(/\berror: /g)?.length, 1, text);
+    assert.ok(text.split('\n').length < 50, text);
+    return text;
+  }
+
+  for (const [what, old, replacement, ...expected] of inSource)
+    test(`${what} is one error of the compiler`, () => {
+      const text = failure('main.cpp', old, replacement);
+      for (const part of expected) assert.match(text, part);
+    });
+
+  test('what only shows when the parts are put together stops the program with status 2', () => {
+    const cases = atStart.map(([app], i) => `if (argc == ${i + 1}) return run(${app}, argc, argv);`);
+    const undo = counter.edit('main.cpp', /int main[^]*/, `
+      struct adder : counter { using messages = message_list<demo::Add>; };
+      struct other : counter { static constexpr std::string_view kind = "other"; };
+      int main(int argc, char** argv) {
+        application app{"counter", counter_messages()};
+        ${cases.join('\n')}
+      }`);
+    counter.compile();
+    undo();
+    atStart.forEach(([app, expected], i) => {
+      const { status, text } = attempt(path.join(counter.build, 'counter'), Array(i).fill('x'));
+      assert.equal(status, 2, app);
+      assert.match(text, expected);
+      assert.equal(text.trimEnd().split('\n').length, 1, text);
+    });
+  });
+
+  for (const [what, old, replacement, expected] of inProto)
+    test(`${what} is one error of the build`, () => {
+      assert.match(failure('counter.proto', old, replacement), expected);
+    });
+});

@@ -1,0 +1,69 @@
+// A project outside the source tree, which begins as a copy of one of the examples.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+
+export const source = process.env.TOUCHLINE_SOURCE_DIR;
+
+/** The value of a variable in the cache of the build that is tested. */
+export const cached = name =>
+  readFileSync(path.join(process.env.TOUCHLINE_BINARY_DIR, 'CMakeCache.txt'), 'utf8').match(
+    new RegExp(`^${name}:\\w+=(.*)$`, 'm')
+  )[1];
+
+/** A sanitized runtime only links into a program with the same sanitizers. */
+export const skip = cached('TOUCHLINE_SANITIZE') !== '' && 'the build is sanitized';
+
+/** Runs a program, and returns its exit status and everything that it printed. */
+export function attempt(program, words, options = {}) {
+  const done = spawnSync(program, words, { encoding: 'utf8', input: '', ...options });
+  assert.ifError(done.error);
+  return { status: done.status, out: done.stdout, text: done.stdout + done.stderr };
+}
+
+/** Runs a program that must succeed, and returns its standard output. */
+export function succeed(program, words, options = {}) {
+  const done = attempt(program, words, options);
+  assert.equal(done.status, 0, `${program} ${words.join(' ')}\n${done.text}`);
+  return done.out;
+}
+
+export class Project {
+  constructor(example, folder) {
+    this.folder = folder;
+    this.build = path.join(folder, 'build');
+    cpSync(path.join(source, 'examples', example), folder, { recursive: true });
+  }
+
+  read(file) {
+    return readFileSync(path.join(this.folder, file), 'utf8');
+  }
+
+  write(file, text) {
+    writeFileSync(path.join(this.folder, file), text);
+  }
+
+  /** Replaces a text that must be there, and returns a function that undoes it. */
+  edit(file, old, replacement) {
+    const before = this.read(file);
+    const after = before.replace(old, replacement);
+    assert.notEqual(after, before, `${file} does not have ${old}`);
+    this.write(file, after);
+    return () => this.write(file, before);
+  }
+
+  configure(...options) {
+    succeed('cmake', ['-S', this.folder, '-B', this.build, ...options]);
+  }
+
+  tryToCompile(...targets) {
+    const chosen = targets.length ? ['--target', ...targets] : [];
+    return attempt('cmake', ['--build', this.build, '-j2', ...chosen], { maxBuffer: 1 << 26 });
+  }
+
+  compile(...targets) {
+    const done = this.tryToCompile(...targets);
+    assert.equal(done.status, 0, done.text);
+  }
+}
