@@ -154,6 +154,9 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
   if (auto known = impl->log.recover(); !known)
     return tl::make_unexpected(std::move(known.error()));
   std::unique_ptr<lmdb_store> store{new lmdb_store{std::move(impl)}};
+  if (options.precondition)
+    if (auto met = options.precondition(*store); !met)
+      return tl::make_unexpected(std::move(met.error()));
   if (auto summed = store->add_up_content(options); !summed)
     return tl::make_unexpected(std::move(summed.error()));
   if (loss)

@@ -5,6 +5,7 @@
 #include "storage/ordered_store.hpp"
 
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <string_view>
 #include <vector>
@@ -50,6 +51,9 @@ struct lmdb_options {
   /// With both, the store keeps a sum over the content of each group; see `content_sum`.
   group_function group_of;
   std::size_t groups = 0;
+  /// Reads the store before the journal is replayed or anything else is written to existing data.
+  /// Its error ends the opening.
+  std::function<result<void>(const store&)> precondition;
 };
 
 /// Where a store that was opened in spite of a loss says what was missing.

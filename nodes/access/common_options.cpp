@@ -1,6 +1,7 @@
 #include "nodes/access/common_options.hpp"
 
 #include "nodes/security/authentication.hpp"
+#include "text/program_name.hpp"
 
 #include <cstdlib>
 #include <fstream>
@@ -26,7 +27,7 @@ tl::expected<std::string, std::string> find_token(const std::string& file) {
 }
 
 int fail(const std::string& sentence) {
-  std::cerr << "touchline: " << sentence << '\n';
+  std::cerr << program_name() << ": " << sentence << '\n';
   return 1;
 }
 

@@ -19,8 +19,6 @@ struct common_options {
   /// `config`.
   std::optional<connection> connect;
   output_format format = output_format::text;
-  /// Matches per second at most; 0 for as fast as it goes.
-  double pace = 0;
 };
 
 /// The token in a file, or, without one, in the environment variable TOUCHLINE_TOKEN; empty when

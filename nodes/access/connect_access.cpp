@@ -4,14 +4,15 @@
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/access/remote_store.hpp"
-#include "nodes/cluster/peers/client_actor.hpp"
-#include "nodes/cluster/cluster_node.hpp"
-#include "nodes/cluster/peers/network.hpp"
+#include "nodes/application/application_name.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/cluster/cluster_node.hpp"
+#include "nodes/cluster/peers/client_actor.hpp"
+#include "nodes/cluster/peers/network.hpp"
+#include "nodes/cluster/peers/wire_version.hpp"
 #include "nodes/security/certificate_proof.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/node_door.hpp"
-#include "nodes/telemetry/program_version.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/scoped_actor.hpp>
@@ -239,7 +240,7 @@ public:
     environment_->time = &actors::system_clock();
     peers_ = std::make_shared<cluster::peer_table>();
     cluster::wire_hello hello;
-    hello.version = program_version();
+    hello.version = cluster::own_wire_version();
     connector_
       = std::make_unique<cluster::connector>(*system_, environment_, peers_, hello, options);
     client_ = system_->spawn<cluster::client_actor>(
@@ -431,8 +432,9 @@ tl::expected<cluster::wire_welcome, refusal> meet(caf::actor_system& system,
                                                   const connection& where,
                                                   const cluster::connector_options& options) {
   std::string why;
+  std::optional<std::string> other_application;
   cluster::wire_hello hello;
-  hello.version = program_version();
+  hello.version = cluster::own_wire_version();
   // One that hangs is left behind after a moment, and waited for when nobody else answers.
   constexpr int64_t moment_ms = 500;
   auto nodes = where.nodes;
@@ -460,13 +462,23 @@ tl::expected<cluster::wire_welcome, refusal> meet(caf::actor_system& system,
     // A stalled node hangs up, and a request would wait for its deadline all the same.
     self->monitor(*gateway);
     self->send(*gateway, hello);
-    self->receive([&](const cluster::wire_welcome& x) { welcome = x; },
-                  [&](const caf::down_msg&) { welcome.refused = "it hangs up"; },
-                  [](const caf::error&) {}, caf::after(std::chrono::seconds{3}) >> [] {});
+    self->receive(
+      [&](const cluster::wire_welcome& x) {
+        welcome = x;
+        if (auto wrong = check_application_name(cluster::parse_wire_version(x.version).application,
+                                                "The node at " + to_string(node))) {
+          welcome.refused = *wrong;
+          other_application = std::move(wrong);
+        }
+      },
+      [&](const caf::down_msg&) { welcome.refused = "it hangs up"; }, [](const caf::error&) {},
+      caf::after(std::chrono::seconds{3}) >> [] {});
     if (welcome.refused.empty() && welcome.partitions > 0)
       return welcome;
     why += (why.empty() ? "" : "; ") + to_string(node) + ": " + welcome.refused;
   }
+  if (other_application)
+    return tl::unexpected<refusal>{{CONFLICT, std::move(*other_application)}};
   return tl::unexpected<refusal>{{UNAVAILABLE, "No node answers. " + why + "."}};
 }
 
@@ -499,19 +511,23 @@ tl::expected<std::unique_ptr<cluster_access>, refusal> connect_for_command(
   auto access = connect_access(*options.connect, options.config);
   if (!access)
     return access;
-  const auto& tls = options.connect->tls;
   if (!token->empty()) {
     // What needs no rights, as logging in again, works without it.
     if (auto done = (*access)->use_token(*token); !done)
       std::cerr << "The token in TOUCHLINE_TOKEN is not used: " << done.error().text << '\n';
-  } else if (!options.connect->owned.empty()) {
-    if (auto done = act_as_owner(**access, options.connect->owned); !done)
-      return tl::unexpected{done.error()};
-  } else if (!tls.certificate.empty()) {
-    // One without a role says nothing: what it may is decided where something is asked for.
-    (void)(*access)->use_certificate(tls.certificate, tls.key);
+  } else if (auto done = act_without_token(**access, *options.connect); !done) {
+    return tl::unexpected{done.error()};
   }
   return access;
+}
+
+tl::expected<void, refusal> act_without_token(cluster_access& access, const connection& where) {
+  if (!where.owned.empty())
+    return act_as_owner(access, where.owned);
+  // One without a role says nothing: what it may is decided where something is asked for.
+  if (!where.tls.certificate.empty())
+    (void)access.use_certificate(where.tls.certificate, where.tls.key);
+  return {};
 }
 
 std::optional<connection> find_door(const configuration& config) {

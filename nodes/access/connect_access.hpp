@@ -63,7 +63,8 @@ public:
 };
 
 /// Connects to a cluster through any of the nodes of `where`, on behalf of nobody in particular.
-/// One sentence why not: none answers, a certificate does not fit, another version.
+/// One sentence why not: none answers, a certificate does not fit, another version. CONFLICT, which
+/// is not worth retrying, if the nodes run another application.
 tl::expected<std::unique_ptr<cluster_access>, refusal> connect_access(const connection& where,
                                                                       const configuration& config);
 
@@ -74,6 +75,10 @@ std::optional<connection> find_door(const configuration& config);
 /// From now on what is sent and asked is the owner's of a data directory, who can read its key.
 tl::expected<void, refusal> act_as_owner(cluster_access& access,
                                          const std::filesystem::path& data_directory);
+
+/// From now on `access` acts as the owner of the connection's data directory, if it names one, or
+/// else as the holder of its certificate.
+tl::expected<void, refusal> act_without_token(cluster_access& access, const connection& where);
 
 /// Connects as options of a command say, on behalf of the holder of the token in TOUCHLINE_TOKEN,
 /// or else of the certificate that is shown, or of the data directory's owner. One sentence why

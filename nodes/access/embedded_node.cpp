@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 
+#include <algorithm>
 #include <cstdio>
 
 namespace touchline::nodes {
@@ -22,7 +23,7 @@ std::string embedded_node::summary() const {
   std::string out = "Messages handled\n";
   for (auto& message : catalogue_data::messages())
     if (auto count = metrics.handled[message.number - 1]->value(); count > 0)
-      out += "  " + message.name + std::string(30 - message.name.size(), ' ')
+      out += "  " + message.name + std::string(30 - std::min<size_t>(message.name.size(), 29), ' ')
              + std::to_string(count) + '\n';
   auto elapsed = actors::system_clock().steady_ms() - started_ms_;
   char seconds[32];

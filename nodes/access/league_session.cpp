@@ -5,22 +5,30 @@
 
 namespace touchline::nodes {
 
-league_session::league_session(std::unique_ptr<league_access> access)
+league_session::league_session(std::unique_ptr<league_access> access,
+                               const actors::client_options& sending)
   : access_{std::move(access)},
-    client_{access_->system(), access_->routes(), actors::system_clock(), access_->sending()} {}
+    client_{access_->system(), access_->routes(), actors::system_clock(), sending} {}
 
 tl::expected<std::unique_ptr<league_session>, refusal> league_session::start(
   const common_options& options, const std::string& token) {
   auto access = open_access(options);
   if (!access)
     return tl::unexpected<refusal>{access.error()};
-  std::unique_ptr<league_session> result{new league_session{std::move(*access)}};
+  const auto sending = (*access)->sending();
+  return start(std::move(*access), token, command_line_origin, sending);
+}
+
+tl::expected<std::unique_ptr<league_session>, refusal> league_session::start(
+  std::unique_ptr<league_access> access, const std::string& token, std::string_view from,
+  const actors::client_options& sending) {
+  std::unique_ptr<league_session> result{new league_session{std::move(access), sending}};
   auto signer = result->access_->signer(result->client_);
   if (!signer)
     return tl::unexpected<refusal>{signer.error()};
   result->signer_ = std::move(*signer);
   result->door_.emplace(result->client_, *result->signer_);
-  result->client_.speak_for({{}, 0, std::string{command_line_origin}});
+  result->client_.speak_for({{}, 0, std::string{from}});
   if (token.empty())
     return result;
   auto holder = result->door_->authenticate(token);
@@ -28,7 +36,7 @@ tl::expected<std::unique_ptr<league_session>, refusal> league_session::start(
     return tl::unexpected<refusal>{holder.error()};
   result->holder_ = std::move(*holder);
   result->client_.speak_for(
-    {result->holder_->account(), result->holder_->role(), std::string{command_line_origin}});
+    {result->holder_->account(), result->holder_->role(), std::string{from}});
   return result;
 }
 

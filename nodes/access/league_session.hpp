@@ -23,6 +23,11 @@ public:
   static tl::expected<std::unique_ptr<league_session>, refusal> start(const common_options& options,
                                                                       const std::string& token);
 
+  /// The same for an open `access`. Records name `from` as the origin of its commands.
+  static tl::expected<std::unique_ptr<league_session>, refusal> start(
+    std::unique_ptr<league_access> access, const std::string& token, std::string_view from,
+    const actors::client_options& sending);
+
   /// Sends a message under `id` and waits for its answer. FORBIDDEN when the holder of the token
   /// may not send it.
   answer ask(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
@@ -39,7 +44,7 @@ public:
   authentication& door() noexcept { return *door_; }
 
 private:
-  explicit league_session(std::unique_ptr<league_access> access);
+  league_session(std::unique_ptr<league_access> access, const actors::client_options& sending);
 
   std::unique_ptr<league_access> access_;
   actors::client client_;

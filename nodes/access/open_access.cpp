@@ -2,20 +2,27 @@
 
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/embedded_access.hpp"
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
+#include "nodes/records/copy_advice.hpp"
 #include "nodes/records/stored_state.hpp"
 
 namespace touchline::nodes {
 
 namespace {
 
-/// The process that works on the data directory already, if it lets others in.
-std::unique_ptr<cluster_access> enter_by_door(common_options options) {
+/// The process that works on the data directory already, if it lets others in. Otherwise fails with
+/// `unopened`, the reason why the directory itself could not be opened.
+tl::expected<std::unique_ptr<cluster_access>, refusal> enter_by_door(common_options options,
+                                                                     const refusal& unopened) {
   options.connect = find_door(options.config);
   if (!options.connect)
-    return nullptr;
+    return tl::unexpected{unopened};
   auto opened = connect_for_command(options);
-  return opened ? std::move(*opened) : nullptr;
+  // That it is another application's says more than that it is in use.
+  if (opened || opened.error().code == CONFLICT)
+    return opened;
+  return tl::unexpected{unopened};
 }
 
 } // namespace
@@ -27,9 +34,21 @@ tl::expected<std::unique_ptr<league_access>, refusal> open_access(const common_o
   auto embedded = embedded_access::start(options.config, has_door);
   if (embedded)
     return std::move(*embedded);
-  if (auto entered = enter_by_door(options))
-    return entered;
-  return tl::unexpected{embedded.error()};
+  return enter_by_door(options, embedded.error());
+}
+
+tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_data_directory(
+  const configuration& config) {
+  if (auto there = check_stored(config); !there)
+    return tl::unexpected{there.error()};
+  storage::lmdb_options options;
+  options.path = config.data_directory;
+  auto store = cluster::open_own_directory(options);
+  if (!store)
+    return tl::unexpected{
+      store.error().text + '.'
+      + (store.error().code == storage::error_code::damaged ? advice_on_copies() : "")};
+  return std::move(*store);
 }
 
 tl::expected<std::shared_ptr<const storage::store>, std::string> open_records(
@@ -43,12 +62,13 @@ tl::expected<std::shared_ptr<const storage::store>, std::string> open_records(
       (*opened)->expect_all(expected == expected_reads::all_states);
     access = std::move(*opened);
   } else {
-    auto stored = open_stored(options.config);
+    auto stored = open_data_directory(options.config);
     if (stored)
       return cluster::with_logs(std::move(*stored));
-    access = enter_by_door(options);
-    if (!access)
-      return tl::unexpected{stored.error()};
+    auto entered = enter_by_door(options, {STORAGE_FAILED, stored.error()});
+    if (!entered)
+      return tl::unexpected{entered.error().text};
+    access = std::move(*entered);
   }
   // Lives as long as the connection that it reads through.
   return std::shared_ptr<const storage::store>{access, &access->store()};

@@ -3,6 +3,7 @@
 
 #include "nodes/access/common_options.hpp"
 #include "nodes/access/league_access.hpp"
+#include "storage/lmdb_store.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -16,6 +17,11 @@ namespace touchline::nodes {
 /// node that is started lets others in. One sentence why not.
 tl::expected<std::unique_ptr<league_access>, refusal> open_access(const common_options& options,
                                                                   bool has_door = false);
+
+/// Opens the data directory of a configuration for reading. Fails if it is missing, in use, damaged
+/// or another application's.
+tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_data_directory(
+  const configuration& config);
 
 /// What a command that only reads is about to read.
 enum class expected_reads : uint8_t { some, all_states, all_records };

@@ -5,15 +5,18 @@
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
-#include "nodes/cluster/peers/connector.hpp"
+#include "nodes/cluster/health/stall_watch.hpp"
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/membership/node_actor.hpp"
+#include "nodes/cluster/peers/connector.hpp"
 #include "nodes/cluster/peers/known_peers.hpp"
 #include "nodes/cluster/peers/network.hpp"
-#include "nodes/cluster/membership/node_actor.hpp"
-#include "nodes/cluster/health/stall_watch.hpp"
+#include "nodes/cluster/peers/wire_version.hpp"
+#include "nodes/cluster/side_read_worker.hpp"
 #include "nodes/configuration/host_port.hpp"
-#include "server/forecasts/forecast_desk.hpp"
 #include "nodes/records/copy_advice.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/node_door.hpp"
@@ -85,14 +88,14 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_damaged(
   const auto file = options.path / "data.mdb";
   options.accept_loss = true;
   if (std::filesystem::file_size(file, no_file) > 0 && !no_file)
-    if (auto store = storage::lmdb_store::open(options))
+    if (auto store = cluster::open_own_directory(options))
       return store;
   options.accept_loss = false;
   if (auto done = storage::set_aside(options.path); !done)
     return tl::unexpected{done.error()};
   spdlog::warn("the damaged data are in {} now; this node gets everything from the others",
                storage::aside(options.path).string());
-  return storage::lmdb_store::open(options);
+  return cluster::open_own_directory(options);
 }
 
 } // namespace
@@ -131,14 +134,14 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
       return size_t{actors::partition_of(address, partitions)};
     };
   }
-  auto store = storage::lmdb_store::open(options);
+  auto store = cluster::open_own_directory(options);
   const auto is_damaged = !store && store.error().code == storage::error_code::damaged;
   if (is_damaged && has_others(setup) && !config.accept_loss)
     store = open_damaged(options, store.error());
   else if (is_damaged && !config.accept_loss)
     return tl::unexpected<refusal>{
       {DAMAGED, store.error().text + ". To go on without it, start once with --accept-loss."
-                  + advice_on_copies}};
+                  + advice_on_copies()}};
   if (!store)
     return tl::unexpected{actors::to_refusal(store.error())};
   store_ = std::move(*store);
@@ -149,7 +152,7 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   self_->set_messages(catalogue_data::messages().back().number);
   self_->set_hosts(!known || known->hosts_partitions);
   if (self_->hosts())
-    roles_.emplace_back("league");
+    roles_.push_back(data_role());
   if (known) {
     self_->set_host(known->host);
     self_->set_port(known->port);
@@ -159,7 +162,8 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   return {};
 }
 
-/// A data directory keeps the number of partitions and the node that it was created for.
+/// A data directory keeps the number of partitions, the node and the application that it was
+/// created for.
 tl::expected<void, refusal> cluster_node::identify(const cluster_node_setup& setup) {
   auto partitions = row(*store_, partitions_row);
   auto node = row(*store_, node_row);
@@ -172,6 +176,8 @@ tl::expected<void, refusal> cluster_node::identify(const cluster_node_setup& set
                                                 + "; set touchline.partitions to " + **partitions
                                                 + "."}};
   storage::write_batch batch;
+  if (!store_->meta(cluster::application_row).value_or(std::nullopt))
+    cluster::put_directory_owner(batch);
   if (!*partitions)
     batch.put_meta(partitions_row, wanted);
   if (!*node) {
@@ -299,8 +305,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   if (!config.tracing.endpoint.empty())
     spans_ = std::make_unique<span_exporter>(*system_, config.tracing, inside.node);
   inside.spans = spans_.get();
-  forecasts_ = std::make_unique<forecast_desk>(*system_, whole_store(setup));
-  inside.aside = forecasts_.get();
+  side_reads_ = extension<side_read_factory>().start(*system_, whole_store(setup));
+  inside.aside = side_reads_.get();
   runtime_ = actors::runtime::start(
     *system_, std::move(inside),
     {store_.get(), log_.get(), [replicas = replicas_, alone = setup.id == 0](uint32_t partition) {
@@ -410,7 +416,7 @@ tl::expected<void, refusal> cluster_node::listen(const cluster_node_setup& setup
   auto options = connector_options_of(setup.config);
   options.tls = tls_;
   cluster::wire_hello hello;
-  hello.version = self_->version();
+  hello.version = cluster::own_wire_version();
   hello.cluster = config.name;
   hello.node = self_->id();
   hello.incarnation = self_->incarnation();
@@ -490,8 +496,8 @@ bool cluster_node::is_stalled() const {
 cluster_node::~cluster_node() {
   if (has_door_)
     remove_node_door(data_directory_);
-  if (forecasts_)
-    forecasts_->close();
+  if (side_reads_)
+    side_reads_->close();
   if (node_) {
     caf::scoped_actor self{*system_};
     self->send_exit(node_, caf::exit_reason::user_shutdown);

@@ -6,8 +6,8 @@
 #include "actors/runtime/entity.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
+#include "nodes/cluster/whole_store_opener.hpp"
 #include "nodes/configuration/configuration.hpp"
-#include "server/forecasts/whole_store_opener.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/telemetry/processor_load.hpp"
 #include "storage/lmdb_store.hpp"
@@ -39,12 +39,12 @@ struct replica_environment;
 
 namespace touchline::nodes {
 
-class forecast_desk;
+class side_read_worker;
 class span_exporter;
 
 /// What tests change in a node.
 struct node_seams {
-  /// The time of the league; connections and replicas keep to the system's.
+  /// The entities' time; connections and replicas keep to the system's.
   const actors::clock* time = &actors::system_clock();
   actors::entity_kinds kinds = actors::installed_kinds();
   /// See entity_environment.
@@ -140,7 +140,7 @@ private:
   std::unique_ptr<storage::writer> writer_;
   std::unique_ptr<cluster::stall_watch> stall_watch_;
   std::unique_ptr<cluster::replicated_log> log_;
-  std::unique_ptr<forecast_desk> forecasts_;
+  std::unique_ptr<side_read_worker> side_reads_;
   std::unique_ptr<actors::runtime> runtime_;
   std::unique_ptr<cluster::connector> connector_;
   caf::actor node_;

@@ -3,10 +3,9 @@
 #pragma once
 
 #include "actors/runtime/recent_table.hpp"
-#include "actors/runtime/side_reads.hpp"
+#include "nodes/cluster/side_read_worker.hpp"
 #include "server/forecasts/forecast_material.hpp"
 #include "server/forecasts/forecast_queue.hpp"
-#include "server/forecasts/whole_store_opener.hpp"
 #include "storage/store.hpp"
 
 #include <caf/fwd.hpp>
@@ -34,7 +33,7 @@ inline constexpr std::size_t max_kept_forecast_bytes = 131'072;
 inline constexpr std::int64_t forecast_patience_ms = 4'000;
 
 /// See the head of this file. It has no thread and no connection before the first question.
-class forecast_desk final : public actors::side_reads {
+class forecast_desk final : public side_read_worker {
 public:
   forecast_desk(caf::actor_system& system, whole_store_opener open_store);
   forecast_desk(const forecast_desk&) = delete;
@@ -45,7 +44,7 @@ public:
   void take(actors::side_read read) override;
 
   /// Ends the thread. What waits, and what comes later, is refused with UNAVAILABLE.
-  void close();
+  void close() override;
 
 private:
   using turn = forecast_queue<actors::side_read>::turn;

@@ -1,5 +1,6 @@
 #include "nodes/cluster/admin/operator_gate.hpp"
 
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/security/account_roles.hpp"
 #include "nodes/security/base64.hpp"
@@ -137,9 +138,7 @@ Authority authority_of(const Grant& who) {
   out.set_name(who.account());
   out.set_role(std::string{nodes::name_of_role(who.role())});
   out.set_may_act(who.role() == OPERATOR);
-  out.set_may_look(
-    who.role() == OPERATOR
-    || (who.role() == LEAGUE_ADMINISTRATOR && tenant_of_account(who.account()).empty()));
+  out.set_may_look(policy().sees_all(who, {}));
   out.set_grant(who.SerializeAsString());
   return out;
 }

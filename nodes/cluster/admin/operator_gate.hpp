@@ -49,7 +49,7 @@ std::string entity_of(const nodes::StoreQuery& x);
 /// A request in words, for the audit: "restart team/en/arsenal-fc".
 std::string describe(const Request& x);
 
-/// What a role allows: an operator looks and acts, a league administrator of no pyramid looks.
+/// What a role allows: an operator looks and acts, an account that sees all tenants looks.
 Authority authority_of(const Grant& who);
 
 /// Why an authority is not enough, if so: UNAUTHENTICATED for nobody, FORBIDDEN for somebody.

@@ -163,6 +163,12 @@ void remember_removed(ClusterMap& map, const Node& node) {
   removed.Add(consensus::server_id_of(node.id(), node.incarnation()));
 }
 
+/// The revision that the map's fields `messages` and `upgraded` stand for: the application's first
+/// with runtime revision 2, which introduced them.
+uint32_t revision_of_legacy_fields() {
+  return runtime_revision_of(first_revision) >= 2 ? first_revision : first_revision + 1;
+}
+
 } // namespace
 
 const Node* find_node(const ClusterMap& map, uint32_t id) {
@@ -278,11 +284,12 @@ void use_revision_of(ClusterMap& map, const Node& node) {
 }
 
 uint32_t required_revision(const ClusterMap& map) {
-  return std::max(map.revision(), map.upgraded() ? 2 : first_revision);
+  return std::max(map.revision(), map.upgraded() ? revision_of_legacy_fields() : first_revision);
 }
 
 uint32_t revision_in_use(const ClusterMap& map) {
-  auto revision = std::max(map.revision(), map.messages() > 0 ? 2 : first_revision);
+  auto revision
+    = std::max(map.revision(), map.messages() > 0 ? revision_of_legacy_fields() : first_revision);
   for (const auto& node : map.node())
     revision = std::min(revision, revision_of_version(node.version()));
   return revision;

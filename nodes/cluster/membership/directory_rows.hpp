@@ -5,6 +5,9 @@
 
 namespace touchline::cluster {
 
+/// The name of the application that it belongs to. Releases before 0.3.0 did not write it.
+inline constexpr std::string_view application_row = "application";
+
 /// The node that it belongs to: "ID/INCARNATION".
 inline constexpr std::string_view node_row = "node";
 

@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
+#include "text/program_name.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -25,10 +26,12 @@ constexpr int64_t storing_interval_ms = 1'000;
 constexpr int64_t rivalry_shown_ms = 60'000;
 
 /// Said of a quarantined node, whether or not the others can go on without it.
-constexpr auto quarantine_advice
-  = "If the other nodes can lead every partition without it, it sets its data aside and copies "
-    "theirs. If they cannot, start any node that is down; failing that, run `touchline recover` on "
-    "the newest data directories, or restart this node with --accept-loss";
+std::string quarantine_advice() {
+  return "If the other nodes can lead every partition without it, it sets its data aside and "
+         "copies theirs. If they cannot, start any node that is down; failing that, run `"
+         + program_name()
+         + " recover` on the newest data directories, or restart this node with --accept-loss";
+}
 
 } // namespace
 
@@ -171,7 +174,7 @@ void directory_watch::show_apart(uint64_t value) {
 }
 
 std::string directory_watch::trouble() const {
-  return why_apart_.empty() ? difference_ : why_apart_ + ". " + quarantine_advice;
+  return why_apart_.empty() ? difference_ : why_apart_ + ". " + quarantine_advice();
 }
 
 bool directory_watch::has_twin() const {

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
@@ -24,6 +25,7 @@ storage::result<void> found_directory(storage::store& store, std::uint32_t node,
   const auto server = consensus::server_id_of(node, self.incarnation());
   const auto map = newborn_map({}, 1, partitions, self, key.bytes());
   storage::write_batch batch;
+  put_directory_owner(batch);
   batch.put_meta(node_row, std::to_string(node) + '/' + std::to_string(self.incarnation()));
   batch.put_meta(partitions_row, std::to_string(partitions));
   batch.put_snapshot(map_address, map.version(), map.SerializeAsString());

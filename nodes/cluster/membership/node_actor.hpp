@@ -72,7 +72,7 @@ private:
 
   // -- node_handshake.cpp -------------------------------------------------------------------------
 
-  std::string why_not(const wire_hello& x) const;
+  std::string why_not(uint32_t protocol, const peer_identity& x) const;
   bool is_of_other_cluster(uint64_t birth) const;
   void note_rejection(const peer_identity& who);
   caf::result<wire_welcome> greet(const wire_hello& x);

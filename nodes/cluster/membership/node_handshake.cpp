@@ -2,7 +2,11 @@
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include "messages/runtime/revision.hpp"
+#include "messages/runtime/text.hpp"
+#include "nodes/application/application_name.hpp"
 #include "nodes/cluster/peers/shown_certificate.hpp"
+#include "nodes/cluster/peers/wire_version.hpp"
+#include "text/program_name.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -10,10 +14,22 @@
 
 namespace touchline::cluster {
 
+namespace {
+
+/// Why a peer of this application is rejected; empty if it is not. The peer logs the text too.
+std::string wrong_application(const std::string& application) {
+  if (!nodes::check_application_name(application, {}))
+    return {};
+  return "it belongs to the application \"" + excerpt(application) + "\" and this node to \""
+         + program_name() + "\"; correct the address";
+}
+
+} // namespace
+
 /// What is wrong with somebody who introduces himself; empty when nothing is.
-std::string node_actor::why_not(const wire_hello& x) const {
-  if (x.protocol < protocol_version)
-    return "it speaks version " + std::to_string(x.protocol) + " of the protocol and this node "
+std::string node_actor::why_not(uint32_t protocol, const peer_identity& x) const {
+  if (protocol < protocol_version)
+    return "it speaks version " + std::to_string(protocol) + " of the protocol and this node "
            + std::to_string(protocol_version) + "; upgrade it";
   if (!x.cluster.empty() && x.cluster != environment_->cluster)
     return "it belongs to the cluster " + x.cluster + " and this node to " + environment_->cluster
@@ -67,16 +83,20 @@ std::string node_actor::host_of(uint32_t node) const {
 
 wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong) {
   wire_welcome out;
-  out.version = environment_->self.version();
+  out.version = own_wire_version();
   out.cluster = environment_->cluster;
   out.node = environment_->self.id();
   out.incarnation = environment_->self.incarnation();
   out.partitions = map_.version() > 0 || x.node == 0 ? environment_->partitions : 0;
   out.birth = map_.birth();
-  out.refused = wrong.empty() ? why_not(x) : wrong;
-  peer_identity who{x.cluster, x.node, x.incarnation, x.version, x.partitions, x.birth};
-  if (wrong.empty())
+  const auto [version, application] = parse_wire_version(x.version);
+  const peer_identity who{x.cluster, x.node, x.incarnation, version, x.partitions, x.birth};
+  out.refused = wrong.empty() ? wrong_application(application) : wrong;
+  // Only a trusted node of this application can be a sign of a split cluster.
+  if (out.refused.empty()) {
+    out.refused = why_not(x.protocol, who);
     note_rejection(who);
+  }
   if (!out.refused.empty())
     spdlog::warn("{} was turned away: {}", who.name(), out.refused);
   // Without a connection it is a program that only wants to know who is there.
@@ -87,13 +107,7 @@ wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong) 
 }
 
 void node_actor::peer_came(const peer_up& x) {
-  wire_hello hello;
-  hello.cluster = x.who.cluster;
-  hello.node = x.who.node;
-  hello.version = x.who.version;
-  hello.partitions = x.who.partitions;
-  hello.birth = x.who.birth;
-  if (auto wrong = why_not(hello); !wrong.empty()) {
+  if (auto wrong = why_not(protocol_version, x.who); !wrong.empty()) {
     spdlog::warn("{} was turned away: {}", x.who.name(), wrong);
     note_rejection(x.who);
     send_exit(x.connection, caf::exit_reason::user_shutdown);

@@ -4,9 +4,11 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/revision.hpp"
+#include "nodes/application/application_name.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/peers/shown_certificate.hpp"
 #include "nodes/cluster/peers/wire_origin.hpp"
+#include "nodes/cluster/peers/wire_version.hpp"
 
 #include <caf/send.hpp>
 
@@ -153,7 +155,14 @@ void peer_actor::greet() {
 }
 
 void peer_actor::welcomed(const wire_welcome& x) {
-  who_ = {x.cluster, x.node, x.incarnation, x.version, x.partitions, x.birth};
+  const auto [version, application] = parse_wire_version(x.version);
+  who_ = {x.cluster, x.node, x.incarnation, version, x.partitions, x.birth};
+  // Also if it accepts this process: releases before 0.3.0 do not check the application.
+  if (const auto wrong = nodes::check_application_name(application, who_.name() + " at " + host_)) {
+    spdlog::warn("{}", *wrong);
+    end(*wrong);
+    return;
+  }
   if (!x.refused.empty()) {
     spdlog::warn("{} turned this process away: {}", who_.name(), x.refused);
     // The connection never became active, so `end` tells nobody.
@@ -293,7 +302,7 @@ void peer_actor::forward(const caf::message& content) {
   }
   wire_message x{head, number, body_of_message(content)->SerializeAsString()};
   // It would take that for a part of the message, and the same command for another one.
-  if (revision > first_revision)
+  if (carries_origin(revision))
     add_origin(head.by, x.body);
   auto bytes = x.body.size() + x.head.to.size() + x.head.id.size() + overhead_bytes;
   // What nodes say to each other for their groups shares the buffer, and must find room.

@@ -23,6 +23,7 @@ inline constexpr uint32_t protocol_version = 2;
 /// actor that will speak for the caller.
 struct wire_hello {
   uint32_t protocol = protocol_version;
+  /// With the name of the application; see wire_version.hpp.
   std::string version;
   /// Name of the cluster; empty for a program that takes any.
   std::string cluster;
@@ -48,6 +49,7 @@ bool inspect(Inspector& f, wire_hello& x) {
 /// The answer: who is there, and the actor that speaks for it; or, with a reason, a refusal.
 struct wire_welcome {
   std::string refused;
+  /// As in `wire_hello`.
   std::string version;
   std::string cluster;
   uint32_t node = 0;

@@ -18,12 +18,18 @@ constexpr uint32_t length_delimited = 2;
 
 /// What a program of the first release means by what it leaves out.
 void complete(google::protobuf::Message& body) {
+  if (carries_origin(first_revision))
+    return;
   auto* update = dynamic_cast<AccountUpdate*>(&body);
   if (update && !update->has_suspended())
     update->set_suspended(false);
 }
 
 } // namespace
+
+bool carries_origin(uint32_t revision) {
+  return runtime_revision_of(revision) > 1;
+}
 
 void add_origin(const origin& by, std::string& body) {
   if (!by.is_known())
@@ -66,7 +72,7 @@ std::string unfit_for_revision(uint32_t revision, const google::protobuf::Messag
       !unknown.empty())
     return "does not know " + unknown;
   const auto* update
-    = revision == first_revision ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
+    = runtime_revision_of(revision) == 1 ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
   return update && !update->has_suspended()
            ? "would end the account's suspension unless the message says whether it is suspended"
            : "";

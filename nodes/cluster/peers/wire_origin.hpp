@@ -14,6 +14,10 @@ class Message;
 
 namespace touchline::cluster {
 
+/// Whether programs of an application's revision send and expect the origin. Touchline 0.1 does
+/// not.
+bool carries_origin(uint32_t revision);
+
 /// Adds who sent a message to its serialized body; nothing when nobody is known.
 void add_origin(const origin& by, std::string& body);
 

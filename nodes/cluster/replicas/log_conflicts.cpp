@@ -1,6 +1,7 @@
 #include "nodes/cluster/replicas/log_conflicts.hpp"
 
 #include "nodes/cluster/health/troubles.hpp"
+#include "text/program_name.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -72,8 +73,9 @@ std::string describe_open(const std::vector<LogConflict>& conflicts) {
          + " stopped because some nodes lack acknowledged commands, probably after a disk image "
            "was restored. "
          + details + (count > described_conflicts ? "The log lists more. " : "")
-         + "To keep what the minority has, run `touchline recover` on its data directories. To "
-           "keep what the majority has, restart one node with --accept-loss";
+         + "To keep what the minority has, run `" + program_name()
+         + " recover` on its data directories. To keep what the majority has, restart one node "
+           "with --accept-loss";
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-// How forecasts get at seasons that other nodes have.
+// How side reads get at the data of partitions that other nodes hold.
 #pragma once
 
 #include "messages/runtime/error.hpp"

@@ -1,0 +1,58 @@
+#include "nodes/cluster/membership/directory_owner.hpp"
+
+#include "nodes/application/application_name.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/cluster/membership/directory_rows.hpp"
+
+#include <string>
+#include <utility>
+
+namespace touchline::cluster {
+
+namespace {
+
+storage::result<bool> is_unused(const storage::store& store) {
+  const auto partitions = store.meta(partitions_row);
+  if (!partitions)
+    return tl::unexpected{partitions.error()};
+  if (*partitions)
+    return false;
+  return store.addresses({}, {}, 1).map([](const auto& found) { return found.empty(); });
+}
+
+storage::result<void> check_owner(const storage::store& store, const std::filesystem::path& path) {
+  const auto owner = store.meta(application_row);
+  if (!owner)
+    return tl::unexpected{owner.error()};
+  auto wrong
+    = nodes::check_application_name(owner->value_or(""), "the data directory " + path.string());
+  if (!wrong)
+    return {};
+  if (!*owner) {
+    const auto unused = is_unused(store);
+    if (!unused)
+      return tl::unexpected{unused.error()};
+    if (*unused)
+      return {};
+  }
+  // Callers add the full stop to a storage error.
+  if (wrong->ends_with('.'))
+    wrong->pop_back();
+  return tl::unexpected<storage::storage_error>{
+    {storage::error_code::incompatible, std::move(*wrong)}};
+}
+
+} // namespace
+
+storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
+  storage::lmdb_options options, const std::filesystem::path& original) {
+  options.precondition = [path = original.empty() ? options.path : original](
+                           const storage::store& store) { return check_owner(store, path); };
+  return storage::lmdb_store::open(options);
+}
+
+void put_directory_owner(storage::write_batch& batch) {
+  batch.put_meta(application_row, nodes::installed_application().name);
+}
+
+} // namespace touchline::cluster

@@ -1,0 +1,21 @@
+// Which application a data directory belongs to. Message numbers differ between applications, so a
+// program must neither read nor change another one's directory.
+#pragma once
+
+#include "storage/lmdb_store.hpp"
+
+#include <filesystem>
+#include <memory>
+
+namespace touchline::cluster {
+
+/// Opens a store as `lmdb_store::open` does, but fails with `incompatible`, before anything is
+/// written, if it belongs to another application. For a copy, `original` is the directory that the
+/// error names.
+storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
+  storage::lmdb_options options, const std::filesystem::path& original = {});
+
+/// Adds the row that names this process's application as the directory's owner.
+void put_directory_owner(storage::write_batch& batch);
+
+} // namespace touchline::cluster
