@@ -4,6 +4,10 @@
 
 #include "nodes/cluster/membership/cluster_map.hpp"
 
+#include "messages/runtime/revision.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/cluster/peers/wire_origin.hpp"
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -181,4 +185,49 @@ BOOST_AUTO_TEST_CASE(a_new_cluster_uses_its_founders_revision_and_rejects_older_
   const auto map = newborn_map("trial", 3, partitions, founder, "key");
   BOOST_TEST(revision_in_use(map) == 3U);
   BOOST_TEST(required_revision(map) == 3U);
+}
+
+namespace {
+
+/// The revisions of an application that began on Touchline 0.3, with the league's version numbers.
+struct younger_application {
+  younger_application() {
+    install_revisions({{1, "0.0.0", touchline_0_3}, {2, "0.2.0", touchline_0_3}});
+  }
+  younger_application(const younger_application&) = delete;
+  younger_application& operator=(const younger_application&) = delete;
+  ~younger_application() { install_revisions(nodes::installed_application().revisions); }
+
+  static Node running(uint32_t id, const std::string& version) {
+    auto x = node_of(id);
+    x.set_version(version);
+    x.set_messages(1'000);
+    return x;
+  }
+};
+
+} // namespace
+
+BOOST_FIXTURE_TEST_CASE(another_applications_first_upgrade_is_gated_until_it_is_finished,
+                        younger_application) {
+  auto map = newborn_map("trial", 3, partitions, running(1, "0.1.0"), "key");
+  // Node 2 joins, both are upgraded, both are rolled back, and both are upgraded again.
+  for (const auto* version : {"0.1.0", "0.2.0", "0.1.0", "0.2.0"})
+    for (const uint32_t id : {2U, 1U}) {
+      map = with_node(std::move(map), running(id, version), false).value();
+      BOOST_TEST(revision_in_use(map) == 1U);
+      BOOST_TEST(required_revision(map) == 1U);
+    }
+  const auto mixed = with_node(map, running(2, "0.1.0"), false).value();
+  BOOST_TEST(!with_finished_upgrade(mixed, running(1, "0.2.0")).has_value());
+  map = with_finished_upgrade(map, running(1, "0.2.0")).value();
+  BOOST_TEST(revision_in_use(map) == 2U);
+  BOOST_TEST(required_revision(map) == 2U);
+}
+
+BOOST_AUTO_TEST_CASE(only_touchline_0_1_does_not_send_the_origin_of_commands) {
+  BOOST_TEST(!carries_origin(1));
+  BOOST_TEST(carries_origin(2));
+  const younger_application installed;
+  BOOST_TEST(carries_origin(1));
 }
