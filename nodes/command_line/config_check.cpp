@@ -35,7 +35,7 @@ const char* key_of(certificate_finding::file where) {
   }
 }
 
-std::string counted(size_t number, const std::string& one) {
+std::string with_noun(size_t number, const std::string& one) {
   return std::to_string(number) + ' ' + one + (number == 1 ? "" : "s");
 }
 
@@ -59,9 +59,10 @@ std::vector<std::string> roles_of(const node_configuration& node) {
 
 void print_cluster(const configuration& config) {
   const auto& cluster = *config.cluster;
-  std::cout << "Cluster " << cluster.name << ": " << counted(cluster.nodes.size(), "node") << ", "
-            << counted(config.runtime.partitions, "partition") << ", "
-            << counted(cluster.replicas, "replica") << " of each, " << protection(cluster) << ".\n";
+  std::cout << "Cluster " << cluster.name << ": " << with_noun(cluster.nodes.size(), "node") << ", "
+            << with_noun(config.runtime.partitions, "partition") << ", "
+            << with_noun(cluster.replicas, "replica") << " of each, " << protection(cluster)
+            << ".\n";
   for (auto& node : cluster.nodes) {
     std::cout << "  " << node.name() << "  " << node.address();
     auto separator = "  ";
@@ -82,13 +83,13 @@ void print_text(const std::filesystem::path& file, const checked_configuration& 
   if (!checked.usable()) {
     auto warnings = std::ranges::count_if(checked.mistakes, &mistake::warning);
     auto number = checked.mistakes.size() - static_cast<size_t>(warnings);
-    std::cout << counted(number, "mistake") << ".\n";
+    std::cout << with_noun(number, "mistake") << ".\n";
     return;
   }
   if (checked.config->cluster)
     print_cluster(*checked.config);
   else
-    std::cout << "A node with " << counted(checked.config->runtime.partitions, "partition")
+    std::cout << "A node with " << with_noun(checked.config->runtime.partitions, "partition")
               << " that keeps its state in " << checked.config->data_directory.string() << ".\n";
   for (auto& summary : checked.summaries)
     std::cout << summary.text << '\n';
