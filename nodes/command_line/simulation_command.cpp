@@ -1,6 +1,8 @@
 #include "nodes/command_line/simulation_command.hpp"
 
+#include "nodes/application/installed_application.hpp"
 #include "nodes/simulation/simulation_run.hpp"
+#include "text/program_name.hpp"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/spdlog.h>
@@ -25,7 +27,8 @@ void print_failure(const choice& what, uint64_t seed, const run_outcome& outcome
   std::cout << "seed " << seed << ":";
   for (auto& problem : outcome.problems)
     std::cout << ' ' << problem;
-  std::cout << " Again: touchline simulate-cluster --nodes " << what.nodes << " --seeds 1"
+  std::cout << " Again: " << program_name() << " simulate-cluster --nodes " << what.nodes
+            << " --seeds 1"
             << " --first-seed " << seed << " --verbose" << std::endl;
 }
 
@@ -58,9 +61,11 @@ int simulate(const choice& what) {
 } // namespace
 
 void add_simulate_cluster(CLI::App& app, std::function<int()>& chosen) {
+  const auto& extension = nodes::extension<workload_extension>();
+  if (!extension.create)
+    return;
   auto what = std::make_shared<choice>();
-  auto* command = app.add_subcommand(
-    "simulate-cluster", "Play a league on simulated clusters to which everything happens");
+  auto* command = app.add_subcommand("simulate-cluster", extension.description);
   command->add_option("--seeds", what->seeds, "How many")->check(CLI::Range(1, 1'000'000'000));
   command->add_option("--first-seed", what->first_seed, "The others follow it");
   command->add_option("--nodes", what->nodes, "Of each cluster, 3 or 5")

@@ -1,4 +1,4 @@
-// touchline simulate-cluster.
+// The command simulate-cluster.
 #pragma once
 
 #include <functional>
@@ -9,8 +9,8 @@ class App;
 
 namespace touchline::simulated {
 
-/// Registers the command. When it is chosen, `chosen` runs it: it prints a line for each seed that
-/// went wrong, with what to run to see it again, and returns 1 if there was one.
+/// Registers the command if the application has a workload (nodes/simulation/workload.hpp). It
+/// prints a line for each seed that failed, with the command that repeats it, and then returns 1.
 void add_simulate_cluster(CLI::App& app, std::function<int()>& chosen);
 
 } // namespace touchline::simulated

@@ -1,11 +1,11 @@
 #include "nodes/simulation/cluster_checks.hpp"
 
-#include "actors/season_rules.hpp"
-#include "actors/stats_manager/stats_manager.pb.h"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/operations.hpp"
 #include "messages/runtime/record.pb.h"
-#include "messages/tables.hpp"
-#include "server/history/audit.hpp"
 #include "nodes/records/stored_state.hpp"
+
+#include <fmt/format.h>
 
 #include <limits>
 #include <set>
@@ -76,7 +76,8 @@ streams read_streams(simulated_cluster& cluster) {
   return out;
 }
 
-void check_commands(simulated_cluster& cluster, const streams& all, const league_workload& played) {
+void check_commands(simulated_cluster& cluster, const streams& all,
+                    const std::vector<acknowledged_command>& acknowledged) {
   std::map<std::string, std::vector<const Record*>> handled;
   for (auto& [address, records] : all)
     for (auto& record : records)
@@ -85,16 +86,14 @@ void check_commands(simulated_cluster& cluster, const streams& all, const league
   for (auto& [id, records] : handled)
     if (records.size() > 1)
       cluster.report("The command " + id + " has " + std::to_string(records.size()) + " records.");
-  for (auto& [id, command] : played.commands()) {
-    if (!command.acknowledged || command.is_read)
-      continue;
+  for (const auto& command : acknowledged) {
+    const auto& id = command.id;
     auto at = handled.find(id + " to " + command.address);
     if (at == handled.end())
       cluster.report("The command " + id + ", which was acknowledged, has no record.");
-    else if (!at->second.front()->deferred()
-             && at->second.front()->position() != command.acknowledged->position)
+    else if (!at->second.front()->deferred() && at->second.front()->position() != command.position)
       cluster.report("The command " + id + " was acknowledged at position "
-                     + std::to_string(command.acknowledged->position) + " and is at "
+                     + std::to_string(command.position) + " and is at "
                      + std::to_string(at->second.front()->position()) + '.');
   }
 }
@@ -116,65 +115,28 @@ void check_messages(simulated_cluster& cluster, const streams& all) {
                      + (open > 0 ? " was not handled." : " was handled and never sent, or twice."));
 }
 
+std::string describe_letter(const std::string& id, const std::string& bytes) {
+  DeadLetter letter;
+  const auto* info
+    = letter.ParseFromString(bytes) ? catalogue_data::find(letter.cause().message()) : nullptr;
+  if (!info)
+    return "The dead letter " + id + " is unreadable.";
+  DeadlinePassed passed;
+  const auto is_timer
+    = info->number == number_of<DeadlinePassed> && passed.ParseFromString(letter.body())
+      && passed.has_timer();
+  return fmt::format("Dead letter {}: {} could not handle {}: {}", id, letter.to(),
+                     is_timer ? "the timer \"" + passed.timer() + '"' : info->name, letter.error());
+}
+
 void check_rest(simulated_cluster& cluster) {
   auto& disk = cluster.node(1).disk();
   if (auto letters = disk.dead_letters({}, 10); letters)
     for (auto& letter : *letters)
-      cluster.report("There is a dead letter " + letter.id + '.');
+      cluster.report(describe_letter(letter.id, letter.bytes));
   if (auto marks = disk.outbox({}, 10); marks)
     for (auto& mark : *marks)
       cluster.report("The outbox of " + mark.address + " is not empty.");
-}
-
-// -- what the league says -------------------------------------------------------------------------
-
-void check_audit(simulated_cluster& cluster) {
-  auto audits = nodes::audit_store(cluster.node(1).disk());
-  if (!audits) {
-    cluster.report(audits.error());
-    return;
-  }
-  for (auto& audit : *audits) {
-    for (auto& problem : audit.problems)
-      cluster.report(problem);
-    for (auto& [currency, money] : audit.money)
-      if (!money.adds_up() || money.paid_by_sponsors == 0 || money.on_the_way != 0)
-        cluster.report("The money in " + currency + " does not add up.");
-  }
-}
-
-void check_table(simulated_cluster& cluster, const league_workload& played) {
-  auto state = nodes::read_state_of<actors::StatsManagerState>(
-    cluster.node(1).disk(), "stats-manager/" + played.league() + '/' + played.season());
-  if (!state || !played.table()) {
-    cluster.report(state ? "The table could not be read:" + played.open_commands() : state.error());
-    return;
-  }
-  auto rules = actors::to_league_rules(state->rules(), state->teams());
-  if (!rules) {
-    cluster.report(rules.error());
-    return;
-  }
-  league::table counted{static_cast<size_t>(state->teams_size())};
-  for (auto& [teams, score] : played.scores()) {
-    auto home = actors::index_of_team(state->teams(), teams.first);
-    auto away = actors::index_of_team(state->teams(), teams.second);
-    if (!home || !away) {
-      cluster.report("A team of the league is not in its table.");
-      return;
-    }
-    counted.add(actors::to_league_result(*home, *away, score));
-  }
-  auto teams = state->teams();
-  for (auto& team : teams)
-    team.set_name(played.team_names().at(team.team()));
-  LeagueTable expected;
-  actors::add_standings(counted.standings(*rules), teams, *expected.mutable_rows());
-  LeagueTable found;
-  *found.mutable_rows() = played.table()->rows();
-  if (found.SerializeAsString() != expected.SerializeAsString() || !played.table()->complete())
-    cluster.report("The table is not the one that the results give: " + found.ShortDebugString()
-                   + " instead of " + expected.ShortDebugString());
 }
 
 } // namespace
@@ -198,15 +160,19 @@ void check_content(simulated_cluster& cluster) {
   }
 }
 
-void check_cluster(simulated_cluster& cluster, const league_workload& played) {
+bool has_outbox_marks(simulated_cluster& cluster) {
+  const auto marks = cluster.node(1).disk().outbox({}, 1);
+  return marks && !marks->empty();
+}
+
+void check_cluster(simulated_cluster& cluster,
+                   const std::vector<acknowledged_command>& acknowledged) {
   check_logs(cluster);
   check_content(cluster);
   auto all = read_streams(cluster);
-  check_commands(cluster, all, played);
+  check_commands(cluster, all, acknowledged);
   check_messages(cluster, all);
   check_rest(cluster);
-  check_audit(cluster);
-  check_table(cluster, played);
 }
 
 } // namespace touchline::simulated

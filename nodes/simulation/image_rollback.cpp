@@ -2,7 +2,6 @@
 
 #include "actors/runtime/placement.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/teams.hpp"
 #include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
 
@@ -29,9 +28,9 @@ constexpr int64_t commit_known_us = second;
 
 constexpr int64_t recovery_us = 60 * second;
 
-/// Creates a team in a league of its own, so that it depends on no other command.
+/// A command that depends on no other.
 struct probe {
-  std::string league;
+  std::string id;
   std::string address;
   std::optional<int64_t> acknowledged_us = std::nullopt;
   bool is_abandoned = false;
@@ -41,16 +40,16 @@ using probes = std::vector<std::shared_ptr<probe>>;
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void send_probe(simulated_cluster& cluster, const std::shared_ptr<probe>& x, const header& head,
-                const std::shared_ptr<const TeamCreate>& body) {
+                const outgoing_message& command) {
   if (x->acknowledged_us || x->is_abandoned)
     return;
   const auto node = static_cast<uint32_t>(cluster.chance().between(1, cluster.nodes()));
-  cluster.send(node, head, number_of<TeamCreate>, body, [&cluster, x](const answer& y) {
+  cluster.send(node, head, command.number, command.body, [&cluster, x](const answer& y) {
     if (y.ok() && !x->acknowledged_us)
       x->acknowledged_us = cluster.now_us();
   });
   cluster.after(200 * millisecond,
-                [&cluster, x, head, body] { send_probe(cluster, x, head, body); });
+                [&cluster, x, head, command] { send_probe(cluster, x, head, command); });
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
@@ -71,7 +70,10 @@ bool is_logged(const storage::store& disk, const probe& x, uint32_t partition) {
 
 class rollback {
 public:
-  explicit rollback(simulated_cluster& cluster) : cluster_{cluster}, chance_{cluster.chance()} {
+  rollback(simulated_cluster& cluster, const workload& clients)
+    : cluster_{cluster},
+      clients_{clients},
+      chance_{cluster.chance()} {
     all_.resize(cluster_.nodes());
     std::iota(all_.begin(), all_.end(), 1U);
     for (size_t i = all_.size(); i > 1; --i)
@@ -159,14 +161,14 @@ private:
       cluster_.report("Not every node has stored the conflict.");
     for (auto& x : send_probes(4, 3 * second))
       if (x->acknowledged_us && cluster_.node(imaged_).is_stopped(partition_of(*x)))
-        cluster_.report("A stopped partition acknowledged " + x->league + '.');
+        cluster_.report("A stopped partition acknowledged " + x->id + '.');
     for (auto* sent : {&before_cut_, &after_cut_})
       for (auto& x : *sent)
         if (x->acknowledged_us && std::ranges::none_of(all_, [&](uint32_t node) {
               const auto& disk = cluster_.node(node).disk();
               return is_applied(disk, *x) || is_logged(disk, *x, partition_of(*x));
             }))
-          cluster_.report("The acknowledged command " + x->league + " is on no disk any more.");
+          cluster_.report("The acknowledged command " + x->id + " is on no disk any more.");
   }
 
   /// As the manual says: on one node, and on the others if that is not enough.
@@ -196,7 +198,7 @@ private:
   void check_survivors(const probes& sent) {
     for (auto& x : sent)
       if (x->acknowledged_us && !is_applied(cluster_.node(imaged_).disk(), *x))
-        cluster_.report("The acknowledged command " + x->league
+        cluster_.report("The acknowledged command " + x->id
                         + " is gone after a node came back from an image, and nobody was told.");
   }
 
@@ -204,17 +206,14 @@ private:
   probes send_probes(int64_t count, int64_t limit_us) {
     probes out;
     for (; count > 0; --count) {
-      auto body = std::make_shared<TeamCreate>();
-      body->set_league("probe-" + std::to_string(++numbered_) + "-x");
-      body->set_team("rovers");
-      body->set_name("Rovers");
       header head;
-      head.to
-        = catalogue_data::addresses_of(*catalogue_data::find(number_of<TeamCreate>), *body).front();
-      head.id = head.correlation = body->league();
+      head.id = head.correlation = "probe-" + std::to_string(++numbered_) + "-x";
+      const auto command = clients_.independent_command(head.id);
+      head.to = catalogue_data::addresses_of(*catalogue_data::find(command.number), *command.body)
+                  .front();
       head.time_ms = 1'700'000'000'000 + cluster_.now_us() / millisecond;
-      out.push_back(std::make_shared<probe>(probe{body->league(), head.to}));
-      send_probe(cluster_, out.back(), head, body);
+      out.push_back(std::make_shared<probe>(probe{head.id, head.to}));
+      send_probe(cluster_, out.back(), head, command);
     }
     const auto is_acknowledged = [](auto& x) { return x->acknowledged_us.has_value(); };
     cluster_.run_until([&] { return std::ranges::all_of(out, is_acknowledged); }, limit_us);
@@ -264,6 +263,7 @@ private:
   }
 
   simulated_cluster& cluster_;
+  const workload& clients_;
   dice& chance_;
   std::vector<uint32_t> all_;
   /// Down while the image is made; comes back from the image; have all that was acknowledged.
@@ -278,8 +278,8 @@ private:
 
 } // namespace
 
-bool roll_back_to_image(simulated_cluster& cluster) {
-  return rollback{cluster}.run();
+bool roll_back_to_image(simulated_cluster& cluster, const workload& clients) {
+  return rollback{cluster, clients}.run();
 }
 
 } // namespace touchline::simulated

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodes/simulation/simulated_cluster.hpp"
+#include "nodes/simulation/workload.hpp"
 
 namespace touchline::simulated {
 
@@ -10,6 +11,6 @@ namespace touchline::simulated {
 /// command must survive, or else the cluster must stop with the command still on a disk; then an
 /// operator accepts the loss and the cluster must recover. Problems go to the cluster. Returns
 /// whether it stopped.
-bool roll_back_to_image(simulated_cluster& cluster);
+bool roll_back_to_image(simulated_cluster& cluster, const workload& clients);
 
 } // namespace touchline::simulated

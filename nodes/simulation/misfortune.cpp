@@ -39,17 +39,32 @@ misfortune::misfortune(simulated_cluster& cluster) : cluster_{cluster} {
 }
 
 void misfortune::begin() {
+  over_ = false;
+  ++round_;
   cluster_.network().set_quality(usual_);
   next();
 }
 
 void misfortune::next() {
-  cluster_.after(cluster_.chance().between(20 * millisecond, 1'500 * millisecond), [this] {
-    if (over_)
-      return;
+  cluster_.after(cluster_.chance().between(20 * millisecond, 1'500 * millisecond),
+                 [this, round = round_] {
+                   if (over_ || round != round_)
+                     return;
+                   strike();
+                   next();
+                 });
+}
+
+void misfortune::strike_now() {
+  if (cluster_.chance().chance(150))
+    put_in_empty_disk();
+  else
     strike();
-    next();
-  });
+}
+
+void misfortune::crash_leader(uint32_t partition) {
+  if (auto node = cluster_.leader_of(partition); node != 0 && cluster_.is_up(node))
+    crash_and_start(node, cluster_.chance().between(millisecond, 2 * second));
 }
 
 void misfortune::strike() {
@@ -105,6 +120,7 @@ void misfortune::split() {
   if (cluster_.nodes() > 3 && chance.chance(500))
     if (auto other = some_node(); other != some.front())
       some.push_back(other);
+  ++cuts_;
   cluster_.isolate(some);
   cluster_.after(chance.between(100 * millisecond, 5 * second), [this] {
     if (!over_)
@@ -115,6 +131,7 @@ void misfortune::split() {
 void misfortune::cut_one_way() {
   auto from = victim();
   auto to = some_node();
+  cuts_ += from != to ? 1 : 0;
   cluster_.network().cut(from, to);
   cluster_.after(cluster_.chance().between(100 * millisecond, 5 * second),
                  [this, from, to] { cluster_.network().cut(from, to, false); });
@@ -206,10 +223,14 @@ std::shared_ptr<const storage::memory_store> misfortune::old_image_of(uint32_t n
 
 /// Each loss comes when the one before has been made good: a cluster survives as many as it has
 /// spare nodes.
+bool misfortune::can_lose_disk() {
+  return cluster_.nodes() >= 3 && !cluster_.has_twin() && cluster_.is_whole();
+}
+
 void misfortune::put_in_old_disk() {
   auto node = some_node();
   auto image = old_image_of(node);
-  if (!image || cluster_.has_twin() || !cluster_.is_whole())
+  if (!image || !can_lose_disk())
     return;
   crash_and_start(node, cluster_.chance().between(millisecond, 2 * second));
   cluster_.node(node).put_in(image->image());
@@ -218,7 +239,7 @@ void misfortune::put_in_old_disk() {
 
 void misfortune::put_in_empty_disk() {
   auto node = victim();
-  if (cluster_.has_twin() || !cluster_.is_whole())
+  if (!can_lose_disk())
     return;
   ++losses_;
   cluster_.begin_anew(node);
@@ -227,7 +248,7 @@ void misfortune::put_in_empty_disk() {
 void misfortune::start_twin() {
   auto node = some_node();
   auto image = old_image_of(node);
-  if (!image || !cluster_.is_whole())
+  if (!image || cluster_.nodes() < 3 || !cluster_.is_whole())
     return;
   ++losses_;
   cluster_.start_twin(node, *image);
@@ -249,6 +270,7 @@ void misfortune::end() {
     node.disk().set_disk_full(false);
     start_if_down(i);
   }
+  broken_.clear();
 }
 
 } // namespace touchline::simulated

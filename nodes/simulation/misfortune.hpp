@@ -15,16 +15,26 @@ class misfortune {
 public:
   explicit misfortune(simulated_cluster& cluster);
 
+  /// May be called again after `end`.
   void begin();
+
+  /// Injects one fault now. A lost disk is likelier than among those that `begin` schedules.
+  void strike_now();
+
+  /// Crashes the node that leads a partition, if any does, and restarts it later.
+  void crash_leader(uint32_t partition);
 
   /// Nothing happens any more; all that had happened is mended. Nodes that are down are started.
   void end();
 
+  bool is_active() const noexcept { return !over_; }
+  uint64_t cuts() const noexcept { return cuts_; }
   uint64_t crashes() const noexcept { return crashes_; }
   uint64_t losses() const noexcept { return losses_; }
 
 private:
   void next();
+  bool can_lose_disk();
   void strike();
   uint32_t some_node();
   /// Often one that leads something.
@@ -56,11 +66,14 @@ private:
   std::shared_ptr<const storage::memory_store> old_image_of(uint32_t node);
 
   simulated_cluster& cluster_;
-  bool over_ = false;
+  bool over_ = true;
+  /// Counts the calls of `begin`.
+  uint64_t round_ = 0;
   /// How unreliable the network is between its worse times.
   link_quality usual_;
   std::set<uint32_t> broken_;
   std::map<uint32_t, disk_image> images_;
+  uint64_t cuts_ = 0;
   uint64_t crashes_ = 0;
   uint64_t losses_ = 0;
 };

@@ -48,6 +48,7 @@ simulated_cluster::simulated_cluster(const cluster_options& options)
   around_.replica = options.replica;
   around_.journal_bytes = options.journal_bytes;
   around_.runtime = options.runtime;
+  around_.kinds = options.kinds;
   around_.balanced = options.balanced;
   around_.guarded = options.guarded;
   around_.compares_histories = options.guarded && options.compares_histories;

@@ -29,6 +29,7 @@ struct cluster_options {
   uint32_t partitions = 3;
   cluster::replica_options replica;
   actors::runtime_options runtime;
+  actors::entity_kinds kinds = actors::installed_kinds();
   /// Of each node's disk; 0: none.
   size_t journal_bytes = 0;
   /// Leadership goes back to the preferred nodes.
@@ -50,6 +51,8 @@ public:
   // -- time ---------------------------------------------------------------------------------------
 
   int64_t now_us() const noexcept { return time_.now_us(); }
+  /// A time of day that belongs to no node. Nodes follow it only when their clocks are told to.
+  simulated_clock& calendar() noexcept { return calendar_; }
   void after(int64_t delay_us, std::function<void()> what) {
     time_.after(delay_us, std::move(what));
   }
@@ -141,6 +144,7 @@ private:
   dice chance_;
   trace seen_;
   timeline time_;
+  simulated_clock calendar_{time_};
   simulated_network network_;
   surroundings around_;
   std::unique_ptr<caf::actor_system> system_;

@@ -233,7 +233,7 @@ void simulated_node::make_runtime() {
   actors::runtime_setup setup;
   setup.options = around_.runtime;
   setup.options.partitions = around_.partitions;
-  setup.kinds = actors::installed_kinds();
+  setup.kinds = around_.kinds;
   setup.node = "node-" + std::to_string(id_);
   setup.time = &clock_;
   auto step_down = [replicas = life_->replicas](uint32_t partition) {

@@ -32,6 +32,7 @@ struct surroundings {
   uint32_t partitions = 1;
   cluster::replica_options replica;
   actors::runtime_options runtime;
+  actors::entity_kinds kinds{{}};
   /// Of each node's disk; 0: none.
   size_t journal_bytes = 0;
   /// By number; the first place is empty.

@@ -1,5 +1,6 @@
 #include "nodes/simulation/simulation_run.hpp"
 
+#include "nodes/application/installed_application.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
 #include "nodes/simulation/image_rollback.hpp"
 #include "nodes/simulation/misfortune.hpp"
@@ -10,7 +11,7 @@ namespace touchline::simulated {
 
 namespace {
 
-/// How long the league is played at most while things happen, and how long it may take afterwards.
+/// How long the workload runs at most while things happen, and how long it may take afterwards.
 constexpr int64_t stormy_us = 40 * second;
 constexpr int64_t calm_us = 300 * second;
 
@@ -29,11 +30,6 @@ bool comes_to_rest(simulated_cluster& cluster) {
       return cluster.is_quiet();
     },
     calm_us);
-}
-
-bool has_outbox_marks(simulated_cluster& cluster) {
-  const auto marks = cluster.node(1).disk().outbox({}, 1);
-  return marks && !marks->empty();
 }
 
 } // namespace
@@ -62,7 +58,7 @@ cluster_options drawn_options(uint64_t seed, uint32_t nodes) {
   return x;
 }
 
-void mend_and_check(simulated_cluster& cluster, league_workload& played) {
+void mend_and_check(simulated_cluster& cluster, workload& played) {
   if (!cluster.run_until([&] { return played.done(); }, calm_us)) {
     cluster.report("The commands are not all acknowledged, long after everything was mended:"
                    + played.open_commands());
@@ -74,8 +70,7 @@ void mend_and_check(simulated_cluster& cluster, league_workload& played) {
   }
   // Marks of outboxes are cleared at the next upkeep.
   cluster.run_for(second);
-  played.read_table();
-  cluster.run_until([&] { return played.table().has_value(); }, calm_us);
+  played.read_results(calm_us);
   if (!comes_to_rest(cluster))
     cluster.report("The cluster does not come to rest after a read.");
   // A leader that came in the meantime has delivered the marked messages again, and clears the
@@ -84,23 +79,22 @@ void mend_and_check(simulated_cluster& cluster, league_workload& played) {
     cluster.run_for(second);
     comes_to_rest(cluster);
   }
-  check_cluster(cluster, played);
+  check_cluster(cluster, played.acknowledged());
+  played.check();
 }
 
 run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories) {
   auto options = drawn_options(seed, nodes);
   options.compares_histories = compares_histories;
   simulated_cluster cluster{options};
-  workload_options work;
-  work.pause_us = cluster.chance().chance(500) ? 0 : 500 * millisecond;
-  league_workload played{cluster, work};
+  const auto played = nodes::extension<workload_extension>().create(cluster);
   misfortune hits{cluster};
   hits.begin();
-  played.begin();
-  cluster.run_until([&] { return played.done(); }, stormy_us);
+  played->begin();
+  cluster.run_until([&] { return played->done(); }, stormy_us);
   hits.end();
-  mend_and_check(cluster, played);
-  const auto had_conflict = cluster.problems().empty() && roll_back_to_image(cluster);
+  mend_and_check(cluster, *played);
+  const auto had_conflict = cluster.problems().empty() && roll_back_to_image(cluster, *played);
   return {cluster.problems(),
           cluster.seen().value(),
           cluster.now_us() / millisecond,

@@ -1,9 +1,9 @@
-// One seed: a league is played on a cluster to which everything happens that may, then all is
-// mended and everything must be right.
+// One seed: the application's workload runs on a cluster with injected faults. Then the faults end
+// and the result is checked.
 #pragma once
 
-#include "server/simulation/league_workload.hpp"
 #include "nodes/simulation/simulated_cluster.hpp"
+#include "nodes/simulation/workload.hpp"
 
 #include <cstdint>
 #include <string>
@@ -32,11 +32,11 @@ struct run_outcome {
 cluster_options drawn_options(uint64_t seed, uint32_t nodes);
 
 /// Plays the seed on 3 or 5 nodes, and then brings a node back from an image (image_rollback.hpp).
-/// `compares_histories`: see cluster_options.
+/// The application must have a workload_extension. `compares_histories`: see cluster_options.
 run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories = true);
 
-/// Mends everything, waits until the league has been played and nothing is under way, and checks
+/// Mends everything, waits until the workload is done and nothing is under way, and checks
 /// all that must hold. Problems go to the cluster.
-void mend_and_check(simulated_cluster& cluster, league_workload& played);
+void mend_and_check(simulated_cluster& cluster, workload& played);
 
 } // namespace touchline::simulated

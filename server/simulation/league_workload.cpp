@@ -280,12 +280,30 @@ std::string league_workload::open_commands() const {
   return out;
 }
 
-void league_workload::read_table() {
+std::vector<acknowledged_command> league_workload::acknowledged() const {
+  std::vector<acknowledged_command> out;
+  for (auto& [id, command] : commands_)
+    if (command.acknowledged && !command.is_read)
+      out.push_back({id, command.address, command.acknowledged->position});
+  return out;
+}
+
+/// Creates a team in a league of its own.
+outgoing_message league_workload::independent_command(const std::string& name) const {
+  auto body = std::make_shared<TeamCreate>();
+  body->set_league(name);
+  body->set_team("rovers");
+  body->set_name("Rovers");
+  return {number_of<TeamCreate>, std::move(body)};
+}
+
+void league_workload::read_results(int64_t limit_us) {
   table_.reset();
   read(LeagueTableGet{}, [this](const answer& x) {
     table_.emplace();
     table_->ParseFromString(x.body);
   });
+  cluster_.run_until([this] { return table_.has_value(); }, limit_us);
 }
 
 } // namespace touchline::simulated

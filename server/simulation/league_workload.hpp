@@ -5,7 +5,7 @@
 #include "messages/fixtures.hpp"
 #include "messages/tables.hpp"
 #include "messages/values.hpp"
-#include "nodes/simulation/simulated_cluster.hpp"
+#include "nodes/simulation/workload.hpp"
 
 #include <deque>
 #include <map>
@@ -45,21 +45,19 @@ struct sent_command {
 };
 
 /// The clients of the league. They retry for ever, under the same id, at any node.
-class league_workload {
+class league_workload final : public workload {
 public:
   league_workload(simulated_cluster& cluster, const workload_options& options);
 
-  /// Begins to send.
-  void begin();
+  void begin() override;
+  bool done() const override { return finished_; }
+  std::string open_commands() const override;
+  std::vector<acknowledged_command> acknowledged() const override;
+  void read_results(int64_t limit_us) override;
+  void check() override;
+  outgoing_message independent_command(const std::string& name) const override;
 
-  /// Whether everything was sent and acknowledged.
-  bool done() const noexcept { return finished_; }
-
-  /// What is not acknowledged, with why not, for people.
-  std::string open_commands() const;
-
-  /// Reads the table from the cluster, in place of any that was read before.
-  void read_table();
+  /// The table that `read_results` has read.
   const std::optional<LeagueTable>& table() const noexcept { return table_; }
 
   const std::map<std::string, sent_command>& commands() const noexcept { return commands_; }

@@ -7,3 +7,7 @@ foreach(part three_nodes_1 three_nodes_2 three_nodes_3 five_nodes)
     COMMAND cluster_simulation_test --run_test=seeds/${part} --log_level=test_suite --color_output=no)
   set_tests_properties(cluster_simulation_${part} PROPERTIES TIMEOUT 600)
 endforeach()
+
+# The test kit, with an application of its own.
+touchline_catalogue(kit_messages kit.proto)
+touchline_test(kit_test SOURCES kit_test.cpp LINKS kit_messages touchline_testing)

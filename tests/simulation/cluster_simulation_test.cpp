@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/simulation/simulation_run.hpp"
+#include "server/simulation/league_workload.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,0 +1,78 @@
+#include "nodes/simulation/kit/watched_entity.hpp"
+
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/operations.hpp"
+
+#include <memory>
+#include <utility>
+
+namespace touchline::simulated {
+
+namespace {
+
+class watched_entity final : public actors::entity {
+public:
+  watched_entity(const actors::entity_kind& kind, entity_watchers& watchers)
+    : kind_{kind},
+      watchers_{watchers},
+      live_{kind.create()} {}
+
+  decision_result decide(const header& head, uint32_t number,
+                         const google::protobuf::Message& body) override {
+    if (head.from_outside() && number != number_of<DeadlinePassed>)
+      if (auto obstacle = watchers_.request.obstacle(head.id))
+        return tl::unexpected{std::move(*obstacle)};
+    const std::shared_ptr<google::protobuf::Message> copy{body.New()};
+    copy->CopyFrom(body);
+    return watch(head, number, catalogue_data::find(number)->name,
+                 [head, number, copy](entity& x) { return x.decide(head, number, *copy); });
+  }
+
+  decision_result fire(const header& head, const timer_fired& timer) override {
+    return watch(head, number_of<DeadlinePassed>, "timer_fired",
+                 [head, timer](entity& x) { return x.fire(head, timer); });
+  }
+
+  void apply_decided() override {
+    watchers_.determinism.apply(kind_, *live_, std::exchange(events_, {}));
+  }
+
+  bool apply(std::string_view event) override { return live_->apply(event); }
+  int64_t deadline_ms() const override { return live_->deadline_ms(); }
+  const google::protobuf::Message& state_message() const override { return live_->state_message(); }
+
+  std::unique_ptr<google::protobuf::Message> event_message(std::string_view event) const override {
+    return live_->event_message(event);
+  }
+
+  std::string save() const override { return live_->save(); }
+  bool load(std::string_view bytes) override { return live_->load(bytes); }
+
+private:
+  decision_result watch(const header& head, uint32_t number, const std::string& subject,
+                        const decide_call& call) {
+    watchers_.on_decision(head.to);
+    auto result = watchers_.determinism.decide(kind_, *live_, head, number, subject, call);
+    watchers_.request.note(head.message_id(), result);
+    events_ = result ? result->events : std::vector<std::string>{};
+    return result;
+  }
+
+  const actors::entity_kind& kind_;
+  entity_watchers& watchers_;
+  std::unique_ptr<entity> live_;
+  /// Of the last decision.
+  std::vector<std::string> events_;
+};
+
+} // namespace
+
+actors::entity_kinds watched_kinds(entity_watchers& watchers) {
+  std::vector<actors::entity_kind> kinds;
+  for (const auto& kind : actors::installed_kinds().all())
+    kinds.emplace_back(kind).create
+      = [&kind, &watchers] { return std::make_unique<watched_entity>(kind, watchers); };
+  return actors::entity_kinds{std::move(kinds)};
+}
+
+} // namespace touchline::simulated
