@@ -11,7 +11,7 @@ target_include_directories(touchline_real_cluster PUBLIC ${PROJECT_SOURCE_DIR})
 touchline_tests(cluster_tests
   TESTS cluster_damage_test cluster_decisions_test cluster_determinism_test cluster_disk_test cluster_hang_test cluster_membership_test cluster_partition_test
     cluster_replacement_test cluster_season_test cluster_signals_test cluster_tls_test cluster_watch_test operator_test slow_network_test
-    cluster_addresses_test other_application_test typed_client_test
+    cluster_addresses_test application_name_test typed_client_test
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/../shell/pseudo_terminal.cpp ${CMAKE_CURRENT_SOURCE_DIR}/../properties/season_model.cpp
   APART cluster_beyond_loopback_test cluster_full_disk_test cluster_ipv6_test cluster_netem_test
   LINKS touchline_real_cluster touchline_installed_league
