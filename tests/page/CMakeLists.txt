@@ -2,6 +2,9 @@
 touchline_node_test(page_test page/page_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS cluster page)
+touchline_node_test(operator_page_test page/operator_test.mjs
+  NEEDS bank page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS cluster page)
 touchline_node_test(office_test page/office_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
