@@ -49,6 +49,9 @@ add_library(Touchline::touchline ALIAS touchline_api)
 target_compile_features(touchline_api INTERFACE cxx_std_20)
 target_link_libraries(touchline_api INTERFACE touchline_runtime_protos tl::expected
   $<LINK_ONLY:touchline_command_line> $<LINK_ONLY:touchline_allocator>)
+add_library(touchline_test_kit INTERFACE)
+add_library(Touchline::testing ALIAS touchline_test_kit)
+target_link_libraries(touchline_test_kit INTERFACE touchline_api $<LINK_ONLY:touchline_testing>)
 # TEMPORARY
 target_link_libraries(touchline_api INTERFACE $<LINK_ONLY:touchline_server>)
 

@@ -8,6 +8,10 @@ install(TARGETS touchline_catalogue_generator RUNTIME DESTINATION libexec/touchl
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/libtouchline-dev COMPONENT library)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/libtouchline-dev RENAME copyright COMPONENT library)
 
+install(FILES $<TARGET_FILE:touchline_testing> DESTINATION lib COMPONENT library)
+add_dependencies(touchline touchline_testing)
+get_target_property(testing_link_options touchline_testing INTERFACE_LINK_OPTIONS)
+
 include(CMakePackageConfigHelpers)
 configure_package_config_file(TouchlineConfig.cmake.in TouchlineConfig.cmake INSTALL_DESTINATION ${package_folder}
   NO_SET_AND_CHECK_MACRO NO_CHECK_REQUIRED_COMPONENTS_MACRO)
@@ -16,7 +20,9 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfig.cmake ${CMAKE_CURRENT_
   ${PROJECT_SOURCE_DIR}/cmake/touchline_catalogue.cmake DESTINATION ${package_folder} COMPONENT library)
 
 # CAF and C-Raft go into the archive too, because Debian does not have the versions that the runtime needs.
-list(TRANSFORM touchline_runtime_libraries REPLACE ".+" "$<TARGET_FILE:\\0>" OUTPUT_VARIABLE archives)
+set(archives ${touchline_runtime_libraries})
+list(REMOVE_ITEM archives touchline_testing)
+list(TRANSFORM archives REPLACE ".+" "$<TARGET_FILE:\\0>")
 install(CODE "
   set(ar [[${CMAKE_AR}]])
   set(archives [[${archives};$<TARGET_FILE:CAF::core>;$<TARGET_FILE:CAF::io>;$<TARGET_FILE:CAF::openssl>;$<TARGET_FILE:touchline_raft>]])"

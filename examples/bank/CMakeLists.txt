@@ -16,5 +16,5 @@ target_link_libraries(bank PRIVATE bank_entities)
 
 enable_testing()
 add_executable(bank_simulation_test simulation_test.cpp)
-target_link_libraries(bank_simulation_test PRIVATE bank_entities)
+target_link_libraries(bank_simulation_test PRIVATE bank_entities Touchline::testing)
 add_test(NAME bank_simulation_test COMMAND bank_simulation_test)

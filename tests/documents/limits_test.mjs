@@ -28,7 +28,7 @@ function constantsOf(file) {
   }
   return found;
 }
-const constants = ['league', 'messages', 'storage', 'actors', 'nodes']
+const constants = ['text', 'include', 'league', 'messages', 'storage', 'actors', 'nodes', 'server']
   .flatMap(filesBelow)
   .filter(x => /\.[ch]pp$/.test(x))
   .flatMap(constantsOf);

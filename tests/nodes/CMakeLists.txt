@@ -14,8 +14,8 @@ touchline_test(layers_test SOURCES layers_test.cpp)
 touchline_test(reading_check_test SOURCES reading_check_test.cpp LINKS touchline_installed_league)
 touchline_test(service_notice_test SOURCES service_notice_test.cpp)
 add_dependencies(service_notice_test touchline)
-touchline_test(other_application_test SOURCES other_application_test.cpp LINKS nlohmann_json::nlohmann_json)
-add_dependencies(other_application_test bank)
+touchline_test(other_program_test SOURCES other_application_test.cpp LINKS nlohmann_json::nlohmann_json)
+add_dependencies(other_program_test bank)
 
 # The real program, run as a user would. Some of these tests make the data directories that it is run on, and look at the files
 # that it made.
