@@ -1,10 +1,10 @@
-#include "server/history/season_history.hpp"
+#include "server/routes/season_history.hpp"
 
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
+#include "messages/disclosure.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/disclosure.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/json_response.hpp"
