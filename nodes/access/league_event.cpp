@@ -1,8 +1,11 @@
 #include "nodes/access/league_event.hpp"
 
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 
 #include <nlohmann/json.hpp>
+
+#include <algorithm>
 
 namespace touchline::nodes {
 
@@ -27,7 +30,7 @@ void add_texts(const json& from, std::set<std::string, std::less<>>& out) {
     add_texts(part, out);
 }
 
-/// The parts of "fixture-manager/en.1/2022-23" behind its kind.
+/// The parts of an address after its kind.
 void add_keys(std::string_view address, std::set<std::string, std::less<>>& out) {
   for (auto slash = address.find('/'); slash != std::string_view::npos; slash = address.find('/')) {
     address.remove_prefix(slash + 1);
@@ -52,6 +55,7 @@ std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_fa
     return std::nullopt;
   league_event out;
   out.message = all["message"].get<std::string>();
+  out.address = x.address();
   add_keys(x.address(), out.named);
   for (auto& sent : record.outgoing())
     add_keys(sent.to(), out.named);
@@ -71,7 +75,10 @@ std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_fa
 }
 
 bool event_filter::wants(const league_event& x) const {
-  return is_about(x, league) && is_about(x, team) && (names.empty() || names.contains(x.message));
+  return is_about(x, league) && is_about(x, team)
+         && (entity.empty() || entity == x.address || entity == kind_of(x.address))
+         && std::ranges::all_of(mentions, [&x](const auto& key) { return x.named.contains(key); })
+         && (names.empty() || names.contains(x.message));
 }
 
 std::string event_text(const league_event& x, const std::string& id, bool is_named) {

@@ -1,4 +1,4 @@
-// A record of a league as everybody may see it, and who wants to.
+// A record as a live event, and the filter with which a client selects events.
 #pragma once
 
 #include "nodes/cluster/cluster.pb.h"
@@ -18,12 +18,14 @@ inline constexpr size_t max_fact_bytes = size_t{64} << 10;
 
 /// One message that an entity handled.
 struct league_event {
-  /// In the catalogue: "result.create".
+  /// In the catalogue: "account.create".
   std::string message;
   /// JSON on one line.
   std::string data;
-  /// Every text that it names: keys of leagues and teams among others.
+  /// Every text in it that could be a key.
   std::set<std::string, std::less<>> named;
+  /// Of the entity.
+  std::string address = {};
 };
 
 /// The event of a record; nothing for one that cannot be read, and for one without facts. Facts of
@@ -36,6 +38,10 @@ std::optional<league_event> event_of(const cluster::TailRecord& x,
 struct event_filter {
   std::string league;
   std::string team;
+  /// A kind of entity, or the address of one.
+  std::string entity;
+  /// Texts that an event must all name.
+  std::set<std::string, std::less<>> mentions;
   /// Of messages.
   std::set<std::string, std::less<>> names;
 

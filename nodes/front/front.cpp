@@ -35,6 +35,8 @@ tl::expected<std::unique_ptr<front>, refusal> front::start(nodes::league_access&
   league.stop_waiting_when([closing = out->closing_] { return closing->load(); });
   out->service_
     = std::make_unique<front_service>(league, key, config, nodes::program_version(), around);
+  if (auto why = out->service_->check_routes())
+    return tl::unexpected<refusal>{{INVALID_ARGUMENT, *why}};
   out->service_->watch([&server = out->counted_] {
     auto* found = server.load();
     return found ? found->statistics() : server_statistics{};

@@ -28,6 +28,9 @@ public:
 
   uint16_t port() const noexcept { return server_->port(); }
 
+  /// The routes that it serves besides those of the catalogue.
+  const route_list& custom_routes() const noexcept { return service_->custom_routes(); }
+
   /// What to say to whoever started it while nobody has an account: where the first one is made,
   /// and its code. `host` is where a front is found that listens on every address. Waits for the
   /// league.

@@ -1,9 +1,11 @@
 #include "server/exports/renderings.hpp"
 
 #include "league/files/csv_style.hpp"
-#include "messages/tables.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/exports/league_text.hpp"
+#include "messages/tables.hpp"
+#include "server/exports/league_csv.hpp"
+#include "server/exports/league_icalendar.hpp"
+#include "server/exports/league_xlsx.hpp"
 #include "server/exports/positions.hpp"
 
 #include <nlohmann/json.hpp>
@@ -18,8 +20,6 @@ using google::protobuf::Message;
 using text_result = tl::expected<std::string, problem>;
 
 constexpr const char* csv_type = "text/csv; charset=utf-8; header=present";
-constexpr const char* xlsx_type
-  = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 /// Nothing for programs.
 tl::expected<std::optional<league::csv_style>, problem> style_of(const std::string& locale) {

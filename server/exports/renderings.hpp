@@ -14,6 +14,10 @@
 
 namespace touchline::front {
 
+/// The media type of workbooks.
+inline constexpr const char* xlsx_type
+  = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
 /// Places by round, for the page.
 rendering as_positions();
 

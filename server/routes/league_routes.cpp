@@ -1,7 +1,72 @@
 #include "server/routes/league_routes.hpp"
 
+#include "messages/fixtures.hpp"
+#include "messages/privacy_options.pb.h"
+#include "messages/tables.hpp"
+#include "nodes/front/api/gateway_extension.hpp"
+#include "server/routes/league_field_texts.hpp"
+#include "server/routes/league_hooks.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <array>
+
+namespace touchline::front {
+
+namespace {
+
+class league_gateway_extension final : public gateway_extension {
+public:
+  std::shared_ptr<gateway_hooks> start(gateway& services) const override {
+    return std::make_shared<league_hooks>(services);
+  }
+
+  bool serves(const message_info& info, const front_configuration& config) const override {
+    return config.sends_mail || info.descriptor->file()->name() != "messages/mail.proto";
+  }
+
+  std::span<const event_parameter> event_parameters() const override {
+    constexpr auto mention = event_parameter::selects::mention;
+    static constexpr std::array all{
+      event_parameter{"league", "Only what names the league", mention},
+      event_parameter{"team", "Only what names the team", mention}};
+    return all;
+  }
+
+  std::span<const std::string_view> unused_account_fields() const override { return {}; }
+
+  std::string_view text_of_name(std::string_view name) const override {
+    return league_text_of_name(name);
+  }
+
+  void describe_field(const google::protobuf::FieldDescriptor& field,
+                      nlohmann::json& schema) const override {
+    if (field.options().HasExtension(visibility))
+      schema["x-visibility"] = Visibility_Name(field.options().GetExtension(visibility));
+  }
+
+  void complete_document(nlohmann::json& document) const override {
+    document["info"]["title"] = "Touchline";
+    document["info"]["description"]
+      = "Football leagues. Field names are those of messages/catalogue.proto.";
+    // These reads answer with CSV if the Accept header prefers it.
+    const route_table routes;
+    for (auto number : {number_of<LeagueTableGet>, number_of<FixtureListGet>}) {
+      auto& content
+        = document["paths"][routes.find(number)->path]["get"]["responses"]["200"]["content"];
+      content["text/csv"] = {{"schema", {{"type", "string"}}}};
+    }
+  }
+};
+
+} // namespace
+
+} // namespace touchline::front
+
 namespace touchline {
 
-void add_routes(application&) {}
+void add_routes(application& app) {
+  app.extend<front::gateway_extension>(std::make_shared<front::league_gateway_extension>());
+}
 
 } // namespace touchline

@@ -4,9 +4,9 @@
 
 #include "messages/publication.hpp"
 #include "nodes/access/league_access.hpp"
-#include "server/routes/shown_leagues.hpp"
-#include "nodes/front/client/store_lookup.hpp"
 #include "server/history/privacy_facts.hpp"
+#include "server/routes/shown_leagues.hpp"
+#include "server/routes/store_lookup.hpp"
 
 #include <functional>
 #include <memory>

@@ -6,10 +6,15 @@ target_link_libraries(touchline_http_client PRIVATE touchline_warnings)
 
 touchline_tests(front_tests
   TESTS async_client_test front_accounts_test front_breaker_test front_clients_test front_events_test front_metrics_test front_page_test
-    front_requests_test front_rules_test http_server_test
+    front_requests_test front_routes_test front_rules_test http_server_test
   APART front_promtool_test
   LINKS touchline_installed_league touchline_http_client
   LABELS front)
+
+# An application other than the league, which needs a process of its own.
+touchline_catalogue(locker_messages locker.proto)
+touchline_test(front_any_application_test SOURCES any_application_test.cpp
+  LINKS locker_messages touchline_front touchline_http_client LABELS front)
 
 # With the seeds of the fuzz target.
 touchline_test(front_fuzzed_test SOURCES front_fuzzed_test.cpp ${PROJECT_SOURCE_DIR}/tests/fuzz/request_target.cpp

@@ -2,9 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/options.pb.h"
-#include "nodes/front/api/openapi.hpp"
 #include "tests/front/served_node.hpp"
+#include "touchline/options.pb.h"
 
 #include <algorithm>
 #include <fstream>

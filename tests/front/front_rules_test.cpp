@@ -5,21 +5,23 @@
 #include "actors/runtime/recent_table.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/tables.hpp"
+#include "nodes/front/api/kept_texts.hpp"
+#include "nodes/front/api/message_body.hpp"
+#include "nodes/front/api/operation_response.hpp"
+#include "nodes/front/api/route_table.hpp"
 #include "nodes/front/client/circuit_breaker.hpp"
-#include "nodes/front/http/entity_tag.hpp"
 #include "nodes/front/events/event_cursor.hpp"
 #include "nodes/front/events/event_request.hpp"
 #include "nodes/front/front_configuration.hpp"
-#include "nodes/front/operations/front_metrics.hpp"
-#include "nodes/front/api/kept_texts.hpp"
-#include "server/exports/league_text.hpp"
-#include "nodes/front/api/message_body.hpp"
+#include "nodes/front/http/entity_tag.hpp"
 #include "nodes/front/http/network_list.hpp"
-#include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/front/http/rate_limiter.hpp"
-#include "nodes/front/api/route_table.hpp"
+#include "nodes/front/operations/front_metrics.hpp"
+#include "server/exports/accept_header.hpp"
+#include "server/exports/league_csv.hpp"
+#include "server/exports/league_icalendar.hpp"
 
 #include <google/protobuf/util/json_util.h>
 #include <google/protobuf/util/message_differencer.h>
@@ -322,7 +324,7 @@ BOOST_AUTO_TEST_CASE(a_filter_is_read_from_the_query) {
   request.headers["last-event-id"] = "2s.1";
   auto read = read_event_request(request);
   BOOST_TEST_REQUIRE(read.has_value());
-  BOOST_TEST(read->filter.league == "en.1");
+  BOOST_TEST(read->filter.mentions.contains("en.1"));
   BOOST_TEST(read->filter.names.size() == 2);
   BOOST_TEST(!read->is_event_source);
   BOOST_TEST(read->from->at(0)->index == 100u);

@@ -4,7 +4,9 @@
 
 #include "actors/season_rules.hpp"
 #include "nodes/access/embedded_access.hpp"
-#include "server/exports/league_text.hpp"
+#include "server/exports/league_csv.hpp"
+#include "server/exports/league_icalendar.hpp"
+#include "server/exports/league_xlsx.hpp"
 #include "server/imports/season_importer.hpp"
 #include "tests/temporary_folder.hpp"
 

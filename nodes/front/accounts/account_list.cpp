@@ -1,11 +1,12 @@
 #include "nodes/front/accounts/account_list.hpp"
 
 #include "messages/runtime/account_name.hpp"
-#include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/api/operation_response.hpp"
+#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
-#include "nodes/records/message_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -22,46 +23,8 @@ using nlohmann::json;
 
 constexpr std::string_view identity_prefix = "identity/";
 
-struct page_request {
-  /// Empty for accounts of all pyramids and of none.
-  std::string pyramid;
-  std::string after;
-  std::size_t limit = max_listed_accounts;
-};
-
 tl::unexpected<problem> wrong_listing(ErrorCode code, std::string detail, std::string field = {}) {
   return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
-}
-
-tl::expected<page_request, problem> read_request(const http_request& request) {
-  auto parameters = query_parameters(request.query);
-  if (!parameters)
-    return wrong_listing(INVALID_ARGUMENT, "The query of the URL cannot be decoded.");
-  page_request out;
-  for (auto& [name, value] : *parameters) {
-    if (name == "pyramid") {
-      if (auto why = check_key("The pyramid", value))
-        return wrong_listing(INVALID_ARGUMENT, *why, name);
-      out.pyramid = value;
-    } else if (name == "after") {
-      if (auto why = check_account(value))
-        return wrong_listing(INVALID_ARGUMENT, *why, name);
-      out.after = value;
-    } else if (name == "limit") {
-      const auto* end = value.data() + value.size();
-      auto [stop, failed] = std::from_chars(value.data(), end, out.limit);
-      if (failed != std::errc{} || stop != end || out.limit == 0 || out.limit > max_listed_accounts)
-        return wrong_listing(
-          INVALID_ARGUMENT,
-          "The limit is a number from 1 to " + std::to_string(max_listed_accounts) + '.', name);
-    } else {
-      return wrong_listing(INVALID_ARGUMENT,
-                           "There is no parameter " + excerpt(name)
-                             + " here; there are pyramid, after and limit.",
-                           excerpt(name));
-    }
-  }
-  return out;
 }
 
 /// Those that are there: wrong passwords are counted for names that nobody has as well.
@@ -83,54 +46,59 @@ std::vector<AccountDetails> details_of(const std::vector<std::string>& addresses
   return out;
 }
 
-/// Whether an account acts for one of the holder's clubs.
-bool shares_team(const AccountDetails& x, const Grant& holder) {
-  return std::ranges::any_of(x.teams(), [&holder](auto& team) {
-    return std::ranges::find(holder.teams(), team) != holder.teams().end();
-  });
-}
-
 } // namespace
 
-http_response list_accounts(const http_request& request, const Grant& holder,
-                            const storage::store& store, actors::client& client) {
-  auto asked = read_request(request);
-  if (!asked)
-    return response_of(asked.error());
-  if (asked->pyramid.empty())
-    asked->pyramid = tenant_of_account(holder.account());
-  const auto sees_own
-    = holder.role() == TEAM_OWNER && asked->pyramid == tenant_of_account(holder.account());
-  if (!sees_all(holder, asked->pyramid) && !sees_own)
-    return response_of(
-      wrong_listing(FORBIDDEN,
-                    "The account " + excerpt(holder.account())
-                      + " may not list accounts; an administrator lists those of his pyramid.")
-        .value());
+tl::expected<account_query, problem> read_account_query(const http_request& request,
+                                                        const std::string& tenant_parameter) {
+  auto parameters = query_parameters(request.query);
+  if (!parameters)
+    return wrong_listing(INVALID_ARGUMENT, "The query of the URL cannot be decoded.");
+  const auto known = " here; there are " + (tenant_parameter.empty() ? "" : tenant_parameter + ", ")
+                     + "after and limit.";
+  account_query out;
+  for (auto& [name, value] : *parameters) {
+    if (!name.empty() && name == tenant_parameter) {
+      if (auto why = check_key("The " + name, value))
+        return wrong_listing(INVALID_ARGUMENT, *why, name);
+      out.tenant = value;
+    } else if (name == "after") {
+      if (auto why = check_account(value))
+        return wrong_listing(INVALID_ARGUMENT, *why, name);
+      out.after = value;
+    } else if (name == "limit") {
+      const auto* end = value.data() + value.size();
+      auto [stop, failed] = std::from_chars(value.data(), end, out.limit);
+      if (failed != std::errc{} || stop != end || out.limit == 0 || out.limit > max_listed_accounts)
+        return wrong_listing(
+          INVALID_ARGUMENT,
+          "The limit is a number from 1 to " + std::to_string(max_listed_accounts) + '.', name);
+    } else {
+      return wrong_listing(INVALID_ARGUMENT, "There is no parameter " + excerpt(name).append(known),
+                           excerpt(name));
+    }
+  }
+  return out;
+}
+
+http_response list_accounts(const account_query& query, nodes::league_access& access,
+                            actors::client& client,
+                            const std::function<bool(AccountDetails&)>& show) {
+  wait_for_records_of_kind(access, "identity");
   auto prefix = std::string{identity_prefix};
-  if (!asked->pyramid.empty())
-    prefix += asked->pyramid + '/';
+  if (!query.tenant.empty())
+    prefix += query.tenant + '/';
   auto out = json{{"accounts", json::array()}, {"next", nullptr}};
-  auto after = asked->after.empty() ? std::string{} : std::string{identity_prefix} + asked->after;
+  auto after = query.after.empty() ? std::string{} : std::string{identity_prefix} + query.after;
   // Names that nobody has take up no place on the page.
-  while (out["accounts"].size() < asked->limit) {
-    auto wanted = asked->limit - out["accounts"].size();
-    auto addresses = store.addresses(prefix, after, wanted);
+  while (out["accounts"].size() < query.limit) {
+    auto wanted = query.limit - out["accounts"].size();
+    auto addresses = access.store().addresses(prefix, after, wanted);
     if (!addresses)
       return response_of(
         wrong_listing(UNAVAILABLE, "The accounts cannot be read at the moment.").value());
-    for (auto& details : details_of(*addresses, client)) {
-      if (sees_own && !shares_team(details, holder))
-        continue;
-      // Whence others came is not for their colleagues.
-      if (sees_own)
-        details.clear_locks();
-      if (sees_own && details.account() != holder.account()) {
-        details.clear_mail();
-        details.clear_without_mail();
-      }
-      out["accounts"].push_back(json::parse(nodes::message_json(details)));
-    }
+    for (auto& details : details_of(*addresses, client))
+      if (!show || show(details))
+        out["accounts"].push_back(json::parse(answer_json(details)));
     out["next"] = nullptr;
     if (addresses->size() < wanted)
       break;
@@ -138,6 +106,18 @@ http_response list_accounts(const http_request& request, const Grant& holder,
     out["next"] = after.substr(identity_prefix.size());
   }
   return json_response(out);
+}
+
+route_description describe_account_list(std::string summary) {
+  using namespace json_schema;
+  auto page = object_of(
+    {{"accounts", list_of(reference("AccountDetails"))},
+     {"next", or_null("string", "The parameter `after` of the next page; null on the last one.")}});
+  return {.summary = std::move(summary),
+          .parameters = {{"after", "query", "What the page before ended with: `next`"},
+                         {"limit", "query", "How many at most, 1 to 100", "integer"}},
+          .response = {"Accounts", std::move(page)},
+          .messages = {AccountDetails::descriptor()}};
 }
 
 tl::expected<bool, problem> has_active_account(const storage::store& store,

@@ -1,27 +1,45 @@
-// The accounts that an administrator has, and the people of a club, for GET /v1/accounts.
+// The list of accounts, for GET /v1/accounts.
 #pragma once
 
 #include "actors/runtime/client.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "nodes/access/league_access.hpp"
+#include "nodes/front/api/custom_route.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "storage/store.hpp"
 
 #include <tl/expected.hpp>
 
 #include <cstddef>
+#include <functional>
+#include <string>
 
 namespace touchline::front {
 
 /// Accounts on a page at most, and when nobody says how many.
 inline constexpr std::size_t max_listed_accounts = 100;
 
+/// Which accounts to list.
+struct account_query {
+  /// Empty for all accounts.
+  std::string tenant;
+  std::string after;
+  std::size_t limit = max_listed_accounts;
+};
+
+/// Reads the parameters `after` and `limit`, and the tenant if its parameter has a name.
+tl::expected<account_query, problem> read_account_query(const http_request& request,
+                                                        const std::string& tenant_parameter = {});
+
 /// `{"accounts":[…],"next":…}` by name, as account.get has each; `next` is null on the last page.
-/// The parameters are `pyramid`, `after` and `limit`. FORBIDDEN for a pyramid whose accounts the
-/// holder may not read; an administrator of a pyramid gets his own when he names none, and the
-/// owner of a team those who act for it as well. Waits for the answers of the identity context.
-http_response list_accounts(const http_request& request, const Grant& holder,
-                            const storage::store& store, actors::client& client);
+/// `show` may clear fields of an account, or return false to leave it out. The caller checks the
+/// permission. Waits for the answers of the identity context.
+http_response list_accounts(const account_query& query, nodes::league_access& access,
+                            actors::client& client,
+                            const std::function<bool(AccountDetails&)>& show = {});
+
+/// The description of a route that answers with `list_accounts`.
+route_description describe_account_list(std::string summary);
 
 /// Whether any account has a password. Waits as well.
 tl::expected<bool, problem> has_active_account(const storage::store& store, actors::client& client);

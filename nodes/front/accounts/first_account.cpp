@@ -82,7 +82,7 @@ std::optional<problem> check(const std::string& account, const std::string& pass
     return wrong(INVALID_ARGUMENT, *why, "account");
   if (!tenant_of_account(account).empty())
     return wrong(INVALID_ARGUMENT,
-                 "The first account belongs to no league: a name without a slash.", "account");
+                 "The first account is an operator. Choose a name without a slash.", "account");
   if (auto why = nodes::check_password(password))
     return wrong(INVALID_ARGUMENT, *why, "password");
   return std::nullopt;

@@ -21,6 +21,9 @@ inline constexpr size_t max_remembered_grants = 4'096;
 /// Told the grant of a token, or why there is none.
 using grant_callback = std::function<void(tl::expected<Grant, problem>)>;
 
+/// Finds out the current rights of one caller.
+using grant_source = std::function<void(grant_callback)>;
+
 /// Checks tokens. Thread safe.
 class gatekeeper {
 public:

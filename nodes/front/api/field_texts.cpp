@@ -1,284 +1,145 @@
 #include "nodes/front/api/field_texts.hpp"
 
+#include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/front/api/gateway_extension.hpp"
 
 #include <google/protobuf/descriptor.h>
-
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <string>
 
 namespace touchline::front {
 
 namespace {
 
-/// For fields whose name says enough beside their message, in the order of their names.
+/// Sorted by name.
 constexpr written_text usual_texts[] = {
-  {"abandoned", "What becomes of a match that was broken off."},
-  {"account", "Name of an account, as in en/jane, or jane of no pyramid."},
+  {"account", "Name of an account."},
   {"accounts", "Accounts by name."},
-  {"actions", "How many there were."},
   {"active", "Whether it is in use."},
   {"actors", "Entities by address."},
-  {"add", "Names that it has as well."},
-  {"added", "Numbers of matches that were added."},
   {"address", "Where it is reached."},
-  {"adjustment", "Points that were taken or given."},
-  {"after", "How it is afterwards."},
-  {"aliases", "Other names in files."},
-  {"amount", "Money that was paid or is to be paid."},
-  {"amount_per_season", "What is paid for a season."},
   {"applied_index", "The last log entry that is in the content."},
   {"at", "The entity that handled it."},
   {"attempts", "How often it was tried."},
-  {"audience", "Who may read."},
-  {"award", "Whom a match counts for when goals do not decide."},
-  {"away", "Key of the team that plays away."},
-  {"away_goals", "Goals to expect of the visitors."},
-  {"balance", "What the team has."},
-  {"before", "How it was before."},
   {"began_ms", "When it began, in milliseconds since 1970."},
-  {"bonuses", "What is paid on top for places in the table."},
-  {"buys", "Whether the team buys the player; otherwise it sells him."},
-  {"called_off", "Matches without a day."},
-  {"cancelled", "How many were cancelled."},
   {"causation", "Id of the message that caused it."},
   {"cause", "What caused it."},
-  {"champion", "Key of the team that won."},
-  {"changes", "What changed."},
   {"code", "Code of the error, as in shell and logs."},
   {"command", "Id of the command."},
   {"commit_index", "The last log entry that a majority has."},
-  {"complete", "Whether the season is over."},
   {"completed", "Whether it is over."},
-  {"completed_seasons", "How many seasons are over."},
   {"connected", "Ids of nodes that it is connected to."},
-  {"contradiction", "Wishes that cannot all be met, one of which has to give."},
-  {"corrected", "Results that the file has otherwise."},
   {"counters", "Metrics by name."},
   {"counts", "How many there are of each state."},
-  {"currency", "As ISO 4217 has it: EUR."},
-  {"date", "A day: 2026-08-21."},
-  {"date_of_birth", "A day: 2001-02-03."},
   {"dead_letter", "Id of the dead letter; empty for none."},
   {"dead_letters", "Messages that were set aside."},
   {"deadline_ms", "When it must be over, in milliseconds since 1970."},
-  {"deducted", "Points that were taken."},
-  {"deductions", "Points that teams begin with less."},
   {"detail", "One sentence: what is wrong, and what would be right."},
   {"disk_bytes", "Bytes on disk."},
-  {"draw", "Points for a draw."},
-  {"drawn", "Matches that ended level."},
-  {"duplicate", "Key under which the season has the team a second time."},
-  {"end", "The last day."},
-  {"ended", "How the season was ended."},
   {"ended_ms", "When it ended, in milliseconds since 1970."},
-  {"ending", "How the season ended."},
-  {"ending_reason", "Why it ended so."},
   {"entity_restarts", "Restarts of entities."},
-  {"entries", "What was decided, the newest first."},
   {"error", "Why it failed."},
   {"expires_ms", "When it ends, in milliseconds since 1970."},
   {"failure", "Why it takes no part."},
   {"failures", "How often it failed."},
-  {"fee", "What the buyer pays; absent for nothing."},
   {"field", "The field, parameter or header that is wrong."},
-  {"file", "Name of the file."},
   {"first_index", "The first log entry that is kept."},
-  {"fixture", "The match."},
-  {"fixtures", "Matches."},
   {"flow", "Id or URL of the flow that it belongs to."},
   {"flows", "Flows, the newest first."},
-  {"former_goals", "The scorers of the match before this correction."},
   {"from", "Where it came from."},
-  {"ft", "Goals at full time: home, away."},
-  {"goals", "Who scored, when that is known."},
-  {"goals_against", "Goals of the opponents."},
-  {"goals_for", "Goals of the team."},
-  {"ground", "Where a match is played, if not at the stadium of the hosts."},
-  {"group", "Name of the group; empty for one table."},
   {"handled", "How many messages were handled."},
   {"handled_ms", "When it was handled, in milliseconds since 1970."},
-  {"happened", "Which share of them happened."},
-  {"home", "Key of the team that plays at home."},
-  {"home_goals", "Goals to expect of the hosts."},
-  {"how", "How it ended."},
   {"id", "Its id."},
   {"idle_ms", "Milliseconds without a message."},
-  {"import", "Id of the import."},
   {"installing", "Whether it is fetching the content."},
-  {"instead", "Wishes that would be broken in its place."},
   {"issued_ms", "When it began, in milliseconds since 1970."},
-  {"items", "What it is made of."},
-  {"kept", "Decisions of the league that the file has otherwise."},
   {"kind", "What it is."},
   {"kinds", "By kind of entity."},
   {"known", "Ids of all nodes."},
-  {"last_day", "Day of the last match."},
   {"last_failures", "The newest failures."},
   {"last_index", "The last log entry."},
   {"last_snapshot", "The last entry of the newest snapshot."},
-  {"league", "Key of a league, as en.1."},
-  {"league_name", "What people call the league."},
-  {"leagues", "Leagues by key."},
-  {"leave", "Keys of teams that leave."},
-  {"left_out", "What the import did not take, and why."},
-  {"links", "Links, with what they are for."},
-  {"list", "The fixture list; posted as it is, it becomes that of the season."},
   {"load_permille", "Load of the processor in thousandths."},
   {"log_bytes", "Bytes of the log."},
-  {"loser", "Key of the team that lost."},
-  {"loss", "Points for a lost match."},
   {"lost", "How many or what was lost."},
   {"lost_a_step", "Flows of which a message was dropped."},
   {"mailbox", "Messages that wait."},
-  {"matches", "Matches in the order of the file."},
   {"memory_bytes", "Bytes of memory."},
-  {"message", "Name of a message of the catalogue, as result.create."},
-  {"minor_units", "Cents, pence and their like."},
-  {"minute", "Minute of the match."},
-  {"minutes", "What happened, the newest first."},
+  {"message", "Name of a message of the catalogue."},
   {"missing_partitions", "Partitions that no node answered for."},
-  {"moved", "Matches on another day, at another time or ground."},
-  {"must", "Whether a list without it cannot be played."},
   {"name", "What people call it."},
-  {"new_matches", "Matches that are new."},
-  {"new_shirt_number", "The shirt number at the new club, if it is free."},
-  {"new_teams", "Teams that are new."},
-  {"next_season", "Key of the season after it."},
   {"node", "Id or name of a node."},
   {"nodes", "Nodes by id."},
   {"not_reached", "Nodes that do not answer, with what others find wrong with them."},
-  {"notes", "What is worth knowing about the import."},
-  {"number", "Number of the match in the list of the season, from 1."},
   {"open", "Whether it is open, or what is."},
   {"operations", "Passes over the memory."},
-  {"other_names", "Teams that the file spells otherwise."},
   {"overdue", "Flows that should have ended."},
-  {"paid_seasons", "For how many seasons it was paid."},
   {"parameters", "What the password was derived with."},
   {"partition", "Number of the partition."},
   {"partitions", "Partitions by number."},
   {"parts", "Ids of flows that are parts of it."},
   {"passive", "Whether it is out of memory."},
-  {"penalties", "Goals that were penalties."},
-  {"penalty", "Whether it was a penalty."},
-  {"places", "The chance of each place."},
-  {"play_offs", "How many teams play off for one more place."},
-  {"played", "Matches that were played."},
-  {"player", "A player, or his key."},
-  {"points", "Points."},
-  {"position", "Place, or the position of a record."},
-  {"positions", "Places after each round."},
-  {"postponed", "Whether it has no day for now."},
-  {"preview", "Whether nothing was changed."},
-  {"probability", "Between 0 and 1."},
-  {"promoted", "Keys of teams that go up, or how many do."},
+  {"position", "Position of the last record."},
   {"proof", "What was derived from the password."},
-  {"proposal", "Id of the offer."},
-  {"pyramid", "Key of a pyramid, as en."},
-  {"questions", "What the import must know first."},
-  {"reason", "Why, for people."},
-  {"relegated", "Keys of teams that go down, or how many do."},
-  {"remove", "Names that it has no longer."},
   {"replicas", "Replicas by node."},
   {"restarts", "How often it was restarted."},
-  {"results", "Results that are new, or how many there are."},
   {"role", "What the account or the replica is."},
   {"roles", "What the node does."},
-  {"round", "Name of the round."},
-  {"rounds", "Rounds in their order."},
-  {"rows", "The table from the top."},
-  {"rules", "What holds for it."},
   {"running", "Whether it runs, or how many do."},
-  {"score", "The result; absent until there is one."},
-  {"season", "Key of a season, as 2026-27."},
-  {"season_rounds", "How many rounds the season has."},
-  {"seasons", "Seasons, the newest last."},
-  {"seed", "The same seed gives the same answer."},
-  {"shirt_number", "1 to 99."},
-  {"shootout_away", "Penalties that the visitors scored."},
-  {"short_name", "For narrow columns."},
   {"silent", "Ids of nodes that do not answer."},
-  {"split", "How the league is divided after the last round of all."},
-  {"sponsor", "Key of a sponsor."},
-  {"sponsors", "Sponsors, or their keys."},
-  {"squad", "The players."},
-  {"squad_max", "The most players of a squad."},
-  {"squad_min", "The fewest players of a squad."},
-  {"stadium", "The ground of the team."},
   {"standbys", "Ids of nodes that keep a copy and do not vote."},
-  {"start", "The first day."},
   {"state", "How it stands."},
   {"status", "The status of the response."},
-  {"stay", "Keys of teams that stay."},
-  {"step", "How far the transfer is."},
   {"steps", "What was done, in order."},
   {"suspended", "Whether it has no rights for now."},
-  {"table", "The table, or where it is."},
-  {"team", "Key of a team, as arsenal-fc."},
-  {"team1", "The team that plays at home."},
-  {"team2", "The team that plays away."},
-  {"teams", "Teams, or their keys."},
   {"term", "Term of the leader."},
   {"text", "One sentence for people."},
-  {"tie_breaks", "What tells teams with the same points apart, the first one first."},
-  {"tier", "1 for the highest league."},
-  {"tiers", "Leagues from the highest down."},
-  {"time", "Of day, local: 20:00."},
   {"time_ms", "Milliseconds since 1970."},
-  {"time_zone", "As in Europe/London."},
   {"title", "What kind of error it is."},
-  {"to", "The entity that it is for, or the last of a range."},
-  {"to_team", "Key of the team that gets the player."},
+  {"to", "The entity that it is for."},
   {"token", "Id or text of a token."},
   {"token_type", "Bearer."},
-  {"transfer", "Id of the transfer."},
-  {"transfers", "Transfers that the team takes part in."},
-  {"transfers_out", "Players who left."},
   {"troubles", "What the node finds wrong."},
   {"type", "A URN for the kind of error."},
-  {"unmet", "Wishes that the list does not meet."},
   {"unreached", "Ids of nodes that did not answer."},
   {"up_ms", "Milliseconds since its start."},
   {"uptime_ms", "Milliseconds since its start."},
   {"version", "Of the program."},
   {"voters", "Ids of nodes that vote."},
-  {"wage_minor_units", "A week, in minor units."},
   {"waits_for", "Messages that are not handled yet."},
-  {"what", "What it is about."},
-  {"win", "Points for a won match."},
-  {"windows", "When players may change teams."},
-  {"winner", "Key of the team that won."},
-  {"wish", "As it was written."},
-  {"with", "The other club; empty for none."},
-  {"withdrawal", "A team that left."},
-  {"withdrawn", "Teams that left."},
-  {"won", "Matches that were won."},
 };
 
-std::string_view text_in(std::span<const written_text> all, std::string_view field) {
-  const auto at = std::ranges::lower_bound(all, field, {}, &written_text::field);
-  return at == all.end() || at->field != field ? std::string_view{} : at->text;
+std::string_view usual_text_of(std::string_view name) {
+  const auto own = installed_gateway_extension().text_of_name(name);
+  return own.empty() ? runtime_text_of_name(name) : own;
 }
 
 } // namespace
 
-std::string_view text_of_name(std::string_view name) {
+std::string_view text_in(std::span<const written_text> table, std::string_view name) {
+  const auto at = std::ranges::lower_bound(table, name, {}, &written_text::field);
+  return at == table.end() || at->field != name ? std::string_view{} : at->text;
+}
+
+std::string_view runtime_text_of_name(std::string_view name) {
   return text_in(usual_texts, name);
 }
 
 std::string_view text_of_field(const google::protobuf::FieldDescriptor& field) {
-  auto written = catalogue_data::comment_on(field);
-  return written.empty() ? text_of_name(field.name()) : written;
+  if (auto written = catalogue_data::comment_on(field); !written.empty())
+    return written;
+  return field.file() == AccountDetails::descriptor()->file()
+           ? usual_text_of(field.name())
+           : installed_gateway_extension().text_of_name(field.name());
 }
 
 void describe_properties(nlohmann::json& schema) {
   if (auto at = schema.find("properties"); schema.is_object() && at != schema.end())
     for (auto& [name, property] : at->items())
       if (property.is_object() && !property.contains("description"))
-        if (auto text = text_of_name(name); !text.empty())
+        if (auto text = usual_text_of(name); !text.empty())
           property["description"] = text;
   for (auto& part : schema)
     if (part.is_structured())

@@ -1,4 +1,4 @@
-// What fields are, in words, for the OpenAPI document.
+// Descriptions of fields, for the OpenAPI document.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -12,19 +12,23 @@ class FieldDescriptor;
 
 namespace touchline::front {
 
-/// The comment on a field of a .proto file: "touchline.Fixture.number".
+/// The description of all fields with one name.
 struct written_text {
   std::string_view field;
   std::string_view text;
 };
 
-/// What a field of a message is: its comment, or what fields of its name are.
+/// Looks a name up in a table that is sorted by name; empty if it is not there.
+std::string_view text_in(std::span<const written_text> table, std::string_view name);
+
+/// What a name means in the runtime's own messages and responses; empty if it is not used there.
+std::string_view runtime_text_of_name(std::string_view name);
+
+/// The comment on a field, or else the usual description for its name. The runtime's descriptions
+/// do not apply to an application's fields.
 std::string_view text_of_field(const google::protobuf::FieldDescriptor& field);
 
-/// What fields of a name are everywhere; empty when the name says nothing.
-std::string_view text_of_name(std::string_view name);
-
-/// Describes every property of a schema that says nothing of itself.
+/// Gives each property of a hand-written schema that has no description the usual one.
 void describe_properties(nlohmann::json& schema);
 
 } // namespace touchline::front

@@ -1,14 +1,17 @@
 #include "nodes/front/api/message_body.hpp"
 
-#include "league/match_reader.hpp"
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
-#include "server/history/kick_off.hpp"
+#include "nodes/records/input_rules.hpp"
 #include "nodes/records/needed_fields.hpp"
 #include "nodes/security/password.hpp"
+#include "text/trimmed.hpp"
 
+#include <google/protobuf/text_format.h>
 #include <google/protobuf/util/json_util.h>
+#include <google/protobuf/wrappers.pb.h>
 
 #include <nlohmann/json.hpp>
 
@@ -97,7 +100,9 @@ bool take_value(const nlohmann::json& from, Message& out, const FieldDescriptor&
 
 bool take_object(const nlohmann::json& from, Message& out) {
   const auto& type = *out.GetDescriptor();
-  if (!from.is_object() || !type.full_name().starts_with("touchline."))
+  // Well-known types have JSON forms of their own.
+  if (!from.is_object()
+      || type.well_known_type() != google::protobuf::Descriptor::WELLKNOWNTYPE_UNSPECIFIED)
     return false;
   for (auto& [name, value] : from.items()) {
     const auto* field = type.FindFieldByName(name);
@@ -184,48 +189,61 @@ tl::expected<void, problem> check_whole(const std::string& body, Message& messag
 
 // -- path and query -------------------------------------------------------------------------------
 
-/// Sets a field from text; false when it is not of its type.
+/// Sets a field from text, or adds to it if it is repeated; false if the text is not of its type.
 bool set_field(Message& message, const FieldDescriptor& field, const std::string& text) {
   const auto& access = *message.GetReflection();
-  auto set = [&](auto value, auto setter) {
+  auto store = [&](auto value, auto set, auto add) {
     if (value)
-      (access.*setter)(&message, &field, *value);
+      (access.*(field.is_repeated() ? add : set))(&message, &field, *value);
     return value.has_value();
   };
   using google::protobuf::Reflection;
   switch (field.cpp_type()) {
-    case FieldDescriptor::CPPTYPE_STRING:
-      access.SetString(&message, &field, text);
-      return field.type() == FieldDescriptor::TYPE_STRING;
     case FieldDescriptor::CPPTYPE_UINT32:
-      return set(number_in<uint32_t>(text), &Reflection::SetUInt32);
+      return store(number_in<uint32_t>(text), &Reflection::SetUInt32, &Reflection::AddUInt32);
     case FieldDescriptor::CPPTYPE_INT32:
-      return set(number_in<int32_t>(text), &Reflection::SetInt32);
+      return store(number_in<int32_t>(text), &Reflection::SetInt32, &Reflection::AddInt32);
     case FieldDescriptor::CPPTYPE_UINT64:
-      return set(number_in<uint64_t>(text), &Reflection::SetUInt64);
+      return store(number_in<uint64_t>(text), &Reflection::SetUInt64, &Reflection::AddUInt64);
     case FieldDescriptor::CPPTYPE_INT64:
-      return set(number_in<int64_t>(text), &Reflection::SetInt64);
+      return store(number_in<int64_t>(text), &Reflection::SetInt64, &Reflection::AddInt64);
+    case FieldDescriptor::CPPTYPE_FLOAT:
+      return store(number_in<float>(text), &Reflection::SetFloat, &Reflection::AddFloat);
+    case FieldDescriptor::CPPTYPE_DOUBLE:
+      return store(number_in<double>(text), &Reflection::SetDouble, &Reflection::AddDouble);
     case FieldDescriptor::CPPTYPE_BOOL:
-      access.SetBool(&message, &field, text == "true");
-      return text == "true" || text == "false";
+      return store(text == "true" || text == "false" ? std::optional{text == "true"} : std::nullopt,
+                   &Reflection::SetBool, &Reflection::AddBool);
+    case FieldDescriptor::CPPTYPE_ENUM: {
+      const auto* value = field.enum_type()->FindValueByName(text);
+      return store(value ? std::optional{value} : std::nullopt, &Reflection::SetEnum,
+                   &Reflection::AddEnum);
+    }
+    case FieldDescriptor::CPPTYPE_STRING:
+      break;
     default:
       return false;
   }
+  auto value = text;
+  if (field.type() == FieldDescriptor::TYPE_BYTES) {
+    // Protobuf's JSON accepts both alphabets of Base64, with or without padding.
+    google::protobuf::BytesValue decoded;
+    const auto quoted
+      = nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    if (!google::protobuf::util::JsonStringToMessage(quoted, &decoded).ok())
+      return false;
+    value = decoded.value();
+  }
+  field.is_repeated() ? access.AddString(&message, &field, std::move(value))
+                      : access.SetString(&message, &field, std::move(value));
+  return true;
 }
 
-/// What a field of the body says, to be compared with the path.
+/// The value of a singular field, for comparing.
 std::string text_of(const Message& message, const FieldDescriptor& field) {
-  const auto& access = *message.GetReflection();
-  switch (field.cpp_type()) {
-    case FieldDescriptor::CPPTYPE_STRING:
-      return access.GetString(message, &field);
-    case FieldDescriptor::CPPTYPE_UINT32:
-      return std::to_string(access.GetUInt32(message, &field));
-    case FieldDescriptor::CPPTYPE_UINT64:
-      return std::to_string(access.GetUInt64(message, &field));
-    default:
-      return {};
-  }
+  std::string out;
+  google::protobuf::TextFormat::PrintFieldValueToString(message, &field, -1, &out);
+  return out;
 }
 
 tl::expected<void, problem> take_parameter(Message& message, const std::string& name,
@@ -233,29 +251,28 @@ tl::expected<void, problem> take_parameter(Message& message, const std::string& 
   const auto* field = message.GetDescriptor()->FindFieldByName(name);
   if (!field || !may_be_parameter(*field))
     return wrong(0, "There is no parameter " + excerpt(name) + " here.", excerpt(name));
-  if (field->is_repeated()) {
-    message.GetReflection()->AddString(&message, field, value);
-    return {};
-  }
-  if (message.GetReflection()->HasField(message, field) && text_of(message, *field) != value)
-    return wrong(
-      0, "The field " + excerpt(name) + " is another one in the " + where + " than in the body.",
-      excerpt(name));
+  const auto before = !field->is_repeated() && message.GetReflection()->HasField(message, field)
+                        ? std::optional{text_of(message, *field)}
+                        : std::nullopt;
   if (!set_field(message, *field, value))
     return wrong(0, '"' + excerpt(value) + "\" is no value of " + excerpt(name) + '.',
                  excerpt(name));
+  if (before && *before != text_of(message, *field))
+    return wrong(
+      0, "The field " + excerpt(name) + " is another one in the " + where + " than in the body.",
+      excerpt(name));
   return {};
 }
 
 } // namespace
 
 bool may_be_parameter(const FieldDescriptor& field) {
-  return !field.is_repeated() || field.type() == FieldDescriptor::TYPE_STRING;
+  return field.cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE;
 }
 
 tl::expected<void, problem> check_content_type(const http_request& request) {
   auto said = request.header("content-type");
-  std::string type{league::trimmed(said.substr(0, said.find(';')))};
+  std::string type{trimmed(said.substr(0, said.find(';')))};
   std::ranges::transform(type, type.begin(), [](char c) {
     return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
   });
@@ -306,8 +323,8 @@ tl::expected<std::shared_ptr<Message>, problem> read_message(const route_match& 
   // Other nodes could not read it, and could not say why.
   if (auto why = check_text_fields(*out))
     return wrong(0, *why);
-  if (auto why = nodes::check_time_zones(*out))
-    return wrong(0, *why, "time_zone");
+  if (auto why = nodes::extension<nodes::input_rules>().check(*out))
+    return wrong(0, why->text, why->path);
   return out;
 }
 

@@ -34,7 +34,7 @@ tl::expected<void, problem> check_content_type(const http_request& request);
 /// structured field, or a drawn one. The problem names the header.
 tl::expected<std::string, problem> command_id(const http_request& request);
 
-/// Whether a query may have this field of a read. A list of texts is a parameter that is repeated.
+/// Whether a query may have this field of a read. A list is a parameter that is repeated.
 bool may_be_parameter(const google::protobuf::FieldDescriptor& field);
 
 } // namespace touchline::front

@@ -1,8 +1,12 @@
 #include "nodes/front/api/operation_response.hpp"
 
+#include "messages/runtime/accounts.hpp"
+#include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/records/message_json.hpp"
+
+#include <google/protobuf/text_format.h>
 
 #include <nlohmann/json.hpp>
 
@@ -27,13 +31,18 @@ std::unique_ptr<Message> body_of_answer(const message_info& info, const answer& 
   return out->ParseFromString(reply.body) ? std::move(out) : nullptr;
 }
 
-/// A text field of a message; empty when there is none.
-std::string text_field(const Message* from, const std::string& name) {
+/// A scalar field as a part of a path; empty if the message has none with this name.
+std::string path_text(const Message* from, const std::string& name) {
   using google::protobuf::FieldDescriptor;
   const auto* field = from ? from->GetDescriptor()->FindFieldByName(name) : nullptr;
-  if (!field || field->is_repeated() || field->type() != FieldDescriptor::TYPE_STRING)
+  if (!field || field->is_repeated() || field->type() == FieldDescriptor::TYPE_BYTES
+      || field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE)
     return {};
-  return from->GetReflection()->GetString(*from, field);
+  if (field->type() == FieldDescriptor::TYPE_STRING)
+    return from->GetReflection()->GetString(*from, field);
+  std::string out;
+  google::protobuf::TextFormat::PrintFieldValueToString(*from, field, -1, &out);
+  return out;
 }
 
 /// Whether a message or its answer names what a parameter stands for.
@@ -52,9 +61,9 @@ std::string filled(const route& x, const Message* body, const Message& message) 
   std::string out;
   for (auto& part : x.segments) {
     auto name = std::string{parameter_of(part)};
-    auto value = text_field(body, name);
+    auto value = path_text(body, name);
     if (value.empty())
-      value = text_field(&message, name);
+      value = path_text(&message, name);
     if (!name.empty() && value.empty())
       return {};
     out += '/' + (name.empty() ? part : percent_encoded(value));
@@ -63,6 +72,19 @@ std::string filled(const route& x, const Message* body, const Message& message) 
 }
 
 } // namespace
+
+std::string answer_json(const Message& body) {
+  auto text = nodes::message_json(body);
+  if (body.GetDescriptor() != AccountDetails::descriptor())
+    return text;
+  const auto unused = installed_gateway_extension().unused_account_fields();
+  if (unused.empty())
+    return text;
+  auto account = nlohmann::json::parse(text);
+  for (auto name : unused)
+    account.erase(std::string{name});
+  return account.dump();
+}
 
 const route* find_made(const route& x, const route_table& routes) {
   if (x.method != "POST")
@@ -92,7 +114,7 @@ http_response read_response(const packed_text& text, const http_request& request
 tl::expected<std::string, problem> text_of_read(const answered_operation& x) {
   auto body = body_of_answer(*x.what.info, x.reply);
   if (!x.shown)
-    return body ? nodes::message_json(*body) : "{}";
+    return body ? answer_json(*body) : "{}";
   if (!body)
     return tl::unexpected{problem_of({DAMAGED, "The answer is unreadable."})};
   return x.shown->text(*body, x.stamp_ms);
@@ -120,14 +142,14 @@ http_response response_of(const answered_operation& x, const route_table& routes
     out.set("Location", flow_url(x.reply.id));
     said["flow"] = flow_url(x.reply.id);
     if (body)
-      said.update(nlohmann::json::parse(nodes::message_json(*body)));
+      said.update(nlohmann::json::parse(answer_json(*body)));
     out.body = said.dump();
   } else {
     if (const auto* made = find_made(x.what, routes)) {
       out.status = created;
       out.set("Location", filled(*made, body.get(), x.message));
     }
-    out.body = body ? nodes::message_json(*body) : said.dump();
+    out.body = body ? answer_json(*body) : said.dump();
   }
   out.set("Content-Type", "application/json");
   return out;

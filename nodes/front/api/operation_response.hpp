@@ -39,6 +39,9 @@ struct answered_operation {
   int64_t stamp_ms = 0;
 };
 
+/// The JSON of an answer, without secrets and unused account fields.
+std::string answer_json(const google::protobuf::Message& body);
+
 /// The URL that tells what became of a flow.
 std::string flow_url(const std::string& id);
 

@@ -3,8 +3,6 @@
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
-#include <google/protobuf/descriptor.h>
-
 #include <algorithm>
 
 namespace touchline::front {
@@ -39,6 +37,10 @@ bool fits(const std::vector<std::string>& segments, const std::vector<std::strin
   return std::ranges::equal(segments, parts, [](const std::string& segment, std::string_view part) {
     return parameter_of(segment).empty() ? segment == part : !part.empty();
   });
+}
+
+std::ptrdiff_t parameter_count(const route& x) {
+  return std::ranges::count(x.path, '{');
 }
 
 template <class Match>
@@ -85,11 +87,10 @@ bool is_sign_in(const message_info& info) {
   return info.number == number_of<TokenIssue> || info.number == number_of<AccountActivate>;
 }
 
-route_table::route_table(bool has_mail) : has_mail_{has_mail} {
+route_table::route_table(const std::function<bool(const message_info&)>& is_served) {
   for (auto& info : catalogue_data::messages()) {
     auto space = info.http.find(' ');
-    if (space == std::string::npos
-        || (!has_mail && info.descriptor->file()->name() == "messages/mail.proto"))
+    if (space == std::string::npos || (is_served && !is_served(info)))
       continue;
     route x{&info, info.http.substr(0, space), info.http.substr(space + 1), {}};
     x.segments = split<std::string>(x.path);
@@ -104,11 +105,13 @@ route_match route_table::match(std::string_view method, std::string_view path) c
   for (auto& x : routes_) {
     if (!fits(x.segments, parts))
       continue;
+    if (x.method == wanted && (!out.found || parameter_count(x) <= parameter_count(*out.found)))
+      out.found = &x;
+    if (std::ranges::find(out.methods, x.method) != out.methods.end())
+      continue;
     out.methods.push_back(x.method);
     if (x.method == "GET")
       out.methods.emplace_back("HEAD");
-    if (x.method == wanted)
-      out.found = &x;
   }
   if (out.found)
     take_fields(out.found->segments, parts, out);

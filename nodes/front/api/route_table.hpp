@@ -4,6 +4,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -18,9 +19,9 @@ struct route {
   const message_info* info = nullptr;
   /// "POST".
   std::string method;
-  /// "/v1/leagues/{league}/teams".
+  /// "/v1/wallets/{wallet}/credits".
   std::string path;
-  /// The parts of the path; "{league}" stands for the message's field `league`.
+  /// The parts of the path; "{wallet}" stands for the message's field `wallet`.
   std::vector<std::string> segments;
 };
 
@@ -43,20 +44,18 @@ bool is_sign_in(const message_info& info);
 /// Every route of the catalogue. Does not change.
 class route_table {
 public:
-  /// What is about mail has routes where the leagues send some.
-  explicit route_table(bool has_mail = true);
-
-  bool has_mail() const noexcept { return has_mail_; }
+  /// Without the messages for which `is_served` is false.
+  explicit route_table(const std::function<bool(const message_info&)>& is_served = {});
 
   std::span<const route> routes() const noexcept { return routes_; }
 
+  /// Of several routes that fit, the one with the fewest parameters is found.
   route_match match(std::string_view method, std::string_view path) const;
 
   /// The route of a message; null when it has none.
   const route* find(uint32_t number) const;
 
 private:
-  bool has_mail_;
   std::vector<route> routes_;
 };
 

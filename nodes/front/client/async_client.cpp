@@ -239,9 +239,8 @@ void async_client::ask(std::string id, const message_info& info,
   auto to = catalogue_data::addresses_of(info, *body);
   if (to.empty())
     return done(refused(id, INVALID_ARGUMENT,
-                        info.name
-                          + " needs the fields that name its receiver: league, and season "
-                            "or team."));
+                        info.name + " needs the fields that name its receiver: "
+                          + info.receivers.front().key_template + '.'));
   if (to.front().size() > max_address_bytes)
     return done(refused(id, INVALID_ARGUMENT,
                         "The names of " + info.name + " lead to an address of more than "

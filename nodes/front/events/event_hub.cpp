@@ -1,7 +1,6 @@
 #include "nodes/front/events/event_hub.hpp"
 
 #include "actors/runtime/clock.hpp"
-#include "messages/publication.hpp"
 
 #include <algorithm>
 #include <map>
@@ -112,7 +111,6 @@ public:
       holder_{std::make_shared<const Grant>(reader_.holder)},
       certain_ms_{now_ms()} {}
 
-  bool is_public() const { return reader_.is_public; }
   bool takes_names() const { return reader_.takes_names; }
 
   std::shared_ptr<const Grant> holder() const {
@@ -283,34 +281,27 @@ void event_hub::check_rights() {
 }
 
 event_hub::found_event event_hub::event_in(const cluster::TailRecord& x,
-                                           std::shared_ptr<const publication> rules) {
-  found_event out{x.partition(),
-                  x.index(),
-                  0,
-                  {x.index(), 0},
-                  std::nullopt,
-                  nullptr,
-                  pyramid_of_address(x.address()),
-                  std::move(rules)};
+                                           std::shared_ptr<const entity_view> rules) {
+  found_event out{x.partition(), x.index(),       0, {x.index(), 0}, std::nullopt,
+                  nullptr,       std::move(rules)};
   bool is_less = false;
   out.event = nodes::event_of(x, nodes::max_fact_bytes, [&](google::protobuf::Message& fact) {
-    is_less |= filter_message({}, out.pyramid, *out.rules, fact, team_of_address(x.address()));
+    is_less |= out.rules->filter({}, fact);
   });
   if (is_less)
     out.whole = std::make_shared<const cluster::TailRecord>(x);
   return out;
 }
 
-/// Nothing of a federation that shows the reader nothing.
+/// Nothing if the reader may not follow the entity.
 std::optional<nodes::league_event> event_hub::shown_to(const listener& to, const found_event& x) {
   const auto holder = to.may->holder();
-  if (!x.event || !may_read_entity(*holder, x.pyramid, *x.rules, to.may->is_public()))
+  if (!x.event || !x.rules->may_follow(*holder))
     return std::nullopt;
   if (!x.whole || holder->account().empty())
     return x.event;
-  return nodes::event_of(*x.whole, nodes::max_fact_bytes, [&](google::protobuf::Message& fact) {
-    filter_message(*holder, x.pyramid, *x.rules, fact, team_of_address(x.whole->address()));
-  });
+  return nodes::event_of(*x.whole, nodes::max_fact_bytes,
+                         [&](google::protobuf::Message& fact) { x.rules->filter(*holder, fact); });
 }
 
 std::optional<event_hub::look> event_hub::look_from(const event_cursor& from) {
@@ -331,11 +322,11 @@ std::optional<event_hub::look> event_hub::look_from(const event_cursor& from) {
   for (auto& x : batch->cursor())
     if (x.partition() < max_cursor_partitions)
       out.to.set(x.partition(), {x.index(), 0});
-  std::map<std::string, std::shared_ptr<const publication>> rules;
+  std::map<std::string, std::shared_ptr<const entity_view>> rules;
   for (auto& x : batch->record()) {
     auto& of_entity = rules[x.address()];
     if (!of_entity)
-      of_entity = std::make_shared<const publication>(for_events(shown_(x.address()), x.address()));
+      of_entity = std::make_shared<const entity_view>(shown_(x.address()));
     auto found = event_in(x, of_entity);
     if (!out.events.empty() && out.events.back().partition == found.partition
         && out.events.back().index == found.index) {

@@ -2,15 +2,14 @@
 // all streams.
 #pragma once
 
-#include "messages/disclosure.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/league_event.hpp"
+#include "nodes/front/accounts/gatekeeper.hpp"
+#include "nodes/front/events/entity_view.hpp"
 #include "nodes/front/events/event_cursor.hpp"
 #include "nodes/front/events/event_options.hpp"
-#include "nodes/front/accounts/gatekeeper.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "server/routes/shown_leagues.hpp"
 
 #include <tl/expected.hpp>
 
@@ -48,16 +47,14 @@ struct event_statistics {
 /// On whose behalf a client follows.
 struct event_reader {
   Grant holder;
-  /// Everybody may read here.
-  bool is_public = false;
   /// Looks again what the holder may do; empty for who shows no token, whose stream has no end.
-  std::function<void(grant_callback)> ask = {};
+  grant_source ask = {};
   /// Takes events by the names of their messages.
   bool takes_names = true;
 };
 
-/// What is published about the entity at an address. May block.
-using shown_callback = std::function<publication(const std::string& address)>;
+/// The rules for the entity at an address. May block.
+using shown_callback = std::function<entity_view(const std::string& address)>;
 
 /// The streams of a front. Thread safe.
 class event_hub {
@@ -115,8 +112,7 @@ private:
     std::optional<nodes::league_event> event;
     /// The record, when some see more of it.
     std::shared_ptr<const cluster::TailRecord> whole;
-    std::string pyramid;
-    std::shared_ptr<const publication> rules;
+    std::shared_ptr<const entity_view> rules;
   };
 
   struct look {
@@ -134,7 +130,7 @@ private:
   void catch_up();
   bool deliver(listener& to, const look& what);
   static found_event event_in(const cluster::TailRecord& x,
-                              std::shared_ptr<const publication> rules);
+                              std::shared_ptr<const entity_view> rules);
   static std::optional<nodes::league_event> shown_to(const listener& to, const found_event& x);
   void check_rights();
   void send(listener& to, std::string text);

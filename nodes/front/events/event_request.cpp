@@ -1,8 +1,13 @@
 #include "nodes/front/events/event_request.hpp"
 
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
+
+#include <algorithm>
+#include <map>
 
 namespace touchline::front {
 
@@ -18,8 +23,8 @@ tl::expected<void, problem> take_names(std::string_view value, nodes::event_filt
     value.remove_prefix(std::min(name.size() + 1, value.size()));
     const auto* info = catalogue_data::find(name);
     if (!info)
-      return wrong_events("There is no message " + excerpt(name) + ", see docs/catalogue.md.",
-                          "message");
+      return wrong_events(
+        "There is no message " + excerpt(name) + ". /openapi.json lists the messages.", "message");
     if (out.names.size() >= max_event_names)
       return wrong_events(
         "A filter names at most " + std::to_string(max_event_names) + " messages.", "message");
@@ -36,11 +41,28 @@ tl::expected<void, problem> take_truth(const std::string& name, const std::strin
   return {};
 }
 
-tl::expected<void, problem> take_key(const std::string& name, const std::string& value,
-                                     std::string& out) {
-  if (auto why = check_key("The " + name, value))
-    return wrong_events(*why, name);
-  out = value;
+/// For one of the application's parameters.
+tl::expected<void, problem> take_filter(const std::string& name, const std::string& value,
+                                        nodes::event_filter& out) {
+  const auto known = installed_gateway_extension().event_parameters();
+  const auto at = std::ranges::find(known, name, &event_parameter::name);
+  if (at == known.end()) {
+    auto detail = "There is no parameter " + excerpt(name) + " here; there are ";
+    for (const auto& x : known)
+      detail.append(x.name).append(", ");
+    return wrong_events(detail + "message and eventsource.", excerpt(name));
+  }
+  if (at->by == event_parameter::selects::mention) {
+    if (auto why = check_key("The " + name, value))
+      return wrong_events(*why, name);
+    out.mentions.insert(value);
+    return {};
+  }
+  if (!policy().has_live_events(kind_of(value)))
+    return wrong_events('"' + excerpt(kind_of(value))
+                          + "\" is not a kind of entity with live events. Give KIND or KIND/KEY.",
+                        name);
+  out.entity = value;
   return {};
 }
 
@@ -51,20 +73,22 @@ tl::expected<event_request, problem> read_event_request(const http_request& requ
   auto parameters = query_parameters(request.query);
   if (!parameters)
     return wrong_events("The query of the URL cannot be decoded.", {});
+  // Of a filter that is given twice, the last value counts.
+  std::map<std::string, std::string> filters;
   for (auto& [name, value] : *parameters) {
-    auto taken
-      = name == "league"    ? take_key(name, value, out.filter.league)
-        : name == "team"    ? take_key(name, value, out.filter.team)
-        : name == "message" ? take_names(value, out.filter)
-        : name == "eventsource"
-          ? take_truth(name, value, out.is_event_source)
-          : tl::expected<void, problem>{wrong_events("There is no parameter " + excerpt(name)
-                                                       + " here; there are league, team, message "
-                                                         "and eventsource.",
-                                                     excerpt(name))};
+    tl::expected<void, problem> taken;
+    if (name == "message")
+      taken = take_names(value, out.filter);
+    else if (name == "eventsource")
+      taken = take_truth(name, value, out.is_event_source);
+    else
+      filters[name] = value;
     if (!taken)
       return tl::unexpected{taken.error()};
   }
+  for (auto& [name, value] : filters)
+    if (auto taken = take_filter(name, value, out.filter); !taken)
+      return tl::unexpected{taken.error()};
   if (auto id = request.header("last-event-id"); !id.empty()) {
     out.from = event_cursor::parse(id);
     if (!out.from)

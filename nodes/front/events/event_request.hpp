@@ -24,8 +24,9 @@ struct event_request {
   bool is_event_source = false;
 };
 
-/// Reads the parameters `league`, `team`, `message` (several with commas between them) and
-/// `eventsource`, and the header Last-Event-ID. The problem names the one that is wrong.
+/// Reads the parameters `message` (several with commas between them) and `eventsource`, those of
+/// gateway_extension::event_parameters, and the header Last-Event-ID. The problem names the one
+/// that is wrong.
 tl::expected<event_request, problem> read_event_request(const http_request& request);
 
 } // namespace touchline::front

@@ -1,6 +1,6 @@
 #include "nodes/front/http/entity_tag.hpp"
 
-#include "league/match_reader.hpp"
+#include "text/trimmed.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -16,7 +16,7 @@ bool any_named(std::string_view list, const std::function<bool(std::string_view)
   while (!list.empty()) {
     auto part = list.substr(0, list.find(','));
     list.remove_prefix(std::min(part.size() + 1, list.size()));
-    part = league::trimmed(part);
+    part = trimmed(part);
     if (part == "*" || is_meant(part))
       return true;
   }

@@ -19,7 +19,7 @@ std::optional<problem> check_host(const http::request_header<>& head) {
     return std::nullopt;
   problem out;
   out.status = bad_request;
-  out.detail = "A request names its host once, as in \"Host: league.example\".";
+  out.detail = "A request names its host once, as in \"Host: example.org\".";
   out.field = "Host";
   return out;
 }

@@ -1,6 +1,6 @@
 #include "nodes/front/http/network_list.hpp"
 
-#include "league/match_reader.hpp"
+#include "text/trimmed.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -104,8 +104,8 @@ std::string client_address(const network_list& trusted, const std::string& peer,
   auto client = peer;
   for (int i = 0; i < max_proxies && !forwarded_for.empty() && trusted.contains(client); ++i) {
     auto comma = forwarded_for.rfind(',');
-    auto last = league::trimmed(comma == std::string_view::npos ? forwarded_for
-                                                                : forwarded_for.substr(comma + 1));
+    auto last
+      = trimmed(comma == std::string_view::npos ? forwarded_for : forwarded_for.substr(comma + 1));
     forwarded_for = forwarded_for.substr(0, comma == std::string_view::npos ? 0 : comma);
     last = without_port(last);
     if (!parse_address(last))

@@ -4,7 +4,6 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/operator_report.hpp"
-#include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/records/record_json.hpp"
 
@@ -88,11 +87,6 @@ const cluster_resource::view* cluster_resource::find(std::string_view path) {
 cluster_resource::cluster_resource(nodes::league_access& league)
   : league_{league},
     cluster_{dynamic_cast<nodes::cluster_access*>(&league)} {}
-
-std::optional<problem> cluster_resource::check(const Grant& holder) {
-  auto why = cluster::check_authority(cluster::authority_of(holder), cluster::need::look);
-  return why ? std::optional{problem_of(*why)} : std::nullopt;
-}
 
 http_response cluster_resource::get(const http_request& request, const std::string& token,
                                     int64_t now_ms) {

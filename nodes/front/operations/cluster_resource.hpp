@@ -27,9 +27,6 @@ class cluster_resource {
 public:
   explicit cluster_resource(nodes::league_access& league);
 
-  /// Why the holder of a grant may not look, if so: it takes what the shell's questions take.
-  static std::optional<problem> check(const Grant& holder);
-
   /// The answer to a request of somebody who may look, who showed this token. Its path is
   /// /v1/cluster/ and nodes, partitions, actors, supervisors, dead-letters or flows. `now_ms` is
   /// since 1970.

@@ -118,11 +118,11 @@ void front_metrics::set_gauges(const guarded_client& client, const server_statis
 }
 
 std::string front_metrics::text(const guarded_client& client, const server_statistics& server,
-                                const event_statistics& events, uint64_t failed_lookups) {
+                                const event_statistics& events,
+                                const std::function<void(caf::actor_system&)>& show_more) {
   std::lock_guard guard{mutex_};
   set_gauges(client, server, events);
-  nodes::show_total(system_, "front-store-lookups-failed",
-                    "Privacy lookups in the store that failed or were not queued.", failed_lookups);
+  show_more(system_);
   auto own = collector_.collect_from(system_.metrics());
   if (!node_)
     return without_wrong_ends(without_times({own.data(), own.size()}));

@@ -40,9 +40,10 @@ public:
 
   /// The whole registry in Prometheus' text format, with the states of the breakers (0 closed, 1
   /// open, 2 half-open), of the server and of the streams as they are now. Beside a node: its
-  /// registry, and what the front counts.
+  /// registry, and what the front counts. `show_more` updates further metrics first.
   std::string text(const guarded_client& client, const server_statistics& server,
-                   const event_statistics& events, uint64_t failed_lookups);
+                   const event_statistics& events,
+                   const std::function<void(caf::actor_system&)>& show_more);
 
 private:
   void set_gauges(const guarded_client& client, const server_statistics& server,

@@ -1,0 +1,43 @@
+#include "nodes/front/api/gateway_extension.hpp"
+
+#include "nodes/application/installed_application.hpp"
+
+#include <array>
+
+namespace touchline::front {
+
+std::shared_ptr<gateway_hooks> gateway_extension::start(gateway&) const {
+  return nullptr;
+}
+
+bool gateway_extension::serves(const message_info&, const front_configuration&) const {
+  return true;
+}
+
+std::span<const event_parameter> gateway_extension::event_parameters() const {
+  static constexpr std::array all{event_parameter{
+    "entity", "Only events of this kind of entity (KIND), or of this entity (KIND/KEY)",
+    event_parameter::selects::entity}};
+  return all;
+}
+
+std::span<const std::string_view> gateway_extension::unused_account_fields() const {
+  static constexpr std::array<std::string_view, 6> all{"teams",   "sponsors", "league",
+                                                       "notices", "mail",     "without_mail"};
+  return all;
+}
+
+std::string_view gateway_extension::text_of_name(std::string_view) const {
+  return {};
+}
+
+void gateway_extension::describe_field(const google::protobuf::FieldDescriptor&,
+                                       nlohmann::json&) const {}
+
+void gateway_extension::complete_document(nlohmann::json&) const {}
+
+const gateway_extension& installed_gateway_extension() {
+  return nodes::extension<gateway_extension>();
+}
+
+} // namespace touchline::front

@@ -1,0 +1,66 @@
+#include "nodes/front/dispatch/authorization.hpp"
+
+#include "nodes/cluster/admin/operator_gate.hpp"
+
+namespace touchline::front {
+
+void authenticate(gateway& services, gateway_hooks& hooks, const shared_exchange& x,
+                  std::function<void()> then) {
+  const auto token = gatekeeper::token_of(x->request);
+  std::optional<tl::expected<grant_source, problem>> from_url;
+  if (!token && !x->url_credential.empty())
+    from_url = hooks.accept_url_credential(*x);
+  const bool uses_url = from_url && *from_url;
+  x->is_for_everybody = !token && !uses_url && x->is_reading && services.config.public_reads;
+  if (!services.admit(*x, token))
+    return;
+  if (x->where.found && is_sign_in(*x->where.found->info))
+    return then();
+  if (x->is_for_everybody) {
+    x->holder = Grant{};
+    x->holder->set_role(VIEWER);
+    return then();
+  }
+  auto go_on = [x, then = std::move(then)](tl::expected<Grant, problem> grant) {
+    if (!grant)
+      return x->refuse(grant.error());
+    x->holder = std::move(*grant);
+    then();
+  };
+  if (token)
+    return services.tokens.authenticate(*token, std::move(go_on));
+  if (uses_url)
+    return from_url->value()(std::move(go_on));
+  if (from_url)
+    return x->refuse(from_url->error());
+  x->refuse(wrong(UNAUTHENTICATED, "This needs a token; POST a password to "
+                                   "/v1/accounts/{account}/tokens to get one."));
+}
+
+void authorize(gateway& services, gateway_hooks& hooks, const shared_exchange& x,
+               const custom_route& route) {
+  if (route.allowed == permission::anyone) {
+    if (!route.is_rate_limited || services.admit(*x, std::nullopt))
+      route.handle(x);
+    return;
+  }
+  x->is_reading = route.allowed == permission::reader;
+  authenticate(services, hooks, x, [x, &route] {
+    if (route.allowed == permission::operators)
+      if (auto why
+          = cluster::check_authority(cluster::authority_of(*x->holder), cluster::need::look))
+        return x->refuse(problem_of(*why));
+    route.handle(x);
+  });
+}
+
+grant_source grant_source_of(gateway& services, gateway_hooks& hooks, const exchange& x) {
+  if (auto token = gatekeeper::token_of(x.request))
+    return [&services, token = std::move(*token)](grant_callback done) {
+      services.tokens.authenticate(token, std::move(done));
+    };
+  return x.url_credential.empty() ? grant_source{}
+                                  : hooks.accept_url_credential(x).value_or(grant_source{});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,41 @@
+#include "nodes/front/dispatch/conditions.hpp"
+
+#include "nodes/front/http/entity_tag.hpp"
+
+namespace touchline::front {
+
+bool has_condition(const http_request& request) {
+  return !request.header("if-match").empty() || !request.header("if-none-match").empty();
+}
+
+bool condition_holds(const http_request& request, const std::string& etag) {
+  auto match = request.header("if-match");
+  auto none = request.header("if-none-match");
+  return (match.empty() || (!etag.empty() && names_content(match, etag)))
+         && (none.empty() || etag.empty() || !names_etag(none, etag));
+}
+
+problem changed_meanwhile(const std::string& etag) {
+  auto out
+    = wrong(CONFLICT,
+            etag.empty() ? "Somebody else was faster, or nothing is read here; read it again."
+                         : "It has changed since it was read, or was read in another form; "
+                           "read it again. Its ETag is "
+                             + etag + " now.",
+            "If-Match");
+  constexpr unsigned precondition_failed = 412;
+  out.status = precondition_failed;
+  return out;
+}
+
+route_match find_read(const route_table& routes, std::string path, std::string& found) {
+  for (;; path.resize(path.rfind('/'))) {
+    auto match = routes.match("GET", path);
+    if (match.found || path.find('/', 1) == std::string::npos) {
+      found = std::move(path);
+      return match;
+    }
+  }
+}
+
+} // namespace touchline::front

@@ -1,0 +1,76 @@
+#include "nodes/front/dispatch/exchange.hpp"
+
+#include "messages/runtime/text.hpp"
+#include "nodes/front/dispatch/response_headers.hpp"
+
+#include <nlohmann/json.hpp>
+#include <spdlog/spdlog.h>
+
+namespace touchline::front {
+
+namespace {
+
+/// A refusal for EventSource, which after any other one never comes again.
+http_response refusal_as_events(const http_response& refused) {
+  constexpr std::string_view second_in_ms = "000";
+  const auto body = nlohmann::json::parse(refused.body);
+  http_response out;
+  out.body = "retry: " + std::string{refused.header("Retry-After")}.append(second_in_ms)
+             + "\nevent: end\ndata: "
+             + nlohmann::json{{"reason", body["code"]}, {"detail", body["detail"]}}.dump() + "\n\n";
+  out.set("Content-Type", "text/event-stream");
+  out.set("Cache-Control", "no-store");
+  return out;
+}
+
+} // namespace
+
+void exchange::respond(http_response out) {
+  add_security_headers(out, config.server.certificate.empty() ? 0 : config.hsts_ms);
+  if (is_for_everybody || !url_credential.empty())
+    open_to_sites(out);
+  if (request.method == "OPTIONS" && config.public_reads)
+    answer_preflight(request, out);
+  const auto elapsed = std::chrono::steady_clock::now() - began;
+  metrics.count(operation, out.status,
+                std::chrono::duration_cast<std::chrono::microseconds>(elapsed).count());
+  if (trace.is_kept())
+    trace.end({where.found->method + ' ' + where.found->path, where.found->method, request.path,
+               out.status, elapsed});
+  reply(std::move(out));
+}
+
+void exchange::refuse(const problem& why) {
+  auto shows_token = !request.header("authorization").empty();
+  if (why.code == FORBIDDEN || (why.code == UNAUTHENTICATED && shows_token))
+    spdlog::info("refused {} to {} at {}: {}", operation,
+                 holder && !holder->account().empty() ? "the account " + holder->account()
+                                                      : std::string{"nobody known"},
+                 excerpt(request.peer), why.detail);
+  auto out = response_of(why);
+  constexpr unsigned unsupported_media_type = 415;
+  if (out.status == unsupported_media_type && request.method == "PATCH")
+    out.set("Accept-Patch", "application/json");
+  respond(is_event_source && is_retryable(why.code) ? refusal_as_events(out) : std::move(out));
+}
+
+origin exchange::sender() const {
+  origin out;
+  if (holder) {
+    out.account = holder->account();
+    out.role = holder->role();
+  }
+  out.from = std::string{front_origin} + request.peer;
+  return out;
+}
+
+void run_on(worker& who, const shared_exchange& x, blocking_handler job) {
+  if (!who.post([x, job = std::move(job)] { x->respond(job(*x)); }))
+    x->refuse(wrong(OVERLOADED, "Too much of this is under way; try again in a moment."));
+}
+
+route_handler on_worker(worker& who, blocking_handler job) {
+  return [&who, job = std::move(job)](const shared_exchange& x) { run_on(who, x, job); };
+}
+
+} // namespace touchline::front

@@ -1,0 +1,64 @@
+#include "nodes/front/dispatch/gateway.hpp"
+
+#include "nodes/front/api/gateway_extension.hpp"
+
+namespace touchline::front {
+
+gateway::gateway(nodes::league_access& cluster, const nodes::identity_key& cluster_key,
+                 const front_configuration& settings, const front_surroundings& surroundings)
+  : access{cluster},
+    key{cluster_key},
+    time{actors::system_clock()},
+    config{settings},
+    around{surroundings},
+    routes{[&settings](const message_info& info) {
+      return installed_gateway_extension().serves(info, settings);
+    }},
+    metrics{cluster.system(), around.node},
+    limiter{config.rate},
+    reads{std::make_unique<async_client>(cluster.system(), cluster.routes(), time, config.client)},
+    commands{around.routes
+               ? std::make_unique<async_client>(*around.node, *around.routes, time, config.client)
+               : nullptr},
+    client{*reads, commands ? *commands : *reads, time, config.breaker},
+    tokens{client, key, time, config.token_memory_ms} {}
+
+shared_exchange gateway::begin(http_request request, reply_function reply) {
+  return std::make_shared<exchange>(
+    exchange{std::move(request), std::move(reply), metrics, request_trace{around.traces}, config});
+}
+
+std::unique_ptr<actors::client> gateway::client_for(const origin& by) const {
+  actors::client_options options;
+  options.deadline_ms = config.client.request_ms;
+  auto out = std::make_unique<actors::client>(access.system(), access.routes(), time, options);
+  out->speak_for(by);
+  return out;
+}
+
+std::string gateway::caller_of(const exchange& x, const std::optional<std::string>& token) {
+  auto account = token ? tokens.account_of(*token) : std::nullopt;
+  return account ? "account " + *account : "address " + x.request.peer;
+}
+
+bool gateway::admit(exchange& x, const std::optional<std::string>& token) {
+  auto wait_ms = limiter.take(caller_of(x, token), time.steady_ms());
+  if (wait_ms == 0)
+    return true;
+  auto why
+    = wrong(OVERLOADED, "Too many requests; at most " + std::to_string(config.rate.per_second)
+                          + " a second are answered.");
+  why.retry_after_ms = wait_ms;
+  x.refuse(why);
+  return false;
+}
+
+void gateway::close() {
+  store_worker.close();
+  // Answers to reads can still lead to commands.
+  reads.reset();
+  commands.reset();
+  account_worker.close();
+}
+
+} // namespace touchline::front

@@ -1,0 +1,64 @@
+// The services that all routes of a running gateway share.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "nodes/front/accounts/gatekeeper.hpp"
+#include "nodes/front/client/guarded_client.hpp"
+#include "nodes/front/dispatch/exchange.hpp"
+#include "nodes/front/front_surroundings.hpp"
+
+#include <atomic>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace touchline::front {
+
+/// Thread safe.
+struct gateway {
+  /// `cluster` must outlive it.
+  gateway(nodes::league_access& cluster, const nodes::identity_key& cluster_key,
+          const front_configuration& settings, const front_surroundings& surroundings);
+
+  /// Starts an exchange.
+  shared_exchange begin(http_request request, reply_function reply);
+
+  /// A blocking client that speaks for `by`. It belongs to one thread.
+  std::unique_ptr<actors::client> client_for(const origin& by) const;
+
+  /// The name under which limits count a caller: the account of a valid token, else the address.
+  std::string caller_of(const exchange& x, const std::optional<std::string>& token);
+
+  /// Counts a request against the rate limit. Beyond it, refuses the request and returns false.
+  bool admit(exchange& x, const std::optional<std::string>& token);
+
+  /// Answers the messages that are under way, and finishes the workers' jobs.
+  void close();
+
+  nodes::league_access& access;
+  /// Signs tokens and invitations.
+  const nodes::identity_key key;
+  const actors::clock& time;
+  const front_configuration config;
+  const front_surroundings around;
+  /// The routes of the catalogue.
+  const route_table routes;
+  front_metrics metrics;
+  rate_limiter limiter;
+  /// Set before the first request; for the metrics.
+  std::function<server_statistics()> server;
+  std::atomic<bool> is_draining = false;
+  std::unique_ptr<async_client> reads;
+  /// Null if commands use `reads` too.
+  std::unique_ptr<async_client> commands;
+  /// Sends messages without blocking.
+  guarded_client client;
+  gatekeeper tokens;
+  /// For jobs that read the store.
+  worker store_worker;
+  /// For jobs that derive passwords or wait for accounts.
+  worker account_worker;
+};
+
+} // namespace touchline::front

@@ -1,0 +1,76 @@
+// The application's part of a running gateway: its hand-written routes, and access rules that need
+// state. This class is the default, which asks the access policy. gateway_extension::start creates
+// a derived one.
+#pragma once
+
+#include "nodes/front/accounts/gatekeeper.hpp"
+#include "nodes/front/dispatch/exchange.hpp"
+#include "nodes/front/events/entity_view.hpp"
+
+#include <caf/fwd.hpp>
+#include <tl/expected.hpp>
+
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace touchline::front {
+
+class message_handler;
+
+/// Thread safe. Nothing may block unless its comment says so.
+class gateway_hooks {
+public:
+  gateway_hooks() = default;
+  gateway_hooks(const gateway_hooks&) = delete;
+  gateway_hooks& operator=(const gateway_hooks&) = delete;
+  virtual ~gateway_hooks() = default;
+
+  /// Adds routes to the built-in ones, or replaces some. `messages` outlives their handlers' work.
+  virtual void add_routes(route_list& routes, message_handler& messages);
+
+  // -- credentials in URLs, for clients that cannot send a token ----------------------------------
+
+  /// Removes the credential from the query of a GET or HEAD and returns it; empty for none.
+  virtual std::string take_url_credential(http_request& request) const;
+
+  /// How to find the rights of `x.url_credential`, or why it does not apply to this request.
+  virtual tl::expected<grant_source, problem> accept_url_credential(const exchange& x);
+
+  // -- messages of the catalogue ------------------------------------------------------------------
+
+  /// The form in which a request wants the answer to a message; nothing for JSON.
+  virtual std::optional<rendering> rendering_for(const message_info& info,
+                                                 const http_request& request) const;
+
+  /// Refuses a command that the caller has the permission for.
+  virtual std::optional<problem> check_command(const exchange& x) const;
+
+  /// For a read that the caller has the permission for: calls `then`, or refuses the exchange.
+  virtual void when_readable(const shared_exchange& x, std::function<void()> then);
+
+  /// Told of each command that succeeded, before its answer is filtered.
+  virtual void note_command(const exchange& x);
+
+  /// Calls `then` with a successful answer, less what the caller may not see.
+  virtual void filter_answer(const shared_exchange& x, const answer& reply,
+                             std::function<void(const answer&)> then);
+
+  // -- entities that have live events -------------------------------------------------------------
+
+  /// Whether an account may see the steps of flows at an entity. May block.
+  virtual bool may_follow(const Grant& who, const std::string& address);
+
+  /// The current rules for the live events of an entity. May block.
+  virtual entity_view view_of(const std::string& address);
+
+  // -- operation ----------------------------------------------------------------------------------
+
+  /// Updates the application's metrics before they are collected.
+  virtual void show_metrics(caf::actor_system& system) const;
+
+  /// Finishes background work that uses the gateway's client, which is closed next. May block.
+  virtual void close();
+};
+
+} // namespace touchline::front

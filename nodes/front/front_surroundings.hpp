@@ -1,0 +1,26 @@
+// The node that a front runs beside, if any.
+#pragma once
+
+#include "actors/runtime/router.hpp"
+#include "nodes/front/operations/request_trace.hpp"
+
+#include <caf/fwd.hpp>
+
+#include <functional>
+
+namespace touchline::front {
+
+/// What a front finds in its process.
+struct front_surroundings {
+  /// The actor system of the node, whose metrics the front serves too.
+  caf::actor_system* node = nullptr;
+  /// The node's router, for commands: it reaches local partitions directly and shares the node's
+  /// connections. Null to use the front's own connection. Reads always use that one, so that their
+  /// answers are not serialized on the node's threads.
+  const actors::router* routes = nullptr;
+  trace_target traces = {};
+  /// Whether the node is stalled; empty without a node.
+  std::function<bool()> is_stalled = {};
+};
+
+} // namespace touchline::front

@@ -1,0 +1,76 @@
+// Routes about accounts that are not messages of the catalogue.
+#include "nodes/front/routes/built_in_routes.hpp"
+
+#include "messages/runtime/text.hpp"
+#include "nodes/front/accounts/account_list.hpp"
+#include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/http/json_response.hpp"
+
+#include <spdlog/spdlog.h>
+
+namespace touchline::front {
+
+namespace json_schema {
+
+namespace {
+
+json first_account_schema() {
+  json out{{"type", "object"}, {"properties", json::object()}, {"required", json::array()}};
+  for (auto& x : first_account_fields()) {
+    out["properties"][x.name] = {{"type", x.type}, {"description", x.description}};
+    out["required"].push_back(x.name);
+  }
+  return out;
+}
+
+json first_account_state_schema() {
+  return object_of({{"open", flag()}, {"mail", flag("true if the application sends email.")}},
+                   {"mail"});
+}
+
+} // namespace
+
+} // namespace json_schema
+
+void add_account_routes(route_list& routes, gateway& services, first_account& first) {
+  auto list = [&services](const exchange& x) {
+    auto query = read_account_query(x.request);
+    return query ? list_accounts(*query, services.access, *services.client_for({}))
+                 : response_of(query.error());
+  };
+  routes.add({"GET", "/v1/accounts", "account.list", permission::operators,
+              on_worker(services.account_worker, list),
+              describe_account_list("The accounts, a page at a time")});
+
+  auto state = [&services, &first](const exchange& x) {
+    auto open = first.is_open(*services.client_for(x.sender()));
+    if (!open)
+      return response_of(open.error());
+    nlohmann::json out{{"open", *open}};
+    if (services.config.sends_mail)
+      out["mail"] = true;
+    return json_response(out);
+  };
+  routes.add({"GET", "/v1/first-account", "first-account.get", permission::anyone,
+              on_worker(services.account_worker, state),
+              route_description{
+                .summary = "Whether nobody has an account yet",
+                .response = {"FirstAccountState", json_schema::first_account_state_schema()}}});
+
+  auto create = [&services, &first](const exchange& x) {
+    auto out = first.create(x.request, *services.client_for(x.sender()), services.time);
+    constexpr unsigned first_refusal = 400;
+    spdlog::info("the first account from {}: {}", excerpt(x.request.peer),
+                 out.status < first_refusal ? "done" : "refused");
+    return out;
+  };
+  routes.add(
+    {"POST", "/v1/first-account", "first-account.create", permission::anyone,
+     on_worker(services.account_worker, create),
+     route_description{
+       .summary = "Become the first operator, with the code that the start of the program says",
+       .request = {"FirstAccount", json_schema::first_account_schema()},
+       .response = {"Token"}}});
+}
+
+} // namespace touchline::front

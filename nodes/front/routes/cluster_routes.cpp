@@ -1,0 +1,177 @@
+// Routes with which operators inspect the cluster.
+#include "nodes/front/routes/built_in_routes.hpp"
+
+#include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/operations/cluster_resource.hpp"
+
+namespace touchline::front {
+
+namespace json_schema {
+
+namespace {
+
+json replica_schema() {
+  return object_of({{"partition", number()},
+                    {"role", text()},
+                    {"term", number()},
+                    {"leader", number("Id of a node; 0 for nobody.")},
+                    {"first_index", number()},
+                    {"last_index", number()},
+                    {"commit_index", number()},
+                    {"applied_index", number()},
+                    {"log_bytes", number()},
+                    {"installing", flag()},
+                    {"voters", list_of(number())},
+                    {"standbys", list_of(number())},
+                    {"failure", text()}},
+                   {"failure"});
+}
+
+json nodes_schema() {
+  const auto troubles = list_of(object_of({{"kind", text()}, {"text", text()}}));
+  auto node = object_of({{"node", number()},
+                         {"address", text()},
+                         {"state", text()},
+                         {"roles", list_of(text())},
+                         {"version", text()},
+                         {"uptime_ms", number()},
+                         {"load_permille", number()},
+                         {"memory_bytes", number()},
+                         {"disk_bytes", number()},
+                         {"connected", list_of(number())},
+                         {"unhealthy", text("Why it is.")},
+                         {"troubles", troubles},
+                         {"counters", map_of(number())},
+                         {"replicas", list_of(replica_schema())}},
+                        {"unhealthy", "counters"});
+  return object_of(
+    {{"nodes", list_of(std::move(node))},
+     {"known", list_of(number())},
+     {"not_reached", list_of(object_of({{"node", number()}, {"troubles", troubles}}))}},
+    {"not_reached"});
+}
+
+json partitions_schema() {
+  auto partition = object_of({{"partition", number()},
+                              {"leader", or_null("integer", "Id of a node.")},
+                              {"lag", number("Entries.")},
+                              {"last_snapshot", number()},
+                              {"silent", list_of(number("A node that has a replica."))},
+                              {"replicas", map_of(replica_schema())}});
+  return object_of({{"partitions", list_of(std::move(partition))}});
+}
+
+json actors_schema() {
+  auto actor = object_of({{"address", text()},
+                          {"kind", text()},
+                          {"node", number()},
+                          {"partition", number()},
+                          {"passive", flag()},
+                          {"state", text()},
+                          {"mailbox", number()},
+                          {"handled", number()},
+                          {"restarts", number()},
+                          {"position", number()},
+                          {"idle_ms", number()}});
+  return object_of({{"actors", list_of(std::move(actor))},
+                    {"next", or_null("string", "For `after`; null for the last page.")},
+                    {"unreached", list_of(number())},
+                    {"missing_partitions", list_of(number())}});
+}
+
+json supervisors_schema() {
+  auto kind = object_of({{"kind", text()}, {"active", number()}, {"restarts", number()}});
+  auto partition = object_of({{"partition", number()},
+                              {"running", flag()},
+                              {"restarts", number()},
+                              {"entity_restarts", number()},
+                              {"up_ms", number()},
+                              {"kinds", list_of(std::move(kind))}});
+  auto failure = object_of(
+    {{"time_ms", number()}, {"partition", number()}, {"address", text()}, {"cause", text()}});
+  auto node = object_of({{"node", number()},
+                         {"failures", number()},
+                         {"partitions", list_of(std::move(partition))},
+                         {"last_failures", list_of(std::move(failure))}});
+  return object_of({{"nodes", list_of(std::move(node))}, {"unreached", list_of(number())}});
+}
+
+json dead_letters_schema() {
+  auto letter = object_of({{"id", text()},
+                           {"to", text()},
+                           {"message", text()},
+                           {"from", text()},
+                           {"command", text()},
+                           {"flow", text()},
+                           {"deadline_ms", number()},
+                           {"error", text()},
+                           {"attempts", number()}});
+  return object_of({{"dead_letters", list_of(std::move(letter))},
+                    {"next", or_null("string", "For `after`; null for the last page.")}});
+}
+
+json flows_schema() {
+  json lost{{"message", text()}, {"to", text()}, {"dead_letter", text()}};
+  auto open = lost;
+  for (const auto* name : {"from", "id", "causation"})
+    open[name] = text();
+  open["deadline_ms"] = number();
+  auto flow = object_of({{"id", text()},
+                         {"flow", text()},
+                         {"parts", list_of(text())},
+                         {"message", text()},
+                         {"state", text()},
+                         {"began_ms", number()},
+                         {"ended_ms", number()},
+                         {"deadline_ms", number()},
+                         {"handled", number()},
+                         {"waits_for", list_of(object_of(std::move(open), {"dead_letter"}))},
+                         {"lost", list_of(object_of(std::move(lost)))}});
+  auto counts = object_of({{"completed", number()},
+                           {"running", number()},
+                           {"overdue", number()},
+                           {"lost_a_step", number()}});
+  return object_of({{"counts", map_of(std::move(counts))}, {"flows", list_of(std::move(flow))}});
+}
+
+} // namespace
+
+} // namespace json_schema
+
+void add_cluster_routes(route_list& routes, gateway& services) {
+  const auto inspect = on_worker(
+    services.store_worker,
+    [&services, cluster = std::make_shared<cluster_resource>(services.access)](const exchange& x) {
+      return cluster->get(x.request, *gatekeeper::token_of(x.request), services.time.now_ms());
+    });
+  auto add = [&routes, &inspect](const std::string& name, route_description description) {
+    routes.add({"GET", "/v1/cluster/" + name, "cluster." + name, permission::operators, inspect,
+                std::move(description)});
+  };
+  const route_parameter after{"after", "query", "What the page before ended with: `next`"};
+  const route_parameter limit{"limit", "query", "How many at most, 1 to 1000", "integer"};
+  add("nodes", {.summary = "The nodes of the cluster as they see themselves",
+                .response = {"ClusterNodes", json_schema::nodes_schema()}});
+  add("partitions", {.summary = "The partitions with their leaders and how far each replica is",
+                     .response = {"ClusterPartitions", json_schema::partitions_schema()}});
+  add("actors", {.summary = "Entities by address, a page of them",
+                 .parameters = {{"pattern", "query", "Only addresses like it, as in KIND/*"},
+                                {"active", "query", "true for those in memory only"},
+                                after,
+                                limit},
+                 .response = {"ClusterActors", json_schema::actors_schema()}});
+  add("supervisors", {.summary = "Restarts, and the last failures",
+                      .response = {"ClusterSupervisors", json_schema::supervisors_schema()}});
+  add("dead-letters", {.summary = "Messages that were set aside, a page of them",
+                       .parameters = {after, limit},
+                       .response = {"ClusterDeadLetters", json_schema::dead_letters_schema()}});
+  add("flows",
+      {.summary = "Flows counted by state, and the newest of one state",
+       .parameters
+       = {{"state", "query",
+           "running, completed, overdue or lost; without it, all but those that completed"},
+          limit},
+       .response = {"ClusterFlows", json_schema::flows_schema()}});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,77 @@
+// The route that tells what followed from a command.
+#include "nodes/front/routes/built_in_routes.hpp"
+
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/account_name.hpp"
+#include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/client/written_records.hpp"
+#include "nodes/front/operations/flow_resource.hpp"
+
+namespace touchline::front {
+
+namespace json_schema {
+
+namespace {
+
+json flow_schema() {
+  json step{{"message", text()}, {"to", text()}, {"dead_letter", text("Empty for none.")}};
+  return object_of({{"id", text()},
+                    {"message", text("What began it.")},
+                    {"state", {{"type", "string"}, {"enum", {"completed", "running", "overdue"}}}},
+                    {"began_ms", number("Milliseconds since 1970, as the next two.")},
+                    {"ended_ms", number()},
+                    {"deadline_ms", number()},
+                    {"handled", number("Messages.")},
+                    {"parts", list_of(text("A flow that is a part of it."))},
+                    {"waits_for", list_of(object_of(step))},
+                    {"lost", list_of(object_of(step))},
+                    {"steps", list_of(object_of({{"message", text()},
+                                                 {"at", text()},
+                                                 {"from", text()},
+                                                 {"cause", number("Index of a step.")},
+                                                 {"handled_ms", number()},
+                                                 {"node", text()},
+                                                 {"dead_letter", text("Empty for none.")}}))}});
+}
+
+} // namespace
+
+} // namespace json_schema
+
+namespace {
+
+/// Whether an account may know what happened at an entity.
+bool shows_steps(gateway_hooks& hooks, const Grant& who, const std::string& address) {
+  const auto kind = kind_of(address);
+  if (kind == "identity") {
+    auto account = address.substr(address.find('/') + 1);
+    return account == who.account() || policy().sees_all(who, tenant_of_account(account));
+  }
+  return policy().has_live_events(kind) ? hooks.may_follow(who, address)
+                                        : policy().sees_all(who, {});
+}
+
+} // namespace
+
+void add_flow_routes(route_list& routes, gateway& services, gateway_hooks& hooks) {
+  auto get = [&services, &hooks,
+              flows = std::make_shared<flow_resource>(services.access.store())](const exchange& x) {
+    const auto id = x.path.field("id");
+    if (x.path.malformed || id.size() > max_command_id_bytes) {
+      constexpr unsigned bad_request = 400;
+      return response_of(problem{bad_request, INVALID_ARGUMENT, "This is not a valid flow id."});
+    }
+    // The command may be acknowledged but not yet in the store, at any entity.
+    wait_for_all_records(services.access);
+    return flows->get(id, x.began, services.time.now_ms(), [&](const std::string& address) {
+      return shows_steps(hooks, *x.holder, address);
+    });
+  };
+  routes.add({"GET", "/v1/flows/{id}", "flow.get", permission::signed_in,
+              on_worker(services.store_worker, std::move(get)),
+              route_description{.summary = "What became of a flow: its state and its steps",
+                                .parameters = {{"id", "path", "Of the command that began it"}},
+                                .response = {"Flow", json_schema::flow_schema()}}});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,54 @@
+// Routes for load balancers and Prometheus.
+#include "nodes/front/routes/built_in_routes.hpp"
+
+namespace touchline::front {
+
+namespace {
+
+http_response uncached_text(std::string body, const char* type = "text/plain; charset=utf-8") {
+  http_response out;
+  out.body = std::move(body);
+  out.set("Content-Type", type);
+  out.set("Cache-Control", "no-store");
+  return out;
+}
+
+std::optional<std::string> why_unready(const gateway& services) {
+  const auto& node = services.around;
+  if (services.is_draining)
+    return "This front is about to end.";
+  if (node.is_stalled && node.is_stalled())
+    return "Nothing moves in this node: its disk does not answer.";
+  if (auto why = node.routes ? node.routes->suspension() : ""; !why.empty())
+    return why;
+  if (auto why = services.access.failure())
+    return why->text;
+  if (auto partition = services.access.partition_without_leader())
+    return "Partition " + std::to_string(*partition) + " has no leader.";
+  return std::nullopt;
+}
+
+} // namespace
+
+void add_health_routes(route_list& routes, gateway& services, const gateway_hooks& hooks,
+                       const event_hub& events) {
+  auto add = [&routes](const std::string& name, route_handler handler) {
+    routes.add({"GET", '/' + name, name, permission::anyone, std::move(handler), outside_api})
+      .is_rate_limited
+      = false;
+  };
+  add("livez", [](const shared_exchange& x) { x->respond(uncached_text("ok\n")); });
+  add("readyz", [&services](const shared_exchange& x) {
+    if (auto why = why_unready(services))
+      return x->refuse(wrong(UNAVAILABLE, std::move(*why)));
+    x->respond(uncached_text("ok\n"));
+  });
+  add("metrics", [&services, &hooks, &events](const shared_exchange& x) {
+    auto text = services.metrics.text(
+      services.client, services.server ? services.server() : server_statistics{},
+      events.statistics(), [&hooks](caf::actor_system& system) { hooks.show_metrics(system); });
+    x->respond(uncached_text(std::move(text), "text/plain; version=0.0.4; charset=utf-8"));
+  });
+}
+
+} // namespace touchline::front

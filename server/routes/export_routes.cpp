@@ -1,0 +1,185 @@
+// Routes that serve tables and fixtures in other forms than JSON messages.
+#include "server/routes/route_groups.hpp"
+
+#include "messages/pyramid.hpp"
+#include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
+#include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
+#include "server/exports/renderings.hpp"
+
+namespace touchline::front {
+
+namespace json_schema {
+
+namespace {
+
+json positions_schema() {
+  auto round = object_of({{"name", text()}, {"results", number()}, {"fixtures", number()}});
+  auto team = object_of({{"team", text()},
+                         {"name", text()},
+                         {"positions", list_of(number("After each round."))},
+                         {"points", list_of(number("After each round."))}});
+  return object_of({{"league", text()},
+                    {"season", text()},
+                    {"season_rounds", number()},
+                    {"rounds", list_of(std::move(round))},
+                    {"teams", list_of(std::move(team))}});
+}
+
+} // namespace
+
+} // namespace json_schema
+
+namespace {
+
+/// The form in which a request wants its answer.
+using rendering_choice = std::function<tl::expected<rendering, problem>(exchange&)>;
+
+/// Waits for the teams. One that does not answer has no ground for now.
+std::map<std::string, std::string> grounds_of(league_services& services, const FixtureList& list,
+                                              const std::string& team) {
+  std::map<std::string, std::string> out;
+  for (auto& x : list.fixtures())
+    if (x.ground().empty() && (team.empty() || x.home() == team || x.away() == team))
+      out[x.home()];
+  auto client = services.base.client_for({});
+  for (auto& [host, ground] : out) {
+    TeamGet get;
+    get.set_league(list.league());
+    get.set_team(host);
+    client->post("ground/" + host, get, [&stadium = ground](const answer& x) {
+      if (TeamDetails details; x.ok() && details.ParseFromString(x.body))
+        stadium = details.stadium();
+    });
+  }
+  client->finish();
+  const auto rules = services.shown.known(std::string{pyramid_of(list.league())});
+  for (auto& [host, ground] : out)
+    ground = rules.knows_struck ? without_struck(ground, rules.people) : std::string{};
+  return out;
+}
+
+rendering calendar_of(league_services& services, const std::string& team) {
+  return as_calendar(team, std::bind_front(grounds_of, std::ref(services)));
+}
+
+/// Serves a read about a season in another form than JSON.
+template <class Message>
+route_handler rendered(league_services& services, message_handler& messages,
+                       rendering_choice choose) {
+  return [read = services.base.routes.find(number_of<Message>), &messages,
+          choose = std::move(choose)](const shared_exchange& x) {
+    auto how = choose(*x);
+    if (!how)
+      return x->refuse(how.error());
+    x->shown = std::move(*how);
+    x->where.found = read;
+    x->where.malformed = x->path.malformed;
+    x->where.fields = {{"league", x->path.field("league")}, {"season", x->path.field("season")}};
+    // People add parameters to get past the cache of a spreadsheet or calendar program.
+    x->request.query.clear();
+    messages.serve(x);
+  };
+}
+
+/// The calendar of the season that a team plays, or played last.
+void serve_current_calendar(league_services& services, message_handler& messages,
+                            const shared_exchange& x) {
+  auto get = std::make_shared<TeamGet>();
+  get->set_league(x->path.field("league"));
+  get->set_team(x->path.field("team"));
+  auto with_team = [&services, &messages, x, get](const answer& reply, int64_t) {
+    TeamDetails team;
+    if (!reply.ok() || !team.ParseFromString(reply.body))
+      return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+    if (team.season().empty())
+      return x->refuse(
+        wrong(NOT_FOUND, "The team " + excerpt(get->team()) + " plays no season yet."));
+    x->where.found = services.base.routes.find(number_of<FixtureListGet>);
+    x->where.fields = {{"league", team.league()}, {"season", team.season()}};
+    x->shown = calendar_of(services, get->team());
+    x->request.query.clear();
+    messages.serve(x);
+  };
+  const auto address = "team/" + std::string{pyramid_of(get->league())} + '/' + get->team();
+  services.when_shown(x, address, [&services, get, with_team] {
+    services.base.client.ask("front/team.get", *catalogue_data::find(number_of<TeamGet>), get,
+                             with_team);
+  });
+}
+
+void add_spreadsheet_routes(route_list& routes, league_services& services,
+                            message_handler& messages) {
+  auto locale_of = [](exchange& x) { return take_parameter(x.request.query, "locale"); };
+  auto add_csv = [&routes](const char* name, const char* summary, route_handler handler) {
+    routes.add({"GET", season_path(name), name, permission::reader, std::move(handler),
+                route_description{
+                  .summary = summary,
+                  .parameters = {league_in_path,
+                                 season_in_path,
+                                 {"locale", "query", "For the people of a country, as in de-AT"},
+                                 if_none_match},
+                  .content_type = "text/csv"}});
+  };
+  add_csv("table.csv", "The league table",
+          rendered<LeagueTableGet>(services, messages,
+                                   [=](exchange& x) { return as_table_csv(locale_of(x)); }));
+  add_csv("fixtures.csv", "The fixture list, with the results so far",
+          rendered<FixtureListGet>(
+            services, messages, [=](exchange& x) { return as_fixtures_csv(locale_of(x), false); }));
+  add_csv("results.csv", "The fixtures that were played",
+          rendered<FixtureListGet>(
+            services, messages, [=](exchange& x) { return as_fixtures_csv(locale_of(x), true); }));
+
+  auto add_workbook = [&routes](const char* name, const char* summary, route_handler handler) {
+    routes.add({"GET", season_path(name), name, permission::reader, std::move(handler),
+                route_description{.summary = summary,
+                                  .parameters = {league_in_path, season_in_path, if_none_match},
+                                  .content_type = xlsx_type}});
+  };
+  add_workbook(
+    "table.xlsx", "The league table, for spreadsheet programs",
+    rendered<LeagueTableGet>(services, messages, [](exchange&) { return as_table_workbook(); }));
+  add_workbook(
+    "fixtures.xlsx", "The fixture list, with the results so far, for spreadsheet programs",
+    rendered<FixtureListGet>(services, messages, [](exchange&) { return as_fixtures_workbook(); }));
+}
+
+void add_calendar_routes(route_list& routes, league_services& services, message_handler& messages) {
+  const route_parameter team{"team", "path", "Its key"};
+  const auto of_season = rendered<FixtureListGet>(services, messages, [&services](exchange& x) {
+    return calendar_of(services, x.path.field("team"));
+  });
+  routes.add({"GET", season_path("teams/{team}/fixtures.ics"), "fixtures.ics", permission::reader,
+              of_season,
+              route_description{.summary = "The fixtures of a team as a calendar",
+                                .parameters = {league_in_path, season_in_path, team, if_none_match},
+                                .content_type = "text/calendar"}});
+  routes.add({"GET", season_path("fixtures.ics"), "season.ics", permission::reader, of_season,
+              route_description{.summary = "The fixtures of a season as a calendar",
+                                .parameters = {league_in_path, season_in_path, if_none_match},
+                                .content_type = "text/calendar"}});
+  routes.add(
+    {"GET", "/v1/leagues/{league}/teams/{team}/fixtures.ics", "team.ics", permission::reader,
+     std::bind_front(serve_current_calendar, std::ref(services), std::ref(messages)),
+     route_description{
+       .summary = "The fixtures that a team plays this season as a calendar, to subscribe to",
+       .parameters = {league_in_path, team, if_none_match},
+       .content_type = "text/calendar"}});
+}
+
+} // namespace
+
+void add_export_routes(route_list& routes, league_services& services, message_handler& messages) {
+  routes.add(
+    {"GET", season_path("positions"), "positions.get", permission::reader,
+     rendered<FixtureListGet>(services, messages, [](exchange&) { return as_positions(); }),
+     route_description{.summary = "The place and the points of every team after every round",
+                       .parameters = {league_in_path, season_in_path, if_none_match},
+                       .response = {"Positions", json_schema::positions_schema()}}});
+  add_spreadsheet_routes(routes, services, messages);
+  add_calendar_routes(routes, services, messages);
+}
+
+} // namespace touchline::front

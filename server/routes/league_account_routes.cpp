@@ -1,0 +1,116 @@
+// Routes about a league's accounts, and about links, each of which is an account that only reads.
+#include "server/routes/route_groups.hpp"
+
+#include "messages/runtime/account_name.hpp"
+#include "messages/runtime/text.hpp"
+#include "nodes/front/accounts/account_list.hpp"
+#include "nodes/front/api/json_schema.hpp"
+#include "server/routes/reading_links.hpp"
+
+#include <algorithm>
+
+namespace touchline::front {
+
+namespace json_schema {
+
+namespace {
+
+json link_fields() {
+  return {{"link", text("To revoke it by.")},
+          {"name", text("What it is for.")},
+          {"league", text("Key of the leagues that it reads, as en.")}};
+}
+
+json made_link_schema() {
+  auto fields = link_fields();
+  fields["key"] = text("Goes into the URL, as the parameter key. It is told once.");
+  return object_of(std::move(fields));
+}
+
+json new_link_schema() {
+  return object_of({{"name", text("What it is for, to know it by.")},
+                    {"league", text("Which league it reads; otherwise the account's own.")},
+                    {"reads", text("calendars (the default), or league for everything that "
+                                   "visitors of a public league see.")}},
+                   {"league", "reads"});
+}
+
+json link_schema() {
+  return object_of(link_fields());
+}
+
+json links_schema() {
+  return object_of({{"links", list_of(reference("Link"))}});
+}
+
+} // namespace
+
+} // namespace json_schema
+
+namespace {
+
+/// A team owner sees the accounts of their own clubs, without private details.
+bool show_to_colleague(const Grant& holder, AccountDetails& x) {
+  x.clear_locks();
+  if (x.account() != holder.account()) {
+    x.clear_mail();
+    x.clear_without_mail();
+  }
+  return std::ranges::any_of(x.teams(), [&holder](auto& team) {
+    return std::ranges::find(holder.teams(), team) != holder.teams().end();
+  });
+}
+
+http_response serve_account_list(gateway& services, const exchange& x) {
+  auto query = read_account_query(x.request, "pyramid");
+  if (!query)
+    return response_of(query.error());
+  const auto& holder = *x.holder;
+  const auto own = tenant_of_account(holder.account());
+  if (query->tenant.empty())
+    query->tenant = own;
+  if (holder.role() == TEAM_OWNER && query->tenant == own)
+    return list_accounts(*query, services.access, *services.client_for({}),
+                         std::bind_front(show_to_colleague, std::cref(holder)));
+  if (sees_all(holder, query->tenant))
+    return list_accounts(*query, services.access, *services.client_for({}));
+  return response_of(
+    wrong(FORBIDDEN, "The account " + excerpt(holder.account())
+                       + " may not list accounts; an administrator lists those of his pyramid."));
+}
+
+} // namespace
+
+void add_league_account_routes(route_list& routes, league_services& services) {
+  auto& base = services.base;
+  auto list = describe_account_list(
+    "The accounts of an administrator's pyramid, or of an owner's clubs, a page of them");
+  list.parameters.insert(list.parameters.begin(),
+                         route_parameter{"pyramid", "query", "Only accounts of this pyramid"});
+  routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
+              on_worker(base.account_worker, std::bind_front(serve_account_list, std::ref(base))),
+              std::move(list)});
+
+  const auto links = on_worker(base.account_worker, [&base, &services](const exchange& x) {
+    return answer_links(x.request, x.path.field("link"), *x.holder, base.key,
+                        *base.client_for(x.sender()), services.published);
+  });
+  routes.add(
+    {"GET", "/v1/links", "link.list", permission::signed_in, links,
+     route_description{
+       .summary = "The links that the account made",
+       .parameters = {{"league", "query", "Which league they read; otherwise the account's own"}},
+       .response = {"Links", json_schema::links_schema()}}});
+  routes.add({"POST", "/v1/links", "link.create", permission::signed_in, links,
+              route_description{
+                .summary = "Make a link with which a calendar or a spreadsheet reads a league",
+                .request = {"NewLink", json_schema::new_link_schema()},
+                .status = "201",
+                .response = {"MadeLink", json_schema::made_link_schema()}}});
+  routes.add({"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
+              route_description{.summary = "Revoke a link: its key is no good any more",
+                                .parameters = {{"link", "path", "As link.list has it"}},
+                                .response = {"Link", json_schema::link_schema()}}});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,124 @@
+#include "server/routes/league_hooks.hpp"
+
+#include "messages/imports.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
+#include "nodes/telemetry/shown_metrics.hpp"
+#include "server/exports/accept_header.hpp"
+#include "server/exports/renderings.hpp"
+#include "server/routes/reading_links.hpp"
+#include "server/routes/route_groups.hpp"
+
+namespace touchline::front {
+
+namespace {
+
+/// A damaged key applies wherever a key is accepted, so that the error says what is wrong with it.
+bool link_applies(const nodes::identity_key& key, const exchange& x) {
+  if (!x.is_reading || (x.where.found && is_for_built_in(*x.where.found->info)))
+    return false;
+  return x.operation.ends_with(".ics") || has_scope(key, x.url_credential, link_scope::league)
+         || !has_scope(key, x.url_credential, link_scope::calendars);
+}
+
+} // namespace
+
+void league_hooks::add_routes(route_list& routes, message_handler& messages) {
+  add_season_routes(routes, services_);
+  add_export_routes(routes, services_, messages);
+  add_import_routes(routes, services_);
+  add_league_account_routes(routes, services_);
+  if (services_.base.config.sends_mail)
+    add_mail_routes(routes, services_.base);
+  add_league_page_routes(routes, services_);
+  for (auto& x : routes.all)
+    if (x.allowed == permission::reader && x.description)
+      x.description->parameters.push_back({"key", "query", "Of a link, in the place of a token"});
+}
+
+std::string league_hooks::take_url_credential(http_request& request) const {
+  return take_parameter(request.query, "key");
+}
+
+tl::expected<grant_source, problem> league_hooks::accept_url_credential(const exchange& x) {
+  if (!link_applies(services_.base.key, x))
+    return tl::unexpected{wrong(UNAUTHENTICATED,
+                                "This key does not read this address. A key reads calendars; for "
+                                R"(tables, files and events, create one with "reads": "league".)",
+                                "key")};
+  return grant_source{[this, link = x.url_credential](grant_callback done) {
+    check_link(services_.base.client, services_.published, services_.base.key, link,
+               std::move(done));
+  }};
+}
+
+std::optional<rendering> league_hooks::rendering_for(const message_info& info,
+                                                     const http_request& request) const {
+  return prefers_csv(request.header("accept")) ? csv_of(info.number) : std::nullopt;
+}
+
+std::optional<problem> league_hooks::check_command(const exchange& x) const {
+  // The record alone would forget the import and leave what it did.
+  if (x.where.found->info->number
+        == number_of<ImportRecord> && static_cast<const ImportRecord&>(*x.message).undone())
+    return wrong(
+      INVALID_ARGUMENT,
+      "An import is taken back with POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON.");
+  return std::nullopt;
+}
+
+void league_hooks::when_readable(const shared_exchange& x, std::function<void()> then) {
+  const auto& info = *x->where.found->info;
+  // Accounts have their own rules.
+  if (is_for_built_in(info))
+    return then();
+  services_.when_shown(x, published_address(info, *x->message), std::move(then));
+}
+
+void league_hooks::note_command(const exchange& x) {
+  services_.published.note_command(*x.where.found->info, *x.message);
+}
+
+void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
+                                 std::function<void(const answer&)> then) {
+  const auto& info = *x->where.found->info;
+  if (!may_filter_answer(info))
+    return then(reply);
+  auto about = subject_of(info, *x->message);
+  if (sees_all(*x->holder, about.pyramid))
+    return then(reply);
+  services_.published.find_filter(
+    published_address(info, *x->message), *info.reply_descriptor,
+    [x, about, seen = reply, then = std::move(then)](const publication& rules) mutable {
+      touchline::filter_answer(*x->holder, *x->where.found->info, about, rules, seen.body);
+      then(seen);
+    });
+}
+
+bool league_hooks::may_follow(const Grant& who, const std::string& address) {
+  return services_.is_shown(who, address);
+}
+
+entity_view league_hooks::view_of(const std::string& address) {
+  const auto rules = std::make_shared<const publication>(
+    for_events(services_.published.wait_for(address), address));
+  const auto pyramid = pyramid_of_address(address);
+  return {[rules, pyramid, is_public = services_.base.config.public_reads](const Grant& who) {
+            return may_read_entity(who, pyramid, *rules, is_public);
+          },
+          [rules, pyramid, team = team_of_address(address)](const Grant& who,
+                                                            google::protobuf::Message& event) {
+            return filter_message(who, pyramid, *rules, event, team);
+          }};
+}
+
+void league_hooks::show_metrics(caf::actor_system& system) const {
+  nodes::show_total(system, "front-store-lookups-failed",
+                    "Privacy lookups in the store that failed or were not queued.",
+                    services_.published.failed_lookups());
+}
+
+void league_hooks::close() {
+  services_.published.close();
+}
+
+} // namespace touchline::front

@@ -1,0 +1,52 @@
+#include "server/routes/league_services.hpp"
+
+#include "messages/runtime/text.hpp"
+
+namespace touchline::front {
+
+problem removed_league() {
+  return wrong(NOT_FOUND, "This league or season does not exist.");
+}
+
+league_services::league_services(gateway& runtime)
+  : base{runtime},
+    leagues{base.access},
+    shown{base.client, base.time},
+    published{base.access, shown, base.time},
+    heads{base.client, published} {}
+
+void league_services::when_shown(const shared_exchange& x, const std::string& address,
+                                 std::function<void()> then) {
+  const auto pyramid = address.empty() ? std::string{} : pyramid_of_address(address);
+  if (pyramid.empty() || is_insider(*x->holder, pyramid))
+    return then();
+  published.find_access(address, [this, x, pyramid, then = std::move(then)](
+                                   const tl::expected<publication, problem>& rules) {
+    if (!rules)
+      return x->refuse(rules.error());
+    if (may_read(*x->holder, pyramid, rules->disclosure, base.config.public_reads))
+      return rules->is_removed ? x->refuse(removed_league()) : then();
+    x->refuse(wrong(x->holder->account().empty() ? UNAUTHENTICATED : FORBIDDEN,
+                    "The pyramid " + excerpt(pyramid)
+                      + " is shown to its own accounts only; its administrators may show it to all "
+                        "with league.update."));
+  });
+}
+
+bool league_services::is_shown(const Grant& who, const std::string& address) {
+  const auto pyramid = pyramid_of_address(address);
+  return is_insider(who, pyramid)
+         || may_read_entity(who, pyramid, published.wait_for(address), base.config.public_reads);
+}
+
+page_address league_services::start_page() {
+  const std::lock_guard guard{start_mutex_};
+  return start_;
+}
+
+void league_services::set_start_page(page_address where) {
+  const std::lock_guard guard{start_mutex_};
+  start_ = std::move(where);
+}
+
+} // namespace touchline::front

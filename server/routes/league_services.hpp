@@ -1,0 +1,50 @@
+// The services that the league's routes share in one running gateway.
+#pragma once
+
+#include "nodes/front/dispatch/gateway.hpp"
+#include "server/routes/league_list.hpp"
+#include "server/routes/page_head.hpp"
+#include "server/routes/publications.hpp"
+#include "server/routes/shown_leagues.hpp"
+
+#include <functional>
+#include <mutex>
+#include <string>
+
+namespace touchline::front {
+
+/// The error for a league or season that was removed, which outsiders must not be able to tell from
+/// one that never existed.
+problem removed_league();
+
+/// Thread safe, except `leagues`, which belongs to the gateway's store worker.
+class league_services {
+public:
+  /// `runtime` must outlive it.
+  explicit league_services(gateway& runtime);
+
+  /// Calls `then` if the caller may read about the entity at an address; otherwise refuses.
+  void when_shown(const shared_exchange& x, const std::string& address, std::function<void()> then);
+
+  /// Whether an account may read about the entity at an address. Blocks.
+  bool is_shown(const Grant& who, const std::string& address);
+
+  /// The season that visitors see at "/", as of the last public list of leagues.
+  page_address start_page();
+  void set_start_page(page_address where);
+
+  gateway& base;
+  league_list leagues;
+  shown_leagues shown;
+  publications published;
+  page_heads heads;
+  worker importer;
+  /// Drafts fixture lists.
+  worker planner;
+
+private:
+  std::mutex start_mutex_;
+  page_address start_;
+};
+
+} // namespace touchline::front

@@ -1,0 +1,36 @@
+// The league's hand-written routes, by subject. The arguments must outlive the routes.
+#pragma once
+
+#include "nodes/front/dispatch/message_handler.hpp"
+#include "server/routes/league_services.hpp"
+
+#include <string>
+
+namespace touchline::front {
+
+/// The path of a season, and its two parameters.
+inline std::string season_path(const std::string& rest) {
+  return "/v1/leagues/{league}/seasons/{season}/" + rest;
+}
+inline constexpr route_parameter league_in_path{"league", "path", "Its key"};
+inline constexpr route_parameter season_in_path{"season", "path", "Its key, as in 2022-23"};
+
+/// The list of leagues, and the minutes, history and changes of a season.
+void add_season_routes(route_list& routes, league_services& services);
+
+/// Tables and fixtures as CSV, workbooks, calendars and positions by round.
+void add_export_routes(route_list& routes, league_services& services, message_handler& messages);
+
+/// Importing a season, and drafting its fixture list.
+void add_import_routes(route_list& routes, league_services& services);
+
+/// The accounts of a pyramid or club, and links.
+void add_league_account_routes(route_list& routes, league_services& services);
+
+/// Lost passwords and unsubscribe links.
+void add_mail_routes(route_list& routes, gateway& services);
+
+/// The pages that are about a league, and its crest.
+void add_league_page_routes(route_list& routes, league_services& services);
+
+} // namespace touchline::front
