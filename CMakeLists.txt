@@ -42,6 +42,7 @@ add_subdirectory(nodes)
 
 get_property(touchline_runtime_libraries GLOBAL PROPERTY TOUCHLINE_LIBRARIES)
 list(APPEND touchline_runtime_libraries touchline_formatting)
+include(runtime_boundary)
 
 # What an application links: the public headers, and the runtime with its own headers and CAF's out of sight.
 add_library(touchline_api INTERFACE)
@@ -52,8 +53,6 @@ target_link_libraries(touchline_api INTERFACE touchline_runtime_protos tl::expec
 add_library(touchline_test_kit INTERFACE)
 add_library(Touchline::testing ALIAS touchline_test_kit)
 target_link_libraries(touchline_test_kit INTERFACE touchline_api $<LINK_ONLY:touchline_testing>)
-# TEMPORARY
-target_link_libraries(touchline_api INTERFACE $<LINK_ONLY:touchline_server>)
 
 if(NOT TOUCHLINE_LEAGUE)
   return()

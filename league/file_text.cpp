@@ -62,15 +62,6 @@ std::optional<int> number_in(std::string_view text) noexcept {
                                   static_cast<std::size_t>(last - first)));
 }
 
-std::string_view trimmed(std::string_view text) noexcept {
-  const auto is_space = [](char c) { return c == ' ' || c == '\t' || c == '\n'; };
-  while (!text.empty() && is_space(text.front()))
-    text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back()))
-    text.remove_suffix(1);
-  return text;
-}
-
 std::vector<std::string_view> pieces_of(std::string_view text, std::string_view separators) {
   std::vector<std::string_view> pieces;
   for (auto begin = text.find_first_not_of(separators); begin != std::string_view::npos;) {

@@ -2,6 +2,8 @@
 
 // Texts as files have them: names, numbers, and how sentences quote them.
 
+#include "text/trimmed.hpp"
+
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,8 +22,7 @@ std::string in_quotes(std::string_view text);
 /// The first whole number in a text, such as 7 in "Matchday 7".
 std::optional<int> number_in(std::string_view text) noexcept;
 
-/// A text without the spaces around it.
-std::string_view trimmed(std::string_view text) noexcept;
+using touchline::trimmed;
 
 /// What stands between any of the separators, without empty pieces.
 std::vector<std::string_view> pieces_of(std::string_view text, std::string_view separators);

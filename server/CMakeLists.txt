@@ -12,6 +12,7 @@ touchline_library(server HEADERS actor OPTIMIZED little EXCEPT ^main\\.cpp$ ALON
 set_source_files_properties(league_application.cpp PROPERTIES COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")
 
 add_executable(touchline main.cpp)
+add_dependencies(touchline touchline_runtime_boundary)
 target_link_libraries(touchline PRIVATE touchline_server touchline_allocator touchline_warnings)
 # Its symbols are two thirds of it, and nothing reads them: whoever needs them builds the debug preset.
 target_link_options(touchline PRIVATE $<$<CONFIG:Release>:-s>)

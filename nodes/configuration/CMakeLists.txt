@@ -1,3 +1,3 @@
 # nodes/configuration/: what a file or an option can set.
 touchline_library(configuration HEADERS actor OPTIMIZED little
-  LINKS touchline_application touchline_contexts nlohmann_json::nlohmann_json)
+  LINKS touchline_application nlohmann_json::nlohmann_json)
