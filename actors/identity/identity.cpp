@@ -1,6 +1,5 @@
 #include "actors/identity/identity.hpp"
 
-#include "messages/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/catalogue.hpp"
