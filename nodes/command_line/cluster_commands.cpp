@@ -1,5 +1,6 @@
 #include "nodes/command_line/cluster_commands.hpp"
 
+#include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/config_check.hpp"
 #include "nodes/command_line/file_check.hpp"
@@ -234,8 +235,8 @@ void add_config_check(CLI::App& app, std::function<int()>& chosen) {
   config->require_subcommand(1);
   auto* check = config->add_subcommand(
     "check", "Explain every mistake in a configuration with its line, or say what it describes");
-  check->add_option("FILE", args->config_file,
-                    "The configuration (default: " + installed_configuration().string() + ')');
+  check->add_option("FILE", args->config_file, "The configuration to check")
+    ->required(!this_program().is_packaged);
   add_only(*check, args,
            "Look for the certificates of this node alone, as on its host; may come several times");
   check->add_option("--format", args->format, "text or json")

@@ -51,6 +51,13 @@ bool is_directory_of_a_node(const configuration& config) {
          });
 }
 
+/// Whether a directory holds the data directories of a cluster's nodes, and no data of its own.
+bool holds_only_nodes(const std::filesystem::path& directory) {
+  std::error_code ignored;
+  return std::filesystem::exists(directory / node_name(1) / "data.mdb", ignored)
+         && !std::filesystem::exists(directory / "data.mdb", ignored);
+}
+
 /// The configuration to read; empty for none.
 std::filesystem::path configuration_for(const arguments& args, cluster_file use) {
   std::error_code ignored;
@@ -116,6 +123,13 @@ std::optional<common_options> resolve(const arguments& args, cluster_file use) {
         fail(wrong);
         return std::nullopt;
       }
+  } else if (use != cluster_file::settings_only && args.connect.empty()
+             && args.data_directory.empty() && holds_only_nodes(result.config.data_directory)) {
+    // Otherwise the command would silently work on new, empty data beside the cluster's.
+    fail(result.config.data_directory.string()
+         + " holds the data of a cluster. Name the cluster's configuration with --config FILE, or "
+           "another directory with --data-dir DIR.");
+    return std::nullopt;
   }
   if (!args.data_directory.empty())
     result.config.data_directory = args.data_directory;

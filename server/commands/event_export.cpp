@@ -156,8 +156,9 @@ tl::expected<event_filter, std::string> find_filter(const export_request& what,
     return tl::unexpected{"There is no league " + excerpt(what.league) + "."};
   if (!what.team.empty() && !is_there("team/", what.team))
     return tl::unexpected{"There is no team " + excerpt(what.team) + "."};
-  out.league = what.league;
-  out.team = what.team;
+  for (const auto& key : {what.league, what.team})
+    if (!key.empty())
+      out.mentions.insert(key);
   return out;
 }
 

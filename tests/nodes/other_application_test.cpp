@@ -134,6 +134,21 @@ BOOST_AUTO_TEST_CASE(messages_and_accounts_work_on_a_data_directory) {
              == 1);
 }
 
+BOOST_AUTO_TEST_CASE(a_command_without_options_creates_no_data_beside_a_cluster) {
+  const work_folder folder;
+  const std::filesystem::path data = folder / "bank-data";
+  BOOST_TEST_REQUIRE(
+    bank({"send", "bank.open", "account=ann", "--id", "1", "--data-dir", data / "node-1"}).status
+    == 0);
+  const auto ended = process{
+    folder,
+    {"/usr/bin/env", "--chdir", data.parent_path(), bank_program, "send", "bank.balance",
+     "account=ann"}}.wait();
+  BOOST_TEST(ended.status == 1);
+  BOOST_TEST(contains(ended.err, "--config FILE"), ended.err);
+  BOOST_TEST(!std::filesystem::exists(data / "data.mdb"));
+}
+
 BOOST_AUTO_TEST_CASE(setup_writes_a_configuration_that_a_node_starts_with) {
   const work_folder folder;
   const std::string file = folder / "bank.conf";
