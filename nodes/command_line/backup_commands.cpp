@@ -157,8 +157,8 @@ int back_up(const common_options& options, const backup_arguments& args) {
             << " UTC: " << counted(head.records(), head.number() == 1 ? "record" : "new record")
             << ", " << (made->file_bytes >> 10U) << " KiB in " << made->name << ".\n";
   if (head.number() == 1)
-    std::cout << "The key that signs tokens and invitations is in no backup: docs/backup.md says "
-                 "what follows.\n";
+    std::cout << "Backups do not contain the key that signs tokens and invitations. To keep those "
+                 "valid after a restore, copy identity.key from the data directory.\n";
   return end_backup_output();
 }
 

@@ -64,6 +64,9 @@ std::vector<std::string> files(const std::string& prefix) {
 tl::expected<std::unique_ptr<session>, std::string> session::open(
   const nodes::common_options& common, const session_options& options) {
   auto access = nodes::connect_access(*common.connect, common.config);
+  // The nodes run another application.
+  if (!access && access.error().code == CONFLICT)
+    return tl::unexpected{access.error().text};
   if (!access)
     return tl::unexpected{access.error().text + " Look whether a node runs there (`"
                           + program_name()

@@ -18,7 +18,7 @@ namespace {
 namespace fs = std::filesystem;
 using words = std::vector<std::string>;
 
-const std::string bank = std::string{TOUCHLINE_BINARY_DIR} + "/examples/bank/bank";
+const std::string bank = std::string{TOUCHLINE_BINARY_DIR} + "/bank";
 
 finished call(const words& line) {
   const work_folder output;
