@@ -53,10 +53,9 @@ describe('the counter, built against the installed package', { skip }, () => {
 
   test('has at most 30 lines of C++, and keeps its value between runs', () => {
     assert.ok(counter.read('main.cpp').trimEnd().split('\n').length <= 30);
-    const add = ['send', '--data', 'counts', 'counter.add', 'name=visits', 'amount=21'];
-    const send = () => succeed(path.join(counter.build, 'counter'), add, { cwd: counter.folder });
-    assert.match(send(), /\b21\b/);
-    assert.match(send(), /\b42\b/);
+    const add = ['send', 'counter.add', 'name=visits', 'amount=21', '--data-dir', 'data', '--id'];
+    const send = id => succeed(path.join(counter.build, 'counter'), [...add, id], { cwd: counter.folder });
+    assert.deepEqual(['a', 'b', 'a'].map(id => JSON.parse(send(id)).value), ['21', '42', '21']);
   });
 
   test('is what the guide prints', () => {
