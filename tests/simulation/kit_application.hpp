@@ -68,6 +68,13 @@ int64_t read_clock() {
   return std::chrono::duration_cast<Unit>(Clock::now().time_since_epoch()).count();
 }
 
+inline int64_t first_key_of_a_map() {
+  Counter x;
+  for (int64_t key = 1; key <= 50; ++key)
+    (*x.mutable_amounts())[key] = 0;
+  return x.amounts().begin()->first;
+}
+
 inline int64_t value_of(Flaw flaw) {
   using namespace std::chrono;
   static int64_t calls = 0;
@@ -78,6 +85,8 @@ inline int64_t value_of(Flaw flaw) {
       return ++calls;
     case RANDOM_BIT:
       return std::rand() % 2; // NOLINT(bugprone-random-generator-seed): this is the defect.
+    case MAP_ORDER:
+      return first_key_of_a_map();
     case TIME_IN_SECONDS:
       return std::time(nullptr);
     case TIME_OF_DAY:
@@ -86,6 +95,8 @@ inline int64_t value_of(Flaw flaw) {
     case CLOCK_GETTIME:
       ::clock_gettime(CLOCK_REALTIME, &exact);
       return exact.tv_sec;
+    case TIMESPEC_GET:
+      return std::timespec_get(&exact, TIME_UTC) != 0 ? exact.tv_sec : 0;
     case SYSTEM_CLOCK_MS:
       return read_clock<milliseconds, system_clock>();
     case SYSTEM_CLOCK_DAYS:

@@ -21,10 +21,10 @@ using testing::simulation;
 
 constexpr testing::simulation_options no_faults{.faults = false};
 
-/// TOUCHLINE_SEEDS raises the number.
+/// TOUCHLINE_SEEDS=300 triples the number.
 uint64_t seeds(uint64_t usual) {
   const auto* more = std::getenv("TOUCHLINE_SEEDS");
-  return more ? usual * std::stoull(more) / 100 : usual;
+  return more ? std::max<uint64_t>(usual, usual * std::stoull(more) / 100) : usual;
 }
 
 /// Runs a scenario with faults, once for each seed. Nothing may be wrong afterwards.
@@ -346,6 +346,22 @@ BOOST_AUTO_TEST_CASE(timers_can_be_cancelled_and_replaced) {
     cluster.run_for(48h);
     BOOST_TEST(fired(cluster) == "sooner,cancel z,later");
   });
+}
+
+BOOST_AUTO_TEST_CASE(a_timer_that_is_moved_while_it_is_due_fires_only_before_the_move) {
+  std::set<std::string> outcomes;
+  for_seeds(20, [&outcomes](simulation& cluster) {
+    set(cluster, "timer { name: 'a' after_ms: 1000 }");
+    // The timer `mark` shows in the history when the move happened.
+    set(cluster, "timer { name: 'a' after_ms: 3600000 } timer { name: 'mark' after_ms: -3600000 }");
+    cluster.run_for(30min);
+    const auto early = fired(cluster);
+    BOOST_TEST((early == "mark" || early == "a,mark"), early);
+    cluster.run_for(1h);
+    BOOST_TEST(fired(cluster) == early + ",a");
+    outcomes.insert(early);
+  });
+  BOOST_TEST(outcomes.size() == 2u);
 }
 
 BOOST_AUTO_TEST_CASE(a_failing_handler_becomes_a_dead_letter_and_blocks_no_other_timer) {
