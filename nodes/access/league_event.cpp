@@ -38,10 +38,6 @@ void add_keys(std::string_view address, std::set<std::string, std::less<>>& out)
   }
 }
 
-bool is_about(const league_event& x, const std::string& key) {
-  return key.empty() || x.named.contains(key);
-}
-
 } // namespace
 
 std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_facts,
@@ -75,8 +71,7 @@ std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_fa
 }
 
 bool event_filter::wants(const league_event& x) const {
-  return is_about(x, league) && is_about(x, team)
-         && (entity.empty() || entity == x.address || entity == kind_of(x.address))
+  return (entity.empty() || entity == x.address || entity == kind_of(x.address))
          && std::ranges::all_of(mentions, [&x](const auto& key) { return x.named.contains(key); })
          && (names.empty() || names.contains(x.message));
 }

@@ -36,8 +36,6 @@ std::optional<league_event> event_of(const cluster::TailRecord& x,
 
 /// Which events a client wants; empty for all.
 struct event_filter {
-  std::string league;
-  std::string team;
   /// A kind of entity, or the address of one.
   std::string entity;
   /// Texts that an event must all name.

@@ -117,8 +117,8 @@ http_response first_account::create(const http_request& request, actors::client&
   if (!open)
     return response_of(open.error());
   if (!*open)
-    return response_of(wrong(
-      CONFLICT, "The first account is there already; an administrator invites everybody else."));
+    return response_of(
+      wrong(CONFLICT, "The first account already exists. Ask its holder for an invitation."));
   if (!is_same(letters_of(body->at("code").get<std::string>()), letters_of(code_)))
     return response_of(
       wrong(UNAUTHENTICATED, "This is not the code that the start of the program says.", "code"));
@@ -158,7 +158,7 @@ std::string first_account_sentence(const front_configuration& config, const std:
   auto where = config.server.listen;
   if (!host.empty() && (where.host == "0.0.0.0" || where.host == "::"))
     where.host = host;
-  return "Nobody has an account yet. The first one becomes the administrator: "
+  return "Nobody has an account yet. Create the first one here: "
          + first_account_link(where, !config.server.certificate.empty(), code);
 }
 
