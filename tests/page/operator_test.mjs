@@ -76,13 +76,6 @@ test('events appear as they are committed', async () => {
   await inspect('events');
 });
 
-test('the list of events keeps only the newest', async () => {
-  for (let i = 0; i < 100; ++i) await send('POST', 'bob/deposits', { cents: 1 });
-  await send('PUT', 'cat');
-  await page.waitForSelector('.events summary:has-text("account/cat")');
-  assert.equal(await page.locator('.events li').count(), 100);
-});
-
 test('actors, restarts and dead letters are shown', async () => {
   await openTab('Actors', '.actors th:text-is("transfer/ann/rent")');
   await inspect('actors');
@@ -95,9 +88,17 @@ test('actors, restarts and dead letters are shown', async () => {
 test('a transfer is drawn as a flow', async () => {
   await openTab('Flows', '.flows tbody a');
   await inspect('flows');
-  await page.click('.flows tbody a:text-matches("transfer", "i")');
+  await page.click('.flows tbody a:text("transfer.start")');
   await page.waitForSelector('.steps li:has-text("account/bob")');
   await inspect('flow');
+});
+
+test('the list of events keeps only the newest', async () => {
+  await openTab('Events', 'main :text("Live.")');
+  for (let i = 0; i < 100; ++i) await send('POST', 'bob/deposits', { cents: 1 });
+  await send('PUT', 'cat');
+  await page.waitForSelector('.events summary:has-text("account/cat")');
+  assert.equal(await page.locator('.events li').count(), 100);
 });
 
 test('after signing out, a link leads through the sign-in form to its page', async () => {

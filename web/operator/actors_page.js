@@ -61,7 +61,7 @@ export class ActorsPage extends Component {
           input({
             name: 'pattern',
             type: 'search',
-            placeholder: 'Part of an address; * matches any text',
+            placeholder: 'Part of an address',
             maxlength: 200,
             autocomplete: 'off'
           })
