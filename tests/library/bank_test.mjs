@@ -7,9 +7,10 @@ import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { freePorts } from '../free_ports.mjs';
 import { Installed } from '../packaging/installed.mjs';
-import { eventually } from '../page/real_cluster.mjs';
+import { eventually as until } from '../page/real_cluster.mjs';
 import { Project, attempt, skip, succeed } from './project.mjs';
 
+const eventually = (what, isTrue) => until(isTrue, what);
 const ids = [1, 2, 3];
 const password = 'correct horse battery staple\n';
 
