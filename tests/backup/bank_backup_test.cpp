@@ -119,9 +119,10 @@ BOOST_AUTO_TEST_CASE(backups_and_directories_of_another_application_are_rejected
   const work_folder folder;
   const auto money = folder / "money";
   const auto football = folder / "football";
-  output_of({bank, "send", "bank.open", "account=ann", "--data-dir", money});
+  output_of({bank, "send", "bank.open", "account=ann", "--id", "a", "--data-dir", money});
   output_of({bank, "backup", money + "-backups", "--data-dir", money});
-  output_of({program, "send", "team.create", "league=en", "name=Ash", "--data-dir", football});
+  output_of(
+    {program, "send", "team.create", "league=en", "name=Ash", "--id", "a", "--data-dir", football});
   output_of({program, "backup", football + "-backups", "--data-dir", football});
   check_all_rejected(program, football, money, money + "-backups");
   check_all_rejected(bank, money, football, football + "-backups");
