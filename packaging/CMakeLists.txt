@@ -1,5 +1,5 @@
 # What is installed, and the Debian package of it. "cmake --install build --prefix PREFIX" and tools/package need the program alone.
-set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME program)
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME server)
 install(TARGETS touchline RUNTIME DESTINATION bin)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/data DESTINATION share/touchline)
 install(FILES touchline.bash DESTINATION share/bash-completion/completions RENAME touchline)
@@ -15,7 +15,7 @@ install(SCRIPT install.cmake)
 include(library.cmake)
 
 set(CPACK_GENERATOR DEB)
-set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_BINARY_DIR} touchline program /)
+set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_BINARY_DIR} touchline server /)
 set(CPACK_PACKAGE_NAME touchline)
 set(CPACK_PACKAGE_VENDOR Touchline)
 set(CPACK_PACKAGE_CONTACT "Touchline <touchline@localhost>")

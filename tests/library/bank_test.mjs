@@ -11,6 +11,7 @@ import { eventually as until } from '../page/real_cluster.mjs';
 import { Project, attempt, skip, succeed } from './project.mjs';
 
 const eventually = (what, isTrue) => until(isTrue, what);
+const isComplete = partition => partition.leader && Object.keys(partition.replicas).length === 3 && partition.lag === 0;
 const ids = [1, 2, 3];
 const password = 'correct horse battery staple\n';
 
@@ -63,9 +64,9 @@ describe('the bank', { skip }, () => {
   async function untilHealthy() {
     for (const id of ids)
       await eventually(`node ${id} is ready`, () => http(id, 'GET', '/readyz').then(x => x.ok, () => false));
-    await eventually('every partition has three voters', () => {
+    await eventually('every partition has three replicas that are up to date', () => {
       const { status, out } = attempt(inFolder('bank-1'), configured(['partitions', '--format', 'json']), options(''));
-      return status === 0 && JSON.parse(out).partitions.every(x => x.voters.length === ids.length);
+      return status === 0 && JSON.parse(out).partitions.every(isComplete);
     });
   }
 
