@@ -3,9 +3,9 @@
 //
 //   bench_pyramid [SEASONS] [SEED]
 #include "bench/bench_node.hpp"
+#include "nodes/telemetry/resident_memory.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/simulation/pyramid_player.hpp"
-#include "nodes/telemetry/resident_memory.hpp"
 
 #include <algorithm>
 #include <vector>

@@ -3,10 +3,10 @@
 #include "messages/publication.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "touchline/options.pb.h"
-#include "messages/sponsors.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/sponsors.hpp"
 #include "messages/transfers.hpp"
+#include "touchline/options.pb.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -72,8 +72,8 @@ bool is_about_own_teams(const Grant& who, const Message& body) {
   return has_key(who.teams(), text_field(body, "team"));
 }
 
-std::optional<std::string> check_subjects(const std::string& what, const access_policy::key_list& subjects,
-                                          bool needed) {
+std::optional<std::string> check_subjects(const std::string& what,
+                                          const access_policy::key_list& subjects, bool needed) {
   if (!needed && !subjects.empty())
     return "Only the account of a " + what + " names any " + what + "s.";
   if (needed && subjects.empty())

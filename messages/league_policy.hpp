@@ -1,7 +1,7 @@
-// The league's access policy. A pyramid is a tenant. What a message is about is read from its fields
-// `league`, `pyramid`, `team`, `sponsor` and `account`; for a league administrator, leagues and
-// pyramids in parts of the message count as well. Reads and events are filtered with the rules of a
-// league that publishes nothing; the HTTP gateway looks up the league's own rules.
+// The league's access policy. A pyramid is a tenant. What a message is about is read from its
+// fields `league`, `pyramid`, `team`, `sponsor` and `account`; for a league administrator, leagues
+// and pyramids in parts of the message count as well. Reads and events are filtered with the rules
+// of a league that publishes nothing; the HTTP gateway looks up the league's own rules.
 #pragma once
 
 #include "messages/runtime/access_policy.hpp"

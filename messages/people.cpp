@@ -1,7 +1,7 @@
 #include "messages/people.hpp"
 
-#include "messages/runtime/account_name.hpp"
 #include "messages/disclosure.hpp"
+#include "messages/runtime/account_name.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "messages/runtime/accounts.hpp"
-#include "touchline/options.pb.h"
 #include "messages/site.hpp"
+#include "touchline/options.pb.h"
 
 #include <cstdint>
 #include <set>

@@ -16,7 +16,7 @@
 #include "messages/league_policy.hpp"
 #include "server/commands/league_commands.hpp"
 #include "server/forecasts/league_forecasts.hpp"
-#include "server/history/league_store_check.hpp"
+#include "server/history/league_record_rules.hpp"
 #include "server/league_page.hpp"
 #include "server/routes/league_routes.hpp"
 #include "server/shell/league_shell.hpp"
@@ -46,7 +46,7 @@ application league_application() {
   add_routes(app);
   add_commands(app);
   add_shell_commands(app);
-  add_store_check(app);
+  add_record_rules(app);
   add_forecasts(app);
   add_simulation(app);
   add_page(app);

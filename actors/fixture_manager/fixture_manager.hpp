@@ -3,7 +3,6 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
 #include "messages/match_desk.hpp"
@@ -11,6 +10,7 @@
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

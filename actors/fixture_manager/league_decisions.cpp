@@ -4,8 +4,8 @@
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
-#include "messages/tables.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/tables.hpp"
 
 #include <algorithm>
 #include <cstdlib>

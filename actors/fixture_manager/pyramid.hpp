@@ -2,11 +2,11 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/seasons.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/fixtures.hpp"
+#include "touchline/entity.hpp"
 
 #include <tl/expected.hpp>
 

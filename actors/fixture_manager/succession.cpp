@@ -7,8 +7,8 @@
 #include "league/season_label.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
 
 #include <algorithm>
 #include <array>

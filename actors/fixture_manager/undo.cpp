@@ -3,8 +3,8 @@
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
-#include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -8,8 +8,8 @@
 
 #include "actors/identity/identity.pb.h"
 #include "actors/identity/password_costs.hpp"
-#include "touchline/entity.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "touchline/entity.hpp"
 
 #include <set>
 
@@ -61,11 +61,9 @@ struct identity {
   static constexpr std::string_view kind = "identity";
   using state = IdentityState;
   using event = IdentityEvent;
-  using messages
-    = message_list<AccountCreate, AccountUpdate,
-                   AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
-                   AccountChallenge, AccountGet, TokenIssue,
-                   TokenRevoke, TokenCheck>;
+  using messages = message_list<AccountCreate, AccountUpdate, AccountInvite, AccountUnlock,
+                                AccountActivate, AccountSetPassword, AccountChallenge, AccountGet,
+                                TokenIssue, TokenRevoke, TokenCheck>;
 
   /// Refuses bad names, roles that do not fit their teams and sponsors, and an account that is
   /// there already.

@@ -1,7 +1,7 @@
 #include "actors/league_accounts/account_mail.hpp"
 
-#include "messages/runtime/account_name.hpp"
 #include "messages/mail.hpp"
+#include "messages/runtime/account_name.hpp"
 
 #include <algorithm>
 

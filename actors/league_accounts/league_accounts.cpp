@@ -91,7 +91,8 @@ decided<event> follow_team(const IdentityState& now, const Message& message,
 
 } // namespace
 
-decided<event> league_accounts::decide(const state& now, const InfoTeamCreated& message, const header&) {
+decided<event> league_accounts::decide(const state& now, const InfoTeamCreated& message,
+                                       const header&) {
   decision<event> result;
   if (!exists(now)) {
     event fact;
@@ -118,7 +119,8 @@ decided<event> league_accounts::decide(const state& now, const InfoTeamCreated& 
   return with_mail(now, owner_of_team(message), std::move(result));
 }
 
-decided<event> league_accounts::decide(const state& now, const InfoTeamUpdated& message, const header&) {
+decided<event> league_accounts::decide(const state& now, const InfoTeamUpdated& message,
+                                       const header&) {
   decision<event> result;
   if (!is_owner(now, message.team()) || now.rights().name() == message.name())
     return result;
@@ -127,37 +129,43 @@ decided<event> league_accounts::decide(const state& now, const InfoTeamUpdated& 
   return std::move(result.record(changed(std::move(rights))));
 }
 
-decided<event> league_accounts::decide(const state& now, const InfoTeamRelegated& message, const header&) {
+decided<event> league_accounts::decide(const state& now, const InfoTeamRelegated& message,
+                                       const header&) {
   return follow_team(now, message, "was relegated");
 }
 
-decided<event> league_accounts::decide(const state& now, const InfoTeamPromoted& message, const header&) {
+decided<event> league_accounts::decide(const state& now, const InfoTeamPromoted& message,
+                                       const header&) {
   return follow_team(now, message, "was promoted");
 }
 
 decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredIn& message,
-                                const header&) {
+                                       const header&) {
   return tell_of_transfer(now, message, "in", "from");
 }
 
 decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredOut& message,
-                                const header&) {
+                                       const header&) {
   return tell_of_transfer(now, message, "out", "to");
 }
 
-decided<event> league_accounts::decide(const state& now, const AccountCreate& message, const header& head) {
+decided<event> league_accounts::decide(const state& now, const AccountCreate& message,
+                                       const header& head) {
   return with_mail(now, message.account(), identity::decide(now, message, head));
 }
 
-decided<event> league_accounts::decide(const state& now, const AccountUpdate& message, const header& head) {
+decided<event> league_accounts::decide(const state& now, const AccountUpdate& message,
+                                       const header& head) {
   return with_mail(now, message.account(), identity::decide(now, message, head));
 }
 
-decided<event> league_accounts::decide(const state& now, const AccountInvite& message, const header& head) {
+decided<event> league_accounts::decide(const state& now, const AccountInvite& message,
+                                       const header& head) {
   return with_mail(now, message.account(), identity::decide(now, message, head));
 }
 
-decided<event> league_accounts::decide(const state& now, const AccountSetMail& message, const header&) {
+decided<event> league_accounts::decide(const state& now, const AccountSetMail& message,
+                                       const header&) {
   std::set<int> without{now.rights().without_mail().begin(), now.rights().without_mail().end()};
   for (auto mail_kind : message.off())
     if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED
@@ -170,7 +178,7 @@ decided<event> league_accounts::decide(const state& now, const AccountSetMail& m
 }
 
 decided<event> league_accounts::decide(const state& now, const AccountLosePassword& message,
-                                const header& head) {
+                                       const header& head) {
   if (auto wrong = check_account(message.account()))
     return refuse(INVALID_ARGUMENT, *wrong);
   return lose_password(now, message.account(), head.time_ms);

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/line_ups/line_ups.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/match_sheets.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

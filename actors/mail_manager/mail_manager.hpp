@@ -5,10 +5,10 @@
 #pragma once
 
 #include "actors/mail_manager/mail_manager.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/mail.hpp"
 #include "messages/runtime/operations.hpp"
+#include "touchline/entity.hpp"
 
 #include <cstdint>
 

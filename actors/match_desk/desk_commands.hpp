@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/runtime/message_type.hpp"
+#include "touchline/entity.hpp"
 
 #include <string>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/match_sheets.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/match_desk.hpp"
+#include "touchline/entity.hpp"
 
 #include <tl/expected.hpp>
 

@@ -4,10 +4,10 @@
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/match_sheets.hpp"
 #include "messages/runtime/operations.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

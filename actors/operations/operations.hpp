@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/operations/operations.pb.h"
-#include "touchline/entity.hpp"
 #include "messages/runtime/operations.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

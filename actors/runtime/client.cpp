@@ -48,10 +48,10 @@ void client::post(std::string id, uint32_t number,
   if (to.empty() || ids_.contains(id)) {
     done({id,
           INVALID_ARGUMENT,
-          to.empty() ? catalogue_data::find(number)->name
-                         + " needs the fields that name its receiver: "
-+ catalogue_data::find(number)->receivers.front().key_template + '.'
-                     : "The command id \"" + id + "\" is under way already.",
+          to.empty()
+            ? catalogue_data::find(number)->name + " needs the fields that name its receiver: "
+                + catalogue_data::find(number)->receivers.front().key_template + '.'
+            : "The command id \"" + id + "\" is under way already.",
           {},
           0,
           false});

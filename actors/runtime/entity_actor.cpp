@@ -49,6 +49,16 @@ answer refused(const refusal& why, uint64_t position) {
   return {{}, why.code, why.text, {}, position, false};
 }
 
+/// Protobuf would read the bytes of another type without complaint, as wrong values.
+std::optional<refusal> check_reply_type(const encoded_decision& decided, uint32_t number) {
+  const auto& info = *catalogue_data::find(number);
+  if (!decided.reply_type || !info.reply_descriptor || decided.reply_type == info.reply_descriptor)
+    return std::nullopt;
+  return refusal{HANDLER_FAILED, "The handler of " + info.name + " answers with "
+                                   + decided.reply_type->name() + ", but the message's `reply` is "
+                                   + info.reply + ". Change one of them."};
+}
+
 /// Why a message is not the dead letter that it says it is; nothing for one that is none. Whoever
 /// retries one may send what is otherwise between entities alone: it has to be that very message.
 std::optional<refusal> check_letter(const storage::store& store, const header& head,
@@ -242,6 +252,8 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   auto decided = revision < current_revision()
                    ? decide_at_revision(*entity_, revision, head, number, body, handle)
                    : handle(head);
+  if (auto mistake = decided ? check_reply_type(*decided, number) : std::nullopt)
+    return tl::unexpected{std::move(*mistake)};
   if (!decided || decided->timers.empty())
     return decided;
   if (!kind_.has_timers)

@@ -17,6 +17,8 @@
 #include <iterator>
 #include <ranges>
 
+#include <xxhash.h>
+
 namespace touchline::actors {
 
 namespace {
@@ -635,6 +637,10 @@ void partition_actor::tell_deadlines() {
     header head;
     head.to = address;
     head.id = "deadline/" + std::to_string(due->deadline_ms);
+    // The id also names the flow, and timers of many entities can be due at the same time.
+    if (const auto* kind = environment_.entities->kinds->find(kind_of(address));
+        kind && kind->has_timers)
+      head.id.append("/").append(std::to_string(XXH3_64bits(address.data(), address.size())));
     head.correlation = head.id;
     head.time_ms = now;
     ++commands_;

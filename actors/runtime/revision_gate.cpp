@@ -22,7 +22,8 @@ bool fits_revision(const entity& x, const encoded_decision& decided, uint32_t re
 
 tl::expected<encoded_decision, refusal> decide_at_revision(const entity& x, uint32_t revision,
                                                            header head, uint32_t number,
-                                                           const google::protobuf::Message& body, const decider& decide) {
+                                                           const google::protobuf::Message& body,
+                                                           const decider& decide) {
   head.revision = revision;
   const auto& info = *catalogue_data::find(number);
   if (info.mode == message_mode::read)

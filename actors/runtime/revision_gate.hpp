@@ -13,6 +13,7 @@ using decider = std::function<tl::expected<encoded_decision, refusal>(const head
 /// message. Reads record nothing and always pass.
 tl::expected<encoded_decision, refusal> decide_at_revision(const entity& x, uint32_t revision,
                                                            header head, uint32_t number,
-                                                           const google::protobuf::Message& body, const decider& decide);
+                                                           const google::protobuf::Message& body,
+                                                           const decider& decide);
 
 } // namespace touchline::actors

@@ -1,7 +1,7 @@
 // The named timers of one entity. Records change them, and snapshots keep them.
 //
-// The partition knows one deadline for each entity and delivers it as a command with the id
-// "deadline/TIME". An id takes effect once, so each timer needs a time of its own: the next deadline
+// The partition knows one deadline for each entity and delivers it as a command whose id is made
+// of that time. An id takes effect once, so each timer needs a time of its own: the next deadline
 // is always later than the last one that was used.
 #pragma once
 

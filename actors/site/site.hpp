@@ -3,9 +3,9 @@
 // nobody is to see.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/site/site.pb.h"
 #include "messages/site.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

@@ -2,10 +2,10 @@
 // whom. Address: sponsor-manager/PYRAMID.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/sponsor_manager/sponsor_manager.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/sponsors.hpp"
+#include "touchline/entity.hpp"
 
 #include <vector>
 

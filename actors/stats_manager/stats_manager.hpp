@@ -2,13 +2,13 @@
 // transfers. Play-offs count for none of them. Address: stats-manager/LEAGUE/SEASON.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/forecasts.hpp"
 #include "messages/site.hpp"
 #include "messages/tables.hpp"
 #include "messages/transfers.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

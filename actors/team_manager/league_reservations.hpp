@@ -2,9 +2,9 @@
 // creators from sending theirs to the same league.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/teams.hpp"
+#include "touchline/entity.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,7 +1,6 @@
 // One team: its names, its squad, its money, and its part in transfers. Address: team/PYRAMID/TEAM.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_limits.hpp"
 #include "actors/team_manager/team_manager.pb.h"
@@ -10,6 +9,7 @@
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

@@ -2,9 +2,9 @@
 
 #include "actors/team_manager/league_reservations.hpp"
 #include "league/team_names.hpp"
+#include "messages/field_mask.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/field_mask.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 

@@ -2,7 +2,6 @@
 // their squads. Address: team-manager/PYRAMID.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/fixtures.hpp"
@@ -10,6 +9,7 @@
 #include "messages/seasons.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

@@ -2,11 +2,11 @@
 // transfer-manager/PYRAMID. What one transfer goes through is in transfer_saga.hpp.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/transfer_manager/transfer_manager.pb.h"
 #include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
+#include "touchline/entity.hpp"
 
 namespace touchline::actors {
 

@@ -2,10 +2,10 @@
 // way back. Pure; docs/adr/0019-transfers-as-sagas.md tells why it is as it is.
 #pragma once
 
-#include "touchline/entity.hpp"
 #include "actors/transfer_manager/transfer_manager.pb.h"
 #include "messages/transfers.hpp"
 #include "messages/values.hpp"
+#include "touchline/entity.hpp"
 
 #include <string>
 

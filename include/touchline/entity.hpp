@@ -76,6 +76,8 @@ struct decision {
   bool deferred = false;
   std::vector<deferred_answer> late_answers;
   std::vector<timer_change> timers;
+  /// The type of `reply`; null if there is none.
+  const google::protobuf::Descriptor* reply_type = nullptr;
 
   /// Adds an event. `apply` receives it, now and whenever the entity is rebuilt.
   decision& record(Event event) {
@@ -112,10 +114,12 @@ struct decision {
     return *this;
   }
 
-  /// Sets the answer's body.
+  /// Sets the answer's body. If it is not of the message's `reply` type, the message is refused
+  /// with HANDLER_FAILED and nothing is recorded.
   template <class Reply>
   decision& answer_with(const Reply& body) {
     reply = body.SerializeAsString();
+    reply_type = body.GetDescriptor();
     return *this;
   }
 
@@ -151,8 +155,8 @@ struct decision {
 template <class Event>
 using decided = tl::expected<decision<Event>, refusal>;
 
-/// Refuses a message. A refused command is answered and not recorded. A refused message from another
-/// entity, and a refused timer, become dead letters.
+/// Refuses a message. A refused command is answered and not recorded. A refused message from
+/// another entity, and a refused timer, become dead letters.
 inline tl::unexpected<refusal> refuse(ErrorCode code, std::string text) {
   return tl::unexpected<refusal>{refusal{code, std::move(text)}};
 }

@@ -7,10 +7,10 @@
 #include "league/files/match_table.hpp"
 #include "league/files/open_document.hpp"
 #include "league/files/table_layouts.hpp"
-#include "text/text_encoding.hpp"
 #include "league/files/web_page.hpp"
 #include "league/files/workbook.hpp"
 #include "league/season_label.hpp"
+#include "text/text_encoding.hpp"
 
 #include <algorithm>
 #include <array>

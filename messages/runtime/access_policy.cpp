@@ -82,7 +82,7 @@ bool access_policy::acts_on_accounts(const message_info& info) const {
 }
 
 std::string_view access_policy::operators_accounts() const {
-  return "other accounts";
+  return "operators or other accounts";
 }
 
 std::optional<refusal> access_policy::check_consent(const Grant&, const Message&) const {

@@ -1,7 +1,7 @@
 // Who may send, read and follow what. One policy serves the HTTP gateway, the connections of
 // programs and live events. This class is the default: one tenant, and nothing is shown unless the
-// catalogue allows it. An application with tenants or confidential fields derives from it and passes
-// its policy to application::extend<access_policy>.
+// catalogue allows it. An application with tenants or confidential fields derives from it and
+// passes its policy to application::extend<access_policy>.
 #pragma once
 
 #include "messages/runtime/accounts.hpp"

@@ -1,4 +1,5 @@
-// Mistakes in the options of a catalogue. The generator reports them while the application is built.
+// Mistakes in the options of a catalogue. The generator reports them while the application is
+// built.
 #pragma once
 
 #include <google/protobuf/descriptor.h>

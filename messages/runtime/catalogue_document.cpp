@@ -133,7 +133,8 @@ std::string permissions_section() {
            + " |";
     for (const auto& role : policy().roles()) {
       auto at = std::ranges::find(message.allowed, role.role, &message_permission::role);
-      auto words = at == message.allowed.end() ? std::string_view{} : policy().words_for(at->about).short_form;
+      auto words = at == message.allowed.end() ? std::string_view{}
+                                               : policy().words_for(at->about).short_form;
       out.append(" ").append(words).append(words.empty() ? "|" : " |");
     }
     out += '\n';

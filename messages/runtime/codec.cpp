@@ -31,7 +31,8 @@ const type_list& types_with_header(uint32_t number) {
   static const auto by_number = [] {
     std::vector<type_list> out(catalogue_data::messages().back().number + 1);
     for (size_t i = 0; i < out.size(); ++i)
-      out[i] = {2, caf::type_id_v<header>, static_cast<caf::type_id_t>(before_first_message_id + i)};
+      out[i]
+        = {2, caf::type_id_v<header>, static_cast<caf::type_id_t>(before_first_message_id + i)};
     return out;
   }();
   return by_number[number];
@@ -107,8 +108,8 @@ std::unique_ptr<google::protobuf::Message> parse_message(uint32_t number, std::s
 caf::message to_caf_message(header head, uint32_t number, const google::protobuf::Message& body) {
   const auto& type = *find_type(number);
   assert(typeid(body) == typeid(*type.prototype));
-  auto data
-    = caf::detail::message_data::make_uninitialized(caf::type_id_list{types_with_header(number).data()});
+  auto data = caf::detail::message_data::make_uninitialized(
+    caf::type_id_list{types_with_header(number).data()});
   type.copy(data->stepwise_init(data->storage(), std::move(head)), &body);
   data->inc_constructed_elements();
   return caf::message{caf::message::data_ptr{data.release(), false}};

@@ -1,8 +1,8 @@
 #include "nodes/access/beside_access.hpp"
 
 #include "actors/runtime/clock.hpp"
-#include "touchline/options.pb.h"
 #include "nodes/cluster/admin/operator_gate.hpp"
+#include "touchline/options.pb.h"
 
 #include <utility>
 

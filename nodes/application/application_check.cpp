@@ -89,7 +89,8 @@ mistake check_receiver(const message_info& info, const message_receiver& receive
     return fmt::format(R"({} goes to entities of the kind "{}", which do not handle it. Add {} to )"
                        "their `messages`, with a `decide` for it.",
                        info.name, receiver.kind, info.descriptor->name());
-  for (const auto& name : placeholders_of(receiver.key_template).value_or(std::vector<std::string>{}))
+  for (const auto& name :
+       placeholders_of(receiver.key_template).value_or(std::vector<std::string>{}))
     if (auto colon = name.find(':');
         colon != std::string::npos && !policy().key_part(name.substr(colon + 1), "x"))
       return fmt::format("{} has {{{}}} in a key, but the application defines no such function.",
@@ -123,9 +124,10 @@ mistake check_kind(const actors::entity_kind& kind) {
                          kind.name, number);
     if (std::ranges::find(info->receivers, kind.name, &message_receiver::kind)
         == info->receivers.end())
-      return fmt::format(R"(The entity type "{}" handles {}, but is not among its receivers. Add a )"
-                         "`receiver` to the message.",
-                         kind.name, info->name);
+      return fmt::format(
+        R"(The entity type "{}" handles {}, but is not among its receivers. Add a )"
+        "`receiver` to the message.",
+        kind.name, info->name);
   }
   const auto entity = kind.create();
   auto wrong = check_since(*entity->state_message().GetDescriptor());

@@ -5,9 +5,9 @@
 #include "messages/runtime/record.pb.h"
 #include "nodes/backup/backup_file.hpp"
 #include "nodes/backup/merged_backups.hpp"
+#include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
-#include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
 

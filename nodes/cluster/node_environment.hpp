@@ -2,9 +2,9 @@
 // says.
 #pragma once
 
-#include "nodes/cluster/replicas/leader_watch.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/cluster/peers/peer_actor.hpp"
+#include "nodes/cluster/replicas/leader_watch.hpp"
 #include "nodes/cluster/replicas/replica_actor.hpp"
 
 #include <atomic>

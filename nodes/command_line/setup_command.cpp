@@ -128,7 +128,7 @@ void print_made(const server_request& request, const made_server& server) {
   print_changed_settings(server.changes);
   std::cout << "\nStart it:\n\n  " << start_command(request.config_file) << '\n';
   if (!server.first_account.empty())
-    std::cout << "\nThe first administrator, if there is none yet, signs up here:\n\n  "
+    std::cout << "\nIf there is no account yet, create the first one here:\n\n  "
               << server.first_account << '\n';
 }
 

@@ -3,8 +3,8 @@
 // known to TLS only.
 #pragma once
 
-#include "touchline/options.pb.h"
 #include "messages/runtime/error.hpp"
+#include "touchline/options.pb.h"
 
 #include <tl/expected.hpp>
 

@@ -271,8 +271,7 @@ std::optional<std::string> check_request(const certificate_request& request) {
   for (auto& host : request.hosts)
     if (!is_host(host))
       return '"' + excerpt(host) + "\" is neither a host's name nor an IP address.";
-  if (!request.role.empty()
-      && role_named(request.role) == ROLE_UNSPECIFIED)
+  if (!request.role.empty() && role_named(request.role) == ROLE_UNSPECIFIED)
     return '"' + excerpt(request.role) + "\" is no role of an account.";
   if (request.days < 1 || request.days > max_certificate_days)
     return "Certificates are made for 1 to " + std::to_string(max_certificate_days) + " days.";

@@ -2,11 +2,11 @@
 
 #include "actors/site/site.pb.h"
 #include "actors/team_manager/team_manager.pb.h"
-#include "messages/runtime/access_policy.hpp"
-#include "messages/runtime/catalogue.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/people.hpp"
 #include "messages/publication.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/league_access.hpp"
@@ -15,8 +15,8 @@
 #include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/configuration/whole_file.hpp"
-#include "server/history/privacy_facts.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "server/history/privacy_facts.hpp"
 #include "server/seasons/table_format.hpp"
 #include "storage/private_files.hpp"
 

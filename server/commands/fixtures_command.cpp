@@ -1,7 +1,6 @@
 #include "server/commands/fixtures_command.hpp"
 
 #include "league/files/season_reader.hpp"
-#include "text/text_encoding.hpp"
 #include "league/timetable/annealing.hpp"
 #include "league/timetable/draft_text.hpp"
 #include "league/timetable/first_timetable.hpp"
@@ -13,6 +12,7 @@
 #include "nodes/configuration/whole_file.hpp"
 #include "server/seasons/league_grounds.hpp"
 #include "server/seasons/wished_list.hpp"
+#include "text/text_encoding.hpp"
 
 #include <chrono>
 #include <filesystem>

@@ -1,9 +1,9 @@
 #include "server/forecasts/forecast_desk.hpp"
 
 #include "messages/runtime/codec.hpp"
+#include "nodes/telemetry/shown_metrics.hpp"
 #include "server/forecasts/forecast_answer.hpp"
 #include "server/forecasts/league_material.hpp"
-#include "nodes/telemetry/shown_metrics.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,8 +1,8 @@
 #include "server/forecasts/forecast_format.hpp"
 
 #include "league/text_columns.hpp"
-#include "server/forecasts/forecast_answer.hpp"
 #include "nodes/records/message_json.hpp"
+#include "server/forecasts/forecast_answer.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -3,8 +3,8 @@
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "actors/season_rules.hpp"
 #include "messages/values.hpp"
-#include "server/history/privacy_facts.hpp"
 #include "nodes/records/whole_stream.hpp"
+#include "server/history/privacy_facts.hpp"
 
 #include <algorithm>
 #include <cstdlib>

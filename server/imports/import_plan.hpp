@@ -2,9 +2,9 @@
 #pragma once
 
 #include "league/files/season_reader.hpp"
-#include "messages/runtime/error.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
+#include "messages/runtime/error.hpp"
 #include "messages/seasons.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"

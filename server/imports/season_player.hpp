@@ -5,11 +5,11 @@
 #include "messages/fixtures.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
+#include "server/imports/season_update.hpp"
 #include "server/seasons/pace.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_client.hpp"
 #include "server/seasons/season_plan.hpp"
-#include "server/imports/season_update.hpp"
 
 #include <tl/expected.hpp>
 

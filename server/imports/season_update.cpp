@@ -8,9 +8,9 @@
 #include "server/imports/import_rules.hpp"
 #include "server/imports/local_times.hpp"
 #include "server/imports/rules_update.hpp"
+#include "server/imports/season_split.hpp"
 #include "server/seasons/season_messages.hpp"
 #include "server/seasons/season_plan.hpp"
-#include "server/imports/season_split.hpp"
 
 #include <algorithm>
 #include <set>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/runtime/accounts.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/tables.hpp"
 
 #include <tl/expected.hpp>

@@ -3,10 +3,10 @@
 #include "actors/calendar.hpp"
 #include "actors/league_accounts/account_mail.hpp"
 #include "actors/season_rules.hpp"
+#include "nodes/security/authentication.hpp"
 #include "server/mail/header_text.hpp"
 #include "server/mail/subscription_key.hpp"
 #include "server/seasons/table_format.hpp"
-#include "nodes/security/authentication.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,15 +1,15 @@
 #include "server/routes/changes_resource.hpp"
 
+#include "messages/disclosure.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/front/client/written_records.hpp"
-#include "server/history/league_changes.hpp"
 #include "nodes/records/message_json.hpp"
+#include "server/history/league_changes.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,11 +1,11 @@
 #include "server/routes/mail_links.hpp"
 
 #include "actors/league_accounts/account_mail.hpp"
-#include "messages/runtime/accounts.hpp"
 #include "messages/mail.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "server/mail/subscription_key.hpp"
 #include "nodes/security/password.hpp"
+#include "server/mail/subscription_key.hpp"
 
 #include <algorithm>
 #include <string_view>

@@ -1,8 +1,8 @@
 #include "server/routes/minutes_resource.hpp"
 
+#include "messages/disclosure.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"

@@ -1,8 +1,8 @@
 // The minute book of a season, for /v1/leagues/{league}/seasons/{season}/minutes.
 #pragma once
 
-#include "messages/runtime/accounts.hpp"
 #include "messages/publication.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "storage/store.hpp"
 

@@ -3,8 +3,8 @@
 #include "actors/season_rules.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/pyramid.hpp"
-#include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/records/message_json.hpp"
 

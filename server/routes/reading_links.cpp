@@ -1,8 +1,8 @@
 #include "server/routes/reading_links.hpp"
 
+#include "messages/disclosure.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "messages/disclosure.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/http/percent_encoding.hpp"

@@ -9,8 +9,8 @@
 #include "nodes/front/client/guarded_client.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "server/routes/publications.hpp"
 #include "nodes/security/identity_key.hpp"
+#include "server/routes/publications.hpp"
 
 #include <cstddef>
 #include <optional>

@@ -4,8 +4,8 @@
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
 #include "server/seasons/season_client.hpp"
 
 #include <algorithm>

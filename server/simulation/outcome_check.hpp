@@ -1,9 +1,9 @@
 // Holds what the actors have stored of a simulated pyramid against what was played.
 #pragma once
 
+#include "server/seasons/season_client.hpp"
 #include "server/settings/pyramid_configuration.hpp"
 #include "server/simulation/pyramid_model.hpp"
-#include "server/seasons/season_client.hpp"
 #include "storage/store.hpp"
 
 #include <tl/expected.hpp>

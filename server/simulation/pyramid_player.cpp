@@ -6,10 +6,10 @@
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
-#include "server/simulation/outcome_check.hpp"
+#include "nodes/telemetry/resident_memory.hpp"
 #include "server/seasons/play_off_list.hpp"
 #include "server/seasons/season_plan.hpp"
-#include "nodes/telemetry/resident_memory.hpp"
+#include "server/simulation/outcome_check.hpp"
 
 #include <algorithm>
 #include <set>

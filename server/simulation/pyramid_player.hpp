@@ -4,13 +4,13 @@
 
 #include "messages/fixtures.hpp"
 #include "messages/values.hpp"
-#include "server/settings/pyramid_configuration.hpp"
 #include "server/seasons/pace.hpp"
 #include "server/seasons/progress.hpp"
-#include "server/simulation/pyramid_model.hpp"
-#include "server/simulation/pyramid_report.hpp"
 #include "server/seasons/season_client.hpp"
 #include "server/seasons/season_plan.hpp"
+#include "server/settings/pyramid_configuration.hpp"
+#include "server/simulation/pyramid_model.hpp"
+#include "server/simulation/pyramid_report.hpp"
 
 #include <tl/expected.hpp>
 

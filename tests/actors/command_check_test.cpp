@@ -1,6 +1,6 @@
 // What is wrong with a command, without an actor.
-#include "actors/runtime/entity.hpp"
 #include "actors/runtime/command_check.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/message_type.hpp"
 #include "messages/teams.hpp"
 

@@ -6,13 +6,13 @@
 #include "actors/league_accounts/account_mail.hpp"
 #include "actors/league_accounts/league_accounts.hpp"
 #include "messages/league_policy.hpp"
-#include "touchline/detail/entity_adapter.hpp"
-#include "messages/runtime/accounts.hpp"
 #include "messages/mail.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/test_node.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 
 #include <fstream>
 #include <iterator>

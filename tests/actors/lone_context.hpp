@@ -4,9 +4,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/message_type.hpp"
+#include "touchline/entity.hpp"
 
 #include <string>
 #include <vector>

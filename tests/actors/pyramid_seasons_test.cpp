@@ -5,7 +5,6 @@
 
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/pyramid.hpp"
-#include "touchline/detail/entity_adapter.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 #include "actors/stats_manager/stats_manager.hpp"
 #include "league/counter_draw.hpp"
@@ -15,6 +14,7 @@
 #include "messages/teams.hpp"
 #include "tests/actors/small_pyramid.hpp"
 #include "tests/actors/test_node.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 
 #include <deque>
 #include <map>

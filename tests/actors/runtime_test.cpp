@@ -2,7 +2,6 @@
 #include <boost/test/unit_test.hpp>
 #include <lmdb.h>
 
-#include "touchline/detail/entity_adapter.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
@@ -10,6 +9,7 @@
 #include "messages/transfers.hpp"
 #include "tests/actors/test_node.hpp"
 #include "tests/eventually.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 
 #include <atomic>
 #include <fstream>

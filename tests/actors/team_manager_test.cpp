@@ -5,8 +5,8 @@
 #include "actors/team_manager/team.hpp"
 #include "actors/team_manager/team_manager.hpp"
 #include "messages/fixtures.hpp"
-#include "messages/teams.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
 #include "messages/values.hpp"
 #include "tests/actors/lone_context.hpp"
 

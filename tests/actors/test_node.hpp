@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/runtime/catalogue.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"

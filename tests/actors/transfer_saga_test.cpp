@@ -412,8 +412,8 @@ private:
     return head;
   }
 
-  static decided<actors::TransferManagerEvent> decide(
-    const actors::TransferManagerState& now, const command& x) {
+  static decided<actors::TransferManagerEvent> decide(const actors::TransferManagerState& now,
+                                                      const command& x) {
     return x.in ? transfer_manager::decide(now, *x.in, head_of(x.id))
                 : transfer_manager::decide(now, *x.out, head_of(x.id));
   }

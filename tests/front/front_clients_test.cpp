@@ -3,10 +3,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/options.pb.h"
 #include "server/routes/league_list.hpp"
 #include "tests/front/served_node.hpp"
 #include "tests/front/tls_visitor.hpp"
+#include "touchline/options.pb.h"
 
 #include <future>
 #include <vector>

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/options.pb.h"
 #include "tests/front/served_cluster.hpp"
+#include "touchline/options.pb.h"
 
 #include <nlohmann/json.hpp>
 

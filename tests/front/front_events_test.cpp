@@ -3,8 +3,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/options.pb.h"
 #include "tests/front/served_node.hpp"
+#include "touchline/options.pb.h"
 
 #include <atomic>
 #include <future>

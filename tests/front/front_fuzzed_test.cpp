@@ -3,9 +3,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/options.pb.h"
 #include "tests/front/served_node.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
+#include "touchline/options.pb.h"
 
 #include <map>
 

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/options.pb.h"
 #include "nodes/front/operations/front_metrics.hpp"
 #include "tests/front/served_node.hpp"
 #include "tests/needs.hpp"
+#include "touchline/options.pb.h"
 
 #include <cstdlib>
 #include <fstream>

@@ -2,13 +2,13 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "touchline/options.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/values.hpp"
 #include "nodes/front/page_files.hpp"
-#include "server/routes/page_head.hpp"
 #include "server/exports/positions.hpp"
+#include "server/routes/page_head.hpp"
 #include "tests/front/served_node.hpp"
+#include "touchline/options.pb.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,9 +1,9 @@
 // A real cluster whose nodes have the role "front".
 #pragma once
 
-#include "touchline/options.pb.h"
 #include "tests/cluster/real_cluster.hpp"
 #include "tests/front/http_client.hpp"
+#include "touchline/options.pb.h"
 
 #include <cstdint>
 #include <functional>

@@ -4,11 +4,11 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/configuration/host_port.hpp"
-#include "server/settings/pyramid_configuration.hpp"
 #include "nodes/configuration/settings_file.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/shell/command.hpp"
+#include "server/settings/pyramid_configuration.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
 
 #include <sys/mman.h>

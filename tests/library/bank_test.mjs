@@ -66,7 +66,7 @@ describe('the bank', { skip }, () => {
       await eventually(`node ${id} is ready`, () => http(id, 'GET', '/readyz').then(x => x.ok, () => false));
     await eventually('every partition has three replicas that are up to date', () => {
       const { status, out } = attempt(inFolder('bank-1'), configured(['partitions', '--format', 'json']), options(''));
-      return status === 0 && JSON.parse(out).partitions.every(isComplete);
+      return status === 0 && JSON.parse(out).every(isComplete);
     });
   }
 
@@ -128,6 +128,8 @@ describe('the bank', { skip }, () => {
       await untilHealthy();
     }
     assert.equal(cents('ann'), 700);
+    // The id of a timer's flow names its time and its entity.
+    assert.match(bank(['history', 'transfer/ann/t1']), /"deadline\/\d+\/\d+"/);
   });
 
   test('is restored from a backup, with its timers', async () => {

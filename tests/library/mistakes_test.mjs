@@ -107,6 +107,16 @@ describe('the counter, built against the installed package', { skip }, () => {
     });
   });
 
+  test('an answer of the wrong type is an error, and records nothing', () => {
+    const undo = counter.edit('main.cpp', 'record(add).answer_with(count)', 'record(add).answer_with(add)');
+    counter.compile();
+    undo();
+    const send = (...words) =>
+      attempt(path.join(counter.build, 'counter'), ['send', ...words, 'name=x', '--data-dir', 'wrong'], { cwd: counter.folder });
+    assert.match(send('counter.add', 'amount=7', '--id', 'a').text, /answers with Add, but .* is Count/);
+    assert.equal(JSON.parse(send('counter.get').out).value ?? '0', '0');
+  });
+
   for (const [what, old, replacement, expected] of inProto)
     test(`${what} is one error of the build`, () => {
       assert.match(failure('counter.proto', old, replacement), expected);

@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "nodes/security/certificates.hpp"
 #include "server/mail/mail_sender.hpp"
 #include "server/mail/subscription_key.hpp"
-#include "nodes/security/certificates.hpp"
 #include "tests/front/served_node.hpp"
 #include "tests/mail/mail_server.hpp"
 

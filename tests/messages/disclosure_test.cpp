@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/runtime/catalogue.hpp"
 #include "messages/disclosure.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 

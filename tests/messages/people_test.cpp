@@ -2,11 +2,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/runtime/catalogue.hpp"
-#include "touchline/options.pb.h"
 #include "messages/people.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
+#include "touchline/options.pb.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/text_format.h>

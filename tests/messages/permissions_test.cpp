@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/runtime/accounts.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/runtime/catalogue.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/publication.hpp"
+#include "messages/runtime/catalogue.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/text_format.h>

@@ -11,8 +11,8 @@
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 #include "messages/values.hpp"
-#include "server/history/audit.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "server/history/audit.hpp"
 #include "tests/actors/played_pyramid.hpp"
 #include "tests/actors/transfer_league.hpp"
 

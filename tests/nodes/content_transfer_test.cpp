@@ -1,7 +1,7 @@
 // Content on its way from one store to another, without a replica.
+#include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/replicas/content_marks.hpp"
 #include "nodes/cluster/replicas/content_transfer.hpp"
-#include "nodes/cluster/admin/failed_reply.hpp"
 #include "storage/memory_store.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -3,9 +3,9 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/cluster/health/disk_watch.hpp"
+#include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/replicas/lag_watch.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
-#include "nodes/cluster/health/troubles.hpp"
 #include "nodes/telemetry/process_limits.hpp"
 #include "storage/writer.hpp"
 #include "tests/temporary_folder.hpp"

@@ -4,8 +4,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/runtime.hpp"
-#include "messages/runtime/accounts.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire.hpp"
 #include "nodes/cluster/peers/wire_origin.hpp"

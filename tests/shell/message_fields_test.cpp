@@ -1,13 +1,13 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/runtime/accounts.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/teams.hpp"
 #include "messages/values.hpp"
 #include "nodes/records/message_fields.hpp"
-#include "server/shell/message_examples.hpp"
 #include "nodes/shell/words.hpp"
+#include "server/shell/message_examples.hpp"
 
 using namespace touchline;
 using namespace touchline::nodes;

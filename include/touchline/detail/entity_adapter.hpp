@@ -27,6 +27,7 @@ struct encoded_decision {
   bool deferred = false;
   std::vector<deferred_answer> late_answers;
   std::vector<timer_change> timers = {};
+  const google::protobuf::Descriptor* reply_type = nullptr;
 };
 
 /// State that decides and applies.
@@ -84,8 +85,8 @@ struct entity_kind {
 };
 
 template <class Entity, class Message>
-concept decides_on = requires(const typename Entity::state& state, const Message& message,
-                              const header& head) {
+concept decides_on
+  = requires(const typename Entity::state& state, const Message& message, const header& head) {
   { Entity::decide(state, message, head) } -> std::convertible_to<decided<typename Entity::event>>;
 };
 
@@ -182,8 +183,8 @@ private:
     if constexpr (requires { Context::add_consequences(state_, *x); })
       Context::add_consequences(state_, *x);
     encoded_decision result{
-      {},          std::move(x->messages),    std::move(x->reply), std::move(x->refused),
-      x->deferred, std::move(x->late_answers), std::move(x->timers)};
+      {},          std::move(x->messages),     std::move(x->reply),  std::move(x->refused),
+      x->deferred, std::move(x->late_answers), std::move(x->timers), x->reply_type};
     result.events.reserve(x->events.size());
     for (auto& e : x->events)
       result.events.push_back(stable_bytes(e));
@@ -231,7 +232,7 @@ entity_kind kind_of_context() {
     static_assert(declares_types<Entity>,
                   "An entity needs `kind`, `state`, `event` and `messages`; `state` and `event` "
                   "are Protobuf messages. See touchline/entity.hpp.");
-  } else if constexpr (!requires(typename Entity::state& state, const typename Entity::event& x) {
+  } else if constexpr (!requires(typename Entity::state & state, const typename Entity::event& x) {
                          Entity::apply(state, x);
                        }) {
     static_assert(sizeof(Entity) == 0,

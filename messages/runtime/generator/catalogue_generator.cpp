@@ -84,8 +84,9 @@ std::string header_of(const FileDescriptor& file) {
       out << "#include \"" << stem_of(*reply->file()) << ".pb.h\"\n";
     out << "\ntemplate <>\nstruct touchline::detail::message_traits<" << class_of(*type)
         << "> {\n  static constexpr uint32_t number = "
-        << type->options().GetExtension(touchline::catalogue).number() << ";\n  using reply = "
-        << (reply ? class_of(*reply) : "::google::protobuf::Empty") << ";\n};\n";
+        << type->options().GetExtension(touchline::catalogue).number()
+        << ";\n  using reply = " << (reply ? class_of(*reply) : "::google::protobuf::Empty")
+        << ";\n};\n";
   }
   return out.str();
 }
@@ -167,7 +168,8 @@ bool write(const std::filesystem::path& file, const std::string& text) {
   return static_cast<bool>(out);
 }
 
-int write_catalogue(const std::filesystem::path& folder, const std::string& name, const file_list& files) {
+int write_catalogue(const std::filesystem::path& folder, const std::string& name,
+                    const file_list& files) {
   if (auto wrong = touchline::check_catalogue(messages_of(with_runtime(files)))) {
     std::cerr << *wrong << '\n';
     return 1;

@@ -2,9 +2,9 @@
 
 #include "actors/runtime/local_messages.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
-#include "nodes/cluster/membership/node_messages.hpp"
-#include "nodes/cluster/health/node_metrics.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/cluster/health/node_metrics.hpp"
+#include "nodes/cluster/membership/node_messages.hpp"
 #include "nodes/records/message_json.hpp"
 
 #include <spdlog/spdlog.h>

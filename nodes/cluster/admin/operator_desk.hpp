@@ -10,10 +10,10 @@
 #include "actors/runtime/message_sender.hpp"
 #include "messages/runtime/operations.hpp"
 #include "nodes/cluster/admin/credential_issuer.hpp"
-#include "nodes/cluster/node_environment.hpp"
 #include "nodes/cluster/admin/node_inspection.hpp"
-#include "nodes/cluster/membership/node_messages.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/cluster/membership/node_messages.hpp"
+#include "nodes/cluster/node_environment.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/response_promise.hpp>

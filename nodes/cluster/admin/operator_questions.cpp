@@ -4,9 +4,9 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "touchline/options.pb.h"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "storage/layout.hpp"
+#include "touchline/options.pb.h"
 
 #include <algorithm>
 #include <deque>

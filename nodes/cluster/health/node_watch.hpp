@@ -2,9 +2,9 @@
 #pragma once
 
 #include "nodes/cluster/health/disk_watch.hpp"
+#include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
-#include "nodes/cluster/health/troubles.hpp"
 
 #include <cstdint>
 #include <filesystem>

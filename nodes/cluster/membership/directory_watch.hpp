@@ -3,10 +3,10 @@
 #pragma once
 
 #include "nodes/cluster/membership/cluster_map.hpp"
-#include "nodes/cluster/replicas/content_marks.hpp"
 #include "nodes/cluster/membership/directory_life.hpp"
-#include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/cluster/node_environment.hpp"
+#include "nodes/cluster/replicas/content_marks.hpp"
+#include "nodes/cluster/replicas/log_conflicts.hpp"
 
 #include <caf/event_based_actor.hpp>
 

@@ -3,13 +3,13 @@
 // is the controller as well: the only one who changes the map.
 #pragma once
 
+#include "nodes/cluster/health/node_watch.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_watch.hpp"
-#include "nodes/cluster/peers/known_peers.hpp"
-#include "nodes/cluster/node_environment.hpp"
 #include "nodes/cluster/membership/node_messages.hpp"
-#include "nodes/cluster/health/node_watch.hpp"
 #include "nodes/cluster/membership/split_watch.hpp"
+#include "nodes/cluster/node_environment.hpp"
+#include "nodes/cluster/peers/known_peers.hpp"
 
 #include <caf/event_based_actor.hpp>
 

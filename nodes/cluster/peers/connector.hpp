@@ -3,8 +3,8 @@
 // callers for each as well: a black-holed node costs its own threads and nobody else.
 #pragma once
 
-#include "nodes/cluster/peers/connection_watch.hpp"
 #include "nodes/cluster/membership/node_actor.hpp"
+#include "nodes/cluster/peers/connection_watch.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/io/middleman_actor.hpp>

@@ -4,8 +4,8 @@
 // it. Knows no actor and no clock.
 #pragma once
 
-#include "nodes/cluster/replicas/sending_window.hpp"
 #include "nodes/cluster/peers/wire.hpp"
+#include "nodes/cluster/replicas/sending_window.hpp"
 
 #include <cstddef>
 #include <cstdint>

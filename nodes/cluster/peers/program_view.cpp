@@ -68,8 +68,9 @@ bool program_view::ask(header& head, const message_info& info,
                        const google::protobuf::Message& body, int64_t now_ms) {
   if (open_.size() >= max_)
     return false;
-  open_.emplace_hint(open_.end(), ++last_,
-                     question{head.request, policy().filter_for(info, body), now_ms + patience_ms_});
+  open_.emplace_hint(
+    open_.end(), ++last_,
+    question{head.request, policy().filter_for(info, body), now_ms + patience_ms_});
   head.request = last_;
   return true;
 }

@@ -2,8 +2,8 @@
 // asks. Programs of operators, fronts among them, see everything.
 #pragma once
 
-#include "messages/runtime/accounts.hpp"
 #include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/header.hpp"
 #include "nodes/cluster/cluster.pb.h"

@@ -2,9 +2,9 @@
 // names of the .proto files).
 #pragma once
 
+#include "nodes/front/api/route_table.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/front/api/route_table.hpp"
 
 #include <tl/expected.hpp>
 

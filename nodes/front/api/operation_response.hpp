@@ -2,10 +2,10 @@
 #pragma once
 
 #include "messages/runtime/header.hpp"
+#include "nodes/front/api/route_table.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/packed_text.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/front/api/route_table.hpp"
 
 #include <tl/expected.hpp>
 

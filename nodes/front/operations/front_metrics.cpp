@@ -1,8 +1,8 @@
 #include "nodes/front/operations/front_metrics.hpp"
 
 #include "actors/runtime/duration_buckets.hpp"
-#include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/client/guarded_client.hpp"
+#include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/http/http_server.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 

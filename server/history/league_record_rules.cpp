@@ -1,4 +1,4 @@
-#include "server/history/league_store_check.hpp"
+#include "server/history/league_record_rules.hpp"
 
 #include "messages/fixtures.hpp"
 #include "messages/pyramid.hpp"
@@ -42,7 +42,7 @@ public:
 
 } // namespace
 
-void add_store_check(application& app) {
+void add_record_rules(application& app) {
   app.extend<nodes::store_check>(std::make_shared<league_store_check>());
   app.extend<nodes::flow_parts>(std::make_shared<league_flow_parts>());
   app.extend<nodes::input_rules>(std::make_shared<nodes::league_input_rules>());
