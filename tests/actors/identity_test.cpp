@@ -8,6 +8,7 @@
 #include "messages/league_policy.hpp"
 #include "messages/mail.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/error.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 #include "tests/actors/lone_context.hpp"

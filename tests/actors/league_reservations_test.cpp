@@ -4,6 +4,7 @@
 
 #include "actors/team_manager/league_reservations.hpp"
 #include "actors/team_manager/team_manager.hpp"
+#include "messages/runtime/error.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/season_office.hpp"
 

@@ -5,6 +5,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/error.hpp"
 #include "messages/runtime/message_type.hpp"
 #include "touchline/entity.hpp"
 

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/mail_manager/mail_manager.hpp"
+#include "messages/runtime/error.hpp"
 #include "tests/actors/lone_context.hpp"
 
 #include <algorithm>

@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/transfer_manager/transfer_manager.hpp"
+#include "messages/runtime/error.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"

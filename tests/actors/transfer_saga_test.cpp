@@ -7,6 +7,7 @@
 #include "actors/team_manager/team.hpp"
 #include "actors/transfer_manager/transfer_manager.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/error.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-using namespace touchline::league;
+using touchline::read_text;
 
 namespace {
 

@@ -103,8 +103,9 @@ void check_order(const std::string& top, const std::vector<std::string>& layers)
     return std::ranges::find(layers, folder) - layers.begin();
   };
   for (const auto& entry : fs::directory_iterator{project / top})
-    BOOST_TEST((!entry.is_directory() || std::ranges::count(layers, entry.path().filename()) == 1),
-               entry.path() << " is not listed in " << top << "/CMakeLists.txt");
+    BOOST_TEST(
+      (!entry.is_directory() || std::ranges::count(layers, entry.path().filename().string()) == 1),
+      entry.path() << " is not listed in " << top << "/CMakeLists.txt");
   for (const auto& x : sources())
     for (const auto& file : x.own)
       if (x.is_in(top) && file.starts_with(top + '/'))
