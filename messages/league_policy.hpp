@@ -16,6 +16,7 @@ public:
   using message = google::protobuf::Message;
 
   std::span<const role_info> roles() const override;
+  bool uses_field(const google::protobuf::FieldDescriptor&) const override { return true; }
   std::optional<std::string_view> key_part(std::string_view function,
                                            std::string_view value) const override;
   std::string tenant_of(std::string_view address) const override;

@@ -215,7 +215,7 @@ tl::expected<plain_text, std::string> finished(std::string text, std::string enc
 
 } // namespace
 
-tl::expected<plain_text, std::string> read_text(std::string_view bytes) {
+tl::expected<plain_text, std::string> read_text(std::string_view bytes, std::string_view formats) {
   const char* known = unmarked_utf16(bytes);
   for (const auto& mark : marks)
     if (bytes.starts_with(mark.bytes)) {
@@ -235,7 +235,7 @@ tl::expected<plain_text, std::string> read_text(std::string_view bytes) {
   if (auto text = decoded(bytes, "UTF-8"))
     return finished(composed(std::move(*text)), "UTF-8", false);
   if (bytes.find('\0') != std::string_view::npos)
-    return tl::unexpected<std::string>{"is no text; save it as CSV, XLSX or football.json"};
+    return tl::unexpected<std::string>{"is no text; save it as " + std::string{formats}};
   auto found = guessed(bytes);
   if (!found)
     return tl::unexpected<std::string>{"is text in an encoding that is not known; save it as "

@@ -23,8 +23,10 @@ struct plain_text {
 
 /// Reads bytes as text. UTF-8, UTF-16 and UTF-32 are known by their mark or by their form; anything
 /// else is taken for the older encoding in which it reads like words.
+/// @param formats what the user should save a binary file as
 /// @returns the text, or what the bytes are instead, as the rest of a sentence that begins with the
 ///          file's name
-tl::expected<plain_text, std::string> read_text(std::string_view bytes);
+tl::expected<plain_text, std::string> read_text(std::string_view bytes,
+                                                std::string_view formats = "UTF-8 text");
 
 } // namespace touchline

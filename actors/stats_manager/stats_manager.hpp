@@ -68,7 +68,7 @@ struct stats_manager {
   /// The scorers of each match that has some.
   static decided<event> decide(const state&, const GoalList&, const header&);
 
-  /// Whether the season has such a forecast. It is made beside the actors, by nodes/forecasts/.
+  /// Whether the season has such a forecast. It is made beside the actors, by server/forecasts/.
   static decided<event> decide(const state&, const ForecastGet&, const header&);
   static decided<event> decide(const state&, const ForecastQualityGet&, const header&);
 

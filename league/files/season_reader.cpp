@@ -128,7 +128,7 @@ private:
       return read_sheets(read_open_document(bytes), "ODS");
     if (is_workbook(bytes))
       return read_sheets(read_workbook(bytes), "XLSX");
-    const auto text = read_text(bytes);
+    const auto text = read_text(bytes, "CSV, XLSX or football.json");
     if (!text)
       return fail(import_code::not_json, "the file " + text.error());
     const auto content = without_fence(text->text);

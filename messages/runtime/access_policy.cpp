@@ -45,6 +45,13 @@ const role_info* access_policy::find_role(int role) const {
   return at == all.end() ? nullptr : &*at;
 }
 
+bool access_policy::uses_field(const google::protobuf::FieldDescriptor& field) const {
+  constexpr std::array<std::string_view, 6> of_league{"teams",   "sponsors", "league",
+                                                      "notices", "mail",     "without_mail"};
+  return field.file() != AccountDetails::descriptor()->file()
+         || std::ranges::find(of_league, field.name()) == of_league.end();
+}
+
 std::optional<std::string_view> access_policy::key_part(std::string_view, std::string_view) const {
   return std::nullopt;
 }

@@ -47,6 +47,10 @@ public:
   /// Null for a role that the application does not offer.
   const role_info* find_role(int role) const;
 
+  /// False for a field of the runtime's account messages that the application has no use for. Such
+  /// a field is left out of help, documents and HTTP responses.
+  virtual bool uses_field(const google::protobuf::FieldDescriptor& field) const;
+
   /// What `{field:function}` in a receiver's key stands for; nothing for an unknown function.
   virtual std::optional<std::string_view> key_part(std::string_view function,
                                                    std::string_view value) const;

@@ -62,7 +62,8 @@ std::string type_of(const FieldDescriptor& field) {
 std::string fields_of(const google::protobuf::Descriptor& type) {
   std::vector<std::string> fields;
   for (int i = 0; i < type.field_count(); ++i)
-    fields.push_back(type.field(i)->name() + " (" + type_of(*type.field(i)) + ')');
+    if (policy().uses_field(*type.field(i)))
+      fields.push_back(type.field(i)->name() + " (" + type_of(*type.field(i)) + ')');
   return joined(fields, ", ");
 }
 

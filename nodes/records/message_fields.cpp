@@ -61,7 +61,7 @@ std::vector<std::string> cut_path(std::string_view path) {
 std::string names_of_fields(const Descriptor& type) {
   std::string out;
   for (int i = 0; i < type.field_count(); ++i)
-    if (is_offered(*type.field(i)))
+    if (policy().uses_field(*type.field(i)))
       out += (out.empty() ? "" : ", ") + type.field(i)->name();
   return out.empty() ? "no fields" : out;
 }
@@ -257,13 +257,6 @@ bool may_be_typed(const message_info& info) {
   return info.is_sent_by("outside") && !may_hold_secrets(*info.descriptor);
 }
 
-bool is_offered(const FieldDescriptor& field) {
-  if (field.file() != Grant::descriptor()->file())
-    return true;
-  return (field.name() != "teams" || policy().find_role(TEAM_OWNER))
-         && (field.name() != "sponsors" || policy().find_role(SPONSOR));
-}
-
 std::vector<std::string> receiver_fields(const message_info& info) {
   std::vector<std::string> out;
   for (auto& receiver : info.receivers)
@@ -347,7 +340,7 @@ std::vector<field_choice> fields_at(const Descriptor& type, std::string_view pat
   }
   std::vector<field_choice> out;
   for (int i = 0; at && i < at->field_count(); ++i)
-    if (const auto& field = *at->field(i); is_offered(field))
+    if (const auto& field = *at->field(i); policy().uses_field(field))
       out.push_back({field.name(), field.message_type() && !field.is_map()
                                      && !is_json_scalar(*field.message_type())});
   return out;

@@ -52,9 +52,6 @@ std::vector<std::string> values_of(const google::protobuf::FieldDescriptor& fiel
 /// Whether people may type a message: it comes from outside, and nothing in it is a secret.
 bool may_be_typed(const message_info& info);
 
-/// False for a field of an account that only serves a role which the application does not have.
-bool is_offered(const google::protobuf::FieldDescriptor& field);
-
 /// The fields that say whom a message is for, by name.
 std::vector<std::string> receiver_fields(const message_info& info);
 

@@ -1,5 +1,6 @@
 #include "nodes/shell/help.hpp"
 
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/message_fields.hpp"
@@ -73,7 +74,7 @@ report help_message(const message_info& info) {
              text_table{{{"Field"}, {"Value", false, 20}}, {}}};
   for (int i = 0; i < info.descriptor->field_count(); ++i) {
     const auto& field = *info.descriptor->field(i);
-    if (!nodes::is_offered(field))
+    if (!policy().uses_field(field))
       continue;
     auto value = nodes::describe_value(field);
     out.data["fields"].push_back({{"field", field.name()}, {"value", value}});

@@ -33,8 +33,6 @@ public:
     return all;
   }
 
-  std::span<const std::string_view> unused_account_fields() const override { return {}; }
-
   std::string_view text_of_name(std::string_view name) const override {
     return league_text_of_name(name);
   }

@@ -21,12 +21,6 @@ std::span<const event_parameter> gateway_extension::event_parameters() const {
   return all;
 }
 
-std::span<const std::string_view> gateway_extension::unused_account_fields() const {
-  static constexpr std::array<std::string_view, 6> all{"teams",   "sponsors", "league",
-                                                       "notices", "mail",     "without_mail"};
-  return all;
-}
-
 std::string_view gateway_extension::text_of_name(std::string_view) const {
   return {};
 }

@@ -48,10 +48,6 @@ public:
   /// The filters of /v1/events besides `message`. The default is `entity`.
   virtual std::span<const event_parameter> event_parameters() const;
 
-  /// Fields of the runtime's account messages that are left out of responses and of the OpenAPI
-  /// document.
-  virtual std::span<const std::string_view> unused_account_fields() const;
-
   /// The description of fields with this name that have no comment; empty for none.
   virtual std::string_view text_of_name(std::string_view name) const;
 

@@ -26,11 +26,7 @@ std::string short_name_of(const Descriptor& type) {
 }
 
 bool is_left_out(const FieldDescriptor& field) {
-  if (field.options().GetExtension(secret))
-    return true;
-  const auto unused = installed_gateway_extension().unused_account_fields();
-  return field.file() == AccountDetails::descriptor()->file()
-         && std::ranges::find(unused, field.name()) != unused.end();
+  return field.options().GetExtension(secret) || !policy().uses_field(field);
 }
 
 /// Of the roles it lists only those that the application offers.

@@ -1,5 +1,6 @@
 #include "nodes/front/api/operation_response.hpp"
 
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
@@ -77,12 +78,10 @@ std::string answer_json(const Message& body) {
   auto text = nodes::message_json(body);
   if (body.GetDescriptor() != AccountDetails::descriptor())
     return text;
-  const auto unused = installed_gateway_extension().unused_account_fields();
-  if (unused.empty())
-    return text;
-  auto account = nlohmann::json::parse(text);
-  for (auto name : unused)
-    account.erase(std::string{name});
+  auto account = nlohmann::ordered_json::parse(text);
+  for (int i = 0; i < body.GetDescriptor()->field_count(); ++i)
+    if (const auto& field = *body.GetDescriptor()->field(i); !policy().uses_field(field))
+      account.erase(field.name());
   return account.dump();
 }
 
