@@ -253,7 +253,9 @@ BOOST_FIXTURE_TEST_CASE(nobody_votes_for_images_of_different_ages_until_an_opera
              last_words(cluster, 3));
   for (const auto* way_on : {"touchline recover", "--accept-loss"}) {
     BOOST_TEST(cluster.has_said(1, way_on));
-    BOOST_TEST(trouble_of(cluster, 1).find(way_on) != std::string::npos);
+    // The node that answers may learn of it later than node 1 logs it.
+    BOOST_TEST(
+      eventually([&] { return trouble_of(cluster, 1).find(way_on) != std::string::npos; }));
   }
   for (uint32_t node : {1U, 2U, 3U})
     cluster.stop(node);

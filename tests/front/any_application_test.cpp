@@ -3,6 +3,7 @@
 
 #include "locker_messages.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/cluster/peers/program_view.hpp"
 #include "tests/front/served_node.hpp"
 
 #include <regex>
@@ -33,12 +34,17 @@ struct board {
   static constexpr std::string_view kind = "board";
   using state = lockers::Token;
   using event = lockers::Token;
-  using messages = message_list<lockers::Post, lockers::Echo>;
+  using messages = message_list<lockers::Post, lockers::Sign, lockers::Echo>;
 
   static decided<event> decide(const state&, const lockers::Post& x, const header&) {
     event posted;
     posted.set_text(x.text());
     return decision<event>{}.record(posted).answer_with(posted);
+  }
+  static decided<event> decide(const state&, const lockers::Sign&, const header& head) {
+    event signature;
+    signature.set_text(head.by.account);
+    return decision<event>{}.record(signature).answer_with(signature);
   }
   static decided<event> decide(const state&, const lockers::Echo& x, const header&) {
     return decision<event>{}.answer_with(x);
@@ -195,4 +201,33 @@ BOOST_FIXTURE_TEST_CASE(a_hand_written_route_may_not_hide_a_message, served_depo
     {"GET", "/v1/lockers/{id}", "lockers", front::permission::anyone, {}, front::outside_api});
   BOOST_TEST(routes.find_conflict(front::route_table{}).value().find("locker.get")
              != std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_member_never_gets_the_answer_to_another_accounts_command, served_depot) {
+  const auto sign = [this](header_list headers) {
+    headers.emplace_back("Idempotency-Key", "first");
+    return json::parse(node.ask("POST", "/v1/boards/hall/signatures", headers, "{}").body)["text"];
+  };
+  BOOST_TEST(sign(root) == "root");
+  BOOST_TEST(sign(ann) == "ann");
+  BOOST_TEST(sign(ann) == "ann");
+  BOOST_TEST(sign(root) == "root");
+}
+
+BOOST_AUTO_TEST_CASE(a_connected_program_of_a_follower_gets_events_without_secrets) {
+  installed_depot();
+  lockers::Store parcel;
+  parcel.set_account("a-parcel-for-ann");
+  parcel.set_pin("open-sesame");
+  Record record;
+  record.add_event(parcel.SerializeAsString());
+  cluster::TailBatch batch;
+  batch.add_record()->set_address("locker/ann");
+  batch.mutable_record(0)->set_record(record.SerializeAsString());
+  Grant who;
+  who.set_account("ann");
+  who.set_role(MEMBER);
+  cluster::conceal_tail(who, batch);
+  BOOST_TEST(batch.SerializeAsString().find(parcel.account()) != std::string::npos);
+  BOOST_TEST(batch.SerializeAsString().find(parcel.pin()) == std::string::npos);
 }

@@ -34,6 +34,7 @@ const atStart = [
   ['app.entity<adder>()', /counter.get goes to entities of the kind "counter", which do not handle it/],
   ['app.entity<counter>().entity<counter>()', /Two entity types have the kind "counter"/],
   ['app.entity<counter>().entity<other>()', /"other" handles counter.add, but is not among its receivers/],
+  ['app.entity<counter>().entity<reserved>()', /The kind "cluster" is reserved/],
   ['app.entity<counter>().revision(3, "2.0.0")', /Revision 3 is out of sequence/],
   ['app.entity<counter>().version("two")', /"two" is not a valid version/],
   ['app.entity<counter>().revision(2, "2.0.0").version("1.0.0")', /1.0.0 is older than the last revision/],
@@ -93,6 +94,7 @@ describe('the counter, built against the installed package', { skip }, () => {
     const undo = counter.edit('main.cpp', /int main[^]*/, `
       struct adder : counter { using messages = message_list<demo::Add>; };
       struct other : counter { static constexpr std::string_view kind = "other"; };
+      struct reserved : counter { static constexpr std::string_view kind = "cluster"; };
       int main(int argc, char** argv) {
         application app{"counter", counter_messages()};
         ${cases.join('\n')}

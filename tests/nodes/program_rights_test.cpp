@@ -341,6 +341,18 @@ BOOST_AUTO_TEST_CASE(a_message_goes_where_its_content_says_and_an_operators_dead
   BOOST_TEST(sent(owner, update_of("arsenal"), head) == INVALID_ARGUMENT);
 }
 
+BOOST_AUTO_TEST_CASE(an_account_cannot_choose_among_the_receivers_of_a_message) {
+  auto info = *catalogue_data::find(number_of<TeamUpdate>);
+  info.receivers.push_back({"team-manager", "team", "en/chelsea"});
+  const auto update = update_of("arsenal");
+  const auto owner = told(is_account("en/owner", TEAM_OWNER));
+  header head;
+  head.to = catalogue_data::addresses_of(info, update).front();
+  BOOST_TEST(!owner.check_message(head, info, update).has_value());
+  head.to = "team/en/chelsea";
+  BOOST_TEST(owner.check_message(head, info, update).has_value());
+}
+
 BOOST_AUTO_TEST_CASE(who_logs_in_needs_no_rights_yet) {
   auto nobody = told(is_nobody(), "");
   BOOST_TEST(sent(nobody, about_account<AccountChallenge>("chief")) == OK);
