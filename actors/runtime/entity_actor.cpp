@@ -321,6 +321,12 @@ bool entity_actor::is_known_command(const header& head, uint32_t number,
   if (!*found)
     return false;
   auto& first = **found;
+  // `decide` may treat members differently, so one must not get another account's answer. The
+  // record of a late answer does not say whose command it was.
+  if (head.by.role == MEMBER && !first.is_late && first.account != head.by.account) {
+    respond(outcome_kind::answered, refused(id_of_another_account(head.id), first.position));
+    return true;
+  }
   if (first.hash != content_hash(number, body)) {
     if (!first.account.empty() && !head.by.account.empty() && first.account != head.by.account) {
       respond(outcome_kind::answered, refused(id_of_another_account(head.id), first.position));
@@ -359,7 +365,7 @@ tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_acto
   for (auto& late : x.late_answer())
     if (late.id() == id)
       return found_t{{x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
-                      false, x.cause().by().account()}};
+                      false, x.cause().by().account(), true}};
   return found_t{{x.position(), x.command_hash(), to_answer(x.answer(), x.position()), x.deferred(),
                   x.cause().by().account()}};
 }
@@ -403,7 +409,7 @@ void entity_actor::record(const header& head, uint32_t number,
     entity_->apply_decided();
   for (auto& late : outcome.late_answers) {
     outcome.batch.put_command(address_, late.id, x.position());
-    remember(late.id, {x.position(), recent_hash(x, late.id), late, false, head.by.account});
+    remember(late.id, {x.position(), recent_hash(x, late.id), late, false, head.by.account, true});
   }
   commit(head, std::move(x), std::move(outcome));
 }

@@ -47,8 +47,11 @@ decided<TransferEvent> transfer::decide(const state& current, const StartTransfe
   return decision{}.record(started).start_timer(start_timer, due_ms);
 }
 
-decided<TransferEvent> transfer::decide(const state& current, const touchline::timer_fired&,
+decided<TransferEvent> transfer::decide(const state& current, const touchline::timer_fired& timer,
                                         const header&) {
+  // After a rollback, a timer of a newer version could arrive here.
+  if (timer.name != start_timer)
+    return refuse(touchline::UNSUPPORTED, "Unknown timer " + timer.name + '.');
   return decision{}.record(reached(DEBITING)).send(debit(current.order()));
 }
 

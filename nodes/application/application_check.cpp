@@ -1,6 +1,7 @@
 #include "nodes/application/application_check.hpp"
 
 #include "actors/runtime/entity.hpp"
+#include "actors/runtime/placement.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/revision.hpp"
@@ -114,6 +115,8 @@ mistake check_message(const message_info& info) {
 mistake check_kind(const actors::entity_kind& kind) {
   if (auto wrong = check_key("The kind of an entity type", kind.name))
     return wrong;
+  if (kind.name + '/' == actors::cluster_prefix)
+    return R"(The kind "cluster" is reserved for the runtime. Choose another one.)";
   if (actors::installed_kinds().find(kind.name) != &kind)
     return fmt::format(R"(Two entity types have the kind "{}". Rename one.)", kind.name);
   for (auto number : kind.handles) {

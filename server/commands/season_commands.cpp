@@ -5,6 +5,7 @@
 #include "messages/values.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/imports/season_player.hpp"
@@ -51,6 +52,9 @@ std::string sponsor_lines(const played_season& season) {
 tl::expected<void, std::string> forget(const std::filesystem::path& directory) {
   if (!std::filesystem::exists(directory / "data.mdb"))
     return {};
+  // Damaged data may be deleted, but not another application's.
+  if (auto own = cluster::check_directory_owner(directory); !own)
+    return tl::unexpected{own.error().text + '.'};
   // Not below a process that works on it.
   auto taken = storage::data_directory::take(directory);
   if (!taken)

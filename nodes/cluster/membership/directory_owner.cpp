@@ -51,6 +51,21 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   return storage::lmdb_store::open(options);
 }
 
+storage::result<void> check_directory_owner(const std::filesystem::path& directory) {
+  storage::result<void> checked;
+  storage::lmdb_options options;
+  options.path = directory;
+  // The precondition always fails, so that the store is not opened for writing.
+  options.precondition = [&](const storage::store& store) -> storage::result<void> {
+    if (auto owner = check_owner(store, directory);
+        !owner && owner.error().code == storage::error_code::incompatible)
+      checked = std::move(owner);
+    return tl::unexpected<storage::storage_error>{{storage::error_code::incompatible, {}}};
+  };
+  static_cast<void>(storage::lmdb_store::open(options));
+  return checked;
+}
+
 void put_directory_owner(storage::write_batch& batch) {
   batch.put_meta(application_row, nodes::installed_application().name);
 }

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/entity.hpp"
 #include "messages/runtime/record.pb.h"
+#include "messages/runtime/redact.hpp"
 
 #include <algorithm>
 #include <string>
@@ -24,10 +25,9 @@ void conceal_record(const Grant& who, TailRecord& x) {
   auto entity = kind->create();
   for (auto& bytes : *record.mutable_event()) {
     auto fact = entity->event_message(bytes);
-    if (!fact)
-      bytes.clear();
-    else if (policy().filter_event(who, x.address(), *fact))
-      bytes = fact->SerializeAsString();
+    if (fact)
+      policy().filter_event(who, x.address(), *fact);
+    bytes = fact ? redacted(*fact).message->SerializeAsString() : std::string{};
   }
   record.mutable_cause()->clear_by();
   for (auto& sent : *record.mutable_outgoing()) {
