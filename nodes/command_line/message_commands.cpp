@@ -24,7 +24,7 @@ int send_message(const common_options& options, const std::string& name,
   const auto* info = catalogue_data::find(name);
   if (!info)
     return fail("The catalogue has no message \"" + name + "\".");
-  if (may_hold_secrets(*info->descriptor))
+  if (is_for_built_in(*info) && may_hold_secrets(*info->descriptor))
     return fail(name + " carries secrets, and arguments are seen by others; use `" + program_name()
                 + " account`, "
                   "which reads passwords from the terminal.");
@@ -32,6 +32,10 @@ int send_message(const common_options& options, const std::string& name,
   auto message = make_message(*info, fields, &warnings);
   if (!message)
     return fail(message.error());
+  if (redacted(**message).had_secrets)
+    return fail(
+      "Other users of this machine can see a command's arguments. Send secret fields with `"
+      + program_name() + " shell`, or over HTTP.");
   if (info->mode != message_mode::read && id.empty())
     return fail("A command needs an id of its own: --id ID. Sent again under the same id, it has "
                 "no second effect.");

@@ -254,7 +254,8 @@ checked check_receiver(const message_info& info, const Message& message) {
 } // namespace
 
 bool may_be_typed(const message_info& info) {
-  return info.is_sent_by("outside") && !may_hold_secrets(*info.descriptor);
+  return info.is_sent_by("outside")
+         && !(is_for_built_in(info) && may_hold_secrets(*info.descriptor));
 }
 
 std::vector<std::string> receiver_fields(const message_info& info) {

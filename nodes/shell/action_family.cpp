@@ -32,7 +32,7 @@ tl::expected<const message_info*, std::string> find_sendable(const std::string& 
   const auto* info = catalogue_data::find(name);
   if (!info)
     return tl::unexpected{unknown_message(name)};
-  if (may_hold_secrets(*info->descriptor))
+  if (is_for_built_in(*info) && may_hold_secrets(*info->descriptor))
     return tl::unexpected{name + " carries secrets, which do not belong on a screen; `"
                           + program_name() + " account` asks for them."};
   if (!info->is_sent_by("outside"))

@@ -30,7 +30,7 @@ constexpr uint64_t max_rows = 1'000'000;
 std::string missing_text(const auto& unreached) {
   std::string out;
   for (auto node : unreached)
-    out += (out.empty() ? "Missing is what these nodes know, which do not answer: " : ", ")
+    out += (out.empty() ? "This is incomplete, because these nodes do not answer: " : ", ")
            + std::to_string(node);
   return out.empty() ? out : out + ".\n";
 }
@@ -38,7 +38,7 @@ std::string missing_text(const auto& unreached) {
 std::string missing_partitions(const auto& partitions) {
   std::string out;
   for (auto x : partitions)
-    out += (out.empty() ? "Missing is what these partitions have, which nobody leads: " : ", ")
+    out += (out.empty() ? "This is incomplete, because these partitions have no leader: " : ", ")
            + std::to_string(x);
   return out.empty() ? out : out + ".\n";
 }

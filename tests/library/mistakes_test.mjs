@@ -119,6 +119,20 @@ describe('the counter, built against the installed package', { skip }, () => {
     assert.equal(JSON.parse(send('counter.get').out).value ?? '0', '0');
   });
 
+  test('a secret field is sent from the shell, and never as an argument', () => {
+    const undo = counter.edit('counter.proto', 'int32 amount = 2;', 'int32 amount = 2;\n  string pin = 3 [(touchline.secret) = true];');
+    counter.compile();
+    undo();
+    const run = (words, input = '') =>
+      attempt(path.join(counter.build, 'counter'), [...words, '--data-dir', 'secrets'], { cwd: counter.folder, input });
+    assert.equal(run(['send', 'counter.add', 'name=x', 'amount=1', '--id', 'a']).status, 0);
+    assert.match(run(['send', 'counter.add', 'name=x', 'pin=sesame', '--id', 'b']).text, /Send secret fields with `counter shell`/);
+    assert.equal(run(['shell'], 'send counter.add name=x amount=41 pin=sesame\n').status, 0);
+    const history = run(['history', 'counter/x']).out;
+    assert.match(history, /"amount":41/);
+    assert.doesNotMatch(history, /sesame/);
+  });
+
   for (const [what, old, replacement, expected] of inProto)
     test(`${what} is one error of the build`, () => {
       assert.match(failure('counter.proto', old, replacement), expected);
