@@ -121,7 +121,8 @@ test('what is printed otherwise is noticed', () => {
 
 test('every example with curl is one that is run', () => {
   const pages = ['README.md', ...readdirSync(path.join(source, 'docs')).map(x => `docs/${x}`)];
-  for (const page of pages.filter(x => x.endsWith('.md')))
+  // tests/library/guide_test.mjs runs those of docs/library.md.
+  for (const page of pages.filter(x => x.endsWith('.md') && x !== 'docs/library.md'))
     for (const { language, content } of blocksOf(readFileSync(path.join(source, page), 'utf8')))
       assert.ok(
         !/\bcurl\b/.test(content) || (language === 'console' && page === 'docs/tutorial.md'),

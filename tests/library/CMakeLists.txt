@@ -1,5 +1,5 @@
 # Touchline as a library: used from other projects, as docs/library.md describes.
-foreach(suite bank fetch_content mistakes)
+foreach(suite bank fetch_content guide mistakes)
   touchline_node_test(library_${suite}_test library/${suite}_test.mjs LABELS library)
 endforeach()
 touchline_busy_tests(library_bank_test library_fetch_content_test library_mistakes_test)

@@ -1,6 +1,5 @@
 // A mistake in an application gives one readable error: while it is built, or when it starts.
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { Installed } from '../packaging/installed.mjs';
@@ -51,19 +50,6 @@ describe('the counter, built against the installed package', { skip }, () => {
     counter.compile();
   });
   after(() => installed?.remove());
-
-  test('has at most 30 lines of C++, and keeps its value between runs', () => {
-    assert.ok(counter.read('main.cpp').trimEnd().split('\n').length <= 30);
-    const add = ['send', 'counter.add', 'name=visits', 'amount=21', '--data-dir', 'data', '--id'];
-    const send = id => succeed(path.join(counter.build, 'counter'), [...add, id], { cwd: counter.folder });
-    assert.deepEqual(['a', 'b', 'a'].map(id => JSON.parse(send(id)).value), ['21', '42', '21']);
-  });
-
-  test('is what the guide prints', () => {
-    const guide = readFileSync(path.join(source, 'docs/library.md'), 'utf8');
-    for (const file of readdirSync(path.join(source, 'examples/counter')))
-      assert.ok(guide.includes(counter.read(file)), `${file} differs from the guide`);
-  });
 
   test('sees neither CAF nor a header of the runtime that is not public', () => {
     const headers = succeed('ninja', ['-C', counter.build, '-t', 'deps']);
