@@ -1,6 +1,5 @@
 #include "messages/runtime/catalogue.hpp"
 
-#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/runtime/runtime_messages.hpp"
@@ -24,7 +23,7 @@ message_mode mode_of(Mode mode) {
   }
 }
 
-message_info info_of(const detail::message_type& compiled) {
+message_info info_of(const detail::message_type& compiled, const std::vector<int>& roles) {
   const auto* type = compiled.prototype->GetDescriptor();
   const auto& entry = type->options().GetExtension(catalogue);
   message_info info;
@@ -43,7 +42,7 @@ message_info info_of(const detail::message_type& compiled) {
   if (info.senders.empty())
     info.senders.emplace_back(entry.allow().empty() ? "entities" : "outside");
   for (const auto& permission : entry.allow())
-    if (policy().find_role(permission.role()))
+    if (std::ranges::find(roles, permission.role()) != roles.end())
       info.allowed.push_back({permission.role(), permission.about()});
   for (auto& receiver : entry.receiver())
     info.receivers.push_back({receiver.context(),
@@ -53,6 +52,7 @@ message_info info_of(const detail::message_type& compiled) {
 }
 
 struct loaded_catalogue {
+  catalogue_data::setup around;
   std::vector<message_info> messages;
   std::vector<message_flow> flows;
   std::vector<context_info> contexts;
@@ -64,7 +64,7 @@ struct loaded_catalogue {
 
   void add(const message_catalogue& source) {
     for (const auto& type : source.types)
-      messages.push_back(info_of(type));
+      messages.push_back(info_of(type, around.roles));
     for (const auto& comment : source.comments)
       comments.emplace(comment.field, comment.text);
     google::protobuf::FileOptions options;
@@ -137,7 +137,7 @@ bool append_expression(const google::protobuf::Message& body, std::string_view e
   std::string value;
   if (!append_field(body, expression.substr(0, colon), value))
     return false;
-  out += policy().key_part(expression.substr(colon + 1), value).value_or(value);
+  out += loaded().around.key_part(expression.substr(colon + 1), value);
   return true;
 }
 
@@ -164,12 +164,12 @@ bool message_info::is_sent_by(std::string_view sender) const {
 
 namespace catalogue_data {
 
-void install(const message_catalogue& application,
-             std::span<const std::string> kinds_with_deadlines) {
-  auto& all = loaded() = {};
+void install(const message_catalogue& application, setup around) {
+  auto& all = loaded();
+  all.around = std::move(around);
   all.add(runtime_messages());
   all.add(application);
-  for (const auto& kind : kinds_with_deadlines)
+  for (const auto& kind : all.around.kinds_with_deadlines)
     all.send_deadlines_to(kind);
   all.index();
 }

@@ -4,6 +4,7 @@
 #include "touchline/message.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -71,11 +72,19 @@ struct context_info {
 
 namespace catalogue_data {
 
-/// Sets the catalogue of this process, before any thread starts. `kinds_with_deadlines` become the
-/// receivers of deadline.passed. `install` in nodes/application/ calls this, after it has set the
-/// access policy.
-void install(const message_catalogue& application,
-             std::span<const std::string> kinds_with_deadlines);
+/// What the catalogue depends on besides the application's messages.
+struct setup {
+  /// They become the receivers of deadline.passed.
+  std::vector<std::string> kinds_with_deadlines;
+  /// Permissions of other roles are left out.
+  std::vector<int> roles;
+  /// What `{field:function}` in a key stands for.
+  std::function<std::string_view(std::string_view function, std::string_view value)> key_part;
+};
+
+/// Sets the catalogue of this process, before any thread starts. `install` in nodes/application/
+/// calls this.
+void install(const message_catalogue& application, setup around);
 
 /// Every message, in the order of their numbers, which may leave some out.
 std::span<const message_info> messages();

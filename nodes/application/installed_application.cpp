@@ -44,6 +44,19 @@ void complete(detail::application_parts& app) {
     app.version = "0.1.0";
 }
 
+catalogue_data::setup catalogue_setup(const detail::application_parts& app) {
+  catalogue_data::setup around;
+  for (const auto& kind : app.kinds)
+    if (kind.can_handle(number_of<DeadlinePassed>))
+      around.kinds_with_deadlines.push_back(kind.name);
+  for (const auto& offered : policy().roles())
+    around.roles.push_back(offered.role);
+  around.key_part = [](std::string_view function, std::string_view value) {
+    return policy().key_part(function, value).value_or(value);
+  };
+  return around;
+}
+
 } // namespace
 
 const detail::application_parts& installed_application() {
@@ -64,11 +77,7 @@ std::optional<std::string> install(const application& app) {
     install_policy(std::static_pointer_cast<const access_policy>(own->second));
   install_revisions(parts.revisions);
   actors::install_kinds(parts.kinds);
-  std::vector<std::string> with_deadlines;
-  for (const auto& kind : parts.kinds)
-    if (kind.can_handle(number_of<DeadlinePassed>))
-      with_deadlines.push_back(kind.name);
-  catalogue_data::install(parts.catalogue, with_deadlines);
+  catalogue_data::install(parts.catalogue, catalogue_setup(parts));
   return mistake = check_application(parts);
 }
 

@@ -1,7 +1,6 @@
 // The hook for an application's own settings in the configuration file.
 #pragma once
 
-#include "nodes/configuration/configuration.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <nlohmann/json.hpp>
@@ -13,6 +12,8 @@
 #include <vector>
 
 namespace touchline::nodes {
+
+struct configuration;
 
 /// What `config check` prints about a section of a usable file.
 struct section_summary {

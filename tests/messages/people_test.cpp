@@ -142,12 +142,16 @@ BOOST_AUTO_TEST_CASE(every_message_with_somebody_who_plays_is_known) {
     const auto* field = type.FindFieldByName(name);
     return field && field->type() == FieldDescriptor::TYPE_STRING;
   };
-  const auto& root = *catalogue_data::messages().front().descriptor->file()->pool();
-  const auto* all = root.FindFileByName("messages/catalogue.proto");
-  BOOST_TEST_REQUIRE(all != nullptr);
-  for (int f = 0; f < all->dependency_count(); ++f)
-    for (int i = 0; i < all->dependency(f)->message_type_count(); ++i) {
-      const auto& type = *all->dependency(f)->message_type(i);
+  std::set<const google::protobuf::FileDescriptor*> files;
+  for (const auto& info : catalogue_data::messages()) {
+    const auto* file = *files.insert(info.descriptor->file()).first;
+    for (int i = 0; i < file->dependency_count(); ++i)
+      files.insert(file->dependency(i));
+  }
+  BOOST_TEST_REQUIRE(files.contains(Goal::descriptor()->file()));
+  for (const auto* file : files)
+    for (int i = 0; i < file->message_type_count(); ++i) {
+      const auto& type = *file->message_type(i);
       // What is sent is shown to nobody, only what is answered and recorded.
       if (type.options().HasExtension(touchline::catalogue))
         continue;
