@@ -85,7 +85,7 @@ std::optional<std::string> check_subjects(const std::string& what,
     if (auto wrong = check_key("The key of a " + what, key))
       return wrong;
     if (!seen.insert(key).second)
-      return "The account names the " + what + " " + key + " twice.";
+      return std::string{"The account names the "}.append(what + ' ').append(key + " twice.");
   }
   return std::nullopt;
 }

@@ -73,7 +73,7 @@ tl::expected<std::string, std::string> read_entity(const storage::store& from,
 } // namespace
 
 tl::expected<reading_check, std::string> check_reading(const storage::store& from) {
-  const auto kinds = actors::installed_kinds();
+  const auto& kinds = actors::installed_kinds();
   auto addresses = addresses_with(from, {});
   if (!addresses)
     return tl::unexpected{addresses.error()};

@@ -78,6 +78,7 @@ void league_hooks::note_command(const exchange& x) {
   services_.published.note_command(*x.where.found->info, *x.message);
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
                                  std::function<void(const answer&)> then) {
   const auto& info = *x->where.found->info;
@@ -93,6 +94,7 @@ void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
       then(seen);
     });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 bool league_hooks::may_follow(const Grant& who, const std::string& address) {
   return services_.is_shown(who, address);

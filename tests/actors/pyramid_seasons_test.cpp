@@ -221,7 +221,7 @@ namespace {
 /// Whether the team manager of this version moves teams between the leagues of a pyramid.
 struct team_manager_moves_teams {
   boost::test_tools::assertion_result operator()(boost::unit_test::test_unit_id) const {
-    const auto kinds = actors::installed_kinds();
+    const auto& kinds = actors::installed_kinds();
     return kinds.find("team-manager")->can_handle(number_of<TeamPromote>);
   }
 };

@@ -74,7 +74,7 @@ schema current_schema() {
     add_file(out, *info.descriptor->file());
   add_file(out, *Record::descriptor()->file());
   add_file(out, *ErrorCode_descriptor()->file());
-  const auto kinds = actors::installed_kinds();
+  const auto& kinds = actors::installed_kinds();
   for (const auto& kind : kinds.all())
     add_file(out, *kind.create()->state_message().GetDescriptor()->file());
   return out;
@@ -198,7 +198,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_at_the_previous_revision_records_nothing_newer) {
 }
 
 BOOST_AUTO_TEST_CASE(a_newer_event_is_refused_whatever_message_causes_it) {
-  const auto kinds = actors::installed_kinds();
+  const auto& kinds = actors::installed_kinds();
   TextStrike strike;
   strike.set_league("en.1");
   strike.set_text("A reason that was published");

@@ -47,8 +47,7 @@ struct step {
 };
 
 const actors::entity_kinds& kinds() {
-  static const auto all = actors::installed_kinds();
-  return all;
+  return actors::installed_kinds();
 }
 
 } // namespace

@@ -21,7 +21,7 @@ const inProto = [
 ];
 
 const inSource = [
-  ['a missing handler', /  static decided<event> decide\(const state& count[^]*?\n  }\n/, '', /no handler for it/, /demo::Get/],
+  ['a missing handler', / {2}static decided<event> decide\(const state& count[^]*?\n {2}}\n/, '', /no handler for it/, /demo::Get/],
   ['a missing apply', /\bapply\(/g, 'add_to(', /has no `apply`/, /counter/],
   ['a missing kind', /.*kind = .*/, '', /An entity needs `kind`/, /counter/],
   ['a type that is no message', 'demo::Get>', 'demo::Get, demo::Count>', /not a catalogue message/, /demo::Count/]

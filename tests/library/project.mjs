@@ -59,8 +59,8 @@ export class Project {
 
   tryToCompile(...targets) {
     const chosen = targets.length ? ['--target', ...targets] : [];
-    // At the lowest priority, so that the nodes of tests that run meanwhile do not time out.
-    return attempt('nice', ['-n', '19', 'cmake', '--build', this.build, '-j2', ...chosen], { maxBuffer: 1 << 26 });
+    // At low priority, so that the nodes of tests that run meanwhile do not time out.
+    return attempt('nice', ['-n', '10', 'cmake', '--build', this.build, '-j2', ...chosen], { maxBuffer: 1 << 26 });
   }
 
   compile(...targets) {

@@ -23,6 +23,7 @@ std::optional<problem> gateway_hooks::check_command(const exchange&) const {
   return std::nullopt;
 }
 
+// NOLINTBEGIN(performance-unnecessary-value-param): overrides keep the callback for later.
 void gateway_hooks::when_readable(const shared_exchange& x, std::function<void()> then) {
   if (auto why = policy().check_audience(*x->holder, *x->where.found->info, *x->message))
     return x->refuse(problem_of(*why));
@@ -40,6 +41,7 @@ void gateway_hooks::filter_answer(const shared_exchange& x, const answer& reply,
   filter(*x->holder, seen.body);
   then(seen);
 }
+// NOLINTEND(performance-unnecessary-value-param)
 
 bool gateway_hooks::may_follow(const Grant& who, const std::string& address) {
   return policy().may_follow(who, address);
