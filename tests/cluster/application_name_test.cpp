@@ -63,7 +63,10 @@ BOOST_AUTO_TEST_CASE(a_data_directory_is_rejected_and_left_unchanged) {
     check_rejected({other, "account", "show", "ann", "--data-dir", directory}, owner);
     check_rejected({other, "upgrade", "check", "--data-dir", directory}, owner);
     if (other == program)
-      check_rejected({other, "run", "--fresh", "--data-dir", directory}, owner);
+      check_rejected({other, "run", "--fresh", "--config",
+                      std::string{TOUCHLINE_SOURCE_DIR} + "/config/default.conf", "--data-dir",
+                      directory},
+                     owner);
     BOOST_TEST((content() == before));
     BOOST_TEST(open_any(directory)->meta(cluster::application_row)->value_or("") == owner);
   }
