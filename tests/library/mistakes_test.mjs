@@ -1,8 +1,11 @@
 // A mistake in an application gives one readable error: while it is built, or when it starts.
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
+import { freePorts } from '../free_ports.mjs';
 import { Installed } from '../packaging/installed.mjs';
+import { eventually } from '../page/real_cluster.mjs';
 import { Project, attempt, cached, skip, source, succeed } from './project.mjs';
 
 const inProto = [
@@ -105,7 +108,7 @@ describe('the counter, built against the installed package', { skip }, () => {
     assert.equal(JSON.parse(send('counter.get').out).value ?? '0', '0');
   });
 
-  test('a secret field is sent from the shell, and never as an argument', () => {
+  test('a secret field is sent from the shell, and never as an argument', async t => {
     const undo = counter.edit('counter.proto', 'int32 amount = 2;', 'int32 amount = 2;\n  string pin = 3 [(touchline.secret) = true];');
     counter.compile();
     undo();
@@ -113,6 +116,13 @@ describe('the counter, built against the installed package', { skip }, () => {
       attempt(path.join(counter.build, 'counter'), [...words, '--data-dir', 'secrets'], { cwd: counter.folder, input });
     assert.equal(run(['send', 'counter.add', 'name=x', 'amount=1', '--id', 'a']).status, 0);
     assert.match(run(['send', 'counter.add', 'name=x', 'pin=sesame', '--id', 'b']).text, /Send secret fields with `counter shell`/);
+    // The shell needs a running node.
+    const [port] = await freePorts(1, 1);
+    const words = ['front', '--data-dir', 'secrets', '--listen', `127.0.0.1:${port}`];
+    const node = spawn(path.join(counter.build, 'counter'), words, { cwd: counter.folder, stdio: 'ignore' });
+    t.after(() => node.kill('SIGKILL'));
+    const isReady = () => fetch(`http://127.0.0.1:${port}/readyz`).then(x => x.ok, () => false);
+    await eventually(isReady, 'the node is ready');
     assert.equal(run(['shell'], 'send counter.add name=x amount=41 pin=sesame\n').status, 0);
     const history = run(['history', 'counter/x']).out;
     assert.match(history, /"amount":41/);
