@@ -21,7 +21,8 @@ using google::protobuf::Descriptor;
 using mistake = std::optional<std::string>;
 
 mistake check_version(const std::string& version) {
-  if (std::regex_match(version, std::regex{R"(\d{1,9}\.\d{1,9}\.\d{1,9}([-+][!-~]{1,30})?)"}))
+  static const std::regex format{R"(\d{1,9}\.\d{1,9}\.\d{1,9}([-+][!-~]{1,30})?)"};
+  if (std::regex_match(version, format))
     return std::nullopt;
   return fmt::format(R"("{}" is not a valid version. Write it as 1.4.2.)", version);
 }

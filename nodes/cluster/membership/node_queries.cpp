@@ -86,18 +86,18 @@ caf::result<Reply> node_actor::serve_partition(const PartitionQuery& x) {
   if (x.about_case() == PartitionQuery::kDropDeadLetter && !here)
     return nobody;
   auto promise = make_response_promise();
-  constexpr std::chrono::seconds patience{30};
+  constexpr std::chrono::seconds query_timeout{30};
   auto lost = [promise](const caf::error&) mutable {
     promise.deliver(failed(UNAVAILABLE, "The partition did not answer; ask again."));
   };
   auto refused_or_done = [promise](const refusal& why) mutable { promise.deliver(failed(why)); };
   switch (x.about_case()) {
     case PartitionQuery::kContent:
-      request(replica, patience, content_request{x.content()})
+      request(replica, query_timeout, content_request{x.content()})
         .then([promise](Reply& reply) mutable { promise.deliver(std::move(reply)); }, lost);
       return promise;
     case PartitionQuery::kMembers:
-      request(replica, patience, replica_status_query{})
+      request(replica, query_timeout, replica_status_query{})
         .then(
           [promise](ReplicaStatus& status) mutable {
             Reply reply;
@@ -107,10 +107,10 @@ caf::result<Reply> node_actor::serve_partition(const PartitionQuery& x) {
           lost);
       return promise;
     case PartitionQuery::kTransfer:
-      request(replica, patience, hand_over{x.transfer().to()}).then(refused_or_done, lost);
+      request(replica, query_timeout, hand_over{x.transfer().to()}).then(refused_or_done, lost);
       return promise;
     case PartitionQuery::kDropDeadLetter:
-      request(here, patience, actors::drop_request{x.drop_dead_letter()})
+      request(here, query_timeout, actors::drop_request{x.drop_dead_letter()})
         .then([promise](const answer& a) mutable { promise.deliver(failed(a.code, a.text)); },
               lost);
       return promise;
