@@ -4,6 +4,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/revision_gate.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/redact.hpp"
@@ -38,11 +39,10 @@ answer to_answer(const StoredAnswer& x, uint64_t position) {
 }
 
 /// The hash of the command that a record's late answer is for.
-uint64_t recent_hash(const Record& record, const std::string& id) {
-  for (auto& late : record.late_answer())
-    if (late.id() == id)
-      return late.command_hash();
-  return 0;
+/// Who sent the command that a record answers late. Where that is not stored, it is taken to be the
+/// account that began the record's flow.
+const std::string& sender_of(const LateAnswer& late, const Record& record) {
+  return late.has_account() ? late.account() : record.cause().by().account();
 }
 
 answer refused(const refusal& why, uint64_t position) {
@@ -321,9 +321,8 @@ bool entity_actor::is_known_command(const header& head, uint32_t number,
   if (!*found)
     return false;
   auto& first = **found;
-  // `decide` may treat members differently, so one must not get another account's answer. The
-  // record of a late answer does not say whose command it was.
-  if (head.by.role == MEMBER && !first.is_late && first.account != head.by.account) {
+  // `decide` may treat members differently, so one must not get another account's answer.
+  if (head.by.role == MEMBER && first.account != head.by.account) {
     respond(outcome_kind::answered, refused(id_of_another_account(head.id), first.position));
     return true;
   }
@@ -365,7 +364,7 @@ tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_acto
   for (auto& late : x.late_answer())
     if (late.id() == id)
       return found_t{{x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
-                      false, x.cause().by().account(), true}};
+                      false, sender_of(late, x)}};
   return found_t{{x.position(), x.command_hash(), to_answer(x.answer(), x.position()), x.deferred(),
                   x.cause().by().account()}};
 }
@@ -407,9 +406,10 @@ void entity_actor::record(const header& head, uint32_t number,
   }
   if (x.event_size() > 0)
     entity_->apply_decided();
-  for (auto& late : outcome.late_answers) {
-    outcome.batch.put_command(address_, late.id, x.position());
-    remember(late.id, {x.position(), recent_hash(x, late.id), late, false, head.by.account, true});
+  for (auto& late : x.late_answer()) {
+    outcome.batch.put_command(address_, late.id(), x.position());
+    remember(late.id(), {x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
+                         false, sender_of(late, x)});
   }
   commit(head, std::move(x), std::move(outcome));
 }
@@ -427,6 +427,8 @@ void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& r
     auto& stored = *record.add_late_answer();
     stored.set_id(x.command);
     stored.set_command_hash((*command)->hash);
+    if (policy().find_role(MEMBER))
+      stored.set_account((*command)->account);
     *stored.mutable_answer() = to_stored(reply);
     outcome.late_answers.push_back(std::move(reply));
   }

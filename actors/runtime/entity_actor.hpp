@@ -64,8 +64,6 @@ private:
     bool open = false;
     /// Who sent it; empty for nobody that is known.
     std::string account = {};
-    /// A later record gave the answer; `account` then began that record's flow.
-    bool is_late = false;
   };
 
   // -- coming into memory and leaving it ----------------------------------------------------------

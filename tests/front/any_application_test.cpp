@@ -34,7 +34,7 @@ struct board {
   static constexpr std::string_view kind = "board";
   using state = lockers::Token;
   using event = lockers::Token;
-  using messages = message_list<lockers::Post, lockers::Sign, lockers::Echo>;
+  using messages = message_list<lockers::Post, lockers::Sign, lockers::SignLater, lockers::Echo>;
 
   static decided<event> decide(const state&, const lockers::Post& x, const header&) {
     event posted;
@@ -45,6 +45,14 @@ struct board {
     event signature;
     signature.set_text(head.by.account);
     return decision<event>{}.record(signature).answer_with(signature);
+  }
+  static decided<event> decide(const state&, const lockers::SignLater&, const header& head) {
+    event signature;
+    signature.set_text(head.by.account);
+    return decision<event>{}.record(signature).defer().start_timer(head.id, head.time_ms);
+  }
+  static decided<event> decide(const state& current, const timer_fired& timer, const header&) {
+    return decision<event>{}.answer_later(timer.name, current);
   }
   static decided<event> decide(const state&, const lockers::Echo& x, const header&) {
     return decision<event>{}.answer_with(x);
@@ -204,14 +212,22 @@ BOOST_FIXTURE_TEST_CASE(a_hand_written_route_may_not_hide_a_message, served_depo
 }
 
 BOOST_FIXTURE_TEST_CASE(a_member_never_gets_the_answer_to_another_accounts_command, served_depot) {
-  const auto sign = [this](header_list headers) {
-    headers.emplace_back("Idempotency-Key", "first");
-    return json::parse(node.ask("POST", "/v1/boards/hall/signatures", headers, "{}").body)["text"];
-  };
-  BOOST_TEST(sign(root) == "root");
-  BOOST_TEST(sign(ann) == "ann");
-  BOOST_TEST(sign(ann) == "ann");
-  BOOST_TEST(sign(root) == "root");
+  for (const std::string path : {"/v1/boards/hall/signatures", "/v1/boards/yard/late-signatures"}) {
+    BOOST_TEST_INFO_SCOPE(path);
+    const auto sign = [&](header_list headers, const std::string& key) {
+      headers.emplace_back("Idempotency-Key", key);
+      const auto reply = node.ask("POST", path, headers, "{}");
+      BOOST_TEST_REQUIRE(reply.status == 200, reply.body);
+      return json::parse(reply.body).value("text", "")
+             + (reply.header("idempotency-replayed") == "true" ? " again" : "");
+    };
+    BOOST_TEST(sign(root, "first") == "root");
+    BOOST_TEST(sign(ann, "first") == "ann");
+    BOOST_TEST(sign(ann, "first") == "ann again");
+    BOOST_TEST(sign(root, "first") == "root again");
+    BOOST_TEST(sign(ann, "second") == "ann");
+    BOOST_TEST(sign(ann, "second") == "ann again");
+  }
 }
 
 BOOST_AUTO_TEST_CASE(a_connected_program_of_a_follower_gets_events_without_secrets) {
