@@ -20,10 +20,6 @@ using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
-bool is_among(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key) {
-  return std::ranges::find(keys, key) != keys.end();
-}
-
 Confidence confidence_of(const FieldDescriptor& field) {
   return field.options().GetExtension(confidential);
 }
@@ -111,13 +107,17 @@ bool any_confidential(const Descriptor& type, std::set<const Descriptor*>& seen)
 
 } // namespace
 
+bool has_key(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key) {
+  return std::ranges::find(keys, key) != keys.end();
+}
+
 bool is_insider(const Grant& who, std::string_view pyramid) {
   auto own = tenant_of_account(who.account());
   return !who.account().empty() && who.token() != link_token && (own.empty() || own == pyramid);
 }
 
 bool acts_for(const Grant& who, std::string_view pyramid, const std::string& team) {
-  return tenant_of_account(who.account()) == pyramid && is_among(who.teams(), team);
+  return tenant_of_account(who.account()) == pyramid && has_key(who.teams(), team);
 }
 
 std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
@@ -132,7 +132,7 @@ std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
       continue;
     is_named = true;
     if (tenant_of_account(who.account()) == pyramid
-        && is_among(std::string_view{name} == "sponsor" ? who.sponsors() : who.teams(), key))
+        && has_key(std::string_view{name} == "sponsor" ? who.sponsors() : who.teams(), key))
       return true;
   }
   return is_named ? std::optional{false} : std::nullopt;

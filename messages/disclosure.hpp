@@ -21,6 +21,9 @@ namespace touchline {
 /// its pyramid but sees no more of it than a visitor would.
 inline constexpr const char* link_token = "link";
 
+/// Whether a key is among the teams, or the sponsors, of an account.
+bool has_key(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key);
+
 /// Whether an account belongs to a pyramid, or to none and therefore to all. A link does not.
 bool is_insider(const Grant& who, std::string_view pyramid);
 

@@ -23,10 +23,6 @@ namespace {
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
-bool has_key(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key) {
-  return std::ranges::find(keys, key) != keys.end();
-}
-
 /// Collects the pyramids that a message, or a part of it, names.
 void add_pyramids(const Message& body, std::vector<std::string>& out) {
   if (auto league = text_field(body, "league"); !league.empty())

@@ -17,10 +17,6 @@ using mistake = std::optional<std::string>;
 
 constexpr std::array<std::string_view, 5> route_methods{"GET", "POST", "PUT", "PATCH", "DELETE"};
 
-/// These carry their own proof, a password or an invitation, so they need no `allow`.
-constexpr std::array<std::string_view, 2> sign_in_messages{"touchline.TokenIssue",
-                                                           "touchline.AccountActivate"};
-
 const CatalogueEntry& options_of(const Descriptor& type) {
   return type.options().GetExtension(catalogue);
 }
@@ -101,8 +97,7 @@ mistake check_route(const Descriptor& type) {
   for (const auto& name : *names)
     if (!type.FindFieldByName(name))
       return "has {" + name + "} in its route, but no field of that name.";
-  if (entry.allow().empty()
-      && std::ranges::find(sign_in_messages, type.full_name()) == sign_in_messages.end())
+  if (entry.allow().empty() && !is_sign_in(type))
     return "has the route \"" + route
            + "\" but no `allow` option. Declare who may send it, or remove the route.";
   return std::nullopt;
@@ -146,6 +141,11 @@ const Descriptor* reply_type_of(const Descriptor& message) {
     return nullptr;
   const auto* nearby = file.pool()->FindMessageTypeByName(file.package() + '.' + name);
   return nearby ? nearby : file.pool()->FindMessageTypeByName(name);
+}
+
+bool is_sign_in(const Descriptor& message) {
+  return message.full_name() == "touchline.TokenIssue"
+         || message.full_name() == "touchline.AccountActivate";
 }
 
 std::optional<std::vector<std::string>> placeholders_of(std::string_view text) {

@@ -20,6 +20,10 @@ inline constexpr uint32_t last_application_number = 9'999;
 /// The type that a message's `reply` option names; null if there is none.
 const google::protobuf::Descriptor* reply_type_of(const google::protobuf::Descriptor& message);
 
+/// Whether a message may be sent without a token, because it carries its own proof: a password or
+/// an invitation.
+bool is_sign_in(const google::protobuf::Descriptor& message);
+
 /// What stands between braces in a key or a path: "a" and "b:f" of "{a}/{b:f}". Nothing if a brace
 /// is not closed.
 std::optional<std::vector<std::string>> placeholders_of(std::string_view text);

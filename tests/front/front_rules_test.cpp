@@ -4,6 +4,7 @@
 
 #include "actors/runtime/recent_table.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/runtime/catalogue_check.hpp"
 #include "messages/tables.hpp"
 #include "nodes/front/api/kept_texts.hpp"
 #include "nodes/front/api/message_body.hpp"
@@ -501,5 +502,5 @@ BOOST_AUTO_TEST_CASE(a_text_in_the_url_that_is_not_utf8_is_refused_before_anythi
 BOOST_AUTO_TEST_CASE(a_route_without_allow_is_no_sign_in) {
   auto message = *catalogue_data::find("result.create");
   message.allowed.clear();
-  BOOST_TEST(!is_sign_in(message));
+  BOOST_TEST(!is_sign_in(*message.descriptor));
 }

@@ -16,8 +16,7 @@
 
 namespace touchline::cluster {
 
-/// Ways that commands come, as records name them. The client's address follows the first.
-inline constexpr std::string_view front_origin = "http ";
+/// What `origin::from` is for the commands of a connected program.
 inline constexpr std::string_view program_origin = "program";
 
 /// Who sent a command of a program that acts for `who`. One that may do everything may speak for

@@ -1,6 +1,7 @@
 #include "nodes/front/api/openapi.hpp"
 
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/catalogue_check.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
@@ -239,7 +240,7 @@ json operation_of(const route& x, const route_table& routes, schema_set& schemas
           || std::cmp_less(path_fields(x).size(), info.descriptor->field_count())))
     out["requestBody"] = {{"required", !credential_fields(info.number).empty()},
                           {"content", content(body_schema(x, schemas))}};
-  out["security"] = security(!is_sign_in(info));
+  out["security"] = security(!is_sign_in(*info.descriptor));
   return out;
 }
 

@@ -83,10 +83,6 @@ std::optional<path_match> path_pattern::match(std::string_view path) const {
   return out;
 }
 
-bool is_sign_in(const message_info& info) {
-  return info.number == number_of<TokenIssue> || info.number == number_of<AccountActivate>;
-}
-
 route_table::route_table(const std::function<bool(const message_info&)>& is_served) {
   for (auto& info : catalogue_data::messages()) {
     auto space = info.http.find(' ');

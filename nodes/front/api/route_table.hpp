@@ -37,10 +37,6 @@ struct route_match {
   bool malformed = false;
 };
 
-/// Whether a message may be sent without a token, because it carries its own proof: a password or
-/// an invitation.
-bool is_sign_in(const message_info& info);
-
 /// Every route of the catalogue. Does not change.
 class route_table {
 public:

@@ -1,5 +1,6 @@
 #include "nodes/front/dispatch/authorization.hpp"
 
+#include "messages/runtime/catalogue_check.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 
 namespace touchline::front {
@@ -14,7 +15,7 @@ void authenticate(gateway& services, gateway_hooks& hooks, const shared_exchange
   x->is_for_everybody = !token && !uses_url && x->is_reading && services.config.public_reads;
   if (!services.admit(*x, token))
     return;
-  if (x->where.found && is_sign_in(*x->where.found->info))
+  if (x->where.found && is_sign_in(*x->where.found->info->descriptor))
     return then();
   if (x->is_for_everybody) {
     x->holder = Grant{};
