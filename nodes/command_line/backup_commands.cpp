@@ -20,6 +20,7 @@
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/password_input.hpp"
+#include "text/counted.hpp"
 #include "text/program_name.hpp"
 
 #include <algorithm>
@@ -78,10 +79,6 @@ tl::expected<some_backups, std::string> find_some(const backup_arguments& args,
     return tl::unexpected{"There are no backups in " + args.folder + "; `" + program_name()
                           + " backup " + args.folder + "` makes one."};
   return some_backups{std::move(*place), std::move(series->usable), std::move(series->problem)};
-}
-
-std::string counted(std::uint64_t count, const char* what) {
-  return std::to_string(count) + ' ' + what + (count == 1 ? "" : "s");
 }
 
 int end_backup_output() {
@@ -211,8 +208,9 @@ int verify_backups(const backup_arguments& args) {
   auto found = check_backups(all, *key, [&signals] { return signals.wait(0); });
   if (!found)
     return fail(found.error());
-  std::cout << "All " << counted(found->records, "record") << " of " << found->entities
-            << " entities in " << counted(all.size(), "backup") << " can be restored, up to "
+  std::cout << "All " << counted(found->records, "record") << " of "
+            << counted(found->entities, "entity", "entities") << " in "
+            << counted(all.size(), "backup") << " can be restored, up to "
             << time_text(all.back().head.moment_ms()) << " UTC.\n";
   return end_backup_output();
 }
@@ -347,8 +345,8 @@ int restore(const common_options& options, const arguments& common, const backup
     if (auto status = print_problems(restored->problems, args.accept_problems); status != 0)
       return status;
   std::cout << "Restored " << counted(restored->league.records, "record") << " of "
-            << restored->league.entities << " entities, as of " << time_text(*moment)
-            << " UTC, into " << where.directory.string()
+            << counted(restored->league.entities, "entity", "entities") << ", as of "
+            << time_text(*moment) << " UTC, into " << where.directory.string()
             << (restored->problems.empty() ? ". Everything adds up.\n" : ".\n");
   print_next_steps(where, *restored, !has_key);
   return end_backup_output();
@@ -424,7 +422,8 @@ int recover(const backup_arguments& args) {
     if (auto status = print_problems(restored->problems, args.accept_problems); status != 0)
       return status;
   std::cout << "Recovered " << counted(restored->league.records, "record") << " of "
-            << restored->league.entities << " entities into " << args.into << ".\n";
+            << counted(restored->league.entities, "entity", "entities") << " into " << args.into
+            << ".\n";
   if (restored->league.without_cause > 0)
     std::cout << counted(restored->league.without_cause, "record")
               << " that followed from what is missing had to be left out.\n";

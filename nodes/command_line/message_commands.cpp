@@ -23,7 +23,7 @@ int send_message(const common_options& options, const std::string& name,
                  const std::string& token) {
   const auto* info = catalogue_data::find(name);
   if (!info)
-    return fail("The catalogue has no message \"" + name + "\".");
+    return fail(unknown_message(name, program_name() + " catalogue"));
   if (is_for_built_in(*info) && may_hold_secrets(*info->descriptor))
     return fail(name + " carries secrets, and arguments are seen by others; use `" + program_name()
                 + " account`, "

@@ -11,6 +11,7 @@
 #include "nodes/records/reading_check.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
+#include "text/counted.hpp"
 
 #include <algorithm>
 #include <iostream>
@@ -56,7 +57,8 @@ std::optional<bool> check_records(common_options options, std::optional<connecti
   auto found = check_reading(**store);
   if (!found)
     return failed(found.error());
-  std::cout << "Records: " << found->records << " of " << found->entities << " entities, "
+  std::cout << "Records: " << found->records << " of "
+            << counted(found->entities, "entity", "entities") << ", "
             << (found->unreadable == 0 ? "all understood"
                                        : std::to_string(found->unreadable) + " not understood")
             << ".\n";

@@ -1,5 +1,7 @@
 #include "nodes/records/flow_text.hpp"
 
+#include "text/counted.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -18,10 +20,6 @@ std::string padded(std::string text, size_t width) {
 
 std::string right(const std::string& text, size_t width) {
   return std::string(width - std::min(width, text.size()), ' ') + text;
-}
-
-std::string counted(uint64_t count, const std::string& what) {
-  return std::to_string(count) + ' ' + what + (count == 1 ? "" : "s");
 }
 
 std::string names_of(const flow_summary& x) {

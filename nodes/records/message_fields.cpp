@@ -253,6 +253,16 @@ checked check_receiver(const message_info& info, const Message& message) {
 
 } // namespace
 
+std::string unknown_message(const std::string& name, const std::string& list_command) {
+  std::set<std::string> names;
+  for (auto& x : catalogue_data::messages())
+    names.insert(x.name);
+  auto near = nearest_name(name, names);
+  return "The catalogue has no message \"" + name + "\"; "
+         + (near ? "did you mean " + *near + "?"
+                 : '`' + list_command + "` lists those that it has.");
+}
+
 bool may_be_typed(const message_info& info) {
   return info.is_sent_by("outside")
          && !(is_for_built_in(info) && may_hold_secrets(*info.descriptor));

@@ -20,6 +20,9 @@ namespace touchline::nodes {
 /// Most elements of a list that is made by index.
 inline constexpr int max_list_elements = 1'000;
 
+/// The error for a name that no message has. It suggests a similar name, or else `list_command`.
+std::string unknown_message(const std::string& name, const std::string& list_command);
+
 /// Makes a message of its fields: `league=en.1`, parts of parts by points (`score.home=2`), enums
 /// by name (`score.award=TO_HOME`), elements of lists by their place from 0 (`goals.0.minute=12`)
 /// or one after another (`teams=a teams=b`, `teams=a,b`), and JSON for whole parts

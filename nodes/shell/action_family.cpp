@@ -1,15 +1,12 @@
 // send.
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/redact.hpp"
-#include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/password.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "text/program_name.hpp"
-
-#include <set>
 
 namespace touchline::shell {
 
@@ -18,20 +15,11 @@ namespace {
 using nlohmann::json;
 using result = tl::expected<report, std::string>;
 
-std::string unknown_message(const std::string& name) {
-  std::set<std::string> names;
-  for (auto& x : catalogue_data::messages())
-    names.insert(x.name);
-  auto near = nodes::nearest_name(name, names);
-  return "The catalogue has no message \"" + name + "\"; "
-         + (near ? "did you mean " + *near + "?" : "`help messages` lists those that it has.");
-}
-
 /// A message that people may send; one sentence for another one.
 tl::expected<const message_info*, std::string> find_sendable(const std::string& name) {
   const auto* info = catalogue_data::find(name);
   if (!info)
-    return tl::unexpected{unknown_message(name)};
+    return tl::unexpected{nodes::unknown_message(name, "help messages")};
   if (is_for_built_in(*info) && may_hold_secrets(*info->descriptor))
     return tl::unexpected{name + " carries secrets, which do not belong on a screen; `"
                           + program_name() + " account` asks for them."};

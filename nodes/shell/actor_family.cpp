@@ -7,6 +7,7 @@
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
+#include "text/counted.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -350,8 +351,8 @@ result snapshot(session& with, const invocation&) {
     return tl::unexpected{with.explain(begun.error())};
   const auto& x = begun->value;
   auto out
-    = sentence(std::to_string(x.entities()) + " entities write snapshots, and "
-                 + std::to_string(x.logs()) + " logs are cut.",
+    = sentence(counted(x.entities(), "entity writes a snapshot", "entities write snapshots")
+                 + ", and " + counted(x.logs(), "log is", "logs are") + " cut.",
                {{"entities", x.entities()}, {"logs", x.logs()}, {"unreached", begun->unreached}});
   out.after = missing_text(begun->unreached);
   return out;

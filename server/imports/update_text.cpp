@@ -1,5 +1,7 @@
 #include "server/imports/update_text.hpp"
 
+#include "text/counted.hpp"
+
 #include <nlohmann/json.hpp>
 
 namespace touchline::nodes {
@@ -7,10 +9,6 @@ namespace touchline::nodes {
 namespace {
 
 constexpr size_t shown_lines = 10;
-
-std::string counted(size_t count, const char* one, const char* several) {
-  return std::to_string(count) + ' ' + (count == 1 ? one : several);
-}
 
 std::string line_of(const match_change& x) {
   auto text = x.match;

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { freePorts } from '../free_ports.mjs';
 import { Installed } from '../packaging/installed.mjs';
 import { eventually } from '../page/real_cluster.mjs';
-import { Project, skip, source, succeed } from './project.mjs';
+import { Project, attempt, skip, source, succeed } from './project.mjs';
 
 const guide = readFileSync(path.join(source, 'docs/library.md'), 'utf8');
 const example = path.join(source, 'examples/counter');
@@ -54,8 +54,11 @@ test('the commands of the guide lead from an empty folder to a restored cluster'
   }
   const values = printed.filter(x => x.startsWith('{')).map(x => JSON.parse(x).value);
   assert.deepEqual(values, ['2', '40', '42']);
+  assert.doesNotMatch(printed.join(''), /\b1 entities/);
 
   await start();
   const read = ['send', 'counter.get', 'name=visits', '--config', 'counter.conf'];
   assert.equal(JSON.parse(succeed('build/counter', read, options)).value, '42');
+  const misspelt = read.map(word => word.replace('counter.get', 'counter.gte'));
+  assert.match(attempt('build/counter', misspelt, options).text, /did you mean counter\.get\?/);
 });
