@@ -31,6 +31,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <set>
 
 using namespace touchline;
 using namespace touchline::front;
@@ -499,8 +500,10 @@ BOOST_AUTO_TEST_CASE(a_text_in_the_url_that_is_not_utf8_is_refused_before_anythi
   BOOST_TEST(read.error().detail == "The field league is not UTF-8.");
 }
 
-BOOST_AUTO_TEST_CASE(a_route_without_allow_is_no_sign_in) {
-  auto message = *catalogue_data::find("result.create");
-  message.allowed.clear();
-  BOOST_TEST(!is_sign_in(*message.descriptor));
+BOOST_AUTO_TEST_CASE(only_two_messages_need_no_token) {
+  std::set<std::string> names;
+  for (const auto& message : catalogue_data::messages())
+    if (is_sign_in(*message.descriptor))
+      names.insert(message.name);
+  BOOST_TEST((names == std::set<std::string>{"account.activate", "token.issue"}));
 }

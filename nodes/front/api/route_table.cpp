@@ -1,6 +1,5 @@
 #include "nodes/front/api/route_table.hpp"
 
-#include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
 #include <algorithm>
