@@ -38,7 +38,12 @@ answer to_answer(const StoredAnswer& x, uint64_t position) {
   return {{}, static_cast<ErrorCode>(x.code()), x.text(), x.body(), position, false};
 }
 
-/// The hash of the command that a record's late answer is for.
+/// Whether the id of a command only repeats it for the account that sent it. Where there are
+/// members, `decide` may answer each account differently.
+bool keeps_accounts_apart() {
+  return policy().find_role(MEMBER) != nullptr;
+}
+
 /// Who sent the command that a record answers late. Where that is not stored, it is taken to be the
 /// account that began the record's flow.
 const std::string& sender_of(const LateAnswer& late, const Record& record) {
@@ -50,13 +55,13 @@ answer refused(const refusal& why, uint64_t position) {
 }
 
 /// Protobuf would read the bytes of another type without complaint, as wrong values.
-std::optional<refusal> check_reply_type(const encoded_decision& decided, uint32_t number) {
+std::optional<refusal> check_reply_type(const google::protobuf::Descriptor* type, uint32_t number) {
   const auto& info = *catalogue_data::find(number);
-  if (!decided.reply_type || !info.reply_descriptor || decided.reply_type == info.reply_descriptor)
+  if (!type || !info.reply_descriptor || type == info.reply_descriptor)
     return std::nullopt;
-  return refusal{HANDLER_FAILED, "The handler of " + info.name + " answers with "
-                                   + decided.reply_type->name() + ", but the message's `reply` is "
-                                   + info.reply + ". Change one of them."};
+  return refusal{HANDLER_FAILED, "The handler of " + info.name + " answers with " + type->name()
+                                   + ", but the message's `reply` is " + info.reply
+                                   + ". Change one of them."};
 }
 
 /// Why a message is not the dead letter that it says it is; nothing for one that is none. Whoever
@@ -252,7 +257,7 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   auto decided = revision < current_revision()
                    ? decide_at_revision(*entity_, revision, head, number, body, handle)
                    : handle(head);
-  if (auto mistake = decided ? check_reply_type(*decided, number) : std::nullopt)
+  if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)
     return tl::unexpected{std::move(*mistake)};
   if (!decided || decided->timers.empty())
     return decided;
@@ -262,6 +267,19 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   if (auto excess = timers_.check(decided->timers, head.dead_letter.empty() ? fired : std::nullopt))
     return tl::unexpected{std::move(*excess)};
   return decided;
+}
+
+std::optional<refusal> entity_actor::check_reply_types(const encoded_decision& decided,
+                                                       uint32_t number) {
+  for (const auto& late : decided.late_answers) {
+    // A store that cannot be read is left to add_late_answers.
+    const auto command = find_command(late.command).value_or(std::nullopt);
+    if (!command || !command->open)
+      continue;
+    if (auto mistake = check_reply_type(late.reply_type, command->message))
+      return mistake;
+  }
+  return check_reply_type(decided.reply_type, number);
 }
 
 /// Null unless the message is the deadline of an entity with named timers.
@@ -321,8 +339,7 @@ bool entity_actor::is_known_command(const header& head, uint32_t number,
   if (!*found)
     return false;
   auto& first = **found;
-  // `decide` may treat members differently, so one must not get another account's answer.
-  if (head.by.role == MEMBER && first.account != head.by.account) {
+  if (!head.by.account.empty() && first.account != head.by.account && keeps_accounts_apart()) {
     respond(outcome_kind::answered, refused(id_of_another_account(head.id), first.position));
     return true;
   }
@@ -366,7 +383,7 @@ tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_acto
       return found_t{{x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
                       false, sender_of(late, x)}};
   return found_t{{x.position(), x.command_hash(), to_answer(x.answer(), x.position()), x.deferred(),
-                  x.cause().by().account()}};
+                  x.cause().by().account(), x.cause().message()}};
 }
 
 void entity_actor::record(const header& head, uint32_t number,
@@ -427,7 +444,7 @@ void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& r
     auto& stored = *record.add_late_answer();
     stored.set_id(x.command);
     stored.set_command_hash((*command)->hash);
-    if (policy().find_role(MEMBER))
+    if (keeps_accounts_apart())
       stored.set_account((*command)->account);
     *stored.mutable_answer() = to_stored(reply);
     outcome.late_answers.push_back(std::move(reply));
@@ -512,8 +529,8 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
     outcome.batch.erase_dead_letter(head.dead_letter);
   if (head.from_outside()) {
     outcome.batch.put_command(address_, head.id, position_);
-    remember(head.id,
-             {position_, x.command_hash(), outcome.reply, outcome.deferred, head.by.account});
+    remember(head.id, {position_, x.command_hash(), outcome.reply, outcome.deferred,
+                       head.by.account, x.cause().message()});
   } else {
     inbox_[head.from] = head.sequence;
   }

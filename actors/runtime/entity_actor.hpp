@@ -64,6 +64,8 @@ private:
     bool open = false;
     /// Who sent it; empty for nobody that is known.
     std::string account = {};
+    /// Its number in the catalogue, while it is open.
+    uint32_t message = 0;
   };
 
   // -- coming into memory and leaving it ----------------------------------------------------------
@@ -85,6 +87,7 @@ private:
   void note_fired(const DeadlinePassed& passed, Record& record) const;
   void set_aside(const set_aside_request& request);
   bool is_known(const header& head, uint32_t number, const google::protobuf::Message& body);
+  std::optional<refusal> check_reply_types(const encoded_decision& decided, uint32_t number);
   bool is_known_command(const header& head, uint32_t number, const google::protobuf::Message& body);
   tl::expected<std::optional<answered_command>, refusal> find_command(const std::string& id);
 

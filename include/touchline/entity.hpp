@@ -60,6 +60,8 @@ struct deferred_answer {
   refusal outcome{OK, {}};
   /// Protobuf bytes of the answer's body.
   std::string reply;
+  /// The type of `reply`; null if there is none.
+  const google::protobuf::Descriptor* reply_type = nullptr;
 };
 
 /// Events to record, messages to send, timers to set and an answer to give: all of it happens, or
@@ -140,7 +142,8 @@ struct decision {
   /// Answers a command that was deferred; ignored when it was not, or is answered already.
   template <class Reply>
   decision& answer_later(std::string command, const Reply& body) {
-    late_answers.push_back({std::move(command), {OK, {}}, body.SerializeAsString()});
+    late_answers.push_back(
+      {std::move(command), {OK, {}}, body.SerializeAsString(), body.GetDescriptor()});
     return *this;
   }
 

@@ -211,7 +211,8 @@ BOOST_FIXTURE_TEST_CASE(a_hand_written_route_may_not_hide_a_message, served_depo
              != std::string::npos);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_member_never_gets_the_answer_to_another_accounts_command, served_depot) {
+BOOST_FIXTURE_TEST_CASE(an_account_never_gets_the_answer_to_anothers_command, served_depot) {
+  const header_list viewer{bearer(node.make_account("vic", VIEWER))};
   for (const std::string path : {"/v1/boards/hall/signatures", "/v1/boards/yard/late-signatures"}) {
     BOOST_TEST_INFO_SCOPE(path);
     const auto sign = [&](header_list headers, const std::string& key) {
@@ -227,6 +228,8 @@ BOOST_FIXTURE_TEST_CASE(a_member_never_gets_the_answer_to_another_accounts_comma
     BOOST_TEST(sign(root, "first") == "root again");
     BOOST_TEST(sign(ann, "second") == "ann");
     BOOST_TEST(sign(ann, "second") == "ann again");
+    BOOST_TEST(sign(viewer, "second") == "vic");
+    BOOST_TEST(sign(root, "second") == "root");
   }
 }
 
