@@ -44,23 +44,16 @@ void client::make_room() {
 void client::post(std::string id, uint32_t number,
                   std::shared_ptr<const google::protobuf::Message> body, answer_callback done) {
   make_room();
-  auto to = catalogue_data::addresses_of(*catalogue_data::find(number), *body);
-  if (to.empty() || ids_.contains(id)) {
-    done({id,
-          INVALID_ARGUMENT,
-          to.empty()
-            ? catalogue_data::find(number)->name + " needs the fields that name its receiver: "
-                + catalogue_data::find(number)->receivers.front().key_template + '.'
-            : "The command id \"" + id + "\" is under way already.",
-          {},
-          0,
-          false});
-    return;
-  }
+  auto to = catalogue_data::first_address_of(*catalogue_data::find(number), *body);
+  if (!to)
+    return done({id, to.error().code, to.error().text, {}, 0, false});
+  if (ids_.contains(id))
+    return done(
+      {id, INVALID_ARGUMENT, "The command id \"" + id + "\" is under way already.", {}, 0, false});
   sent_message x;
   x.number = number;
   x.body = std::move(body);
-  x.head.to = std::move(to.front());
+  x.head.to = std::move(*to);
   x.head.correlation = id;
   x.head.by = by_;
   stamp(x.head);

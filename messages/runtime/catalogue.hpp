@@ -1,7 +1,10 @@
 // The catalogue as data: the runtime's messages and those of the process's application.
 #pragma once
 
+#include "messages/runtime/error.hpp"
 #include "touchline/message.hpp"
+
+#include <tl/expected.hpp>
 
 #include <cstdint>
 #include <functional>
@@ -106,6 +109,10 @@ std::string_view comment_on(const google::protobuf::FieldDescriptor& field);
 /// message's fields. A receiver whose key needs a field that is empty is left out.
 std::vector<std::string> addresses_of(const message_info& info,
                                       const google::protobuf::Message& body);
+
+/// Where a message from outside goes: to its first receiver, and never to another one instead.
+tl::expected<std::string, refusal> first_address_of(const message_info& info,
+                                                    const google::protobuf::Message& body);
 
 } // namespace catalogue_data
 

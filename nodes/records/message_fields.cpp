@@ -243,7 +243,7 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
 }
 
 checked check_receiver(const message_info& info, const Message& message) {
-  if (!catalogue_data::addresses_of(info, message).empty())
+  if (catalogue_data::first_address_of(info, message))
     return {};
   std::string all;
   for (auto& name : receiver_fields(info))

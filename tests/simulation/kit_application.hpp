@@ -185,7 +185,8 @@ struct alarm {
   static decided<event> decide(const state&, const Wait& x, const header& head) {
     decision<event> out;
     if (x.after_ms() > 0)
-      out.start_timer("answer " + head.id, head.time_ms + x.after_ms());
+      out.start_timer((x.is_mistyped() ? "mistype " : "answer ") + head.id,
+                      head.time_ms + x.after_ms());
     return out.defer();
   }
 
@@ -208,6 +209,8 @@ struct alarm {
       out.cancel_timer("z");
     if (name == "split")
       out.start_timer("half 1", head.time_ms).start_timer("half 2", head.time_ms);
+    if (name.starts_with("mistype "))
+      out.answer_later(name.substr(name.find(' ') + 1), e);
     if (name.starts_with("answer "))
       out.refuse_later(name.substr(name.find(' ') + 1), touchline::DEADLINE_EXCEEDED,
                        "Time is up.");

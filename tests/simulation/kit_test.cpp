@@ -165,6 +165,18 @@ BOOST_AUTO_TEST_CASE(a_deferred_answer_is_waited_for) {
   });
 }
 
+BOOST_AUTO_TEST_CASE(a_later_answer_of_the_wrong_type_is_not_given) {
+  simulation cluster{kit::application(), 1, no_faults};
+  BOOST_TEST(!cluster.ask<kit::Wait>("key: 'x' after_ms: 10 is_mistyped: true"));
+  check_contains(only_problem(cluster), "alarm.wait answers with AlarmEvent");
+}
+
+BOOST_AUTO_TEST_CASE(a_message_from_outside_needs_the_key_of_its_first_receiver) {
+  simulation cluster{kit::application(), 1, no_faults};
+  check_contains(cluster.ask<kit::Wait>("second: 'x' after_ms: 10").error().text,
+                 "needs the fields that name its receiver: {key}");
+}
+
 BOOST_AUTO_TEST_CASE(a_short_test_has_faults) {
   uint64_t with_cuts = 0;
   uint64_t with_losses = 0;

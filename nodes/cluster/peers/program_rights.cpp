@@ -143,12 +143,12 @@ std::optional<refusal> program_rights::check_message(const header& head, const m
                                                      const google::protobuf::Message& body) const {
   // Rights are about what the body names: it goes there and nowhere else. A dead letter goes to
   // the entity that it is of, which looks whether it is the letter's own message.
-  auto addresses = catalogue_data::addresses_of(info, body);
   // From outside a message goes to its first receiver. Only operators may choose another one.
-  if (!rights_.all && addresses.size() > 1)
-    addresses.resize(1);
-  auto is_retry = !head.dead_letter.empty() && rights_.all;
-  if (!is_retry && std::ranges::find(addresses, head.to) == addresses.end())
+  const auto may_choose = [&] {
+    const auto addresses = catalogue_data::addresses_of(info, body);
+    return !head.dead_letter.empty() || std::ranges::find(addresses, head.to) != addresses.end();
+  };
+  if (catalogue_data::first_address_of(info, body) != head.to && !(rights_.all && may_choose()))
     return refusal{INVALID_ARGUMENT,
                    info.name + " of this content does not go to " + excerpt(head.to) + '.'};
   if (auto own = check_own_account(info, body))

@@ -236,12 +236,10 @@ async_client::~async_client() {
 void async_client::ask(std::string id, const message_info& info,
                        std::shared_ptr<const google::protobuf::Message> body,
                        actors::answer_callback done, std::string traceparent, origin by) {
-  auto to = catalogue_data::addresses_of(info, *body);
-  if (to.empty())
-    return done(refused(id, INVALID_ARGUMENT,
-                        info.name + " needs the fields that name its receiver: "
-                          + info.receivers.front().key_template + '.'));
-  if (to.front().size() > max_address_bytes)
+  auto to = catalogue_data::first_address_of(info, *body);
+  if (!to)
+    return done(refused(id, to.error().code, to.error().text));
+  if (to->size() > max_address_bytes)
     return done(refused(id, INVALID_ARGUMENT,
                         "The names of " + info.name + " lead to an address of more than "
                           + std::to_string(max_address_bytes) + " bytes."));
@@ -254,7 +252,7 @@ void async_client::ask(std::string id, const message_info& info,
   if (info.mode == message_mode::read && !is_sampled(traceparent))
     question.asked = info.name + ' ' + body->SerializeAsString();
   x.body = std::move(body);
-  x.head.to = std::move(to.front());
+  x.head.to = std::move(*to);
   x.head.correlation = id;
   x.head.id = std::move(id);
   x.head.traceparent = std::move(traceparent);

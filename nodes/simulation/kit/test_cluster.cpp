@@ -61,15 +61,11 @@ test_cluster::~test_cluster() {
 // -- requests -------------------------------------------------------------------------------------
 
 answer test_cluster::ask(const message_info& info, const google::protobuf::Message& body) {
-  const auto addresses = catalogue_data::addresses_of(info, body);
-  if (addresses.empty())
-    return {{},
-            INVALID_ARGUMENT,
-            fmt::format("{} needs the fields that name its receiver: {}.", info.name,
-                        info.receivers.empty() ? "" : info.receivers.front().key_template),
-            {}};
+  const auto to = catalogue_data::first_address_of(info, body);
+  if (!to)
+    return {{}, to.error().code, to.error().text, {}};
   header head;
-  head.to = addresses.front();
+  head.to = *to;
   head.id = head.correlation = "ask-" + std::to_string(++requests_);
   head.time_ms = now_ms();
   head.deadline_ms = head.time_ms + actors::client_options{}.deadline_ms;
