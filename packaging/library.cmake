@@ -13,8 +13,7 @@ add_dependencies(touchline touchline_testing)
 get_target_property(testing_link_options touchline_testing INTERFACE_LINK_OPTIONS)
 
 include(CMakePackageConfigHelpers)
-configure_package_config_file(TouchlineConfig.cmake.in TouchlineConfig.cmake INSTALL_DESTINATION ${package_folder}
-  NO_SET_AND_CHECK_MACRO NO_CHECK_REQUIRED_COMPONENTS_MACRO)
+configure_file(TouchlineConfig.cmake.in TouchlineConfig.cmake @ONLY)
 write_basic_package_version_file(TouchlineConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfigVersion.cmake
   ${PROJECT_SOURCE_DIR}/cmake/touchline_catalogue.cmake DESTINATION ${package_folder} COMPONENT library)
