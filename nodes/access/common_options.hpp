@@ -19,7 +19,14 @@ struct common_options {
   /// `config`.
   std::optional<connection> connect;
   output_format format = output_format::text;
+  /// Why the data directory must not be opened; empty if it may.
+  std::string why_not_local = {};
 };
+
+/// The error when the file of a cluster names no node that can be reached from here.
+inline constexpr const char* no_local_node
+  = "No node of this cluster has run on this machine yet. Start one, or name one elsewhere with "
+    "--connect HOST:PORT.";
 
 /// The token in a file, or, without one, in the environment variable TOUCHLINE_TOKEN; empty when
 /// there is none.

@@ -31,6 +31,8 @@ tl::expected<std::unique_ptr<league_access>, refusal> open_access(const common_o
                                                                   bool has_door) {
   if (options.connect)
     return connect_for_command(options);
+  if (!options.why_not_local.empty())
+    return refuse(UNAVAILABLE, options.why_not_local);
   auto embedded = embedded_access::start(options.config, has_door);
   if (embedded)
     return std::move(*embedded);
@@ -61,6 +63,8 @@ tl::expected<std::shared_ptr<const storage::store>, std::string> open_records(
     if (expected != expected_reads::some)
       (*opened)->expect_all(expected == expected_reads::all_states);
     access = std::move(*opened);
+  } else if (!options.why_not_local.empty()) {
+    return tl::unexpected{options.why_not_local};
   } else {
     auto stored = open_data_directory(options.config);
     if (stored)

@@ -51,11 +51,20 @@ bool is_directory_of_a_node(const configuration& config) {
          });
 }
 
-/// Whether a directory holds the data directories of a cluster's nodes, and no data of its own.
-bool holds_only_nodes(const std::filesystem::path& directory) {
+/// Why a command must not make new, empty data that a cluster would never read; empty if it may.
+std::string why_not_local(const configuration& config) {
   std::error_code ignored;
-  return std::filesystem::exists(directory / node_name(1) / "data.mdb", ignored)
-         && !std::filesystem::exists(directory / "data.mdb", ignored);
+  const auto& directory = config.data_directory;
+  if (directory != configuration{}.data_directory
+      || std::filesystem::exists(directory / "data.mdb", ignored))
+    return {};
+  if (config.cluster)
+    return no_local_node;
+  if (std::filesystem::exists(directory / node_name(1) / "data.mdb", ignored))
+    return directory.string()
+           + " holds the data of a cluster. Name the cluster's configuration with --config FILE, "
+             "or another directory with --data-dir DIR.";
+  return {};
 }
 
 /// The configuration to read; empty for none.
@@ -123,13 +132,6 @@ std::optional<common_options> resolve(const arguments& args, cluster_file use) {
         fail(wrong);
         return std::nullopt;
       }
-  } else if (use != cluster_file::settings_only && args.connect.empty()
-             && args.data_directory.empty() && holds_only_nodes(result.config.data_directory)) {
-    // Otherwise the command would silently work on new, empty data beside the cluster's.
-    fail(result.config.data_directory.string()
-         + " holds the data of a cluster. Name the cluster's configuration with --config FILE, or "
-           "another directory with --data-dir DIR.");
-    return std::nullopt;
   }
   if (!args.data_directory.empty())
     result.config.data_directory = args.data_directory;
@@ -149,6 +151,8 @@ std::optional<common_options> resolve(const arguments& args, cluster_file use) {
   } else if (use != cluster_file::settings_only && args.data_directory.empty() && !args.accept_loss
              && !is_directory_of_a_node(result.config)) {
     result.connect = find_local_cluster(result.config);
+    if (!result.connect)
+      result.why_not_local = why_not_local(result.config);
   }
   if (result.connect && !result.connect->tls.empty()) {
     const auto& tls = result.connect->tls;

@@ -21,8 +21,7 @@ using nlohmann::json;
 
 tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_options& options) {
   if (!options.connect && options.config.cluster)
-    return tl::unexpected{std::string{"No node of this cluster has run on this machine yet. Start "
-                                      "one, or name one elsewhere with --connect HOST:PORT."}};
+    return tl::unexpected{std::string{no_local_node}};
   if (!options.connect)
     return tl::unexpected{std::string{"This command is about a cluster; name one of its nodes with "
                                       "--connect HOST:PORT."}};

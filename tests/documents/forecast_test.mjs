@@ -1,7 +1,7 @@
 // The examples of docs/forecast.md: each command prints what the block after it says.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test } from 'node:test';
@@ -88,3 +88,14 @@ for (const [line, why] of [
     assert.equal(done.stderr.trimEnd().split('\n').length, 1);
     assert.ok(done.stderr.includes(why), done.stderr);
   });
+
+test("a file is forecast in a folder with a cluster's data too", t => {
+  const cwd = mkdtempSync(path.join(tmpdir(), 'touchline-forecast-'));
+  t.after(() => rmSync(cwd, { recursive: true }));
+  mkdirSync(path.join(cwd, 'touchline-data/node-1'), { recursive: true });
+  writeFileSync(path.join(cwd, 'touchline-data/node-1/data.mdb'), '');
+  const words = ['forecast', path.join(source, 'data/2022-23/en.1.json'), '--after', '36', '--runs', '100'];
+  const done = spawnSync(program, words, { cwd, encoding: 'utf8' });
+  assert.equal(done.status, 0, done.stderr);
+  assert.match(done.stdout, /Arsenal/);
+});

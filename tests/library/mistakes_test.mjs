@@ -1,6 +1,7 @@
 // A mistake in an application gives one readable error: while it is built, or when it starts.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { freePorts } from '../free_ports.mjs';
@@ -61,6 +62,13 @@ describe('the counter, built against the installed package', { skip }, () => {
     assert.ok(!headers.includes(path.resolve(source) + '/'));
   });
 
+  test('finds the library through a link, as /lib is one to /usr/lib', () => {
+    const root = path.join(installed.folder, 'root');
+    mkdirSync(root);
+    symlinkSync(path.join(installed.prefix, 'lib'), path.join(root, 'lib'));
+    new Project('counter', path.join(installed.folder, 'linked')).configure('-GNinja', `-DCMAKE_PREFIX_PATH=${root}`);
+  });
+
   /** The output of a build that must fail with exactly one error. */
   function failure(file, old, replacement) {
     const undo = counter.edit(file, old, replacement);
@@ -105,7 +113,20 @@ describe('the counter, built against the installed package', { skip }, () => {
     const send = (...words) =>
       attempt(path.join(counter.build, 'counter'), ['send', ...words, 'name=x', '--data-dir', 'wrong'], { cwd: counter.folder });
     assert.match(send('counter.add', 'amount=7', '--id', 'a').text, /answers with Add, but .* is Count/);
-    assert.equal(JSON.parse(send('counter.get').out).value ?? '0', '0');
+    assert.deepEqual(JSON.parse(send('counter.get').out), {});
+  });
+
+  test('a command never makes new data beside those of a cluster', () => {
+    const cwd = path.join(installed.folder, 'unstarted');
+    mkdirSync(cwd);
+    const create = (...more) =>
+      attempt(path.join(counter.build, 'counter'), ['account', 'create', 'ann', '--role', 'viewer', ...more], { cwd }).text;
+    assert.match(create('--config', path.join(counter.folder, 'counter.conf')), /No node of this cluster has run/);
+    assert.deepEqual(readdirSync(cwd), []);
+    mkdirSync(path.join(cwd, 'counter-data/node-1'), { recursive: true });
+    writeFileSync(path.join(cwd, 'counter-data/node-1/data.mdb'), '');
+    assert.match(create(), /counter-data holds the data of a cluster/);
+    assert.deepEqual(readdirSync(path.join(cwd, 'counter-data')), ['node-1']);
   });
 
   test('a secret field is sent from the shell, and never as an argument', async t => {
