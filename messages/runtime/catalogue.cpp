@@ -223,12 +223,13 @@ std::vector<std::string> addresses_of(const message_info& info,
 tl::expected<std::string, refusal> first_address_of(const message_info& info,
                                                     const google::protobuf::Message& body) {
   if (info.receivers.empty())
-    return refuse(INVALID_ARGUMENT, info.name + " has no receiver.");
+    return tl::unexpected<refusal>{{INVALID_ARGUMENT, info.name + " has no receiver."}};
   const auto& receiver = info.receivers.front();
   std::string address = receiver.kind + '/';
   if (!append_key(body, receiver.key_template, address))
-    return refuse(INVALID_ARGUMENT, info.name + " needs the fields that name its receiver: "
-                                      + receiver.key_template + '.');
+    return tl::unexpected<refusal>{
+      {INVALID_ARGUMENT,
+       info.name + " needs the fields that name its receiver: " + receiver.key_template + '.'}};
   return address;
 }
 

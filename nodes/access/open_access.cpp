@@ -32,7 +32,7 @@ tl::expected<std::unique_ptr<league_access>, refusal> open_access(const common_o
   if (options.connect)
     return connect_for_command(options);
   if (!options.why_not_local.empty())
-    return refuse(UNAVAILABLE, options.why_not_local);
+    return tl::unexpected<refusal>{{UNAVAILABLE, options.why_not_local}};
   auto embedded = embedded_access::start(options.config, has_door);
   if (embedded)
     return std::move(*embedded);

@@ -95,6 +95,8 @@ struct opened_league {
 
 tl::expected<opened_league, std::string> open_league(common_options options,
                                                      const std::function<bool()>& stop) {
+  if (!options.why_not_local.empty())
+    return tl::unexpected{options.why_not_local};
   opened_league out;
   if (!options.connect) {
     if (auto there = check_stored(options.config); !there)
