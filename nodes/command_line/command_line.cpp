@@ -55,7 +55,8 @@ bool is_directory_of_a_node(const configuration& config) {
 std::string why_not_local(const configuration& config) {
   std::error_code ignored;
   const auto& directory = config.data_directory;
-  if (directory != configuration{}.data_directory
+  // The default directory is beside the configuration file, if there is one.
+  if (directory.filename() != configuration{}.data_directory
       || std::filesystem::exists(directory / "data.mdb", ignored))
     return {};
   if (config.cluster)

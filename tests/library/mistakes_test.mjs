@@ -122,7 +122,7 @@ describe('the counter, built against the installed package', { skip }, () => {
     const create = (...more) =>
       attempt(path.join(counter.build, 'counter'), ['account', 'create', 'ann', '--role', 'viewer', ...more], { cwd }).text;
     assert.match(create('--config', path.join(counter.folder, 'counter.conf')), /No node of this cluster has run/);
-    assert.deepEqual(readdirSync(cwd), []);
+    assert.ok(![...readdirSync(cwd), ...readdirSync(counter.folder)].includes('counter-data'));
     mkdirSync(path.join(cwd, 'counter-data/node-1'), { recursive: true });
     writeFileSync(path.join(cwd, 'counter-data/node-1/data.mdb'), '');
     assert.match(create(), /counter-data holds the data of a cluster/);
