@@ -13,4 +13,9 @@ std::string_view pyramid_of(std::string_view league) {
   return is_number ? league.substr(0, point) : league;
 }
 
+std::string team_id(std::string_view pyramid, std::string_view division, std::string_view team) {
+  const auto tenant = pyramid_of(division);
+  return tenant == pyramid ? std::string{team} : std::string{tenant}.append("/").append(team);
+}
+
 } // namespace touchline
