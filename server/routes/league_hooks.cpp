@@ -24,6 +24,11 @@ bool link_applies(const nodes::identity_key& key, const exchange& x) {
 
 void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_season_routes(routes, services_);
+  add_rollover_routes(routes, services_);
+  add_join_routes(routes, services_);
+  add_schedule_routes(routes, services_);
+  add_history_routes(routes, services_);
+  add_league_season_routes(routes, services_);
   add_export_routes(routes, services_, messages);
   add_import_routes(routes, services_);
   add_league_account_routes(routes, services_);

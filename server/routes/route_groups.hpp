@@ -18,6 +18,21 @@ inline constexpr route_parameter season_in_path{"season", "path", "Its key, as i
 /// The list of leagues, and the minutes, history and changes of a season.
 void add_season_routes(route_list& routes, league_services& services);
 
+/// The preview of the next season.
+void add_rollover_routes(route_list& routes, league_services& services);
+
+/// Joining a separate league as a division.
+void add_join_routes(route_list& routes, league_services& services);
+
+/// Drafts of a whole league, and new dates for matches.
+void add_schedule_routes(route_list& routes, league_services& services);
+
+/// The history of a league, with the commands that undo it.
+void add_history_routes(route_list& routes, league_services& services);
+
+/// One season of a whole league.
+void add_league_season_routes(route_list& routes, league_services& services);
+
 /// Tables and fixtures as CSV, workbooks, calendars and positions by round.
 void add_export_routes(route_list& routes, league_services& services, message_handler& messages);
 

@@ -1,0 +1,1 @@
+# Clubs, grounds and double bookings.

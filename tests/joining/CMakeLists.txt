@@ -1,0 +1,1 @@
+# Joined leagues, and clubs' accounts.

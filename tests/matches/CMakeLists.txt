@@ -1,0 +1,1 @@
+# Match rules, and changes to several matches.

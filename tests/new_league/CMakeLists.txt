@@ -1,0 +1,1 @@
+# The admin pages that set a league up.

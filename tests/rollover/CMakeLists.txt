@@ -1,0 +1,1 @@
+# Divisions, and the move from one season to the next.

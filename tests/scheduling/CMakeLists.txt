@@ -1,0 +1,1 @@
+# Drafts and rearrangements of whole leagues.

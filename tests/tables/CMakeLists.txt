@@ -1,0 +1,1 @@
+# Ties, deciders, points and splits.
