@@ -1,0 +1,3 @@
+import { heading } from '../components/pieces.js';
+
+export const RolloverPage = () => heading('Rollover');

@@ -1,0 +1,3 @@
+import { heading } from '../components/pieces.js';
+
+export const SettingsPage = () => heading('Settings');
