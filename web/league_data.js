@@ -1,8 +1,9 @@
-// Keeps the league's data fresh: the event stream says when to request it again.
-import { invalidate, refresh, setPathRules } from './components/data.js';
+// Which league a division belongs to, and keeping its data fresh: the event stream says when to
+// request it again.
+import { invalidate, read, refresh, setPathRules } from './components/data.js';
 
 /** @param {string} url */
-const isOfLeague = url => url.startsWith('/v1/leagues');
+const isOfLeague = url => url.startsWith('/v1/leagues') || url.startsWith('/v1/pyramids/');
 
 setPathRules({
   isStreamed: isOfLeague,
@@ -12,7 +13,15 @@ setPathRules({
 /** A league has changed: what is in sight of it is asked for at once, the rest when it is shown. */
 export function refreshLeague() {
   invalidate('/v1/leagues/');
+  invalidate('/v1/pyramids/');
   refresh(isOfLeague);
+}
+
+/** A league, a division or a season may have been added or renamed. */
+export function refreshLeagueList() {
+  const list = read('/v1/leagues');
+  list.isOutrun = list.loading;
+  list.at = 0;
 }
 
 let lastTold = 0;
@@ -26,3 +35,15 @@ export function leagueChanged() {
   lastTold = now + wait;
   setTimeout(() => refresh(isOfLeague), wait);
 }
+
+/** The tenant of a division's key: "england" of "england.2". */
+export const pyramidOf = league => league.replace(/(.)\.\d+$/u, '$1');
+
+/** A division's entry in /v1/leagues; undefined while that is loading. */
+export const leagueEntry = league => read('/v1/leagues').data?.leagues.find(x => x.league === league);
+
+/** The key of the league that a division belongs to now, which it may have joined. */
+export const pyramidFor = where => leagueEntry(where.league)?.pyramid || pyramidOf(where.league);
+
+/** "/v1/pyramids/P/". */
+export const pyramidPath = where => `/v1/pyramids/${encodeURIComponent(pyramidFor(where))}/`;

@@ -2,6 +2,7 @@
 // and who may.
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
+import { pyramidFor, pyramidOf } from '../league_data.js';
 
 /**
  * @typedef {object} Field
@@ -142,16 +143,19 @@ export const squadOf = (where, team) =>
     (x, y) => x.shirt_number - y.shirt_number
   );
 
-/** "england" of "england.2". */
-export const pyramidOf = league => league.replace(/(.)\.\d+$/u, '$1');
+export { pyramidOf };
 
 export const pyramidOfAccount = account => (account.includes('/') ? account.split('/')[0] : '');
+
+/** Whether an account is of no league, of a division's own, or of the one that it has joined. */
+const belongsTo = (who, league) =>
+  ['', pyramidOf(league), pyramidFor({ league })].includes(pyramidOfAccount(who.account));
 
 /** Whether an account runs leagues: all, or those of its pyramid. */
 export const isOfficial = (who, league = '') =>
   who?.role === 'OPERATOR' ||
   (who?.role === 'LEAGUE_ADMINISTRATOR' &&
-    (!league || ['', pyramidOf(league)].includes(pyramidOfAccount(who.account))));
+    (!league || belongsTo(who, league)));
 
 export const refereePath = (where, account) =>
   `/v1/leagues/${encodeURIComponent(where.league)}/seasons/${encodeURIComponent(where.season)}/referees/${encodeURIComponent(account)}`;
@@ -201,8 +205,7 @@ export function homeOf(leagues) {
 export function may(name, about = {}) {
   const who = me();
   if (!who) return false;
-  const own = pyramidOfAccount(who.account);
-  const isOwnLeague = !own || !about.league || own === pyramidOf(about.league);
+  const isOwnLeague = !about.league || belongsTo(who, about.league);
   const holds = {
     ANYONE: true,
     OWN_LEAGUE: isOwnLeague,

@@ -3,7 +3,7 @@
 // Idempotency-Key.
 import { forget, headers, holder } from '../components/account.js';
 import { redraw } from '../components/data.js';
-import { refreshLeague } from '../league_data.js';
+import { refreshLeague, refreshLeagueList } from '../league_data.js';
 import { abortAfter } from '../components/timeout.js';
 import { texts } from './texts.js';
 
@@ -250,6 +250,7 @@ function finish(entry, outcome) {
   waiting.get(entry.key)?.(outcome);
   waiting.delete(entry.key);
   refreshLeague();
+  if (!entry.about) refreshLeagueList();
   redraw();
 }
 

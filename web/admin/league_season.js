@@ -1,0 +1,63 @@
+// A whole league, as the admin pages read it: its divisions, clubs, grounds and calendar.
+import { read } from '../components/data.js';
+import { leagueEntry, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
+
+export { pyramidFor, pyramidPath };
+
+/** @typedef {{league: string, season: string}} Where A division and a season. */
+
+/**
+ * One division in one season.
+ * @typedef {object} DivisionView
+ * @property {Where} where For calls about the division.
+ * @property {string} name
+ * @property {any} entry Its LeagueSeason.Entry.
+ * @property {any[]} teams
+ * @property {any[]} fixtures
+ * @property {Map<string, string>} names Its teams' names, by key.
+ */
+
+/**
+ * "/v1/pyramids/P/seasons/S", without a slash at the end.
+ * @param {Where} where
+ */
+export const seasonPath = where =>
+  `${pyramidPath(where)}seasons/${encodeURIComponent(where.season)}`;
+
+/**
+ * The LeagueSeason of the league that a division belongs to, as `read` gives it.
+ * @param {Where} where
+ * @returns {{data: any, problem: any}}
+ */
+export function readLeagueSeason(where) {
+  const leagues = read('/v1/leagues');
+  // Only the list says whether the division has joined another league.
+  return leagues.data || leagues.problem ? read(seasonPath(where)) : leagues;
+}
+
+/**
+ * The id under which a league's clubs, grounds and calendar know a team of one of its divisions.
+ * @param {string} pyramid
+ * @param {string} division
+ * @param {string} team
+ */
+export const teamId = (pyramid, division, team) =>
+  pyramidOf(division) === pyramid ? team : `${pyramidOf(division)}/${team}`;
+
+/**
+ * The divisions of a LeagueSeason, in the league's order.
+ * @returns {DivisionView[]}
+ */
+export const divisionsOf = season =>
+  season.divisions.map(entry => {
+    const { league, name } = entry.division;
+    const teams = entry.list?.teams ?? [];
+    return {
+      where: { league: entry.list?.league || league, season: season.season },
+      name: name || leagueEntry(league)?.name || league,
+      entry,
+      teams,
+      fixtures: entry.list?.fixtures ?? [],
+      names: new Map(teams.map(x => [x.team, x.name]))
+    };
+  });
