@@ -25,9 +25,9 @@ inline constexpr std::size_t max_name_length = 100;
 /// 1885, are the record of organised football.
 inline constexpr int max_goals = 36;
 
-/// The most goals in a penalty shoot-out; the longest on record had 56 kicks (Dimona v Shimshon Tel
-/// Aviv, 2024).
-inline constexpr int max_shoot_out_goals = 60;
+/// The most goals of one team in a penalty shoot-out, in a file or a result. The longest on record
+/// had 56 kicks (Dimona v Shimshon Tel Aviv, 2024).
+inline constexpr int max_shoot_out_goals = 99;
 
 /// The most scorers listed for one team in one match.
 inline constexpr std::size_t max_scorers = static_cast<std::size_t>(max_goals);

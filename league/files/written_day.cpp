@@ -1,6 +1,7 @@
 #include "league/files/written_day.hpp"
 
 #include "league/file_text.hpp"
+#include "league/short_year.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
@@ -107,8 +108,7 @@ std::vector<date_part> parts_of(std::string_view text) {
 }
 
 int full_year(const date_part& year) {
-  constexpr int century_turn = 70;
-  return year.digits > 2 ? year.number : year.number + (year.number < century_turn ? 2000 : 1900);
+  return year.digits > 2 ? year.number : year_of_two_digits(year.number);
 }
 
 // A day without a year is in the first or the second half of the season.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "league/file_text.hpp"
+#include "league/short_year.hpp"
 #include "league/timetable/holidays.hpp"
 
 namespace touchline::timetable {
@@ -114,7 +115,8 @@ std::optional<partial_day> numeric_day(std::string_view word) {
   found.day_of_month = numbers[0];
   found.month_place = numbers[1] - 1;
   if (parts.size() == 3)
-    found.in_year = static_cast<int>(numbers[2] < 100 ? numbers[2] + 2000 : numbers[2]);
+    found.in_year = numbers[2] < 100 ? league::year_of_two_digits(static_cast<int>(numbers[2]))
+                                     : static_cast<int>(numbers[2]);
   return found;
 }
 
