@@ -123,13 +123,6 @@ std::optional<league::team_index> index_of_team(const team_refs& teams, const st
   return std::nullopt;
 }
 
-bool is_expelled(const SeasonRules& rules, const std::string& team) {
-  return std::ranges::find(rules.expelled(), team) != rules.expelled().end()
-         || std::ranges::find(rules.mergers(), team, &Merger::duplicate) != rules.mergers().end()
-         || std::ranges::any_of(
-           rules.withdrawn(), [&team](auto& x) { return x.team() == team && !x.results_stand(); });
-}
-
 const std::string& merged_key(const SeasonRules& rules, const std::string& team) {
   // A club that was made one twice is found in the end: mergers are in their order.
   const auto* key = &team;
@@ -207,44 +200,6 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
     result->head_to_head_meetings = static_cast<int>(rules.meetings());
   result->lots_seed = rules.seed();
   return result;
-}
-
-std::string score_text(const Score& score, std::string_view separator) {
-  const auto both = [separator](uint32_t home, uint32_t away) {
-    return std::to_string(home).append(separator) + std::to_string(away);
-  };
-  auto text = both(score.home(), score.away());
-  const bool is_walkover = score.home() == 0 && score.away() == 0;
-  if (score.award() == TO_HOME)
-    text += is_walkover ? " (home walkover)" : " (awarded to the hosts)";
-  if (score.award() == TO_AWAY)
-    text += is_walkover ? " (away walkover)" : " (awarded to the visitors)";
-  if (score.award() == TO_NOBODY)
-    text += " (lost by both)";
-  if (score.shootout_home() > 0 || score.shootout_away() > 0)
-    text += " (" + both(score.shootout_home(), score.shootout_away()) + " on penalties)";
-  return text;
-}
-
-std::string outcome_text(const Fixture& match, const SeasonRules& rules,
-                         std::string_view separator) {
-  if (match.has_score()) {
-    const auto score = score_text(match.score(), separator);
-    if (is_expelled(rules, match.home()) || is_expelled(rules, match.away()))
-      return score + " (does not count)";
-    return match.state() == ABANDONED ? score + " (abandoned)" : score;
-  }
-  switch (match.state()) {
-    case POSTPONED:
-      return "postponed";
-    case ABANDONED:
-      return "abandoned";
-    case VOID:
-    case REMOVED:
-      return "not played";
-    default:
-      return {};
-  }
 }
 
 std::string as_sentence(std::string text) {
@@ -357,11 +312,6 @@ void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& ta
     note += (note.empty() ? "" : " ") + ending_text(rules.ending()) + because(rules.ending_reason())
             + '.';
   table.set_note(note);
-}
-
-bool has_same_score(const Fixture& a, const Fixture& b) {
-  return a.has_score() == b.has_score()
-         && a.score().SerializeAsString() == b.score().SerializeAsString();
 }
 
 } // namespace touchline::actors

@@ -4,6 +4,7 @@
 
 #include "league/rules.hpp"
 #include "league/table.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/tables.hpp"
 #include "messages/values.hpp"
 
@@ -15,6 +16,11 @@
 
 namespace touchline::actors {
 
+using touchline::has_same_score;
+using touchline::is_expelled;
+using touchline::outcome_text;
+using touchline::score_text;
+
 using team_refs = google::protobuf::RepeatedPtrField<TeamRef>;
 
 /// The most points that a match is worth.
@@ -22,10 +28,6 @@ inline constexpr uint32_t max_match_points = 100;
 
 /// The place of a team in a season's list; nothing if it is not there.
 std::optional<league::team_index> index_of_team(const team_refs& teams, const std::string& team);
-
-/// Whether a team was put out of the competition, withdrew so that its results are annulled, or was
-/// another one's duplicate.
-bool is_expelled(const SeasonRules& rules, const std::string& team);
 
 /// The team that has the matches of this one: itself, unless it was made one with another.
 const std::string& merged_key(const SeasonRules& rules, const std::string& team);
@@ -51,15 +53,6 @@ std::optional<std::string> check_time_zone(const std::string& name);
 tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rules,
                                                          const team_refs& teams);
 
-/// "2-1", "3-0 (awarded to the hosts)", "0-0 (away walkover)", "0-0 (lost by both)", or
-/// "1-1 (4-2 on penalties)". Calendars contain this text, and the importer reads it back.
-std::string score_text(const Score& score, std::string_view separator = "-");
-
-/// The score of a match or why it has none: "2-1", "1-0 (abandoned)", "2-1 (does not count)",
-/// "postponed", "abandoned", "not played". Empty for a match that is still to be played.
-std::string outcome_text(const Fixture& match, const SeasonRules& rules,
-                         std::string_view separator = "-");
-
 /// The words of league/ as a sentence of ours: a capital letter first, a full stop last.
 std::string as_sentence(std::string text);
 
@@ -75,8 +68,5 @@ void add_standings(const std::vector<league::standing>& rows, const team_refs& t
 /// 2021-11-16: accounts", who withdrew, how the season ended, and the groups of the teams. Needs to
 /// know whether it is complete.
 void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& table);
-
-/// Whether two matches have the same result, or both none.
-bool has_same_score(const Fixture& a, const Fixture& b);
 
 } // namespace touchline::actors

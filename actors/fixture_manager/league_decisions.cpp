@@ -49,11 +49,6 @@ event ruled(SeasonRules rules) {
   return fact;
 }
 
-/// A league match that nobody has decided yet.
-bool is_open(const Fixture& x) {
-  return !x.play_off() && !x.has_score() && x.state() != VOID && x.state() != REMOVED;
-}
-
 Fixture voided(Fixture x, const std::string& reason) {
   x.set_state(VOID);
   x.set_reason(reason);
@@ -138,7 +133,7 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
     if (x.home() != message.team() && x.away() != message.team())
       continue;
     played += x.has_score() ? 1u : 0u;
-    if (is_open(x))
+    if (is_league_match(x) && is_open(x))
       *changed.add_fixtures()
         = stand ? awarded_against(x, message.team(), reason) : voided(x, reason);
   }
@@ -187,7 +182,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
   rules.set_ending_reason(message.reason());
   event::Changed changed;
   for (auto& x : now.fixtures())
-    if (is_open(x))
+    if (is_league_match(x) && is_open(x))
       *changed.add_fixtures() = voided(x, reason_of_ending(rules));
   auto left = changed.fixtures_size();
   decision<event> result;

@@ -107,10 +107,6 @@ bool has_play_offs(const state& now) {
   return !now.qualifiers().empty();
 }
 
-bool has_shoot_out(const Score& score) {
-  return score.shootout_home() > 0 || score.shootout_away() > 0;
-}
-
 tl::expected<play_off_progress, std::string> progress_of_play_offs(const state& now,
                                                                    const names& qualifiers) {
   auto played = results_of(now);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
+#include "league/season_match.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/values.hpp"
 
@@ -16,7 +17,7 @@ namespace touchline::actors {
 
 /// The most penalties that one team scores in a shoot-out; the longest on record had 56 kicks in
 /// all.
-inline constexpr uint32_t max_shoot_out_goals = 99;
+inline constexpr uint32_t max_shoot_out_goals = league::max_shoot_out_goals;
 
 /// Whether a number of qualifiers makes a play-off, or none: 0, 2, 4 or 8.
 bool is_play_off_size(uint32_t qualifiers);
@@ -31,9 +32,6 @@ std::optional<std::string> check_last_day(uint32_t qualifiers, std::chrono::year
 
 /// Whether the season has begun its play-offs.
 bool has_play_offs(const FixtureManagerState& now);
-
-/// Whether the score has a shoot-out.
-bool has_shoot_out(const Score& score);
 
 /// What comes after the play-off matches that have results: another round, or the winner. Both are
 /// empty when the season has no play-offs.

@@ -88,11 +88,6 @@ std::optional<refusal> check_correctable(const state& now, const Fixture& fixtur
   return std::nullopt;
 }
 
-bool is_same(const Score& a, const Score& b) {
-  return a.home() == b.home() && a.away() == b.away() && a.award() == b.award()
-         && a.shootout_home() == b.shootout_home() && a.shootout_away() == b.shootout_away();
-}
-
 /// Whether a message says what is recorded already, scorers apart.
 template <class Message>
 bool is_known(const Fixture& fixture, const Message& message) {
@@ -102,7 +97,7 @@ bool is_known(const Fixture& fixture, const Message& message) {
     case ANNULLED:
       return !fixture.has_score() && fixture.state() == VOID;
     default:
-      return fixture.has_score() && is_same(fixture.score(), message.score())
+      return fixture.has_score() && is_same_score(fixture.score(), message.score())
              && (fixture.state() == ABANDONED) == (message.abandoned() == STANDS);
   }
 }

@@ -53,14 +53,6 @@ SeasonRules with_decisions_of(const SeasonRules& before, SeasonRules rules) {
   return rules;
 }
 
-/// Rules as a secretary would write them.
-SeasonRules without_decisions(SeasonRules rules) {
-  // Those of a divided league came of its table.
-  if (rules.has_split())
-    rules.clear_groups();
-  return with_decisions_of({}, std::move(rules));
-}
-
 /// The rules that a message asks for, or why they cannot be.
 tl::expected<SeasonRules, refusal> new_rules(const state& now, const SeasonUpdate& message) {
   const auto& before = now.rules();

@@ -66,11 +66,6 @@ std::string place_in_list(const Fixture& x) {
   return x.date() + '|' + x.time() + '|' + x.round() + '|' + x.ground();
 }
 
-uint32_t usual_meetings(const SeasonRules& rules) {
-  constexpr uint32_t usual = 2;
-  return rules.meetings() == 0 ? usual : rules.meetings();
-}
-
 tl::expected<const Fixture*, refusal> fixture_of_any_state(const state& now, uint32_t number) {
   if (number < 1 || number > static_cast<uint32_t>(now.fixtures_size()))
     return refuse(NOT_FOUND, "The season " + now.season() + " has no fixture number "

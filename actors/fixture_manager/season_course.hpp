@@ -4,6 +4,7 @@
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "messages/fixtures.hpp"
+#include "messages/match_rules.hpp"
 #include "touchline/entity.hpp"
 
 #include <tl/expected.hpp>
@@ -74,9 +75,6 @@ std::optional<refusal> check_decidable(const FixtureManagerState& now);
 /// The reason of the matches that are not played because the season was ended: by it they are found
 /// again when it is reopened.
 std::string reason_of_ending(const SeasonRules& rules);
-
-/// How often every two teams meet by the rules of a season: twice when they do not say it.
-uint32_t usual_meetings(const SeasonRules& rules);
 
 /// What is wrong with the reason and the date of a decision, if anything; both may be empty.
 std::optional<std::string> check_decision(const std::string& reason, const std::string& date);

@@ -50,17 +50,6 @@ uint32_t meetings_of(const SeasonRules& rules) {
   return rules.meetings() == 0 ? 2 : rules.meetings();
 }
 
-SeasonRules without_decisions(SeasonRules rules) {
-  rules.clear_adjustments();
-  rules.clear_withdrawn();
-  rules.clear_mergers();
-  rules.clear_ending();
-  rules.clear_ending_reason();
-  if (rules.has_split())
-    rules.clear_groups();
-  return rules;
-}
-
 SeasonRules with_season(SeasonRules written, const SeasonRules& season) {
   if (written.rule_set().empty())
     written.set_rule_set(season.rule_set());

@@ -3,6 +3,7 @@
 
 #include "league/season_file.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/values.hpp"
 
 #include <optional>
@@ -13,9 +14,6 @@ namespace touchline::nodes {
 
 /// How often every two teams meet, before a split.
 uint32_t meetings_of(const SeasonRules& rules);
-
-/// Rules as a list or season.update takes them: without what was decided in the season's course.
-SeasonRules without_decisions(SeasonRules rules);
 
 /// Rules that are written out, with what only the season itself can say.
 SeasonRules with_season(SeasonRules written, const SeasonRules& season);

@@ -86,11 +86,6 @@ std::string text_of(const place& x) {
   return x.ground.empty() ? text : text + ", " + x.ground;
 }
 
-bool is_same_score(const Score& a, const Score& b) {
-  return a.home() == b.home() && a.away() == b.away() && a.award() == b.award()
-         && a.shootout_home() == b.shootout_home() && a.shootout_away() == b.shootout_away();
-}
-
 class update_planner {
 public:
   update_planner(const league::season_file& file, const import_target& target,

@@ -63,10 +63,6 @@ std::string change_text(const Fixture& match) {
   }
 }
 
-bool is_open(const Fixture& match) {
-  return match.state() == SCHEDULED && !match.has_score();
-}
-
 std::vector<std::string> table_lines(const LeagueTable& table) {
   std::vector<std::string> out;
   for (auto& row : table.rows())
@@ -218,7 +214,7 @@ letter_writer::written letter_writer::write_missing(letter out, const MailLetter
     // It may have been reported, or moved, meanwhile.
     const auto& all = (*list)->fixtures();
     const auto now = std::ranges::find(all, x.fixture().number(), &Fixture::number);
-    if (now == all.end() || !is_open(*now) || now->date() != x.fixture().date())
+    if (now == all.end() || !is_scheduled(*now) || now->date() != x.fixture().date())
       continue;
     matches.push_back(match_text(**list, *now));
     open.lines.push_back(matches.back() + ", " + day_text(*now));
@@ -295,7 +291,7 @@ tl::expected<std::vector<LeagueMatch>, std::string> letter_writer::missing_resul
     if (!*list || (*list)->complete())
       continue;
     for (auto& x : (*list)->fixtures())
-      if (is_open(x) && x.date() >= look.from() && x.date() < look.to()) {
+      if (is_scheduled(x) && x.date() >= look.from() && x.date() < look.to()) {
         auto& match = out.emplace_back();
         match.set_league(season.first);
         match.set_season(season.second);
