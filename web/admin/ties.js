@@ -1,0 +1,2 @@
+// Tells the administrator about ties that decide a season.
+export const Ties = () => null;
