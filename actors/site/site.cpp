@@ -2,6 +2,7 @@
 
 #include "actors/site/crest_image.hpp"
 #include "messages/people.hpp"
+#include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -89,6 +90,11 @@ std::optional<std::string> check_person(const PersonHide& x) {
   return x.player().empty() ? std::nullopt : check_key("The player's key", x.player());
 }
 
+template <class Message>
+std::optional<refusal> check_site_seen(const state& now, const Message& message) {
+  return check_seen_revision(message, content_revision(now), "The public site");
+}
+
 PeopleRules rules_of(const state& now) {
   PeopleRules out;
   out.set_shown(now.look().people());
@@ -100,9 +106,12 @@ PeopleRules rules_of(const state& now) {
 } // namespace
 
 decided<event> site::decide(const state& now, const SiteUpdate& message, const header&) {
+  if (auto stale = check_site_seen(now, message))
+    return tl::unexpected{*stale};
   event fact;
   auto& changed = *fact.mutable_changed();
   changed = message;
+  changed.clear_revision();
   if (auto wrong = put_right(changed))
     return tl::unexpected{*wrong};
   auto after = now;
@@ -123,6 +132,8 @@ decided<event> site::decide(const state& now, const CrestGet& message, const hea
 }
 
 decided<event> site::decide(const state& now, const PersonHide& message, const header&) {
+  if (auto stale = check_site_seen(now, message))
+    return tl::unexpected{*stale};
   if (auto wrong = check_person(message))
     return refuse(INVALID_ARGUMENT, *wrong);
   auto known = std::ranges::find_if(now.hidden(), [&message](const HiddenPerson& x) {
@@ -145,6 +156,8 @@ decided<event> site::decide(const state& now, const PersonHide& message, const h
 }
 
 decided<event> site::decide(const state& now, const PersonShow& message, const header&) {
+  if (auto stale = check_site_seen(now, message))
+    return tl::unexpected{*stale};
   auto known = std::ranges::find(now.hidden(), message.person(), &HiddenPerson::person);
   if (known == now.hidden().end())
     return refuse(NOT_FOUND,

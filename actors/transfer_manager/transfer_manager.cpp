@@ -4,6 +4,7 @@
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/transfer_manager/transfer_saga.hpp"
 #include "messages/runtime/header.hpp"
+#include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 
@@ -310,6 +311,8 @@ decided<event> transfer_manager::decide(const state& now, const TransferIn& mess
          check_shirt_number("The shirt number", player.shirt_number(), 0),
          from_outside ? check_newcomer(player) : check_moving(player)}))
     return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto stale = check_seen_revision(message, transfers_revision(now), "The list of transfers"))
+    return tl::unexpected{*stale};
   auto x = transfer_of(message, head);
   x.mutable_details()->set_to_team(message.team());
   x.mutable_details()->set_from_team(message.from_team());
@@ -328,14 +331,19 @@ decided<event> transfer_manager::decide(const state& now, const TransferOut& mes
   if (auto wrong = first_of(
         {check_terms(message),
          check_teams(message.team(), "The key of the team that he goes to", message.to_team()),
-         check_shirt_number("The shirt number", message.shirt_number(), 1),
+         message.player().empty()
+           ? check_shirt_number("The shirt number", message.shirt_number(), 1)
+           : check_key("The player's key", message.player()),
          check_shirt_number("The new shirt number", message.new_shirt_number(), 0)}))
     return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto stale = check_seen_revision(message, transfers_revision(now), "The list of transfers"))
+    return tl::unexpected{*stale};
   auto x = transfer_of(message, head);
   x.mutable_details()->set_from_team(message.team());
   x.mutable_details()->set_to_team(message.to_team());
   x.set_wanted_shirt_number(message.new_shirt_number());
   x.mutable_details()->mutable_player()->set_shirt_number(message.shirt_number());
+  x.mutable_details()->mutable_player()->set_player(message.player());
   return begun(now, std::move(x), head);
 }
 

@@ -73,4 +73,10 @@ struct transfer_manager {
   static int64_t deadline_ms(const state&);
 };
 
+/// Counts the transfers that have begun, for the `revision` of transfer.in and transfer.out.
+inline uint32_t transfers_revision(const TransferManagerState& state) {
+  return static_cast<uint32_t>(state.completed() + state.cancelled())
+         + static_cast<uint32_t>(state.open_size());
+}
+
 } // namespace touchline::actors

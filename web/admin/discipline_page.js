@@ -1,0 +1,3 @@
+import { heading } from '../components/pieces.js';
+
+export const DisciplinePage = () => heading('Discipline');

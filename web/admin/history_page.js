@@ -1,0 +1,1 @@
+export { HistoryPage } from '../office/history_page.js';
