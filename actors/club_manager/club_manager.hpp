@@ -1,0 +1,32 @@
+// A league's clubs and their teams. Address: club-manager/PYRAMID.
+#pragma once
+
+#include "actors/club_manager/club_manager.pb.h"
+#include "messages/clubs.hpp"
+#include "touchline/entity.hpp"
+
+namespace touchline::actors {
+
+/// Clubs of one league.
+inline constexpr int max_clubs = 2'048;
+
+/// The context "club-manager".
+struct club_manager {
+  static constexpr std::string_view kind = "club-manager";
+  using state = ClubManagerState;
+  using event = ClubManagerEvent;
+  using messages = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList>;
+
+  /// Refuses a key or a name that another club has. Its teams leave their old clubs.
+  static decided<event> decide(const state&, const ClubCreate&, const header&);
+
+  /// Teams that are added leave their old clubs.
+  static decided<event> decide(const state&, const ClubUpdate&, const header&);
+
+  static decided<event> decide(const state&, const ClubRemove&, const header&);
+  static decided<event> decide(const state&, const ClubList&, const header&);
+
+  static void apply(state&, const event&);
+};
+
+} // namespace touchline::actors

@@ -1,0 +1,115 @@
+#include "actors/ground_manager/ground_manager.hpp"
+
+#include "actors/team_groups.hpp"
+#include "messages/field_mask.hpp"
+
+#include <set>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = GroundManagerEvent;
+using grounds = team_groups<Ground, &Ground::ground_id, event>;
+
+grounds grounds_of(const GroundManagerState& present) {
+  return {present.grounds(), "ground"};
+}
+
+std::optional<std::string> check_pitches(const Ground& ground) {
+  if (ground.pitches_size() > max_pitches)
+    return "A ground can have at most " + std::to_string(max_pitches) + " pitches.";
+  std::set<std::string> names;
+  for (const auto& pitch : ground.pitches()) {
+    if (auto wrong = check_name("A pitch's name", pitch))
+      return wrong;
+    if (!names.insert(comparable_name(pitch)).second)
+      return "Two pitches are called " + pitch + ". Give each its own name.";
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> check_ground(const Ground& ground) {
+  if (ground.closed_size() > max_ground_closures)
+    return "A ground can have at most " + std::to_string(max_ground_closures)
+           + " ranges of closed dates. Remove some that are in the past.";
+  for (const auto& range : ground.closed())
+    if (auto wrong = check_date_range(range))
+      return wrong;
+  if (!ground.address().empty())
+    if (auto wrong = check_name("The address", ground.address()))
+      return wrong;
+  return check_pitches(ground);
+}
+
+/// An address is often pasted with its line breaks.
+std::string on_one_line(const std::string& address) {
+  std::string out;
+  for (size_t at = 0; at < address.size();) {
+    const auto end = std::min(address.find_first_of("\r\n", at), address.size());
+    const auto line = std::string_view{address}.substr(at, end - at);
+    if (const auto first = line.find_first_not_of(" \t,"); first != std::string_view::npos)
+      out.append(out.empty() ? "" : ", ")
+        .append(line.substr(first, line.find_last_not_of(" \t,") + 1 - first));
+    at = end + 1;
+  }
+  return out;
+}
+
+decided<event> save_ground(const GroundManagerState& present, Ground ground) {
+  ground.set_address(on_one_line(ground.address()));
+  if (auto wrong = check_ground(ground))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  return grounds_of(present).save(std::move(ground));
+}
+
+} // namespace
+
+decided<event> ground_manager::decide(const state& present, const GroundCreate& message,
+                                      const header&) {
+  const auto key = grounds_of(present).new_key(message.ground_id(), message.name(), max_grounds);
+  if (!key)
+    return tl::unexpected{key.error()};
+  Ground ground;
+  ground.set_ground_id(*key);
+  ground.set_name(message.name());
+  ground.set_address(message.address());
+  *ground.mutable_pitches() = message.pitches();
+  *ground.mutable_closed() = message.closed();
+  *ground.mutable_teams() = message.teams();
+  ground.set_revision(present.removed_revision());
+  return save_ground(present, std::move(ground));
+}
+
+decided<event> ground_manager::decide(const state& present, const GroundUpdate& message,
+                                      const header&) {
+  const auto before = grounds_of(present).find(message.ground_id(), message);
+  if (!before)
+    return tl::unexpected{before.error()};
+  if (!message.has_ground())
+    return refuse(INVALID_ARGUMENT, "Put the fields to change in `ground`.");
+  auto ground = with_masked(*before, message.ground(), message.mask());
+  if (!ground)
+    return tl::unexpected{ground.error()};
+  ground->set_ground_id(before->ground_id());
+  ground->set_revision(before->revision());
+  return save_ground(present, std::move(*ground));
+}
+
+decided<event> ground_manager::decide(const state& present, const GroundRemove& message,
+                                      const header&) {
+  return grounds_of(present).find(message.ground_id(), message).and_then(grounds::remove);
+}
+
+decided<event> ground_manager::decide(const state& present, const GroundList&, const header&) {
+  Grounds reply;
+  *reply.mutable_grounds() = present.grounds();
+  return decision<event>{}.answer_with(reply);
+}
+
+void ground_manager::apply(state& present, const event& change) {
+  present.set_removed_revision(
+    grounds::apply(*present.mutable_grounds(), present.removed_revision(), change));
+}
+
+} // namespace touchline::actors

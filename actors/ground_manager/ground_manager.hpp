@@ -1,0 +1,34 @@
+// A league's grounds. Address: ground-manager/PYRAMID.
+#pragma once
+
+#include "actors/ground_manager/ground_manager.pb.h"
+#include "messages/grounds.hpp"
+#include "touchline/entity.hpp"
+
+namespace touchline::actors {
+
+/// Grounds of one league, and pitches and ranges of closed dates of one ground.
+inline constexpr int max_grounds = 1'024;
+inline constexpr int max_pitches = 100;
+inline constexpr int max_ground_closures = 128;
+
+/// The context "ground-manager".
+struct ground_manager {
+  static constexpr std::string_view kind = "ground-manager";
+  using state = GroundManagerState;
+  using event = GroundManagerEvent;
+  using messages = message_list<GroundCreate, GroundUpdate, GroundRemove, GroundList>;
+
+  /// Refuses a key or a name that another ground has. Its teams leave their old grounds.
+  static decided<event> decide(const state&, const GroundCreate&, const header&);
+
+  /// Teams that are added leave their old grounds.
+  static decided<event> decide(const state&, const GroundUpdate&, const header&);
+
+  static decided<event> decide(const state&, const GroundRemove&, const header&);
+  static decided<event> decide(const state&, const GroundList&, const header&);
+
+  static void apply(state&, const event&);
+};
+
+} // namespace touchline::actors

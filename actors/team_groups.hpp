@@ -1,0 +1,123 @@
+// What clubs and grounds have in common: each has a key, a name, a revision and teams, and a team
+// is in at most one of them.
+#pragma once
+
+#include "actors/league_values.hpp"
+#include "league/team_names.hpp"
+#include "messages/runtime/text.hpp"
+#include "touchline/entity.hpp"
+
+#include <algorithm>
+#include <string>
+
+namespace touchline::actors {
+
+/// The clubs or the grounds of a league. `Item` is Club or Ground, `key_of` the getter of its key,
+/// and `Event` has the cases `saved` and `removed`.
+template <class Item, auto key_of, class Event>
+class team_groups {
+public:
+  using list = google::protobuf::RepeatedPtrField<Item>;
+
+  /// `noun` is "club" or "ground".
+  team_groups(const list& all, std::string noun) : all_{all}, noun_{std::move(noun)} {}
+
+  /// The item with a key, if the sender of `message` saw its present revision.
+  template <class Message>
+  tl::expected<Item, refusal> find(const std::string& key, const Message& message) const {
+    const auto at = std::ranges::find(all_, key, key_of);
+    if (at == all_.end())
+      return refuse(NOT_FOUND, "The league has no " + noun_ + " \"" + excerpt(key) + "\".");
+    if (auto stale = check_revision(message, at->revision(), at->name()))
+      return tl::unexpected{*stale};
+    return *at;
+  }
+
+  /// The key of a new item: `wanted`, or a free one that is made from its name.
+  tl::expected<std::string, refusal> new_key(const std::string& wanted, const std::string& name,
+                                             int limit) const {
+    if (all_.size() >= limit)
+      return refuse(INVALID_ARGUMENT,
+                    "A league can have at most " + std::to_string(limit) + ' ' + noun_ + "s.");
+    if (wanted.empty())
+      return free_key(league::team_key(name));
+    if (auto wrong = check_key("The " + noun_ + "'s key", wanted))
+      return refuse(INVALID_ARGUMENT, *wrong);
+    if (has(wanted))
+      return refuse(ALREADY_EXISTS,
+                    "The league already has a " + noun_ + " with the key \"" + wanted + "\".");
+    return wanted;
+  }
+
+  /// Records an item with its next revision, takes its teams from the others, and answers with it.
+  decided<Event> save(Item item) const {
+    for (const auto& wrong :
+         {check_name("The " + noun_ + "'s name", item.name()), check_team_ids(item.teams())})
+      if (wrong)
+        return refuse(INVALID_ARGUMENT, *wrong);
+    const auto name = comparable_name(item.name());
+    decision<Event> result;
+    for (const auto& other : all_) {
+      if (key(other) == key(item)) {
+        if (other.SerializeAsString() == item.SerializeAsString())
+          return decision<Event>{}.answer_with(item);
+        continue;
+      }
+      if (comparable_name(other.name()) == name)
+        return refuse(ALREADY_EXISTS,
+                      "The league already has a " + noun_ + " called " + other.name() + '.');
+      auto rest = other;
+      remove_team_ids(*rest.mutable_teams(), item.teams());
+      if (rest.teams_size() != other.teams_size())
+        result.record(saved(std::move(rest)));
+    }
+    result.record(saved(std::move(item)));
+    return std::move(result.answer_with(result.events.back().saved()));
+  }
+
+  /// Records that an item is gone, and answers with it.
+  static decided<Event> remove(const Item& item) {
+    Event event;
+    *event.mutable_removed() = item;
+    return decision<Event>{}.record(std::move(event)).answer_with(item);
+  }
+
+  /// Applies an event to the list, and to the highest revision of a removed item.
+  static uint32_t apply(list& all, uint32_t removed_revision, const Event& event) {
+    const auto& item = event.has_saved() ? event.saved() : event.removed();
+    const auto at = std::ranges::find(all, key(item), key_of);
+    if (event.has_saved())
+      (at == all.end() ? *all.Add() : *at) = item;
+    else if (at != all.end())
+      all.erase(at);
+    return std::max(removed_revision, event.removed().revision());
+  }
+
+private:
+  static const std::string& key(const Item& item) { return (item.*key_of)(); }
+
+  static Event saved(Item item) {
+    item.set_revision(item.revision() + 1);
+    Event event;
+    *event.mutable_saved() = std::move(item);
+    return event;
+  }
+
+  bool has(const std::string& wanted) const {
+    return std::ranges::find(all_, wanted, key_of) != all_.end();
+  }
+
+  /// A renamed item keeps its key, so a new name may give a key that is taken.
+  std::string free_key(const std::string& stem) const {
+    constexpr size_t longest_stem = 58;
+    auto out = stem;
+    for (int n = 2; has(out); ++n)
+      out = stem.substr(0, longest_stem).append("-").append(std::to_string(n));
+    return out;
+  }
+
+  const list& all_;
+  std::string noun_;
+};
+
+} // namespace touchline::actors
