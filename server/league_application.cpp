@@ -1,7 +1,9 @@
 #include "server/league_application.hpp"
 
+#include "actors/club_manager/club_manager.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/pyramid.hpp"
+#include "actors/ground_manager/ground_manager.hpp"
 #include "actors/league_accounts/league_accounts.hpp"
 #include "actors/line_ups/line_ups.hpp"
 #include "actors/mail_manager/mail_manager.hpp"
@@ -19,6 +21,7 @@
 #include "server/history/league_record_rules.hpp"
 #include "server/league_page.hpp"
 #include "server/routes/league_routes.hpp"
+#include "server/seasons/clash_warnings.hpp"
 #include "server/shell/league_shell.hpp"
 #include "server/simulation/league_simulation.hpp"
 
@@ -41,8 +44,11 @@ application league_application() {
   app.entity<actors::line_ups>();
   app.entity<actors::mail_manager>();
   app.entity<actors::site>();
+  app.entity<actors::club_manager>();
+  app.entity<actors::ground_manager>();
 
   app.extend<access_policy>(std::make_shared<league_policy>());
+  app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());
   add_routes(app);
   add_commands(app);
   add_shell_commands(app);

@@ -1,9 +1,11 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/catalogue_document.hpp"
 #include "messages/runtime/redact.hpp"
+#include "nodes/access/answer_review.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/access/open_access.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
@@ -42,14 +44,15 @@ int send_message(const common_options& options, const std::string& name,
   auto session = league_session::start(options, token);
   if (!session)
     return fail(session.error().text);
-  auto reply
-    = (*session)->ask(info->mode == message_mode::read ? "read" : id, std::move(*message), *info);
+  const std::shared_ptr<const google::protobuf::Message> sent = std::move(*message);
+  auto reply = (*session)->ask(info->mode == message_mode::read ? "read" : id, sent, *info);
   if (!reply.ok())
     return fail(reply.text);
   // What follows is done before a node of this process ends. A cluster goes on with it by itself:
   // a moment is enough to find it done, as a rule.
   constexpr int64_t moment_ms = 500;
   (*session)->access().settle(options.connect ? moment_ms : actors::client_options{}.deadline_ms);
+  extension<answer_review>().review((*session)->access(), *info, *sent, reply.body);
   auto body = body_of(reply, *info);
   if (body.is_null())
     body = {{"id", id}, {"position", reply.position}, {"repeated", reply.repeated}};

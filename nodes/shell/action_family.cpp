@@ -1,6 +1,8 @@
 // send.
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/redact.hpp"
+#include "nodes/access/answer_review.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/password.hpp"
@@ -47,12 +49,14 @@ result send(session& with, const invocation& how) {
   auto what = "send " + (*info)->name + " to " + to + ", id " + id;
   if (!is_read)
     with.questions().note(what, "begun");
-  auto reply = with.send(id, std::move(*message), **info);
+  const std::shared_ptr<const google::protobuf::Message> sent = std::move(*message);
+  auto reply = with.send(id, sent, **info);
   if (!is_read)
     with.questions().note(what, reply.ok() ? "ok" : std::string{error_name(reply.code)});
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})
                           + (is_read ? "" : " The command's id is " + id + '.')};
+  nodes::extension<nodes::answer_review>().review(with.access(), **info, *sent, reply.body);
   auto body = nodes::body_of(reply, **info);
   json data{{"message", (*info)->name}, {"to", to}, {"answer", body}};
   if (!is_read) {

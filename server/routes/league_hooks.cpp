@@ -7,6 +7,7 @@
 #include "server/exports/renderings.hpp"
 #include "server/routes/reading_links.hpp"
 #include "server/routes/route_groups.hpp"
+#include "server/seasons/clash_warnings.hpp"
 
 namespace touchline::front {
 
@@ -87,6 +88,23 @@ void league_hooks::note_command(const exchange& x) {
 void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
                                  std::function<void(const answer&)> then) {
   const auto& info = *x->where.found->info;
+  if (!nodes::clash_review::applies_to(info))
+    return conceal_answer(x, reply, std::move(then));
+  const auto review = [this, x, &info, reviewed = reply, then]() mutable {
+    nodes::clash_review{}.review(services_.base.access, info, *x->message, reviewed.body);
+    conceal_answer(x, reviewed, std::move(then));
+  };
+  if (services_.league_reader.post(review))
+    return;
+  // The command has taken effect, so it is answered even when the check has to be skipped.
+  auto unchecked = reply;
+  nodes::clash_review::skip(info, unchecked.body);
+  conceal_answer(x, unchecked, std::move(then));
+}
+
+void league_hooks::conceal_answer(const shared_exchange& x, const answer& reply,
+                                  std::function<void(const answer&)> then) {
+  const auto& info = *x->where.found->info;
   if (!may_filter_answer(info))
     return then(reply);
   auto about = subject_of(info, *x->message);
@@ -125,6 +143,7 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
 }
 
 void league_hooks::close() {
+  services_.league_reader.close();
   services_.published.close();
 }
 

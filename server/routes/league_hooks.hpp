@@ -27,6 +27,9 @@ public:
   void close() override;
 
 private:
+  void conceal_answer(const shared_exchange& x, const answer& reply,
+                      std::function<void(const answer&)> then);
+
   league_services services_;
 };
 

@@ -1,7 +1,28 @@
+#include "messages/calendars.hpp"
+#include "server/routes/league_route.hpp"
 #include "server/routes/route_groups.hpp"
+#include "server/seasons/league_season.hpp"
 
 namespace touchline::front {
 
-void add_league_season_routes(route_list&, league_services&) {}
+namespace {
+
+tl::expected<LeagueSeason, refusal> serve_league_season(nodes::league_access& access,
+                                                        const CalendarGet& asked) {
+  auto season = nodes::read_league_season(access, asked.pyramid(), asked.season());
+  if (season && season->divisions().empty())
+    return tl::unexpected{refusal{NOT_FOUND, "This league does not exist."}};
+  return season;
+}
+
+} // namespace
+
+void add_league_season_routes(route_list& routes, league_services& services) {
+  add_league_route<CalendarGet, LeagueSeason>(
+    routes, services, services.league_reader,
+    {"GET", "/v1/pyramids/{pyramid}/seasons/{season}", "leagueseason.get",
+     "A season of all of a league's divisions, with grounds, referees and double bookings"},
+    serve_league_season);
+}
 
 } // namespace touchline::front

@@ -17,6 +17,10 @@ namespace touchline::front {
 /// one that never existed.
 problem removed_league();
 
+/// Reads of whole leagues that may wait. One more is refused with OVERLOADED; a command is answered
+/// with a warning that double bookings were not checked.
+inline constexpr std::size_t max_waiting_league_reads = 256;
+
 /// Thread safe, except `leagues`, which belongs to the gateway's store worker.
 class league_services {
 public:
@@ -41,6 +45,10 @@ public:
   worker importer;
   /// Drafts fixture lists.
   worker planner;
+  /// Reads whole leagues, for their administrators and for warnings.
+  worker league_reader{max_waiting_league_reads};
+  /// Reads the history of leagues.
+  worker historian;
 
 private:
   std::mutex start_mutex_;

@@ -290,41 +290,50 @@ tl::expected<void, problem> check_content_type(const http_request& request) {
                "Content-Type");
 }
 
-tl::expected<std::shared_ptr<Message>, problem> read_message(const route_match& where,
-                                                             const http_request& request,
-                                                             std::vector<std::string>* warnings) {
-  const auto& info = *where.found->info;
-  std::shared_ptr<Message> out{
-    MessageFactory::generated_factory()->GetPrototype(info.descriptor)->New()};
+tl::expected<void, problem> read_fields(const path_match& where, const http_request& request,
+                                        bool has_body, Message& out,
+                                        std::vector<std::string>* warnings) {
   auto parameters = query_parameters(request.query);
   constexpr unsigned bad_request = 400;
   if (where.malformed || !parameters)
     return wrong(bad_request, "The path or the query of the URL cannot be decoded.");
-  const bool is_read = info.mode == message_mode::read;
-  if (!is_read) {
+  if (has_body) {
     if (auto type = check_content_type(request); !type)
       return tl::unexpected{type.error()};
-    if (auto parsed = parse_body(request.body, *out); !parsed)
+    if (auto parsed = parse_body(request.body, out); !parsed)
       return tl::unexpected{parsed.error()};
     // RFC 7240. Forms ask for it, because there an empty box is a mistake.
     const auto is_strict = request.header("prefer").find("handling=strict") != std::string::npos;
-    if (auto whole = check_whole(request.body, *out, is_strict ? nullptr : warnings); !whole)
+    if (auto whole = check_whole(request.body, out, is_strict ? nullptr : warnings); !whole)
       return tl::unexpected{whole.error()};
     if (!parameters->empty())
       return wrong(0, "The fields of a command belong into its body.",
                    excerpt(parameters->front().first));
   }
   for (auto& [name, value] : where.fields)
-    if (auto taken = take_parameter(*out, name, value, "path"); !taken)
+    if (auto taken = take_parameter(out, name, value, "path"); !taken)
       return tl::unexpected{taken.error()};
   for (auto& [name, value] : *parameters)
-    if (auto taken = take_parameter(*out, name, value, "query"); !taken)
+    if (auto taken = take_parameter(out, name, value, "query"); !taken)
       return tl::unexpected{taken.error()};
   // Other nodes could not read it, and could not say why.
-  if (auto why = check_text_fields(*out))
+  if (auto why = check_text_fields(out))
     return wrong(0, *why);
-  if (auto why = nodes::extension<nodes::input_rules>().check(*out))
+  if (auto why = nodes::extension<nodes::input_rules>().check(out))
     return wrong(0, why->text, why->path);
+  return {};
+}
+
+tl::expected<std::shared_ptr<Message>, problem> read_message(const route_match& where,
+                                                             const http_request& request,
+                                                             std::vector<std::string>* warnings) {
+  const auto& info = *where.found->info;
+  std::shared_ptr<Message> out{
+    MessageFactory::generated_factory()->GetPrototype(info.descriptor)->New()};
+  const auto has_body = info.mode != message_mode::read;
+  if (auto read = read_fields({where.fields, where.malformed}, request, has_body, *out, warnings);
+      !read)
+    return tl::unexpected{read.error()};
   return out;
 }
 

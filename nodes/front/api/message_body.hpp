@@ -27,6 +27,12 @@ tl::expected<std::shared_ptr<google::protobuf::Message>, problem> read_message(
   const route_match& where, const http_request& request,
   std::vector<std::string>* warnings = nullptr);
 
+/// The same for a hand-written route, into a message of any type. With `has_body` the fields are in
+/// the body, otherwise in the query.
+tl::expected<void, problem> read_fields(const path_match& where, const http_request& request,
+                                        bool has_body, google::protobuf::Message& out,
+                                        std::vector<std::string>* warnings = nullptr);
+
 /// What is wrong with the Content-Type of a request, if it has a body: 415.
 tl::expected<void, problem> check_content_type(const http_request& request);
 

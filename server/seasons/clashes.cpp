@@ -1,0 +1,308 @@
+#include "server/seasons/clashes.hpp"
+
+#include "actors/calendar.hpp"
+#include "actors/league_values.hpp"
+#include "league/team_names.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/pyramid.hpp"
+#include "text/counted.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// A match that needs its teams, a pitch and its referee on a date.
+struct booked_match {
+  const LeagueSeason::Entry* division = nullptr;
+  const Fixture* match = nullptr;
+  const Ground* ground = nullptr;
+  /// Minutes after midnight; nothing for the whole date.
+  std::optional<uint32_t> start;
+};
+
+using booked_matches = std::vector<const booked_match*>;
+
+std::optional<uint32_t> minutes_after_midnight(const std::string& time) {
+  constexpr uint32_t hour = 60;
+  const auto colon = time.find(':');
+  uint32_t hours = 0;
+  uint32_t minutes = 0;
+  if (colon == std::string::npos
+      || std::from_chars(time.data(), time.data() + colon, hours).ec != std::errc{}
+      || std::from_chars(time.data() + colon + 1, time.data() + time.size(), minutes).ec
+           != std::errc{})
+    return std::nullopt;
+  return hours * hour + minutes;
+}
+
+bool takes_place(const Fixture& x) {
+  return !x.date().empty() && (x.has_score() ? x.score().award() == BY_GOALS : is_scheduled(x));
+}
+
+/// "1 November 2026".
+std::string date_in_words(const std::string& date) {
+  static constexpr std::array months{"January",   "February", "March",    "April",
+                                     "May",       "June",     "July",     "August",
+                                     "September", "October",  "November", "December"};
+  const auto day = actors::parse_date(date);
+  if (!day)
+    return date;
+  return std::to_string(unsigned{day->day()}) + ' ' + months.at(unsigned{day->month()} - 1) + ' '
+         + std::to_string(int{day->year()});
+}
+
+/// "Ash v Bay (Division One, 10:30) and Cove v Dale (Division Two, 10:30)".
+std::string matches_in_words(const Clash& clash) {
+  constexpr int most = 4;
+  const auto named = std::min(clash.matches_size(), most);
+  std::string out;
+  for (int i = 0; i < named; ++i) {
+    const auto& x = clash.matches(i);
+    if (i > 0)
+      out.append(i + 1 == clash.matches_size() ? " and " : ", ");
+    out.append(x.home_name()).append(" v ").append(x.away_name());
+    out.append(" (").append(x.league_name()).append(x.time().empty() ? "" : ", ");
+    out.append(x.time()).append(")");
+  }
+  if (named < clash.matches_size())
+    out.append(" and ").append(std::to_string(clash.matches_size() - named)).append(" more");
+  return out;
+}
+
+std::string clash_sentence(const Clash& clash) {
+  const auto rest = " on " + date_in_words(clash.date()) + ": " + matches_in_words(clash) + '.';
+  switch (clash.kind()) {
+    case TEAM_CLASH:
+      return clash.subject() + " has "
+             + counted(static_cast<size_t>(clash.matches_size()), "match", "matches") + rest;
+    case GROUND_CLOSED:
+      return clash.subject() + " is closed" + rest;
+    case DATE_CLOSED:
+      return "The calendar allows no matches" + rest;
+    default:
+      return clash.subject() + " is double-booked" + rest;
+  }
+}
+
+/// The matches that are played while more than `capacity` of them are.
+booked_matches over_capacity(booked_matches all, size_t capacity, uint32_t minutes) {
+  std::ranges::stable_sort(all, {}, &booked_match::start);
+  const auto whole_date = static_cast<size_t>(
+    std::ranges::count_if(all, [](const booked_match* x) { return !x->start; }));
+  if (whole_date > capacity)
+    return all;
+  booked_matches out;
+  auto oldest = whole_date;
+  auto reported = whole_date;
+  for (auto i = whole_date; i < all.size(); ++i) {
+    while (all[oldest]->start.value_or(0) + minutes <= all[i]->start)
+      ++oldest;
+    if (whole_date + (i + 1 - oldest) > capacity)
+      for (reported = std::max(reported, oldest); reported <= i; ++reported)
+        out.push_back(all[reported]);
+  }
+  if (!out.empty())
+    out.insert(out.begin(), all.begin(), all.begin() + static_cast<ptrdiff_t>(whole_date));
+  return out;
+}
+
+class clash_finder {
+public:
+  explicit clash_finder(const LeagueSeason& season)
+    : season_{season},
+      minutes_{match_minutes(season.calendar())} {
+    for (const auto& division : season.divisions()) {
+      for (const auto& x : division.list().fixtures())
+        if (takes_place(x))
+          by_date_[x.date()].push_back(
+            {&division, &x, ground_of(season, division, x), minutes_after_midnight(x.time())});
+      for (const auto& x : division.referees())
+        if (!x.account().empty() && x.state() != REFUSED)
+          referees_[{&division, x.number()}] = &x;
+      for (const auto& x : division.closed())
+        add_closures(division, x);
+    }
+  }
+
+  std::vector<Clash> find() && {
+    for (const auto& [date, matches] : by_date_) {
+      check_teams(matches);
+      check_grounds(date, matches);
+      check_referees(matches);
+      check_calendar(date, matches);
+    }
+    return std::move(found_);
+  }
+
+private:
+  /// A ground by its id, or the unnamed ground of a team.
+  std::string site_of(const LeagueSeason::Entry& division, const std::string& team,
+                      const std::string& ground_id) const {
+    return ground_id.empty() ? "team " + id_of(division, team) : ground_id;
+  }
+
+  std::string id_of(const LeagueSeason::Entry& division, const std::string& team) const {
+    return team_id(season_.league().pyramid(), division.division().league(), team);
+  }
+
+  void add_closures(const LeagueSeason::Entry& division, const ClosedGround& closed) {
+    const auto home = division.home_grounds().find(closed.team());
+    const auto id = home == division.home_grounds().end() ? std::string{} : home->second;
+    for (const auto& days : closed.days()) {
+      auto& range = closed_by_clubs_[site_of(division, closed.team(), id)].emplace_back();
+      range.set_start(days.from());
+      range.set_end(days.to());
+    }
+  }
+
+  static bool any_covers(const auto& ranges, const std::string& date) {
+    return std::ranges::any_of(
+      ranges, [&date](const DateRange& x) { return actors::is_in_range(x, date); });
+  }
+
+  static booked_matches without_results(booked_matches all) {
+    std::erase_if(all, [](const booked_match* x) { return x->match->has_score(); });
+    return all;
+  }
+
+  void add(ClashKind kind, const std::string& subject, const booked_matches& matches) {
+    if (without_results(matches).empty())
+      return;
+    auto& clash = found_.emplace_back();
+    clash.set_kind(kind);
+    clash.set_date(matches.front()->match->date());
+    clash.set_subject(subject);
+    for (const auto* x : matches) {
+      auto& added = *clash.add_matches();
+      added.set_league(x->division->division().league());
+      added.set_league_name(x->division->division().name());
+      added.set_number(x->match->number());
+      added.set_home_name(team_name_in(x->division->list().teams(), x->match->home()));
+      added.set_away_name(team_name_in(x->division->list().teams(), x->match->away()));
+      added.set_time(x->match->time());
+    }
+    clash.set_text(clash_sentence(clash));
+  }
+
+  void check_teams(const std::vector<booked_match>& matches) {
+    std::map<std::string, std::pair<const std::string*, booked_matches>> by_team;
+    for (const auto& x : matches)
+      for (const auto* team : {&x.match->home(), &x.match->away()}) {
+        auto& [key, own] = by_team[id_of(*x.division, *team)];
+        key = team;
+        own.push_back(&x);
+      }
+    for (const auto& [id, team] : by_team)
+      if (const auto& [key, own] = team; own.size() > 1)
+        add(TEAM_CLASH, team_name_in(own.front()->division->list().teams(), *key), own);
+  }
+
+  void check_pitches(const Ground& ground, const booked_matches& matches) {
+    const auto pitches = static_cast<size_t>(std::max(ground.pitches_size(), 1));
+    const auto crowded = over_capacity(matches, pitches, minutes_);
+    add(PITCH_CLASH, ground.name(), crowded);
+    std::map<std::string, booked_matches> by_pitch;
+    for (const auto* x : matches)
+      if (!x->match->pitch().empty())
+        by_pitch[x->match->pitch()].push_back(x);
+    const std::set<const booked_match*> reported{crowded.begin(), crowded.end()};
+    for (const auto& [pitch, own] : by_pitch)
+      if (const auto both = over_capacity(own, 1, minutes_);
+          !std::ranges::all_of(both, [&reported](const auto* x) { return reported.contains(x); }))
+        add(PITCH_CLASH, std::string{ground.name()}.append(", ").append(pitch), both);
+  }
+
+  void check_grounds(const std::string& date, const std::vector<booked_match>& matches) {
+    std::map<std::string, booked_matches> by_site;
+    for (const auto& x : matches)
+      if (x.ground || x.match->ground().empty())
+        by_site[site_of(*x.division, x.match->home(), x.ground ? x.ground->ground_id() : "")]
+          .push_back(&x);
+    for (const auto& [site, own] : by_site) {
+      const auto& first = *own.front();
+      if (first.ground)
+        check_pitches(*first.ground, own);
+      const auto by_club = closed_by_clubs_.find(site);
+      if ((first.ground && any_covers(first.ground->closed(), date))
+          || (by_club != closed_by_clubs_.end() && any_covers(by_club->second, date)))
+        add(GROUND_CLOSED,
+            first.ground ? first.ground->name()
+                         : "The ground of "
+                             + team_name_in(first.division->list().teams(), first.match->home()),
+            without_results(own));
+    }
+  }
+
+  void check_referees(const std::vector<booked_match>& matches) {
+    std::map<std::string, std::pair<std::string, booked_matches>> by_account;
+    for (const auto& x : matches)
+      if (const auto at = referees_.find({x.division, x.match->number()}); at != referees_.end()) {
+        auto& [name, own] = by_account[at->second->account()];
+        name = at->second->name().empty() ? "The referee" : at->second->name();
+        own.push_back(&x);
+      }
+    for (const auto& [account, referee] : by_account)
+      add(REFEREE_CLASH, referee.first, over_capacity(referee.second, 1, minutes_));
+  }
+
+  void check_calendar(const std::string& date, const std::vector<booked_match>& matches) {
+    if (!any_covers(season_.calendar().closed(), date))
+      return;
+    booked_matches all;
+    for (const auto& x : matches)
+      all.push_back(&x);
+    add(DATE_CLOSED, {}, without_results(all));
+  }
+
+  const LeagueSeason& season_;
+  const uint32_t minutes_;
+  std::map<std::string, std::vector<booked_match>> by_date_;
+  std::map<std::pair<const LeagueSeason::Entry*, uint32_t>, const Appointment*> referees_;
+  std::map<std::string, std::vector<DateRange>> closed_by_clubs_;
+  std::vector<Clash> found_;
+};
+
+const Ground* ground_with_id(const LeagueSeason& season, const std::string& id) {
+  const auto at = std::ranges::find(season.grounds(), id, &Ground::ground_id);
+  return at == season.grounds().end() ? nullptr : &*at;
+}
+
+const Ground* ground_with_name(const LeagueSeason& season, const std::string& name) {
+  const auto& all = season.grounds();
+  auto at = std::ranges::find(all, name, &Ground::name);
+  if (at == all.end())
+    at = std::ranges::find(all, actors::comparable_name(name),
+                           [](const Ground& x) { return actors::comparable_name(x.name()); });
+  return at == all.end() ? ground_with_id(season, league::team_key(name)) : &*at;
+}
+
+} // namespace
+
+uint32_t match_minutes(const Calendar& calendar) {
+  constexpr uint32_t usual = 120;
+  return calendar.match_minutes() == 0 ? usual : calendar.match_minutes();
+}
+
+const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
+                        const Fixture& match) {
+  if (const auto* ground
+      = match.ground_id().empty() ? nullptr : ground_with_id(season, match.ground_id()))
+    return ground;
+  if (!match.ground().empty())
+    return ground_with_name(season, match.ground());
+  const auto home = division.home_grounds().find(match.home());
+  return home == division.home_grounds().end() ? nullptr : ground_with_id(season, home->second);
+}
+
+std::vector<Clash> find_clashes(const LeagueSeason& season) {
+  return clash_finder{season}.find();
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,24 @@
+// The one definition of a double booking. Pure functions of a league's season.
+#pragma once
+
+#include "messages/schedules.hpp"
+
+#include <cstdint>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// How long a match holds its pitch and its referee, in minutes.
+uint32_t match_minutes(const Calendar& calendar);
+
+/// Where a match of a division is played: at its `ground_id`, else at the ground that it names,
+/// else at the home team's. Null if that is not known.
+const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
+                        const Fixture& match);
+
+/// All double bookings and matches on closed dates, by date. A team plays once on a date, and a
+/// match without a kick-off time takes the whole date. Matches that have all been played do not
+/// clash.
+std::vector<Clash> find_clashes(const LeagueSeason& season);
+
+} // namespace touchline::nodes

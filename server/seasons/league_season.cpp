@@ -1,0 +1,179 @@
+#include "server/seasons/league_season.hpp"
+
+#include "actors/league_values.hpp"
+#include "league/team_names.hpp"
+#include "messages/calendars.hpp"
+#include "messages/clubs.hpp"
+#include "messages/fixtures.hpp"
+#include "messages/grounds.hpp"
+#include "messages/leagues.hpp"
+#include "messages/match_desk.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
+#include "server/seasons/clashes.hpp"
+#include "server/seasons/optional_reads.hpp"
+#include "server/seasons/undescribed_divisions.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace touchline::nodes {
+
+namespace {
+
+tl::expected<League, refusal> read_divisions(league_access& access, optional_reads& reads,
+                                             const std::string& pyramid) {
+  if (auto wrong = check_key("The league's key", pyramid))
+    return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
+  auto key = pyramid;
+  auto out = reads.of_league<League, PyramidDescribe>(key);
+  if (!out.joined_to().empty()) {
+    key = out.joined_to();
+    out = reads.of_league<League, PyramidDescribe>(key);
+  }
+  out.set_pyramid(key);
+  const auto added = add_undescribed_divisions(access, reads, out);
+  if (const auto& failure = reads.failure())
+    return tl::unexpected{*failure};
+  if (!added)
+    return tl::unexpected{added.error()};
+  return out;
+}
+
+LeagueSeason::Entry read_entry(optional_reads& reads, const Division& division,
+                               const std::string& season) {
+  LeagueSeason::Entry out;
+  *out.mutable_division() = division;
+  auto& list = *out.mutable_list();
+  // Seasons from before a division was joined are stored under its old key.
+  std::vector<std::string> keys{division.league()};
+  keys.insert(keys.end(), division.former_keys().begin(), division.former_keys().end());
+  for (const auto& key : keys) {
+    list = reads.of_season<FixtureList, FixtureListGet>(key, season);
+    if (list.teams().empty())
+      continue;
+    out.mutable_division()->set_league(key);
+    const auto desk = reads.of_season<Desk, DeskGet>(key, season);
+    *out.mutable_referees() = desk.appointments();
+    *out.mutable_closed() = desk.closed();
+    return out;
+  }
+  TeamList question;
+  question.set_league(division.league());
+  *list.mutable_teams() = reads.read<Teams>(question).teams();
+  list.set_league(division.league());
+  list.set_league_name(division.name());
+  return out;
+}
+
+/// The ground that most of a team's home matches name; empty if most name none.
+std::string usual_ground_name(const FixtureList& list, const std::string& team) {
+  std::map<std::string, int> matches{{"", 0}};
+  for (const auto& x : list.fixtures())
+    if (x.home() == team)
+      ++matches[x.ground()];
+  return std::ranges::max_element(matches, {}, [](const auto& x) { return x.second; })->first;
+}
+
+/// Finds each team's home ground. Grounds that teams and matches only name are added to the list.
+class home_ground_reader {
+public:
+  home_ground_reader(optional_reads& reads, LeagueSeason& season) : reads_{reads}, season_{season} {
+    for (const auto& ground : season.grounds()) {
+      by_name_[actors::comparable_name(ground.name())] = &ground;
+      by_id_[ground.ground_id()] = &ground;
+      for (const auto& team : ground.teams())
+        by_team_[team] = &ground;
+    }
+  }
+
+  void read(LeagueSeason::Entry& entry) {
+    for (const auto& team : entry.list().teams())
+      if (const auto* ground = home_of(entry, team.team()))
+        (*entry.mutable_home_grounds())[team.team()] = ground->ground_id();
+    for (const auto& match : entry.list().fixtures())
+      if (!match.ground().empty() && !by_id_.contains(match.ground_id()))
+        named(match.ground());
+  }
+
+private:
+  const Ground* home_of(const LeagueSeason::Entry& entry, const std::string& team) {
+    const auto& division = entry.division().league();
+    const auto id = team_id(season_.league().pyramid(), division, team);
+    if (const auto at = by_team_.find(id); at != by_team_.end())
+      return at->second;
+    auto name = usual_ground_name(entry.list(), team);
+    if (name.empty()) {
+      TeamGet question;
+      question.set_league(division);
+      question.set_team(team);
+      name = reads_.read<TeamDetails>(question).stadium();
+    }
+    if (name.empty())
+      return nullptr;
+    const auto* ground = named(name);
+    if (const auto own = unlisted_.find(ground); own != unlisted_.end())
+      own->second->add_teams(id);
+    return ground;
+  }
+
+  const Ground* named(const std::string& name) {
+    auto& known = by_name_[actors::comparable_name(name)];
+    if (known)
+      return known;
+    // A ground that was renamed keeps the key of its first name.
+    auto& with_key = by_id_[league::team_key(name)];
+    if (!with_key) {
+      auto* added = season_.add_grounds();
+      added->set_ground_id(league::team_key(name));
+      added->set_name(name);
+      with_key = unlisted_[added] = added;
+    }
+    return known = with_key;
+  }
+
+  optional_reads& reads_;
+  LeagueSeason& season_;
+  std::map<std::string, const Ground*> by_name_;
+  std::map<std::string, const Ground*> by_id_;
+  std::map<std::string, const Ground*> by_team_;
+  std::map<const Ground*, Ground*> unlisted_;
+};
+
+} // namespace
+
+tl::expected<League, refusal> read_league(league_access& access, const std::string& pyramid) {
+  optional_reads reads{access};
+  return read_divisions(access, reads, pyramid);
+}
+
+tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
+                                                       const std::string& pyramid,
+                                                       const std::string& season) {
+  if (auto wrong = check_key("The season's key", season))
+    return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
+  optional_reads reads{access};
+  auto described = read_divisions(access, reads, pyramid);
+  if (!described)
+    return tl::unexpected{described.error()};
+  LeagueSeason out;
+  *out.mutable_league() = std::move(*described);
+  out.set_season(season);
+  const auto& key = out.league().pyramid();
+  *out.mutable_clubs() = reads.of_league<Clubs, ClubList>(key).clubs();
+  *out.mutable_grounds() = reads.of_league<Grounds, GroundList>(key).grounds();
+  CalendarGet calendar;
+  calendar.set_season(season);
+  *out.mutable_calendar() = reads.of_league<Calendar>(key, calendar);
+  home_ground_reader grounds{reads, out};
+  for (const auto& division : out.league().divisions())
+    grounds.read(*out.add_divisions() = read_entry(reads, division, season));
+  if (const auto& failure = reads.failure())
+    return tl::unexpected{*failure};
+  for (auto& clash : find_clashes(out))
+    *out.add_clashes() = std::move(clash);
+  return out;
+}
+
+} // namespace touchline::nodes

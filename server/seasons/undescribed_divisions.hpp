@@ -1,0 +1,18 @@
+// The adapter for divisions that pyramid.update has not described: those of older releases, and
+// those that an import or fixturelist.generate made. Only here does a key stand for a tier.
+#pragma once
+
+#include "messages/leagues.hpp"
+#include "server/seasons/optional_reads.hpp"
+
+namespace touchline::nodes {
+
+/// Divisions of one league that are found in the store.
+inline constexpr size_t max_stored_divisions = 1'024;
+
+/// Adds the divisions of the league's tenant that it does not list, and takes its missing settings
+/// from the first of them. Blocks.
+tl::expected<void, refusal> add_undescribed_divisions(league_access& access, optional_reads& reads,
+                                                      League& described);
+
+} // namespace touchline::nodes
