@@ -1,6 +1,8 @@
 #include "actors/season_rules.hpp"
 
+#include "actors/calendar.hpp"
 #include "league/fixture_list.hpp"
+#include "league/season_match.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <google/protobuf/util/message_differencer.h>
@@ -9,6 +11,7 @@
 #include <array>
 #include <cstdlib>
 #include <set>
+#include <tuple>
 
 namespace touchline::actors {
 
@@ -37,14 +40,33 @@ std::string ending_text(Ending how) {
                                    : "The season was ended as it stood";
 }
 
+std::string adjustment_text(const Adjustment& x) {
+  const auto points = points_text(std::abs(int64_t{x.points()}));
+  if (x.cause() == SPLIT_HALVING)
+    return points + " fewer after halving at the split";
+  return points + (x.points() < 0 ? " deducted" : " given") + on_day(x.date())
+         + because(x.reason());
+}
+
+/// The deductions and awards of one team, without halving.
+void list_adjustments(const SeasonRules& rules, Standing& row) {
+  for (auto& x : rules.deductions())
+    if (x.team() == row.team() && x.points() > 0) {
+      auto& before_season = *row.add_adjustments();
+      before_season.set_team(x.team());
+      before_season.set_points(-static_cast<int32_t>(x.points()));
+    }
+  for (auto& x : rules.adjustments())
+    if (x.team() == row.team() && x.cause() != SPLIT_HALVING)
+      *row.add_adjustments() = x;
+}
+
 /// Empty for a team about which nothing was decided since the season began.
 std::string note_about(const SeasonRules& rules, const std::string& team) {
   std::string decided;
   for (auto& x : rules.adjustments())
     if (x.team() == team)
-      decided += (decided.empty() ? "" : "; ") + points_text(std::abs(int64_t{x.points()}))
-                 + (x.points() < 0 ? " deducted" : " given") + on_day(x.date())
-                 + because(x.reason());
+      decided += (decided.empty() ? "" : "; ") + adjustment_text(x);
   for (auto& x : rules.withdrawn())
     if (x.team() == team)
       decided
@@ -99,6 +121,59 @@ std::optional<std::string> add_groups(const SeasonRules& rules, const team_refs&
   return std::nullopt;
 }
 
+/// BonusKind is league::bonus_kind from 1.
+std::optional<std::string> add_bonuses(const Points& points, league::points_rule& to) {
+  if (points.bonuses_size() > max_bonuses)
+    return "A season has at most " + std::to_string(max_bonuses) + " bonus rules.";
+  for (auto& x : points.bonuses()) {
+    if (x.kind() == NO_BONUS || !BonusKind_IsValid(x.kind()))
+      return "A bonus is for GOALS_SCORED, WINNING_MARGIN, NARROW_DEFEAT or CLEAN_SHEET.";
+    if (x.points() < 1 || x.points() > max_match_points)
+      return "A bonus is worth 1 to " + std::to_string(max_match_points) + " points.";
+    const auto goals = x.kind() == CLEAN_SHEET ? 1 : x.goals();
+    if (goals < 1 || goals > static_cast<uint32_t>(league::max_goals))
+      return "A bonus needs a number of goals from 1 to " + std::to_string(league::max_goals) + '.';
+    to.bonuses.push_back({static_cast<league::bonus_kind>(x.kind() - 1), static_cast<int>(goals),
+                          static_cast<int>(x.points())});
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> add_shoot_out_points(const Points& x, league::points_rule& to) {
+  if (x.shootout_win() == 0 && x.shootout_loss() == 0)
+    return std::nullopt;
+  if (x.shootout_win() <= x.shootout_loss() || x.shootout_win() > x.win()
+      || x.shootout_loss() < x.loss())
+    return "Winning a shoot-out must be worth more than losing it, and both must lie between the "
+           "points for a defeat and the points for a win.";
+  to.shoot_out_win = static_cast<int>(x.shootout_win());
+  to.shoot_out_loss = static_cast<int>(x.shootout_loss());
+  return std::nullopt;
+}
+
+void add_disciplinary_points(const SeasonRules& rules, const team_refs& teams, league::rules& to) {
+  constexpr uint32_t beyond_any_season = 1'000'000;
+  for (auto& x : rules.fair_play())
+    if (auto team = index_of_team(teams, merged_key(rules, x.team()))) {
+      to.disciplinary_points.resize(static_cast<size_t>(teams.size()));
+      auto& sum = to.disciplinary_points[*team];
+      sum = static_cast<int>(
+        std::min<uint64_t>(static_cast<uint64_t>(sum) + x.points(), beyond_any_season));
+    }
+}
+
+std::optional<std::string> check_split_dates(const Split& split) {
+  if (split.closed_size() > max_split_closed_dates)
+    return "A split has at most " + std::to_string(max_split_closed_dates)
+           + " ranges of closed dates.";
+  const auto is_wrong = [](const std::string& date) { return !date.empty() && !parse_date(date); };
+  if (is_wrong(split.start()) || std::ranges::any_of(split.closed(), [&](const DateRange& x) {
+        return !parse_date(x.start()) || is_wrong(x.end());
+      }))
+    return "Write the dates of a split as YYYY-MM-DD.";
+  return std::nullopt;
+}
+
 /// What a season has in place of its rule set's. One sentence when it cannot be.
 std::optional<std::string> add_written_rules(const SeasonRules& rules, const team_refs& teams,
                                              league::rules& to) {
@@ -108,7 +183,12 @@ std::optional<std::string> add_written_rules(const SeasonRules& rules, const tea
       return "A win is worth more than a draw, at most " + std::to_string(max_match_points)
              + " points, and a draw no less than a defeat.";
     to.points = {static_cast<int>(x.win()), static_cast<int>(x.draw()), static_cast<int>(x.loss())};
+    if (auto wrong = add_shoot_out_points(x, to.points))
+      return wrong;
+    if (auto wrong = add_bonuses(x, to.points))
+      return wrong;
   }
+  add_disciplinary_points(rules, teams, to);
   if (auto wrong = add_tie_breaks(rules, to))
     return wrong;
   return add_groups(rules, teams, to);
@@ -173,7 +253,7 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
   }
   for (auto& x : rules.adjustments())
     if (auto team = index_of_team(teams, x.team()))
-      result->deductions.push_back({*team, -x.points()});
+      result->deductions.push_back({*team, -x.points(), x.cause() == SPLIT_HALVING});
   for (auto& x : rules.expelled()) {
     auto team = index_of_team(teams, x);
     if (!team)
@@ -190,6 +270,9 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
       return unknown_team("A decider", winner ? x.loser() : x.winner());
     result->deciders.push_back({*winner, *loser});
   }
+  for (auto& x : rules.moved())
+    if (auto team = index_of_team(teams, x))
+      result->expelled.push_back(*team);
   for (auto& x : rules.mergers())
     if (auto team = index_of_team(teams, x.duplicate()))
       result->expelled.push_back(*team);
@@ -199,7 +282,68 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
   if (rules.meetings() > 0 && result->head_to_head_meetings > 0)
     result->head_to_head_meetings = static_cast<int>(rules.meetings());
   result->lots_seed = rules.seed();
+  result->splits_later = awaits_split(rules);
   return result;
+}
+
+tl::expected<league::rules, std::string> to_league_rules(
+  const SeasonRules& rules, const team_refs& teams,
+  const google::protobuf::RepeatedPtrField<Fixture>& fixtures) {
+  auto result = to_league_rules(rules, teams);
+  if (!result)
+    return result;
+  for (auto& x : fixtures) {
+    if (!x.decider() || !x.has_score())
+      continue;
+    const auto home = index_of_team(teams, x.home());
+    const auto away = index_of_team(teams, x.away());
+    if (home && away)
+      add_arranged_decider(*home, *away, x.score(), *result);
+  }
+  return result;
+}
+
+void add_arranged_decider(league::team_index home, league::team_index away, const Score& score,
+                          league::rules& to) {
+  const auto order = std::tuple{score.award() == TO_HOME, score.home(), score.shootout_home()}
+                     <=> std::tuple{score.award() == TO_AWAY, score.away(), score.shootout_away()};
+  if (score.award() != TO_NOBODY && std::is_neq(order))
+    to.arranged_deciders.push_back(std::is_gt(order) ? league::decider{home, away}
+                                                     : league::decider{away, home});
+}
+
+bool awaits_split(const SeasonRules& rules) {
+  return rules.has_split() && rules.groups().empty() && rules.ending() == PLAYED_OUT;
+}
+
+bool has_league_shoot_outs(const SeasonRules& rules) {
+  return rules.points().shootout_win() > 0;
+}
+
+bool uses_fair_play(const SeasonRules& rules) {
+  return std::ranges::find(rules.tie_breaks(), FAIR_PLAY) != rules.tie_breaks().end();
+}
+
+std::optional<std::string> check_shoot_out(const Fixture& match, const Score& score,
+                                           bool league_shoot_outs, const std::string& title) {
+  const auto is_drawn = score.award() == BY_GOALS && score.home() == score.away();
+  if (!has_shoot_out(score)) {
+    if (match.decider() && (is_drawn || score.award() == TO_NOBODY))
+      return title + " is a decider and needs a winner. After a draw, enter the shoot-out.";
+    return std::nullopt;
+  }
+  if (is_league_match(match) && !league_shoot_outs)
+    return title + " is a league match; it has no shoot-out.";
+  if (!match.play_off() && !is_drawn)
+    return title + " was not drawn, so it has no shoot-out.";
+  if (std::max(score.shootout_home(), score.shootout_away())
+      > static_cast<uint32_t>(league::max_shoot_out_goals))
+    return "Each team scores 0 to " + std::to_string(league::max_shoot_out_goals)
+           + " penalties in a shoot-out.";
+  if (score.shootout_home() == score.shootout_away())
+    return "A shoot-out has a winner; " + std::to_string(score.shootout_home()) + "-"
+           + std::to_string(score.shootout_away()) + " is level.";
+  return std::nullopt;
 }
 
 std::string as_sentence(std::string text) {
@@ -214,8 +358,12 @@ league::result to_league_result(league::team_index home, league::team_index away
                  : score.award() == TO_AWAY   ? league::award::away
                  : score.award() == TO_NOBODY ? league::award::nobody
                                               : league::award::by_goals;
-  return {home, away, static_cast<uint8_t>(score.home()), static_cast<uint8_t>(score.away()),
-          awarded};
+  const auto shoot_out = !has_shoot_out(score) ? league::shoot_out_winner::none
+                         : score.shootout_home() > score.shootout_away()
+                           ? league::shoot_out_winner::home
+                           : league::shoot_out_winner::away;
+  return {home,    away,     static_cast<uint8_t>(score.home()), static_cast<uint8_t>(score.away()),
+          awarded, shoot_out};
 }
 
 void add_standings(const std::vector<league::standing>& rows, const team_refs& teams,
@@ -236,6 +384,10 @@ void add_standings(const std::vector<league::standing>& rows, const team_refs& t
     x.set_points(row.points);
     x.set_deducted(count(std::max(row.deducted, 0)));
     x.set_place(count(row.place));
+    x.set_shootouts_won(count(row.extras.shoot_outs_won));
+    x.set_shootouts_lost(count(row.extras.shoot_outs_lost));
+    x.set_bonus_points(count(row.extras.bonus));
+    x.set_halved(count(std::max(row.halved, 0)));
     if (row.told_apart_by)
       x.set_decided_by(std::string{league::to_string(*row.told_apart_by)});
   }
@@ -258,7 +410,7 @@ std::optional<std::string> check_split(const SeasonRules& rules, size_t teams) {
     return "After a league is divided, teams meet once or twice.";
   if (rules.points_per_game())
     return "A season that is decided on points per game is over, and not divided any more.";
-  return std::nullopt;
+  return check_split_dates(x);
 }
 
 std::string_view time_zone_of(const SeasonRules& rules) {
@@ -292,6 +444,7 @@ std::optional<std::string> check_time_zone(const std::string& name) {
 void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& table) {
   for (auto& row : *table.mutable_rows()) {
     row.set_note(note_about(rules, row.team()));
+    list_adjustments(rules, row);
     if (auto group = group_of(rules, row.team()); group >= 0)
       row.set_group(rules.groups(group).name());
   }

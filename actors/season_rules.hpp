@@ -25,6 +25,10 @@ using team_refs = google::protobuf::RepeatedPtrField<TeamRef>;
 
 /// The most points that a match is worth.
 inline constexpr uint32_t max_match_points = 100;
+/// The most bonus rules of a season.
+inline constexpr int max_bonuses = 8;
+/// The most ranges of closed dates that a split has.
+inline constexpr int max_split_closed_dates = 512;
 
 /// The place of a team in a season's list; nothing if it is not there.
 std::optional<league::team_index> index_of_team(const team_refs& teams, const std::string& team);
@@ -52,6 +56,30 @@ std::optional<std::string> check_time_zone(const std::string& name);
 /// the list, a deduction out of bounds.
 tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rules,
                                                          const team_refs& teams);
+
+/// The same, with the deciders among `fixtures` that have been played.
+tl::expected<league::rules, std::string> to_league_rules(
+  const SeasonRules& rules, const team_refs& teams,
+  const google::protobuf::RepeatedPtrField<Fixture>& fixtures);
+
+/// Adds the result of a decider to the rules that order the table, if it has a winner.
+void add_arranged_decider(league::team_index home, league::team_index away, const Score& score,
+                          league::rules& to);
+
+/// Whether the division is to split and has not done so yet.
+bool awaits_split(const SeasonRules& rules);
+
+/// Whether drawn league matches go to a shoot-out.
+bool has_league_shoot_outs(const SeasonRules& rules);
+
+/// Whether the table needs the disciplinary points for cards.
+bool uses_fair_play(const SeasonRules& rules);
+
+/// What is wrong with the shoot-out of a score, or with its absence. A league match may have one
+/// after a draw if `league_shoot_outs`, and a drawn decider must. Whether a play-off needs one
+/// depends on its other leg and is not checked here. `title` names the match in the sentence.
+std::optional<std::string> check_shoot_out(const Fixture& match, const Score& score,
+                                           bool league_shoot_outs, const std::string& title);
 
 /// The words of league/ as a sentence of ours: a capital letter first, a full stop last.
 std::string as_sentence(std::string text);

@@ -202,6 +202,13 @@ std::string unknown_rule_set(std::string_view name) {
 
 } // namespace
 
+int points_rule::most_for_a_match() const noexcept {
+  auto most = std::max(win, shoot_out_win);
+  for (const auto& bonus : bonuses)
+    most += bonus.points;
+  return most;
+}
+
 std::span<const std::string_view> rule_set_names() noexcept {
   return known_names;
 }
@@ -261,6 +268,14 @@ std::string_view to_string(tie_break kind) noexcept {
       return "head-to-head away goals";
     case drawing_of_lots:
       return "drawing of lots";
+    case fewer_goals_conceded:
+      return "fewer goals conceded";
+    case goal_average:
+      return "goal average";
+    case fewer_matches:
+      return "fewer matches";
+    case fair_play:
+      return "fair play";
   }
   return "unknown";
 }

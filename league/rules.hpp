@@ -26,16 +26,46 @@ inline constexpr std::size_t max_teams = 64;
 /// is 30 (Luton Town 2008-09).
 inline constexpr int max_deduction = 200;
 
+/// What a team must do in a match to earn a bonus.
+enum class bonus_kind : std::uint8_t {
+  goals_scored,   ///< score at least `goals`
+  winning_margin, ///< win by at least `goals`
+  narrow_defeat,  ///< lose by at most `goals`
+  clean_sheet,
+};
+
+/// Extra points for one match. An awarded match earns none.
+struct bonus_rule {
+  bonus_kind kind = bonus_kind::goals_scored;
+  int goals = 0;
+  int points = 0;
+
+  friend bool operator==(const bonus_rule&, const bonus_rule&) = default;
+};
+
 /// What a match is worth.
 struct points_rule {
   int win = 3;
   int draw = 1;
   int loss = 0;
+  /// In place of `draw` after a shoot-out. With 0 for the winner, shoot-outs are ignored.
+  int shoot_out_win = 0;
+  int shoot_out_loss = 0;
+  std::vector<bonus_rule> bonuses{};
+
+  /// Whether a drawn match goes to a shoot-out.
+  bool has_shoot_outs() const noexcept { return shoot_out_win > 0; }
+
+  /// Whether points depend on more than the number of wins, draws and defeats.
+  bool has_extras() const noexcept { return has_shoot_outs() || !bonuses.empty(); }
+
+  /// No match earns a team more than this.
+  int most_for_a_match() const noexcept;
 
   friend bool operator==(const points_rule&, const points_rule&) = default;
 };
 
-/// One way to tell teams apart that have the same points. More is better in all of them.
+/// One way to tell teams apart that have the same points.
 /// The head-to-head ones count only the matches among all who are level at that place in the order.
 enum class tie_break : std::uint8_t {
   goal_difference,
@@ -48,6 +78,12 @@ enum class tie_break : std::uint8_t {
   head_to_head_goals,
   head_to_head_away_goals,
   drawing_of_lots, ///< reproducible from rules::lots_seed; nothing after it is ever reached
+  fewer_goals_conceded,
+  /// Goals scored divided by goals conceded, compared exactly. Scoring without conceding beats
+  /// every other average, and no goals either way counts as 1.
+  goal_average,
+  fewer_matches,
+  fair_play, ///< fewer rules::disciplinary_points
 };
 
 /// True for the tie-breaks that look only at the matches among the teams that are level.
@@ -69,6 +105,7 @@ enum class regroup : std::uint8_t {
 struct deduction {
   team_index team = 0;
   int points = 0; ///< taken away, to max_deduction; negative when they were given
+  bool is_halving = false; ///< lost at a split, which is not a penalty
 
   friend bool operator==(const deduction&, const deduction&) = default;
 };
@@ -113,6 +150,11 @@ struct rules {
   /// Deciders that were played. Each counts only at a decider place, or between two teams that
   /// nothing else could separate.
   std::vector<decider> deciders;
+  /// Deciders that the league arranged. They overrule the tie-breaks between teams that are level
+  /// on points. Several among the same teams are ranked by wins minus defeats.
+  std::vector<decider> arranged_deciders;
+  /// For tie_break::fair_play, by team index; a team beyond the end has none.
+  std::vector<int> disciplinary_points;
   /// Points taken away; several for one team add up.
   std::vector<deduction> deductions;
   /// The season was cut short: order by points (after deduction) for each match played, compared
@@ -126,6 +168,8 @@ struct rules {
   std::vector<std::vector<team_index>> groups;
   /// The league was divided by its table: the last of a group is above the first of the next one.
   bool groups_are_ranked = false;
+  /// The league will split, so the matches that are known are not the whole season.
+  bool splits_later = false;
   places outcome;
 };
 

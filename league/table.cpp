@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <limits>
 #include <utility>
 
 namespace touchline::league {
@@ -49,6 +50,45 @@ void count(const result& played, record& home, record& away, int sign) noexcept 
         sign);
 }
 
+bool earns(const bonus_rule& bonus, int scored, int conceded) noexcept {
+  switch (bonus.kind) {
+    case bonus_kind::goals_scored:
+      return scored >= bonus.goals;
+    case bonus_kind::winning_margin:
+      return scored > conceded && scored - conceded >= bonus.goals;
+    case bonus_kind::narrow_defeat:
+      return scored < conceded && conceded - scored <= bonus.goals;
+    case bonus_kind::clean_sheet:
+      return conceded == 0;
+  }
+  return false;
+}
+
+void add_extras(const result& played, const points_rule& rule, extra_points& home,
+                extra_points& away) noexcept {
+  if (played.awarded != award::by_goals)
+    return;
+  for (const auto& bonus : rule.bonuses) {
+    home.bonus += earns(bonus, played.home_goals, played.away_goals) ? bonus.points : 0;
+    away.bonus += earns(bonus, played.away_goals, played.home_goals) ? bonus.points : 0;
+  }
+  if (!rule.has_shoot_outs() || played.shoot_out == shoot_out_winner::none
+      || played.home_goals != played.away_goals)
+    return;
+  const auto home_won = played.shoot_out == shoot_out_winner::home;
+  ++(home_won ? home : away).shoot_outs_won;
+  ++(home_won ? away : home).shoot_outs_lost;
+}
+
+// The quotient in fixed point. Different fractions whose denominators are below 2^20 differ by more
+// than 2^-40, so the keys are equal exactly when the averages are.
+std::int64_t goal_average_key(const record& all) noexcept {
+  constexpr std::int64_t one = std::int64_t{1} << 40U;
+  if (all.goals_against == 0)
+    return all.goals_for == 0 ? one : std::numeric_limits<std::int64_t>::max();
+  return all.goals_for * one / all.goals_against;
+}
+
 // SplitMix64 (Steele, Lea, Flood: "Fast splittable pseudorandom number generators", OOPSLA 2014)
 // used as a hash: a team's lot depends on the seed and the team alone, never on who else draws. 63
 // bits, so that it fits the signed keys.
@@ -89,6 +129,19 @@ public:
 
   record total(team_index team) const noexcept { return home_[team] + away_[team]; }
 
+  int points(team_index team, std::span<const result> results,
+             const points_rule& rule) const noexcept {
+    if (!rule.has_extras())
+      return total(team).points(rule);
+    extra_points own;
+    extra_points others;
+    for (const auto& played : results)
+      if ((among_ >> played.home & among_ >> played.away & 1U) != 0)
+        add_extras(played, rule, played.home == team ? own : others,
+                   played.away == team ? own : others);
+    return total(team).points(rule) + own.points(rule);
+  }
+
   const record& away(team_index team) const noexcept { return away_[team]; }
 
 private:
@@ -121,6 +174,11 @@ public:
         teams_[size_++] = static_cast<team_index>(team);
     sort_by_points();
     settle_deciders();
+    if (!by.arranged_deciders.empty())
+      for_each_level_group(
+        {teams_.data(), size_},
+        [this](team_index a, team_index b) { return points_against(a, b) == 0; },
+        [this](std::span<team_index> group) { settle_arranged_deciders(group); });
   }
 
   std::span<const team_index> teams() const noexcept { return {teams_.data(), size_}; }
@@ -155,6 +213,11 @@ private:
       total_[i] = counts_.home(team) + counts_.away(team);
       points_[i] = total_[i].points(by_.points) - deducted_[i];
     }
+    if (!by_.points.has_extras())
+      return;
+    const auto extras = count_extras(counts_.results(), by_.points);
+    for (std::size_t i = 0; i < counts_.teams(); ++i)
+      points_[i] += extras[i].points(by_.points);
   }
 
   bool takes_part(team_index team) const noexcept {
@@ -263,7 +326,7 @@ private:
       case tie_break::away_wins:
         return counts_.away(team).won;
       case tie_break::head_to_head_points:
-        return mini_.total(team).points(by_.points);
+        return mini_.points(team, counts_.results(), by_.points);
       case tie_break::head_to_head_goal_difference:
         return mini_.total(team).goal_difference();
       case tie_break::head_to_head_goals:
@@ -272,6 +335,14 @@ private:
         return mini_.away(team).goals_for;
       case tie_break::drawing_of_lots:
         return lot(by_.lots_seed, team);
+      case tie_break::fewer_goals_conceded:
+        return -total_[team].goals_against;
+      case tie_break::goal_average:
+        return goal_average_key(total_[team]);
+      case tie_break::fewer_matches:
+        return -total_[team].played();
+      case tie_break::fair_play:
+        return team < by_.disciplinary_points.size() ? -by_.disciplinary_points[team] : 0;
     }
     return 0;
   }
@@ -328,6 +399,63 @@ private:
     return {};
   }
 
+  // Teams of the group that met in deciders exchange positions among themselves, and the others
+  // keep theirs.
+  void settle_arranged_deciders(std::span<team_index> group) noexcept {
+    const auto level = mask_of(group);
+    const auto first = place_of(group);
+    std::array<team_mask, max_teams> rivals{};
+    std::array<int, max_teams> balance{};
+    team_mask took_part = 0;
+    for (const auto& [winner, loser] : by_.arranged_deciders) {
+      if ((level & bit(winner)) == 0 || (level & bit(loser)) == 0)
+        continue;
+      ++balance[winner];
+      --balance[loser];
+      const auto joined = rivals[winner] | rivals[loser] | bit(winner) | bit(loser);
+      for (const auto team : group)
+        if ((joined & bit(team)) != 0)
+          rivals[team] = joined;
+      took_part |= joined;
+    }
+    if (took_part == 0)
+      return;
+    const auto before = teams_;
+    const auto tied = tied_teams(group);
+    for (std::size_t i = 1; i < group.size(); ++i)
+      for (auto at = i, above = i; above-- > 0;)
+        if ((rivals[group[at]] & bit(group[above])) != 0
+            && balance[group[at]] > balance[group[above]])
+          std::swap(group[std::exchange(at, above)], group[above]);
+    for (std::size_t i = 1; i < group.size(); ++i) {
+      const auto above = group[i - 1];
+      const auto team = group[i];
+      const auto is_beaten = (rivals[team] & bit(above)) != 0 && balance[above] > balance[team];
+      const auto at = first + i;
+      // Three tied teams stay tied until each of them has played a decider.
+      level_with_above_[at]
+        = (tied[team] & bit(above)) != 0 && !(is_beaten && (tied[team] & ~rivals[team]) == 0);
+      if (level_with_above_[at])
+        told_apart_by_[at].reset();
+      else if (is_beaten || before[at] != team || before[at - 1] != above)
+        told_apart_by_[at] = {.by_decider = true};
+    }
+  }
+
+  // For each team of the group, the teams that share its position, including itself.
+  std::array<team_mask, max_teams> tied_teams(std::span<team_index> group) const noexcept {
+    std::array<team_mask, max_teams> tied{};
+    const auto first = place_of(group);
+    for (std::size_t begin = 0, end = 1; begin < group.size(); begin = end++) {
+      while (end < group.size() && level_with_above_[first + end])
+        ++end;
+      const auto sharing = group.subspan(begin, end - begin);
+      for (const auto team : sharing)
+        tied[team] = mask_of(sharing);
+    }
+    return tied;
+  }
+
   const table& counts_;
   const rules& by_;
   std::span<const tie_break> tie_breaks_;
@@ -359,6 +487,14 @@ table without_expelled(const table& counts, const rules& by) {
 }
 
 } // namespace
+
+extras_by_team count_extras(std::span<const result> results, const points_rule& rule) noexcept {
+  extras_by_team extras{};
+  if (rule.has_extras())
+    for (const auto& played : results)
+      add_extras(played, rule, extras[played.home], extras[played.away]);
+  return extras;
+}
 
 table::table(std::size_t teams) {
   results_.reserve(usual_results);
@@ -400,6 +536,7 @@ std::size_t table::order(const rules& by, std::span<team_index> out) const {
 std::vector<standing> table::standings(const rules& by) const {
   const auto rest = by.expelled.empty() ? table{0} : without_expelled(*this, by);
   const auto& counts = by.expelled.empty() ? *this : rest;
+  const auto extras = count_extras(counts.results(), by.points);
   std::vector<standing> rows;
   for (std::size_t group = 0; group < std::max<std::size_t>(by.groups.size(), 1); ++group) {
     const ranking ranked{counts, by, by.groups.empty() ? ~team_mask{0} : mask_of(by.groups[group])};
@@ -412,6 +549,10 @@ std::vector<standing> table::standings(const rules& by) const {
         row.place += above;
       row.position += above;
       row.group = group;
+      row.extras = extras[row.team];
+      for (const auto& taken : by.deductions)
+        row.halved += taken.is_halving && taken.team == row.team ? taken.points : 0;
+      row.deducted -= row.halved;
     }
   }
   return rows;

@@ -24,6 +24,9 @@ enum class award : std::uint8_t {
   nobody, ///< both lost it
 };
 
+/// Who won the penalty shoot-out after a draw.
+enum class shoot_out_winner : std::uint8_t { none, home, away };
+
 /// What one match of the league stage ended with. Goals are 0 to 255 here; the importer is
 /// stricter.
 struct result {
@@ -34,9 +37,31 @@ struct result {
   /// Ligue 1 2016-17 knows a match that one team won 0-0 (Bastia v Lyon, abandoned through the
   /// hosts' fault).
   award awarded = award::by_goals;
+  shoot_out_winner shoot_out = shoot_out_winner::none;
 
   friend bool operator==(const result&, const result&) = default;
 };
+
+/// What a team has earned apart from its wins, draws and defeats.
+struct extra_points {
+  int shoot_outs_won = 0;
+  int shoot_outs_lost = 0;
+  int bonus = 0;
+
+  /// What this adds to record::points, which counts a match with a shoot-out as a draw.
+  int points(const points_rule& rule) const noexcept {
+    return bonus + shoot_outs_won * (rule.shoot_out_win - rule.draw)
+           + shoot_outs_lost * (rule.shoot_out_loss - rule.draw);
+  }
+
+  friend bool operator==(const extra_points&, const extra_points&) = default;
+};
+
+/// The extra points of each team, by its index.
+using extras_by_team = std::array<extra_points, max_teams>;
+
+/// The shoot-outs and bonuses that `results` earn under a rule.
+extras_by_team count_extras(std::span<const result> results, const points_rule& rule) noexcept;
 
 /// Matches and goals of one team, at home, away, or both together.
 struct record {
@@ -52,7 +77,7 @@ struct record {
   /// Goals scored less goals conceded.
   constexpr int goal_difference() const noexcept { return goals_for - goals_against; }
 
-  /// Points before any deduction.
+  /// Points for wins, draws and defeats, without extra_points and deductions.
   constexpr int points(const points_rule& rule) const noexcept {
     return won * rule.win + drawn * rule.draw + lost * rule.loss;
   }
@@ -101,6 +126,10 @@ struct standing {
   std::optional<separation> told_apart_by;
   /// Of rules::groups, from 0.
   std::size_t group = 0;
+  /// Included in `points`.
+  extra_points extras{};
+  /// Points lost at a split; not included in `deducted`.
+  int halved = 0;
 
   /// Goals scored less goals conceded.
   constexpr int goal_difference() const noexcept { return goals_for - goals_against; }

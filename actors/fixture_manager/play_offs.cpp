@@ -15,12 +15,6 @@ using state = FixtureManagerState;
 using results = std::vector<std::optional<league::play_off_result>>;
 using names = google::protobuf::RepeatedPtrField<std::string>;
 
-/// The place of the first play-off fixture in the list: behind all league matches.
-int first_play_off(const state& now) {
-  auto first = std::ranges::partition_point(now.fixtures(), [](auto& x) { return !x.play_off(); });
-  return static_cast<int>(first - now.fixtures().begin());
-}
-
 league::play_off_result to_play_off_result(const Score& score) {
   league::play_off_result result{score.home(), score.away(), std::nullopt};
   if (has_shoot_out(score))
@@ -31,10 +25,9 @@ league::play_off_result to_play_off_result(const Score& score) {
 /// Results in the order of the fixtures, which is that of the bracket.
 results results_of(const state& now) {
   results all;
-  for (int i = first_play_off(now); i < now.fixtures_size(); ++i) {
-    const auto& x = now.fixtures(i);
-    all.push_back(x.has_score() ? std::optional{to_play_off_result(x.score())} : std::nullopt);
-  }
+  for (auto& x : now.fixtures())
+    if (x.play_off())
+      all.push_back(x.has_score() ? std::optional{to_play_off_result(x.score())} : std::nullopt);
   return all;
 }
 
@@ -44,14 +37,15 @@ tl::expected<league::play_off_bracket, std::string> bracket_of(const results& al
 
 /// The place of a play-off fixture in the bracket.
 size_t place_of(const state& now, const Fixture& fixture) {
-  return fixture.number() - 1u - static_cast<uint32_t>(first_play_off(now));
+  return static_cast<size_t>(std::ranges::count_if(
+    now.fixtures(), [&fixture](auto& x) { return x.play_off() && x.number() < fixture.number(); }));
 }
 
 /// The last day of a league match.
 std::string last_league_day(const state& now) {
   std::string last;
   for (auto& x : now.fixtures())
-    if (!x.play_off())
+    if (is_league_match(x))
       last = std::max(last, x.date());
   return last;
 }
@@ -67,17 +61,6 @@ Fixture fixture_of(const league::play_off_match& match, const names& qualifiers,
   if (auto day = parse_date(league_end))
     result.set_date(to_text(std::chrono::sys_days{*day} + league::play_off_day(match)));
   return result;
-}
-
-std::optional<refusal> check_shoot_out(const Score& score) {
-  if (score.shootout_home() > max_shoot_out_goals || score.shootout_away() > max_shoot_out_goals)
-    return refusal{INVALID_ARGUMENT, "Each team scores 0 to " + std::to_string(max_shoot_out_goals)
-                                       + " penalties in a shoot-out."};
-  if (has_shoot_out(score) && score.shootout_home() == score.shootout_away())
-    return refusal{INVALID_ARGUMENT, "A shoot-out has a winner; "
-                                       + std::to_string(score.shootout_home()) + "-"
-                                       + std::to_string(score.shootout_away()) + " is level."};
-  return std::nullopt;
 }
 
 } // namespace
@@ -128,8 +111,8 @@ std::optional<refusal> check_play_off_score(const state& now, const Fixture& fix
   if (score.award() != BY_GOALS)
     return refusal{INVALID_ARGUMENT, "A play-off is decided by its goals; give a match that was "
                                      "awarded the goals that decide it, as 3-0."};
-  if (auto wrong = check_shoot_out(score))
-    return wrong;
+  if (auto wrong = check_shoot_out(fixture, score, false, match_title(now.teams(), fixture)))
+    return refusal{INVALID_ARGUMENT, *wrong};
   auto all = results_of(now);
   auto bracket = bracket_of(all, now.qualifiers_size());
   auto place = place_of(now, fixture);
@@ -146,9 +129,32 @@ std::optional<refusal> check_play_off_score(const state& now, const Fixture& fix
   return std::nullopt;
 }
 
+std::vector<Fixture> redrawn_play_offs(const state& now, const names& qualifiers) {
+  std::vector<Fixture> result;
+  const auto bracket = bracket_of({}, qualifiers.size());
+  if (!bracket)
+    return result;
+  for (auto& x : now.fixtures()) {
+    if (!x.play_off() || place_of(now, x) >= bracket->matches.size())
+      continue;
+    const auto& match = bracket->matches[place_of(now, x)];
+    const auto& home = qualifiers[static_cast<int>(match.home)];
+    const auto& away = qualifiers[static_cast<int>(match.away)];
+    if (home == x.home() && away == x.away())
+      continue;
+    auto& changed = result.emplace_back(x);
+    changed.set_home(home);
+    changed.set_away(away);
+    // The revision in between takes the match off the former teams' lists.
+    changed.set_revision(x.revision() + 2);
+  }
+  return result;
+}
+
 bool has_later_round(const state& now, const Fixture& fixture) {
-  auto bracket = bracket_of(results_of(now), now.qualifiers_size());
-  auto last = place_of(now, now.fixtures(now.fixtures_size() - 1));
+  const auto all = results_of(now);
+  auto bracket = bracket_of(all, now.qualifiers_size());
+  auto last = all.size() - 1;
   auto place = place_of(now, fixture);
   return bracket && last < bracket->matches.size()
          && bracket->matches[last].round > bracket->matches[place].round;

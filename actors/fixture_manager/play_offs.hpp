@@ -2,7 +2,6 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "league/season_match.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/values.hpp"
 
@@ -12,12 +11,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace touchline::actors {
-
-/// The most penalties that one team scores in a shoot-out; the longest on record had 56 kicks in
-/// all.
-inline constexpr uint32_t max_shoot_out_goals = league::max_shoot_out_goals;
 
 /// Whether a number of qualifiers makes a play-off, or none: 0, 2, 4 or 8.
 bool is_play_off_size(uint32_t qualifiers);
@@ -51,6 +47,11 @@ tl::expected<play_off_progress, std::string> progress_of_play_offs(
 /// second leg comes before the first. A correction is held against the other leg as well.
 std::optional<refusal> check_play_off_score(const FixtureManagerState& now, const Fixture& fixture,
                                             const Score& score);
+
+/// The first-round matches whose teams change if `qualifiers` play instead. Dates stay as they are.
+std::vector<Fixture> redrawn_play_offs(
+  const FixtureManagerState& now,
+  const google::protobuf::RepeatedPtrField<std::string>& qualifiers);
 
 /// Whether a round follows that of the play-off fixture.
 bool has_later_round(const FixtureManagerState& now, const Fixture& fixture);

@@ -25,7 +25,8 @@ bool counts(const Message& message) {
 }
 
 template <class Message>
-std::optional<std::string> check_score(const Fixture& fixture, const Message& message) {
+std::optional<std::string> check_score(const state& now, const Fixture& fixture,
+                                       const Message& message) {
   const auto& score = message.score();
   if (!Abandonment_IsValid(message.abandoned()))
     return "A match that was broken off STANDS, is TO_BE_REPLAYED or is ANNULLED.";
@@ -33,8 +34,12 @@ std::optional<std::string> check_score(const Fixture& fixture, const Message& me
       || score.away() > max_goals || !Award_IsValid(score.award()))
     return "The score of " + pair_of(fixture) + " must be 0 to " + std::to_string(max_goals)
            + " goals for each team.";
-  if (!fixture.play_off() && has_shoot_out(score))
-    return pair_of(fixture) + " is a league match; it has no shoot-out.";
+  // A shoot-out that is on record may be sent again after the rules have changed.
+  const auto may_shoot_out = has_league_shoot_outs(now.rules()) || has_shoot_out(fixture.score());
+  if (!fixture.play_off() && (counts(message) || has_shoot_out(score)))
+    if (auto wrong
+        = check_shoot_out(fixture, score, may_shoot_out, match_title(now.teams(), fixture)))
+      return wrong;
   if (!counts(message) && (score.award() != BY_GOALS || !message.goals().empty()))
     return pair_of(fixture) + " does not count; it is awarded to nobody and has no scorers.";
   if (auto wrong = check_scorers(fixture, score, message.goals()))
@@ -73,14 +78,14 @@ tl::expected<const Fixture*, refusal> check_result(const state& now, const Messa
                               message.home(), message.away());
   if (!fixture)
     return fixture;
-  if (auto wrong = check_score(**fixture, message))
+  if (auto wrong = check_score(now, **fixture, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   return fixture;
 }
 
 /// Why what was recorded of a match cannot be changed any more, if so.
 std::optional<refusal> check_correctable(const state& now, const Fixture& fixture) {
-  if (auto over = check_decidable(now); over && (now.completed() || !fixture.play_off()))
+  if (auto over = check_decidable(now); over && (now.completed() || is_league_match(fixture)))
     return over;
   if (fixture.play_off() && has_later_round(now, fixture))
     return refusal{CONFLICT, "The next round of the play-offs has begun; the result of "
@@ -161,7 +166,9 @@ decided<event> take_result(const state& now, const Message& message, const Fixtu
   result.send(std::move(info));
   if (fixture.has_score())
     remember_decision(now, {}, result);
-  return now.completed() ? go_on(now, std::move(result)) : decided<event>{std::move(result)};
+  if (now.completed() || fixture.decider())
+    return go_on(now, std::move(result));
+  return result;
 }
 
 /// Whether a match needs a day on which it was played.
@@ -241,7 +248,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!fixture.has_score() && fixture.state() != ABANDONED && fixture.state() != VOID)
     return refuse(CONFLICT, pair_of(fixture) + " has no result.");
-  if (is_annulled(now, fixture))
+  if (is_struck(now.rules(), fixture))
     return refuse(CONFLICT, pair_of(fixture) + " does not count: a team has left the season.");
   if (auto wrong = check_correctable(now, fixture))
     return tl::unexpected{*wrong};

@@ -1,14 +1,12 @@
 #include "actors/fixture_manager/season_end.hpp"
 
-#include "actors/calendar.hpp"
+#include "actors/fixture_manager/division_split.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/season_rules.hpp"
-#include "league/fixture_list.hpp"
 #include "messages/teams.hpp"
 
 #include <algorithm>
-#include <chrono>
 
 namespace touchline::actors {
 
@@ -29,10 +27,10 @@ standings final_table(const state& now) {
   for (auto& x : now.fixtures()) {
     auto home = index_of_team(now.teams(), x.home());
     auto away = index_of_team(now.teams(), x.away());
-    if (x.has_score() && !x.play_off() && home && away)
+    if (x.has_score() && is_league_match(x) && home && away)
       counts.add(to_league_result(*home, *away, x.score()));
   }
-  auto rules = to_league_rules(now.rules(), now.teams());
+  auto rules = to_league_rules(now.rules(), now.teams(), now.fixtures());
   if (!rules)
     return result;
   auto rows = counts.standings(*rules);
@@ -56,7 +54,7 @@ standings final_table(const state& now) {
 std::string last_day_of(const state& now) {
   std::string last;
   for (auto& x : now.fixtures())
-    if (x.has_score())
+    if (x.has_score() && !x.decider())
       last = std::max(last, x.date());
   return last;
 }
@@ -119,86 +117,25 @@ InfoSeasonCompleted league_outcome(const state& now) {
   return info;
 }
 
-// -- a league that is divided ---------------------------------------------------------------------
-
-bool is_to_be_divided(const state& now) {
-  return now.rules().has_split() && now.rules().groups().empty()
-         && now.rules().ending() == PLAYED_OUT;
-}
-
-std::string name_of_part(int part, int parts) {
-  if (parts == 2)
-    return part == 0 ? "Top half" : "Bottom half";
-  return "Part " + std::to_string(part + 1);
-}
-
-/// The last part is smaller when a team has left since.
-void add_groups(const standings& table, SeasonRules& rules) {
-  int next = 0;
-  const auto parts = rules.split().sizes_size();
-  for (int part = 0; part < parts; ++part) {
-    auto& group = *rules.add_groups();
-    group.set_name(name_of_part(part, parts));
-    for (uint32_t i = 0; i < rules.split().sizes(part) && next < table.size(); ++i)
-      group.add_teams(table[next++].team());
-  }
-}
-
-void halve_points(const standings& table, const std::string& day, SeasonRules& rules) {
-  for (auto& x : table) {
-    auto taken = x.points() - x.points() / 2;
-    if (taken <= 0)
-      continue;
-    auto& entry = *rules.add_adjustments();
-    entry.set_team(x.team());
-    entry.set_points(-taken);
-    entry.set_date(day);
-    entry.set_reason("half of the points go on after the league was divided");
-  }
-}
-
-/// A round a week, from a week after the last day on.
-void add_matches(const state& now, const Group& group, uint32_t meetings,
-                 std::chrono::sys_days last_day, event::Changed& to) {
-  if (group.teams_size() < static_cast<int>(league::min_league_teams))
-    return;
-  constexpr std::chrono::days week{7};
-  auto teams = static_cast<uint32_t>(group.teams_size());
-  auto rounds = static_cast<int>(league::round_count(teams, meetings));
-  auto list = league::generate_fixture_list(
-    {teams, now.rules().seed(), last_day + week, last_day + week * rounds, meetings});
-  if (!list)
-    return;
-  for (auto& x : *list) {
-    auto& fixture = *to.add_fixtures();
-    fixture.set_number(static_cast<uint32_t>(now.fixtures_size() + to.fixtures_size()));
-    fixture.set_round(group.name() + ", round " + std::to_string(x.round));
-    fixture.set_date(to_text(x.date));
-    fixture.set_home(group.teams(x.home));
-    fixture.set_away(group.teams(x.away));
-  }
-}
-
-decided<event> divide(const state& now, const standings& table, decision<event> result) {
-  auto rules = now.rules();
-  auto last = last_day_of(now);
-  add_groups(table, rules);
-  if (rules.split().points_halved())
-    halve_points(table, last, rules);
-  event::Changed matches;
-  if (auto day = parse_date(last))
-    for (auto& group : rules.groups())
-      add_matches(now, group, std::max(rules.split().meetings(), 1u), *day, matches);
+/// A decider may change who is in the play-offs, or their seeding, until one has been played.
+decided<event> follow_deciders(const state& now, decision<event> result) {
+  if (std::ranges::none_of(now.fixtures(), &Fixture::decider))
+    return result;
+  auto qualifiers = qualifiers_of(now, league_outcome(now));
+  if (is_same(qualifiers, now.qualifiers()))
+    return result;
+  if (std::ranges::any_of(now.fixtures(), [](auto& x) { return x.play_off() && x.has_score(); }))
+    return refuse(CONFLICT, "This would change the play-offs between "
+                              + list_of(now, now.qualifiers())
+                              + ", which have begun. Undo their results first.");
+  event::Changed changed;
+  for (auto& x : redrawn_play_offs(now, qualifiers))
+    *changed.add_fixtures() = std::move(x);
+  tell_former_teams(now, changed, result);
+  change_fixtures(now, std::move(changed), result);
   event fact;
-  *fact.mutable_ruled() = std::move(rules);
-  auto next = now;
-  apply_fact(next, fact);
-  result.record(std::move(fact));
-  change_fixtures(now, std::move(matches), result);
-  if (result.events.back().has_changed())
-    apply_fact(next, result.events.back());
-  tell_season(now, next, result);
-  return result;
+  *fact.mutable_play_off_round()->mutable_qualifiers() = std::move(qualifiers);
+  return std::move(result.record(std::move(fact)));
 }
 
 } // namespace
@@ -217,8 +154,8 @@ InfoSeasonCompleted outcome_of(const state& now) {
 
 decided<event> conclude(const state& now, decision<event> result) {
   auto outcome = league_outcome(now);
-  if (is_to_be_divided(now))
-    return divide(now, outcome.table(), std::move(result));
+  if (awaits_split(now.rules()))
+    return split_division(now, outcome.table(), std::move(result));
   auto qualifiers = now.qualifiers().empty() ? qualifiers_of(now, outcome) : now.qualifiers();
   auto progress = progress_of_play_offs(now, qualifiers);
   if (!progress)
@@ -278,7 +215,9 @@ decided<event> go_on(const state& now, decision<event> result) {
   auto next = now;
   for (auto& x : result.events)
     apply_fact(next, x);
-  if (now.completed() && now.decidable() && next.completed() && next.results() < next.needed()) {
+  const auto is_split_added = awaits_split(next.rules()) && !now.rules().has_split();
+  if (now.completed() && now.decidable() && next.completed()
+      && (next.results() < next.needed() || is_split_added)) {
     if (has_play_offs(now))
       return refuse(CONFLICT, "The play-offs were played; no league match can be open again. "
                               "Results are put right with result.correct, points with "
@@ -293,7 +232,9 @@ decided<event> go_on(const state& now, decision<event> result) {
   if (next.completed())
     return now.completed() ? put_right(now, next, std::move(result))
                            : decided<event>{std::move(result)};
-  if (has_play_offs(next) || next.results() == 0 || next.results() != next.needed())
+  if (has_play_offs(next))
+    return follow_deciders(next, std::move(result));
+  if (next.results() == 0 || next.results() != next.needed())
     return result;
   return conclude(next, std::move(result));
 }

@@ -25,7 +25,7 @@ std::optional<refusal> check_season(const state& now, const std::string& league,
 /// Whether a match counts: those of expelled teams are annulled, and a result may have been taken
 /// back.
 bool counts(const state& now, const state::Match& x) {
-  if (!x.has_score())
+  if (!x.has_score() || x.decider())
     return false;
   auto expelled = [&now](uint32_t index) {
     return is_expelled(now.rules(), now.teams(static_cast<int>(index)).team());
@@ -155,11 +155,8 @@ event counted_match(const state& now, const Fixture& fixture) {
     *match.mutable_score() = fixture.score();
   match.set_date(fixture.date());
   match.set_revision(fixture.revision());
+  match.set_decider(fixture.decider());
   return fact;
-}
-
-bool is_same(const Score& a, const Score& b) {
-  return a.SerializeAsString() == b.SerializeAsString();
 }
 
 /// Keeps the scorers of a result that is replaced or taken back: it may count again.
@@ -180,7 +177,7 @@ goal_list scorers_of(const state::Scorers& known, const Fixture& fixture) {
     return known.goals();
   goal_list result;
   for (auto& x : known.earlier())
-    if (is_same(x.score(), fixture.score()))
+    if (is_same_score(x.score(), fixture.score()))
       result = x.goals();
   return result;
 }
@@ -339,6 +336,10 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableGet& mes
   auto rules = to_league_rules(now.rules(), now.teams());
   if (!rules)
     return refuse(DAMAGED, rules.error());
+  for (auto& [number, x] : now.matches())
+    if (x.decider() && x.has_score())
+      add_arranged_decider(static_cast<league::team_index>(x.home()),
+                           static_cast<league::team_index>(x.away()), x.score(), *rules);
   LeagueTable reply;
   reply.set_league(now.league());
   reply.set_league_name(now.league_name());

@@ -1,5 +1,6 @@
 // The stats manager of a season: the league table, form, home and away records, top scorers,
-// transfers. Play-offs count for none of them. Address: stats-manager/LEAGUE/SEASON.
+// transfers. Play-offs and deciders count for none of them, but a decider orders its two teams.
+// Address: stats-manager/LEAGUE/SEASON.
 #pragma once
 
 #include "actors/stats_manager/stats_manager.pb.h"

@@ -23,9 +23,11 @@ public:
   }
 
   std::vector<place_range> find() {
-    if (season_.open.empty())
+    if (season_.by.splits_later)
+      ranges_.assign(season_.teams, {0, groups_.front().size() - 1});
+    else if (season_.open.empty())
       take_final_table();
-    else if (season_.open.size() <= most_matches_gone_through)
+    else if (season_.open.size() <= most_matches_gone_through && !season_.by.points.has_extras())
       go_through_results();
     else
       compare_extremes();
@@ -47,9 +49,11 @@ private:
 
   std::vector<int> points_now() const {
     std::vector<int> points(season_.teams);
+    const auto& worth = season_.by.points;
+    const auto extras = league::count_extras(table_.results(), worth);
     for (std::size_t i = 0; i < points.size(); ++i) {
       const auto team = static_cast<league::team_index>(i);
-      points[i] = (table_.home(team) + table_.away(team)).points(season_.by.points);
+      points[i] = (table_.home(team) + table_.away(team)).points(worth) + extras[i].points(worth);
     }
     for (const auto& taken : season_.by.deductions)
       if (taken.team < points.size())
@@ -63,7 +67,10 @@ private:
     std::vector<std::size_t> in_group(std::max<std::size_t>(season_.by.groups.size(), 1));
     for (std::size_t i = 0; i < rows.size(); ++i) {
       const auto place = season_.by.groups_are_ranked ? i : in_group[rows[i].group]++;
-      ranges_[rows[i].team] = {place, place};
+      const auto best = rows[i].level_with_above ? ranges_[rows[i - 1].team].best : place;
+      ranges_[rows[i].team].best = best;
+      for (auto tied = i - (place - best); tied <= i; ++tied)
+        ranges_[rows[tied].team].worst = place;
     }
     for (const auto decided : season_.by.decider_places) {
       const auto lower = static_cast<std::size_t>(std::max(decided, 1));
@@ -81,7 +88,7 @@ private:
     const auto& worth = season_.by.points;
     for (const auto& match : season_.open)
       for (const auto team : {match.home, match.away})
-        highest[team] += worth.win;
+        highest[team] += worth.most_for_a_match();
     for (const auto& group : groups_)
       for (const auto team : group) {
         place_range range;

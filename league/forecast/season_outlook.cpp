@@ -39,6 +39,7 @@ public:
       table_{season.teams},
       order_(season.teams),
       least_points_(season.teams),
+      extras_won_(season.teams),
       points_seen_(season.teams),
       prizes_(season.teams),
       places_seen_(season.teams * season.teams),
@@ -57,15 +58,22 @@ public:
       ++open[match.home];
       ++open[match.away];
     }
+    const auto& worth = season.by.points;
+    const auto extras = league::count_extras(season.results, worth);
     for (std::size_t team = 0; team < season.teams; ++team) {
-      least_points_[team] += points_of(played_, team);
-      points_seen_[team].resize(open[team] * static_cast<std::size_t>(season.by.points.win) + 1);
+      least_points_[team] += points_of(played_, team) + extras[team].points(worth);
+      points_seen_[team].resize(open[team] * static_cast<std::size_t>(worth.most_for_a_match())
+                                + 1);
     }
+    if (season.open.empty())
+      final_table_ = played_.standings(season.by);
   }
 
   season_outlook play() {
     for (std::uint32_t run = 0; run < options_.runs; ++run) {
       play_matches(run);
+      if (season_.by.points.has_extras())
+        play_extras(run);
       rank(run);
       count();
     }
@@ -104,6 +112,38 @@ private:
     }
   }
 
+  /// Gives each draw of this run a shoot-out, which either team is as likely to win, and counts
+  /// those and the bonuses.
+  void play_extras(std::uint32_t run) {
+    const auto& worth = season_.by.points;
+    const auto drawn = table_.results().subspan(played_.results().size());
+    run_results_.assign(drawn.begin(), drawn.end());
+    const auto draws = draws_.stream(3).stream(run);
+    table_ = played_;
+    for (std::size_t i = 0; i < run_results_.size(); ++i) {
+      auto& result = run_results_[i];
+      if (worth.has_shoot_outs() && result.home_goals == result.away_goals)
+        result.shoot_out = draws.bits(i) % 2 == 0 ? league::shoot_out_winner::home
+                                                  : league::shoot_out_winner::away;
+      table_.add(result);
+    }
+    const auto extras = league::count_extras(run_results_, worth);
+    for (std::size_t team = 0; team < season_.teams; ++team)
+      extras_won_[team] = extras[team].points(worth);
+  }
+
+  /// Teams that have finished the season tied are equally likely to take each of their positions.
+  void shuffle_tied(std::span<league::team_index> teams, std::size_t first_row) {
+    if (final_table_.empty())
+      return;
+    for (std::size_t i = 1, begin = 0; i < teams.size(); ++i) {
+      if (final_table_[first_row + i].level_with_above)
+        std::swap(teams[i], teams[begin + next_bits() % (i - begin + 1)]);
+      else
+        begin = i;
+    }
+  }
+
   /// Who takes which place, and what it is worth.
   void rank(std::uint32_t run) {
     extra_draws_ = draws_.stream(2).stream(run);
@@ -115,6 +155,7 @@ private:
       return;
     }
     const auto ranked = table_.order(season_.by, order_);
+    shuffle_tied({order_.data(), ranked}, 0);
     play_deciders(ranked);
     for (std::size_t place = 0; place < ranked; ++place)
       take_place(order_[place], place);
@@ -124,16 +165,22 @@ private:
   void rank_groups() {
     std::vector<league::team_index> group;
     std::size_t number = 0;
+    std::size_t first_row = 0;
+    const auto finish_group = [&] {
+      shuffle_tied(group, first_row);
+      for (std::size_t place = 0; place < group.size(); ++place)
+        take_place(group[place], place);
+      play_off(group);
+      first_row += group.size();
+      group.clear();
+    };
     for (const auto& row : table_.standings(season_.by)) {
-      if (row.group != number && !season_.by.groups_are_ranked) {
-        play_off(group);
-        group.clear();
-      }
+      if (row.group != number && !season_.by.groups_are_ranked)
+        finish_group();
       number = row.group;
-      take_place(row.team, group.size());
       group.push_back(row.team);
     }
-    play_off(group);
+    finish_group();
   }
 
   void take_place(league::team_index team, std::size_t place) {
@@ -149,17 +196,19 @@ private:
         continue;
       auto& above = order_[lower - 1];
       auto& below = order_[lower];
-      const auto is_known = std::any_of(
-        season_.by.deciders.begin(), season_.by.deciders.end(), [&](const league::decider& x) {
-          return std::minmax(x.winner, x.loser) == std::minmax(above, below);
-        });
+      const auto is_theirs = [&](const league::decider& x) {
+        return std::minmax(x.winner, x.loser) == std::minmax(above, below);
+      };
+      const auto is_known = std::ranges::any_of(season_.by.deciders, is_theirs)
+                            || std::ranges::any_of(season_.by.arranged_deciders, is_theirs);
       if (!is_known && final_points(above) == final_points(below) && !wins_final(above, below))
         std::swap(above, below);
     }
   }
 
   int final_points(std::size_t team) const {
-    return points_of(table_, team) + least_points_[team] - points_of(played_, team);
+    return points_of(table_, team) + extras_won_[team] + least_points_[team]
+           - points_of(played_, team);
   }
 
   std::uint64_t next_bits() { return extra_draws_.bits(extra_counter_++); }
@@ -351,6 +400,7 @@ private:
   league::table table_;
   std::vector<league::team_index> order_;
   std::vector<int> least_points_;                       ///< of each team, whatever happens
+  std::vector<int> extras_won_;                         ///< of each team, in this run
   std::vector<std::vector<std::uint32_t>> points_seen_; ///< of each team, by points above the least
   std::vector<std::uint32_t> prizes_;
   std::vector<std::uint32_t> places_seen_;
@@ -360,6 +410,8 @@ private:
   std::vector<std::uint32_t> prizes_of_place_;
   std::vector<drawn_club> clubs_;
   std::vector<std::size_t> places_;
+  std::vector<league::result> run_results_;
+  std::vector<league::standing> final_table_; ///< empty while matches are open
   std::vector<std::optional<league::play_off_result>> play_off_results_;
   bool is_play_off_open_ = false;
   league::counter_draw extra_draws_{0};

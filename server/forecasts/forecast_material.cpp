@@ -90,7 +90,7 @@ forecast::dated_season to_dated_season(const FixtureList& list) {
   std::vector<int> met(season.teams.size());
   for (auto& match : list.fixtures()) {
     auto teams = teams_of(list, match);
-    if (match.play_off() || !teams || match.state() == VOID || match.state() == REMOVED)
+    if (!is_league_match(match) || !teams || is_void(match))
       continue;
     auto [home, away] = *teams;
     const auto round = std::max(++met[home], ++met[away]);
@@ -111,7 +111,7 @@ forecast::dated_season to_dated_season(const FixtureList& list) {
 }
 
 tl::expected<forecast_material, std::string> to_forecast_material(const FixtureList& list) {
-  auto by = actors::to_league_rules(list.rules(), list.teams());
+  auto by = actors::to_league_rules(list.rules(), list.teams(), list.fixtures());
   if (!by)
     return tl::unexpected{by.error()};
   const auto& rules = list.rules();

@@ -90,7 +90,8 @@ SeasonRules to_season_rules(const league::season_file& file, const league::rules
   return result;
 }
 
-ResultCreate to_result(const league::season_file& file, const league::season_match& match) {
+ResultCreate to_result(const league::season_file& file, const league::season_match& match,
+                       bool league_shoot_outs) {
   ResultCreate result;
   result.set_home(file.teams[match.home].key);
   result.set_away(file.teams[match.away].key);
@@ -102,6 +103,11 @@ ResultCreate to_result(const league::season_file& file, const league::season_mat
                   : counted.awarded == league::award::away   ? TO_AWAY
                   : counted.awarded == league::award::nobody ? TO_NOBODY
                                                              : BY_GOALS);
+  if (league_shoot_outs && match.shoot_out && score.award() == BY_GOALS
+      && score.home() == score.away()) {
+    score.set_shootout_home(static_cast<uint32_t>(match.shoot_out->home));
+    score.set_shootout_away(static_cast<uint32_t>(match.shoot_out->away));
+  }
   add_goals(match.home_goals, result.home(), result);
   add_goals(match.away_goals, result.away(), result);
   return result;

@@ -32,6 +32,8 @@ std::string league_key(const league::season_file& file, const league::rule_choic
 SeasonRules to_season_rules(const league::season_file& file, const league::rules& rules);
 
 /// The result of a match that counts.
-ResultCreate to_result(const league::season_file& file, const league::season_match& match);
+/// The shoot-out of a draw is included if the season has `league_shoot_outs`.
+ResultCreate to_result(const league::season_file& file, const league::season_match& match,
+                       bool league_shoot_outs = false);
 
 } // namespace touchline::nodes

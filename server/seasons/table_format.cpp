@@ -28,16 +28,27 @@ std::string right(const std::string& text, size_t width) {
   return std::string(width - std::min(width, text.size()), ' ') + text;
 }
 
+/// Why the points are not what wins, draws and defeats add up to; empty if they are.
+std::string extras_of(const Standing& x) {
+  std::string out;
+  if (x.shootouts_won() + x.shootouts_lost() > 0)
+    out = "shoot-outs won " + std::to_string(x.shootouts_won()) + ", lost "
+          + std::to_string(x.shootouts_lost());
+  if (x.bonus_points() > 0)
+    out += (out.empty() ? "bonus points " : "; bonus points ") + std::to_string(x.bonus_points());
+  return out;
+}
+
 std::string note_of(const Standing& x) {
   if (!x.note().empty() || x.deducted() == 0)
     return x.note();
   return std::to_string(x.deducted()) + (x.deducted() == 1 ? " point" : " points") + " deducted";
 }
 
-std::string text_row(const Standing& x, size_t name_width) {
+std::string text_row(const LeagueTable& table, const Standing& x, size_t name_width) {
   auto difference = goal_difference(x);
   auto marker = note_of(x).empty() ? " " : "*";
-  std::string line = right(place_text(x), 3) + "  " + left(x.name(), name_width);
+  std::string line = right(place_text(table, x), 3) + "  " + left(x.name(), name_width);
   for (auto n : {x.played(), x.won(), x.drawn(), x.lost(), x.goals_for(), x.goals_against()})
     line += right(std::to_string(n), 5);
   line += right((difference > 0 ? "+" : "") + std::to_string(difference), 6);
@@ -68,7 +79,7 @@ std::string to_text(const LeagueTable& table) {
     if (x.group() != group)
       out += '\n' + x.group() + '\n';
     group = x.group();
-    out += trimmed(text_row(x, width));
+    out += trimmed(text_row(table, x, width));
   }
   return out + table_notes(table);
 }
@@ -103,7 +114,7 @@ std::string format_tables(const std::vector<LeagueTable>& tables, output_format 
 
 json table_json(const LeagueTable& table) {
   json rows = json::array();
-  for (auto& x : table.rows())
+  for (auto& x : table.rows()) {
     rows.push_back({{"position", x.position()},
                     {"team", x.name()},
                     {"played", x.played()},
@@ -119,6 +130,13 @@ json table_json(const LeagueTable& table) {
                     {"place", x.place()},
                     {"decided_by", x.decided_by()},
                     {"group", x.group()}});
+    for (const auto& [name, count] : {std::pair{"shootouts_won", x.shootouts_won()},
+                                      {"shootouts_lost", x.shootouts_lost()},
+                                      {"bonus_points", x.bonus_points()},
+                                      {"halved", x.halved()}})
+      if (count > 0)
+        rows.back()[name] = count;
+  }
   return {{"league", table.league_name()},
           {"season", table.season()},
           {"complete", table.complete()},
@@ -141,8 +159,17 @@ std::string csv_row(const Standing& x) {
          + csv_field(x.decided_by()) + ',' + csv_field(x.group());
 }
 
-std::string place_text(const Standing& x) {
-  return std::to_string(x.place() == 0 ? x.position() : x.place());
+std::string place_text(const Standing& row) {
+  return std::to_string(row.place() == 0 ? row.position() : row.place());
+}
+
+std::string place_text(const LeagueTable& table, const Standing& row) {
+  const auto shares = [&row](const Standing& x) {
+    return x.team() != row.team() && x.place() == row.place() && x.group() == row.group();
+  };
+  const auto is_tied
+    = table.results() > 0 && row.place() > 0 && std::ranges::any_of(table.rows(), shares);
+  return place_text(row) + (is_tied ? "=" : "");
 }
 
 std::string table_notes(const LeagueTable& table) {
@@ -150,6 +177,9 @@ std::string table_notes(const LeagueTable& table) {
   for (auto& x : table.rows())
     if (auto note = note_of(x); !note.empty())
       out += "  * " + x.name() + ": " + note + '\n';
+  for (auto& x : table.rows())
+    if (auto extras = extras_of(x); !extras.empty())
+      out.append("  ").append(x.name()).append(": ").append(extras) += '\n';
   // Everybody knows that goal difference counts.
   for (int i = 1; i < table.rows_size(); ++i)
     if (const auto& by = table.rows(i).decided_by(); !by.empty() && by != "goal difference")

@@ -23,6 +23,9 @@ nlohmann::ordered_json table_json(const LeagueTable& table);
 /// The place of a row, which several may share.
 std::string place_text(const Standing& row);
 
+/// The same, as "1=" when the team is tied with another and the season has a result.
+std::string place_text(const LeagueTable& table, const Standing& row);
+
 /// The lines under a table, for people: whose points were taken and why, what told teams apart that
 /// have the same points and goal difference, and what the league decided.
 std::string table_notes(const LeagueTable& table);
