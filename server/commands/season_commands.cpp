@@ -7,6 +7,7 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
+#include "server/imports/import_clashes.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/imports/season_player.hpp"
 #include "server/imports/single_target.hpp"
@@ -198,6 +199,7 @@ int import_season(const season_options& options, const std::filesystem::path& fi
       = is_preview ? importer.preview(season, taken, name) : importer.import(season, taken, name);
     if (!update)
       return fail(update.error().text);
+    add_clash_notes(**access, *update, is_preview);
     has_questions = has_questions || !update->report.questions.empty();
     text += (text.empty() ? "" : "\n") + update_text(*update, is_preview);
     reports.push_back(update_json(*update));

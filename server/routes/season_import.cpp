@@ -2,6 +2,7 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
+#include "server/imports/import_clashes.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/imports/single_target.hpp"
 #include "server/imports/update_text.hpp"
@@ -225,6 +226,7 @@ http_response run_import(nodes::league_access& league, const posted_file& file, 
       return response_of(
         problem_of({CONFLICT, update->report.questions.front()
                                 + " Say it with the parameter team; preview=true lists all."}));
+    nodes::add_clash_notes(league, *update, file.is_preview);
     if (first.empty())
       first = path_of(*update);
     seasons.push_back(json_of(*update, season));

@@ -12,19 +12,9 @@ namespace touchline::nodes {
 
 namespace {
 
-LeagueSeason::Entry& entry_with_key(LeagueSeason& season, const std::string& division) {
-  for (auto& x : *season.mutable_divisions())
-    if (x.division().league() == division)
-      return x;
-  auto& added = *season.add_divisions();
-  added.mutable_division()->set_league(division);
-  added.mutable_division()->set_name(division);
-  return added;
-}
-
 /// Puts a previewed match in the place of the stored one. Returns its number.
 uint32_t put_previewed(LeagueSeason& season, const ChangedMatch& change) {
-  auto& all = *entry_with_key(season, change.league()).mutable_list()->mutable_fixtures();
+  auto& all = *division_in(season, change.league()).mutable_list()->mutable_fixtures();
   const auto number = change.after().number();
   if (const auto at = std::ranges::find(all, number, &Fixture::number); at != all.end()) {
     *at = change.after();
@@ -54,6 +44,9 @@ std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& cha
   std::set<std::pair<std::string, uint32_t>> numbers;
   for (const auto& x : changed.matches)
     numbers.emplace(x.league(), changed.is_preview ? put_previewed(season, x) : x.after().number());
+  if (changed.is_preview)
+    for (const auto& x : season.divisions())
+      add_named_grounds(season, x.list());
   auto out = changed.is_preview
                ? find_clashes(season)
                : std::vector<Clash>{season.clashes().begin(), season.clashes().end()};

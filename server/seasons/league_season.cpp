@@ -76,11 +76,11 @@ std::string usual_ground_name(const FixtureList& list, const std::string& team) 
   return std::ranges::max_element(matches, {}, [](const auto& x) { return x.second; })->first;
 }
 
-/// Finds each team's home ground. Grounds that teams and matches only name are added to the list.
-class home_ground_reader {
+/// The grounds of a season. Those that teams and matches only name are added to its list.
+class ground_index {
 public:
-  home_ground_reader(optional_reads& reads, LeagueSeason& season) : reads_{reads}, season_{season} {
-    for (const auto& ground : season.grounds()) {
+  explicit ground_index(LeagueSeason& season) : season_{season} {
+    for (auto& ground : *season.mutable_grounds()) {
       by_name_[actors::comparable_name(ground.name())] = &ground;
       by_id_[ground.ground_id()] = &ground;
       for (const auto& team : ground.teams())
@@ -88,60 +88,77 @@ public:
     }
   }
 
-  void read(LeagueSeason::Entry& entry) {
-    for (const auto& team : entry.list().teams())
-      if (const auto* ground = home_of(entry, team.team()))
-        (*entry.mutable_home_grounds())[team.team()] = ground->ground_id();
-    for (const auto& match : entry.list().fixtures())
+  void add_grounds_of(const FixtureList& list) {
+    for (const auto& match : list.fixtures())
       if (!match.ground().empty() && !by_id_.contains(match.ground_id()))
         named(match.ground());
   }
 
-private:
-  const Ground* home_of(const LeagueSeason::Entry& entry, const std::string& team) {
-    const auto& division = entry.division().league();
-    const auto id = team_id(season_.league().pyramid(), division, team);
-    if (const auto at = by_team_.find(id); at != by_team_.end())
-      return at->second;
-    auto name = usual_ground_name(entry.list(), team);
-    if (name.empty()) {
-      TeamGet question;
-      question.set_league(division);
-      question.set_team(team);
-      name = reads_.read<TeamDetails>(question).stadium();
-    }
-    if (name.empty())
-      return nullptr;
-    const auto* ground = named(name);
-    if (const auto own = unlisted_.find(ground); own != unlisted_.end())
-      own->second->add_teams(id);
-    return ground;
+  const Ground* of_team(const std::string& id) const {
+    const auto at = by_team_.find(id);
+    return at == by_team_.end() ? nullptr : at->second;
   }
 
-  const Ground* named(const std::string& name) {
+  Ground& named(const std::string& name) {
     auto& known = by_name_[actors::comparable_name(name)];
     if (known)
-      return known;
+      return *known;
     // A ground that was renamed keeps the key of its first name.
     auto& with_key = by_id_[league::team_key(name)];
     if (!with_key) {
-      auto* added = season_.add_grounds();
-      added->set_ground_id(league::team_key(name));
-      added->set_name(name);
-      with_key = unlisted_[added] = added;
+      with_key = season_.add_grounds();
+      with_key->set_ground_id(league::team_key(name));
+      with_key->set_name(name);
     }
-    return known = with_key;
+    known = with_key;
+    return *known;
   }
 
-  optional_reads& reads_;
+private:
   LeagueSeason& season_;
-  std::map<std::string, const Ground*> by_name_;
-  std::map<std::string, const Ground*> by_id_;
+  std::map<std::string, Ground*> by_name_;
+  std::map<std::string, Ground*> by_id_;
   std::map<std::string, const Ground*> by_team_;
-  std::map<const Ground*, Ground*> unlisted_;
 };
 
+/// The ground that lists a team, else the one that most of its matches name, else its stadium.
+const Ground* read_home_ground(optional_reads& reads, ground_index& grounds,
+                               const std::string& pyramid, const FixtureList& list,
+                               const std::string& team) {
+  const auto id = team_id(pyramid, list.league(), team);
+  if (const auto* listed = grounds.of_team(id))
+    return listed;
+  auto name = usual_ground_name(list, team);
+  if (name.empty()) {
+    TeamGet question;
+    question.set_league(list.league());
+    question.set_team(team);
+    name = reads.read<TeamDetails>(question).stadium();
+  }
+  if (name.empty())
+    return nullptr;
+  auto& ground = grounds.named(name);
+  if (ground.revision() == 0)
+    ground.add_teams(id);
+  return &ground;
+}
+
 } // namespace
+
+LeagueSeason::Entry& division_in(LeagueSeason& season, const std::string& division) {
+  for (auto& x : *season.mutable_divisions())
+    if (x.division().league() == division)
+      return x;
+  auto& added = *season.add_divisions();
+  added.mutable_division()->set_league(division);
+  added.mutable_division()->set_name(division);
+  return added;
+}
+
+void add_named_grounds(LeagueSeason& season, const FixtureList& list) {
+  ground_index grounds{season};
+  grounds.add_grounds_of(list);
+}
 
 tl::expected<League, refusal> read_league(league_access& access, const std::string& pyramid) {
   optional_reads reads{access};
@@ -166,9 +183,14 @@ tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
   CalendarGet calendar;
   calendar.set_season(season);
   *out.mutable_calendar() = reads.of_league<Calendar>(key, calendar);
-  home_ground_reader grounds{reads, out};
-  for (const auto& division : out.league().divisions())
-    grounds.read(*out.add_divisions() = read_entry(reads, division, season));
+  ground_index grounds{out};
+  for (const auto& division : out.league().divisions()) {
+    auto& entry = *out.add_divisions() = read_entry(reads, division, season);
+    for (const auto& team : entry.list().teams())
+      if (const auto* home = read_home_ground(reads, grounds, key, entry.list(), team.team()))
+        (*entry.mutable_home_grounds())[team.team()] = home->ground_id();
+    grounds.add_grounds_of(entry.list());
+  }
   if (const auto& failure = reads.failure())
     return tl::unexpected{*failure};
   for (auto& clash : find_clashes(out))

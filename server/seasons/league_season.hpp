@@ -20,4 +20,10 @@ tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
                                                        const std::string& pyramid,
                                                        const std::string& season);
 
+/// The entry of a division; an empty one is added if the season has none.
+LeagueSeason::Entry& division_in(LeagueSeason& season, const std::string& division);
+
+/// Adds the grounds that a list's matches name and the season does not have, with one pitch each.
+void add_named_grounds(LeagueSeason& season, const FixtureList& list);
+
 } // namespace touchline::nodes

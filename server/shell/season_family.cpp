@@ -6,6 +6,7 @@
 #include "nodes/records/message_json.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/imports/season_player.hpp"
+#include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_grounds.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_client.hpp"
@@ -176,6 +177,10 @@ result accept_list(session& with, const FixtureListGenerate& list, report out) {
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})};
   out.after += "The league plays by this list.\n";
+  nodes::clash_review{}.review(with.access(), info, list, reply.body);
+  if (Changes changes; changes.ParseFromString(reply.body))
+    for (const auto& warning : changes.warnings())
+      out.after.append("Warning: ").append(warning.text()).append("\n");
   return out;
 }
 
