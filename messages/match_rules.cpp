@@ -22,6 +22,7 @@ bool is_league_match(const Fixture& match) {
 
 bool is_expelled(const SeasonRules& rules, const std::string& team) {
   return std::ranges::find(rules.expelled(), team) != rules.expelled().end()
+         || std::ranges::find(rules.moved(), team) != rules.moved().end()
          || std::ranges::find(rules.mergers(), team, &Merger::duplicate) != rules.mergers().end()
          || std::ranges::any_of(
            rules.withdrawn(), [&team](auto& x) { return x.team() == team && !x.results_stand(); });
@@ -109,6 +110,11 @@ MatchSlot slot_of(const Fixture& match) {
   return slot;
 }
 
+std::pair<std::string, std::string> listed_teams(const Fixture& match) {
+  return match.reversed() ? std::pair{match.away(), match.home()}
+                          : std::pair{match.home(), match.away()};
+}
+
 uint32_t usual_meetings(const SeasonRules& rules) {
   constexpr uint32_t usual = 2;
   return rules.meetings() == 0 ? usual : rules.meetings();
@@ -117,6 +123,7 @@ uint32_t usual_meetings(const SeasonRules& rules) {
 SeasonRules with_decisions_from(const SeasonRules& decided, SeasonRules rules) {
   *rules.mutable_adjustments() = decided.adjustments();
   *rules.mutable_withdrawn() = decided.withdrawn();
+  *rules.mutable_moved() = decided.moved();
   *rules.mutable_mergers() = decided.mergers();
   *rules.mutable_fair_play() = decided.fair_play();
   rules.set_ending(decided.ending());

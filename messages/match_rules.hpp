@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace touchline {
 
@@ -24,7 +25,7 @@ bool is_scheduled(const Fixture& match);
 bool is_league_match(const Fixture& match);
 
 /// Whether a team's results count for nobody: it was expelled, withdrew without its results
-/// standing, or was merged into another team.
+/// standing, moved to another division, or was merged into another team.
 bool is_expelled(const SeasonRules& rules, const std::string& team);
 
 /// Whether a match counts for nobody because one of its teams `is_expelled`.
@@ -67,11 +68,14 @@ std::string venue_text(const Fixture& match, std::string_view home_ground = {});
 /// When and where a match is played now.
 MatchSlot slot_of(const Fixture& match);
 
+/// The home and away team as the posted list has them, before any reversal.
+std::pair<std::string, std::string> listed_teams(const Fixture& match);
+
 /// How often every two teams meet: twice, unless the rules say otherwise.
 uint32_t usual_meetings(const SeasonRules& rules);
 
 /// `rules` with what was decided during the season taken from `decided`: adjustments, withdrawals,
-/// mergers, fair-play points, an early ending, and the groups that a split has formed.
+/// moves, mergers, fair-play points, an early ending, and the groups that a split has formed.
 SeasonRules with_decisions_from(const SeasonRules& decided, SeasonRules rules);
 
 /// The rules as a secretary would write them before the season, without those decisions.

@@ -20,8 +20,9 @@ Fixture match_for_desk(const state& now, int place) {
   result.set_date(told.date());
   result.set_time(told.time());
   result.set_play_off(told.play_off());
+  result.set_decider(told.decider());
   result.set_revision(told.revision());
-  if (is_annulled(now, told)) {
+  if (is_struck(now.rules(), told)) {
     result.set_state(VOID);
     return result;
   }

@@ -1,6 +1,6 @@
 // A fixture list that is posted again, and fixtures that are moved, added and removed one by one.
-#include "actors/calendar.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
@@ -9,6 +9,7 @@
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <set>
 #include <vector>
@@ -51,37 +52,70 @@ tl::expected<team_refs, refusal> joining_teams(const state& now,
 
 /// The rules as a list brings them. Play-offs between level teams are known after the season only,
 /// and a time zone, or how a divided league goes on, is no other season.
-std::string listed_rules(SeasonRules rules) {
+std::string listed_rules(const SeasonRules& all) {
+  auto rules = without_decisions(all);
   rules.clear_time_zone();
-  rules.clear_mergers();
-  if (rules.has_split())
-    rules.clear_groups();
   rules.clear_deciders();
-  rules.clear_adjustments();
-  rules.clear_withdrawn();
-  rules.clear_ending();
-  rules.clear_ending_reason();
   return rules.SerializeAsString();
+}
+
+bool is_same_slot(const MatchSlot& a, const MatchSlot& b) {
+  return a.SerializeAsString() == b.SerializeAsString();
 }
 
 /// Whether a list has a match elsewhere than the list before it had.
 bool stands_elsewhere(const Fixture& known, const Fixture& listed) {
-  auto before = known.listed().empty() ? place_in_list(known) : known.listed();
-  return known.state() != VOID && known.state() != REMOVED && before != place_in_list(listed);
+  const auto slot = slot_of(listed);
+  if (is_void(known) || (known.reversed() && is_same_slot(slot_of(known), slot)))
+    return false;
+  return !is_same_slot(known.has_listed_slot() ? known.listed_slot() : slot_of(known), slot);
 }
 
+/// A list that does not know of a reversal moves the match, but not to its former ground.
 Fixture moved_to(Fixture known, const Fixture& listed) {
-  known.set_date(listed.date());
+  set_new_date(known, listed.date());
   known.set_time(listed.time());
   known.set_round(listed.round());
-  known.set_ground(listed.ground());
   known.set_reason(listed.reason());
-  known.clear_listed();
-  known.clear_postponed_from();
-  if (!known.has_score())
-    known.clear_state();
+  if (known.home() == listed.home()) {
+    set_venue(known, listed.ground(), listed.ground_id(), listed.pitch());
+    known.clear_listed_slot();
+    known.clear_reversed();
+  } else {
+    *known.mutable_listed_slot() = slot_of(listed);
+  }
   known.set_revision(known.revision() + 1);
   return known;
+}
+
+/// For each match of a list the season's match; null for a new one. The meetings of two teams at
+/// one ground are paired in their order. A reversed match is found as it is now if the list has it
+/// on its date, and else as it was first listed.
+std::vector<const Fixture*> pair_with_list(
+  const state& now, const google::protobuf::RepeatedPtrField<Fixture>& list) {
+  std::vector<const Fixture*> result(static_cast<size_t>(list.size()));
+  std::map<std::pair<std::string, std::string>, std::deque<const Fixture*>> known;
+  for (const auto& x : now.fixtures())
+    if (is_league_match(x))
+      known[listed_teams(x)].push_back(&x);
+  for (int i = 0; i < list.size(); ++i) {
+    auto& others = known[{list[i].away(), list[i].home()}];
+    const auto same = std::ranges::find_if(
+      others, [&](auto* x) { return x->reversed() && x->date() == list[i].date(); });
+    if (same == others.end())
+      continue;
+    result[static_cast<size_t>(i)] = *same;
+    others.erase(same);
+  }
+  for (int i = 0; i < list.size(); ++i) {
+    auto& meetings = known[{list[i].home(), list[i].away()}];
+    auto& found = result[static_cast<size_t>(i)];
+    if (found != nullptr || meetings.empty())
+      continue;
+    found = meetings.front();
+    meetings.pop_front();
+  }
+  return result;
 }
 
 struct list_changes {
@@ -92,22 +126,16 @@ struct list_changes {
 
 list_changes compare(const state& now, const google::protobuf::RepeatedPtrField<Fixture>& list,
                      bool is_generated) {
-  using pair = std::pair<std::string, std::string>;
-  std::map<pair, std::vector<int>> known;
-  for (int i = 0; i < now.fixtures_size(); ++i)
-    if (!now.fixtures(i).play_off())
-      known[{now.fixtures(i).home(), now.fixtures(i).away()}].push_back(i);
-  std::map<pair, size_t> seen;
+  const auto known = pair_with_list(now, list);
   list_changes result;
-  for (auto& x : list) {
-    const auto& places = known[{x.home(), x.away()}];
-    auto meeting = seen[{x.home(), x.away()}]++;
-    if (meeting >= places.size()) {
+  for (size_t i = 0; const auto& x : list) {
+    const auto* found = known[i++];
+    if (found == nullptr) {
       auto& added = *result.changed.add_fixtures() = x;
       added.set_number(static_cast<uint32_t>(now.fixtures_size() + ++result.added));
       continue;
     }
-    const auto& fixture = now.fixtures(places[meeting]);
+    const auto& fixture = *found;
     // What was played on a day is not moved by a list that is drawn anew.
     if (!stands_elsewhere(fixture, x) || (is_generated && fixture.has_score()))
       continue;
@@ -147,53 +175,32 @@ Changes answer_of(const list_changes& x, const std::string& names) {
 
 // -- one fixture ----------------------------------------------------------------------------------
 
-std::optional<std::string> check_time(const std::string& time) {
-  auto is_number
-    = [&time](size_t at, char highest) { return time[at] >= '0' && time[at] <= highest; };
-  if (time.empty()
-      || (time.size() == 5 && is_number(0, '2') && is_number(1, time[0] == '2' ? '3' : '9')
-          && time[2] == ':' && is_number(3, '5') && is_number(4, '9')))
-    return std::nullopt;
-  return "A time is written HH:MM, from 00:00 to 23:59, not \"" + excerpt(time) + "\".";
-}
-
 /// What is wrong with where and when a match shall be played, if anything. `Message` is
 /// FixtureUpdate or FixtureAdd.
 template <class Message>
 std::optional<std::string> check_place(const state& now, const Message& message) {
-  if (auto wrong = check_decision(message.reason(), message.date()))
+  if (auto wrong = check_decision(message.reason(), {}))
     return wrong;
-  if (auto wrong = check_time(message.time()))
-    return wrong;
-  for (auto& [what, text] : {std::pair{"The ground's name", message.ground()},
-                             std::pair{"The round's name", message.round()}})
-    if (auto wrong = text.empty() ? std::nullopt : check_name(what, text))
-      return wrong;
-  if (auto date = parse_date(message.date()))
-    return check_last_day(now.rules().play_offs(), *date);
-  return std::nullopt;
+  MatchSlot slot;
+  slot.set_date(message.date());
+  slot.set_time(message.time());
+  slot.set_round(message.round());
+  slot.set_ground(message.ground());
+  slot.set_ground_id(message.ground_id());
+  slot.set_pitch(message.pitch());
+  return check_slot(now, slot);
 }
 
 void take_place(const FixtureUpdate& message, Fixture& to) {
-  if (!message.date().empty()) {
-    to.set_date(message.date());
-    to.clear_postponed_from();
-    if (!to.has_score())
-      to.clear_state();
-  }
-  for (auto [from, field] : {std::pair{&message.time(), to.mutable_time()},
-                             std::pair{&message.ground(), to.mutable_ground()},
-                             std::pair{&message.round(), to.mutable_round()}})
-    if (!from->empty())
-      *field = *from;
-}
-
-void postpone(Fixture& x) {
-  if (!x.date().empty())
-    x.set_postponed_from(x.date());
-  x.clear_date();
-  x.clear_time();
-  x.set_state(POSTPONED);
+  const auto given
+    = [](const std::string& text) { return text.empty() ? std::nullopt : std::optional{text}; };
+  if (!message.date().empty())
+    set_new_date(to, message.date());
+  if (!message.time().empty())
+    to.set_time(message.time());
+  if (!message.round().empty())
+    to.set_round(message.round());
+  set_venue(to, given(message.ground()), given(message.ground_id()), given(message.pitch()));
 }
 
 /// One fixture as it is now, told to everybody, in the answer too.
@@ -304,7 +311,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureUpdate& me
                               message.home(), message.away());
   if (!fixture)
     return tl::unexpected{fixture.error()};
-  if (auto over = check_decidable(now); over && (now.completed() || !(*fixture)->play_off()))
+  if (auto over = check_match_decidable(now, **fixture))
     return tl::unexpected{*over};
   if (auto wrong = check_place(now, message))
     return refuse(INVALID_ARGUMENT, *wrong);
@@ -314,7 +321,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureUpdate& me
     return refuse(CONFLICT, pair_of(**fixture) + " has the result "
                               + score_text((*fixture)->score())
                               + "; take it back with result.withdraw first.");
-  if (is_annulled(now, **fixture))
+  if (is_struck(now.rules(), **fixture))
     return refuse(CONFLICT, pair_of(**fixture) + " is not played: a team has left the season.");
   auto changed = **fixture;
   take_place(message, changed);
@@ -329,20 +336,21 @@ decided<event> fixture_manager::decide(const state& now, const FixtureUpdate& me
     decision<event> same;
     return std::move(same.answer_with(as_told(std::move(changed))));
   }
-  if (auto seen = check_seen(**fixture, message))
+  if (auto seen = check_seen(now, **fixture, message))
     return tl::unexpected{*seen};
   changed.set_reason(message.reason());
-  if (changed.listed().empty())
-    changed.set_listed(place_in_list(**fixture));
+  if (!changed.has_listed_slot())
+    *changed.mutable_listed_slot() = slot_of(**fixture);
   changed.set_revision(changed.revision() + 1);
   return change_one(now, std::move(changed));
 }
 
 decided<event> fixture_manager::decide(const state& now, const FixtureAdd& message, const header&) {
-  if (now.fixtures_size() == 0)
-    return refuse(NOT_FOUND, "The league " + message.league() + " has no season " + message.season()
-                               + "; generate its fixture list first.");
-  if (auto over = check_decidable(now))
+  if (auto missing = check_season_exists(now, message.league(), message.season()))
+    return tl::unexpected{*missing};
+  Fixture added;
+  added.set_decider(message.decider());
+  if (auto over = check_match_decidable(now, added))
     return tl::unexpected{*over};
   for (auto& team : {message.home(), message.away()})
     if (!index_of_team(now.teams(), team) || is_expelled(now.rules(), team))
@@ -357,16 +365,20 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
   if (now.fixtures_size() >= max_fixtures)
     return refuse(INVALID_ARGUMENT,
                   "A season has at most " + std::to_string(max_fixtures) + " matches.");
-  Fixture added;
   added.set_number(static_cast<uint32_t>(now.fixtures_size()) + 1);
   added.set_home(message.home());
   added.set_away(message.away());
   added.set_date(message.date());
   added.set_time(message.time());
-  added.set_ground(message.ground());
-  added.set_round(message.round());
+  set_venue(added, message.ground(), message.ground_id(), message.pitch());
+  added.set_round(message.round().empty() && message.decider() ? "Decider" : message.round());
   added.set_reason(message.reason());
   added.set_state(message.date().empty() ? POSTPONED : SCHEDULED);
+  const auto is_twin
+    = [&added](auto& x) { return x.decider() && is_open(x) && has_same_teams(x, added); };
+  if (added.decider() && std::ranges::any_of(now.fixtures(), is_twin))
+    return refuse(CONFLICT, match_title(now.teams(), added)
+                              + " already has a decider to play. Rearrange or remove that one.");
   return change_one(now, std::move(added));
 }
 
@@ -377,7 +389,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRemove& me
   auto fixture = find_fixture(now, message.league(), message.season(), message.number(), {}, {});
   if (!fixture)
     return tl::unexpected{fixture.error()};
-  if (auto over = check_decidable(now))
+  if (auto over
+      = (*fixture)->decider() ? check_match_decidable(now, **fixture) : check_decidable(now))
     return tl::unexpected{*over};
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
@@ -393,11 +406,11 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRemove& me
   if (!done)
     return done;
   auto left = std::ranges::count_if(now.fixtures(), [&](auto& x) {
-    return x.number() != changed.number() && !x.play_off() && x.state() != REMOVED
-           && std::minmax(x.home(), x.away()) == std::minmax(changed.home(), changed.away());
+    return x.number() != changed.number() && is_league_match(x) && x.state() != REMOVED
+           && has_same_teams(x, changed);
   });
   auto text = pair_of(changed) + " is off the list.";
-  if (static_cast<uint32_t>(left) < now.meetings())
+  if (!changed.decider() && static_cast<uint32_t>(left) < now.meetings())
     text += " The season waits until the two have met " + std::to_string(now.meetings())
             + " times, or until season.close.";
   done->answer_with(changes_of(1, text));

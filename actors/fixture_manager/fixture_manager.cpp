@@ -1,6 +1,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
@@ -62,12 +63,14 @@ std::optional<std::string> check_fixture(const Fixture& x, const team_refs& team
   if (x.play_off())
     return "Fixture " + std::to_string(x.number())
            + " is a play-off; those are added when the league matches are over.";
+  if (x.decider())
+    return "Fixture " + std::to_string(x.number()) + " is a decider. Add it with fixture.add.";
   if (x.state() != SCHEDULED)
     return "Fixture " + std::to_string(x.number()) + " is " + FixtureState_Name(x.state())
            + "; a list has scheduled matches, and fixture.update and result.create say what "
              "becomes "
              "of them.";
-  if (auto wrong = x.ground().empty() ? std::nullopt : check_name("The ground's name", x.ground()))
+  if (auto wrong = check_venue(slot_of(x)))
     return wrong;
   return check_decision(x.reason(), {});
 }
@@ -196,7 +199,7 @@ uint64_t ranked_teams(const FixtureListGenerate& message, const fixtures& list) 
   const auto& rules = message.rules();
   std::set<std::string> ranked;
   for (auto& x : list)
-    if (!is_expelled(rules, x.home()) && !is_expelled(rules, x.away()))
+    if (!is_struck(rules, x))
       ranked.insert({x.home(), x.away()});
   if (!rules.points_per_game())
     for (auto& x : message.teams())
@@ -211,7 +214,7 @@ uint64_t ranked_teams(const FixtureListGenerate& message, const fixtures& list) 
 /// the play-offs have.
 bool is_last_result(const state& now, const Fixture& fixture) {
   if (!fixture.play_off())
-    return now.results() + 1 == now.needed();
+    return !fixture.decider() && now.results() + 1 == now.needed();
   return std::ranges::all_of(now.fixtures(), [&](auto& x) {
     return !x.play_off() || x.number() == fixture.number()
            || now.counted(static_cast<int>(x.number()) - 1);
@@ -252,9 +255,9 @@ std::optional<std::string> check_format(const SeasonRules& rules, const team_ref
     return "results_stand_from is a percentage of a team's matches, 1 to 100, not "
            + std::to_string(rules.results_stand_from()) + ".";
   if (!rules.adjustments().empty() || !rules.withdrawn().empty() || !rules.mergers().empty()
-      || rules.ending() != PLAYED_OUT)
+      || !rules.moved().empty() || rules.ending() != PLAYED_OUT)
     return "What is decided while a season is played has messages of its own: table.adjust, "
-           "team.withdraw, team.merge and season.close.";
+           "team.withdraw, team.move, team.merge and season.close.";
   if (rules.has_split() && !rules.groups().empty())
     return "A league has groups, or is divided by its table; not both.";
   if (auto wrong = check_split(rules, static_cast<size_t>(teams.size())))
@@ -303,7 +306,12 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGenera
     x.clear_revision();
     x.clear_former_score();
     x.clear_postponed_from();
+    x.clear_abandoned_on();
     x.clear_listed();
+    x.clear_listed_slot();
+    x.clear_reversed();
+    x.clear_warnings();
+    clear_cause(x);
   }
   if (list->empty())
     list = generate(message);
@@ -352,7 +360,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGet& m
     if (x.state() != REMOVED) {
       auto& told = *reply.add_fixtures() = as_told(x);
       // Nobody plays a team that was expelled.
-      if (is_annulled(now, x) && !x.has_score())
+      if (is_struck(now.rules(), x) && !x.has_score())
         told.set_state(VOID);
     }
   *reply.mutable_rules() = now.rules();
@@ -394,7 +402,7 @@ decided<event> fixture_manager::decide(const state& now, const LeagueTableUpdate
   fact.set_counted(number);
   result.record(std::move(fact));
   // It counts when the team is back.
-  if (is_annulled(now, fixture))
+  if (is_struck(now.rules(), fixture))
     return result;
   if (!now.completed() && is_last_result(now, fixture))
     return conclude(now, std::move(result));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
+#include "messages/calendars.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
 #include "messages/match_desk.hpp"
@@ -14,19 +15,19 @@
 
 namespace touchline::actors {
 
-/// The context "fixture-manager".
+/// The context "fixture-manager". Nodes run it through `stored_fixture_manager`.
 struct fixture_manager {
   static constexpr std::string_view kind = "fixture-manager";
   using state = FixtureManagerState;
   using event = FixtureManagerEvent;
   using messages
     = message_list<FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove,
-                   FixtureRequestCreate, FixtureRequestAnswer, ResultCreate, ResultCorrect,
-                   ResultWithdraw, TableAdjust, TeamWithdraw, TeamMerge, DecisionUndo, SeasonClose,
-                   SeasonReopen, SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow,
-                   SeasonFollowed, SeasonSettle, InfoSeasonSucceeded, InfoFixtureCompleted,
-                   LeagueTableUpdateResults, SponsorDistribute, InfoTeamUpdated, ImportRecord,
-                   ImportList, DeskFollow, ResultSettle>;
+                   FixturesChange, ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer,
+                   ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust, TeamWithdraw,
+                   TeamMerge, DecisionUndo, SeasonClose, SeasonReopen, SeasonUpdate, SeasonRemove,
+                   SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle, InfoSeasonSucceeded,
+                   InfoFixtureCompleted, LeagueTableUpdateResults, SponsorDistribute,
+                   InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -42,7 +43,16 @@ struct fixture_manager {
   /// off or annulled is scheduled again by its new date.
   static decided<event> decide(const state&, const FixtureUpdate&, const header&);
 
-  /// Adds a match, which counts as the others do. A season that was complete goes on with it.
+  /// Moves, postpones, reverses or voids matches that have no result, as one decision: all of them
+  /// or none. Round numbers stay. A preview gives the same answer and records nothing.
+  static decided<event> decide(const state&, const FixturesChange&, const header&);
+
+  /// The same for the division's part of a schedule.change. It always answers the calendar, also
+  /// with a refusal.
+  static decided<event> decide(const state&, const ScheduleStep&, const header&);
+
+  /// Adds a match, which counts as the others do. A season that was complete goes on with it. A
+  /// decider does not count, and the season does not wait for it.
   static decided<event> decide(const state&, const FixtureAdd&, const header&);
 
   /// Takes a match off the list that has no result. Its number is not given again.
@@ -83,7 +93,7 @@ struct fixture_manager {
   static decided<event> decide(const state&, const SeasonReopen&, const header&);
 
   /// Another name, time zone or other rules. What was decided meanwhile stays, and so does what the
-  /// pyramid says.
+  /// pyramid says. Another number of meetings voids or restores matches, as meetings.hpp describes.
   static decided<event> decide(const state&, const SeasonUpdate&, const header&);
 
   /// Removes a season that has no result, or whose results may go with it. Its statistics and teams

@@ -1,8 +1,10 @@
 // What the imports of a season changed, so that they can be taken back.
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/old_records.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -21,12 +23,11 @@ event::Changed matches_of_returning_teams(const state& now, const SeasonRules& r
   event::Changed result;
   for (auto& x : now.fixtures()) {
     if (x.state() == REMOVED || !has_withdrawn_team(now.rules(), x) || has_withdrawn_team(rules, x)
-        || x.reason().find(words_of_withdrawal) == std::string::npos)
+        || x.cause() != TEAM_WITHDREW)
       continue;
     auto& open = *result.add_fixtures() = x;
-    open.set_state(x.date().empty() ? POSTPONED : SCHEDULED);
     open.clear_score();
-    open.clear_reason();
+    reopen(open);
     open.set_revision(x.revision() + 1);
   }
   return result;
@@ -68,9 +69,8 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
 
 decided<event> fixture_manager::decide(const state& now, const ImportRecord& message,
                                        const header&) {
-  if (now.fixtures_size() == 0)
-    return refuse(NOT_FOUND, "The league " + message.league() + " has no season " + message.season()
-                               + "; generate its fixture list first.");
+  if (auto missing = check_season_exists(now, message.league(), message.season()))
+    return tl::unexpected{*missing};
   if (auto wrong = check_key("The import's id", message.import()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong
@@ -117,6 +117,7 @@ decided<event> fixture_manager::decide(const state& now, const ImportList& messa
   reply.set_undone_imports(now.undone_imports());
   *reply.mutable_imports() = now.imports();
   *reply.mutable_fixtures() = now.fixtures();
+  std::ranges::for_each(*reply.mutable_fixtures(), add_listed_text);
   *reply.mutable_said() = now.said();
   reply.set_over(check_running(now).has_value());
   return decision<event>{}.answer_with(reply);

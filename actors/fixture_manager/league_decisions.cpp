@@ -49,8 +49,10 @@ event ruled(SeasonRules rules) {
   return fact;
 }
 
-Fixture voided(Fixture x, const std::string& reason) {
+Fixture voided(Fixture x, MatchCause cause, const std::string& reason) {
   x.set_state(VOID);
+  x.set_cause(cause);
+  x.clear_cause_team();
   x.set_reason(reason);
   x.set_revision(x.revision() + 1);
   return x;
@@ -64,16 +66,13 @@ Fixture awarded_against(Fixture x, const std::string& team, const std::string& r
     x.clear_postponed_from();
   }
   x.clear_state();
+  x.set_cause(TEAM_WITHDREW);
   x.set_reason(reason);
   x.set_revision(x.revision() + 1);
   return x;
 }
 
 } // namespace
-
-std::string reason_of_ending(const SeasonRules& rules) {
-  return rules.ending_reason().empty() ? "the season was ended" : rules.ending_reason();
-}
 
 decided<event> fixture_manager::decide(const state& now, const TableAdjust& message,
                                        const header&) {
@@ -125,17 +124,18 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
   entry.set_date(message.date());
   entry.set_reason(message.reason());
   entry.set_results_stand(stand);
-  auto reason
-    = *name + words_of_withdrawal + (message.reason().empty() ? "" : ": " + message.reason());
+  auto reason = *name + " withdrew" + (message.reason().empty() ? "" : ": " + message.reason());
   event::Changed changed;
   size_t played = 0;
   for (auto& x : now.fixtures()) {
     if (x.home() != message.team() && x.away() != message.team())
       continue;
     played += x.has_score() ? 1u : 0u;
-    if (is_league_match(x) && is_open(x))
-      *changed.add_fixtures()
-        = stand ? awarded_against(x, message.team(), reason) : voided(x, reason);
+    if (x.play_off() || !is_open(x))
+      continue;
+    auto& match = *changed.add_fixtures()
+      = stand ? awarded_against(x, message.team(), reason) : voided(x, TEAM_WITHDREW, reason);
+    match.set_cause_team(message.team());
   }
   auto left = changed.fixtures_size();
   auto awarded = stand ? changed : event::Changed{};
@@ -183,7 +183,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
   event::Changed changed;
   for (auto& x : now.fixtures())
     if (is_league_match(x) && is_open(x))
-      *changed.add_fixtures() = voided(x, reason_of_ending(rules));
+      *changed.add_fixtures() = voided(
+        x, SEASON_ENDED, message.reason().empty() ? "the season was ended" : message.reason());
   auto left = changed.fixtures_size();
   decision<event> result;
   result.record(ruled(std::move(rules)));

@@ -1,6 +1,8 @@
 // A season as a whole: its name and rules, a club that it has twice, going on with it after its
 // end, and removing it.
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
+#include "actors/fixture_manager/meetings.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
@@ -36,13 +38,7 @@ std::optional<refusal> check_season(const state& now, const Message& message) {
 
 /// What no message of a league's secretary changes: decisions, and what the pyramid says.
 SeasonRules with_decisions_of(const SeasonRules& before, SeasonRules rules) {
-  *rules.mutable_adjustments() = before.adjustments();
-  *rules.mutable_withdrawn() = before.withdrawn();
-  *rules.mutable_mergers() = before.mergers();
-  rules.set_ending(before.ending());
-  rules.set_ending_reason(before.ending_reason());
-  if (before.has_split() && rules.has_split())
-    *rules.mutable_groups() = before.groups();
+  rules = with_decisions_from(before, std::move(rules));
   if (!before.pyramid().empty()) {
     rules.set_pyramid(before.pyramid());
     rules.set_tier(before.tier());
@@ -81,11 +77,46 @@ tl::expected<SeasonRules, refusal> new_rules(const state& now, const SeasonUpdat
   *list.mutable_rules() = rules;
   google::protobuf::RepeatedPtrField<Fixture> matches;
   std::ranges::copy_if(now.fixtures(), google::protobuf::RepeatedFieldBackInserter(&matches),
-                       [](auto& x) { return !x.play_off() && !x.date().empty(); });
+                       [](auto& x) { return is_league_match(x) && !x.date().empty(); });
   if (!matches.empty())
     if (auto wrong = check_promotion(list, matches))
       return refuse(INVALID_ARGUMENT, *wrong);
   return with_decisions_of(before, std::move(rules));
+}
+
+/// Voids or restores the matches that another number of meetings affects, and adds them to the
+/// answer.
+std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rules,
+                                       decision<event>& result, Changes& answer) {
+  const auto meetings = usual_meetings(rules);
+  const auto is_fewer = meetings < usual_meetings(now.rules());
+  if (meetings == usual_meetings(now.rules()))
+    return std::nullopt;
+  auto changed = matches_for_meetings(now, meetings);
+  if (changed.fixtures().empty())
+    return std::nullopt;
+  if (now.rules().has_split() && !now.rules().groups().empty())
+    return refusal{CONFLICT, "The division has already split, so the number of meetings cannot be "
+                             "changed. Void or add single matches instead."};
+  int results = 0;
+  for (const auto& x : changed.fixtures()) {
+    *answer.add_matches() = as_told(x);
+    results += x.has_score() || now.fixtures(static_cast<int>(x.number()) - 1).has_score() ? 1 : 0;
+  }
+  auto& text = *answer.mutable_text();
+  text += (is_fewer ? " Matches voided: " : " Matches restored: ")
+          + std::to_string(changed.fixtures_size()) + '.';
+  if (results > 0)
+    text += (is_fewer ? " Results that no longer count: " : " Results that count again: ")
+            + std::to_string(results) + '.';
+  change_fixtures(now, changed, result);
+  for (const auto& x : changed.fixtures())
+    if (x.has_score()) {
+      auto info = result_of(now, x);
+      info.set_goals_kept(true);
+      result.send(std::move(info));
+    }
+  return std::nullopt;
 }
 
 // -- the end --------------------------------------------------------------------------------------
@@ -106,17 +137,14 @@ event::Changed reopened_matches(const state& now, std::optional<int> ending) {
   event::Changed result;
   if (now.rules().ending() == PLAYED_OUT)
     return result;
-  const auto reason = reason_of_ending(now.rules());
   const auto& matches = ending ? now.decisions(*ending).before() : now.fixtures();
   for (auto& before : matches) {
     const auto& x = now.fixtures(static_cast<int>(before.number()) - 1);
-    if (x.state() != VOID || x.has_score() || x.reason() != reason)
+    if (x.state() != VOID || x.has_score() || x.cause() != SEASON_ENDED)
       continue;
     auto& open = *result.add_fixtures() = before;
-    if (!ending) {
-      open.set_state(x.date().empty() ? POSTPONED : SCHEDULED);
-      open.clear_reason();
-    }
+    if (!ending)
+      reopen(open);
     open.set_revision(x.revision() + 1);
   }
   return result;
@@ -136,6 +164,8 @@ Fixture handed_over(Fixture x, const TeamMerge& message) {
 Fixture taken_off(Fixture x, const std::string& reason) {
   x.set_state(REMOVED);
   x.clear_score();
+  clear_cause(x);
+  x.set_cause(TEAMS_MERGED);
   x.set_reason(reason);
   x.set_revision(x.revision() + 1);
   return x;
@@ -183,7 +213,7 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& message,
-                                       const header&) {
+                                       const header& head) {
   if (auto wrong = check_season(now, message))
     return tl::unexpected{*wrong};
   auto rules = new_rules(now, message);
@@ -213,13 +243,23 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
     text += "The season has other rules: " + changed_rules(now.rules(), *rules) + ". ";
     event fact;
     fact.set_reason(message.reason());
-    *fact.mutable_rules_replaced() = std::move(*rules);
+    *fact.mutable_rules_replaced() = *rules;
     result.record(std::move(fact));
   }
   text.pop_back();
-  result.answer_with(changes_of(1, text));
+  auto answer = changes_of(1, text);
+  if (auto wrong = head.allows(3) ? follow_meetings(now, *rules, result, answer) : std::nullopt)
+    return tl::unexpected{*wrong};
   remember_decision(now, {}, result);
-  return go_on(now, std::move(result));
+  auto made = go_on(now, std::move(result));
+  if (!made)
+    return made;
+  if (!answer.matches().empty() && std::ranges::any_of(made->events, &event::has_completed))
+    answer.mutable_text()->append(" No match is left to play, so the season is complete.");
+  if (message.preview())
+    *made = {};
+  made->answer_with(answer);
+  return made;
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonRemove& message,

@@ -1,8 +1,9 @@
 #include "actors/fixture_manager/season_course.hpp"
 
-#include "actors/calendar.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
+#include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -46,20 +47,13 @@ std::string numbers_of(const std::vector<const Fixture*>& all) {
 
 } // namespace
 
-Fixture as_told(Fixture x) {
-  x.clear_listed();
-  if (x.has_score() && x.state() == SCHEDULED)
-    x.set_state(x.score().award() == BY_GOALS ? PLAYED : AWARDED);
-  return x;
-}
-
 refusal changed_meanwhile(const Fixture& now) {
   return {CONFLICT, now.home() + " against " + now.away()
                       + " was changed by somebody else meanwhile; look at it again."};
 }
 
 bool is_annulled(const state& now, const Fixture& x) {
-  return is_expelled(now.rules(), x.home()) || is_expelled(now.rules(), x.away());
+  return is_struck(now.rules(), x);
 }
 
 std::string place_in_list(const Fixture& x) {
@@ -73,15 +67,22 @@ tl::expected<const Fixture*, refusal> fixture_of_any_state(const state& now, uin
   return &now.fixtures(static_cast<int>(number) - 1);
 }
 
+std::optional<refusal> check_season_exists(const state& now, const std::string& league,
+                                           const std::string& season) {
+  if (!now.fixtures().empty())
+    return std::nullopt;
+  return refusal{NOT_FOUND, "The league " + league + " has no season " + season
+                              + "; generate its fixture list first."};
+}
+
 tl::expected<const Fixture*, refusal> find_fixture(const state& now, const std::string& league,
                                                    const std::string& season, uint32_t number,
                                                    const std::string& named_home,
                                                    const std::string& named_away) {
   const auto& home = merged_key(now.rules(), named_home);
   const auto& away = merged_key(now.rules(), named_away);
-  if (now.fixtures_size() == 0)
-    return refuse(NOT_FOUND, "The league " + league + " has no season " + season
-                               + "; generate its fixture list first.");
+  if (auto missing = check_season_exists(now, league, season))
+    return tl::unexpected{*missing};
   if (number > 0)
     return fixture_with_number(now, number, home, away);
   if (home == away)
@@ -93,7 +94,7 @@ tl::expected<const Fixture*, refusal> find_fixture(const state& now, const std::
   for (auto& x : now.fixtures()) {
     if (x.home() != home || x.away() != away || x.state() == REMOVED)
       continue;
-    if (x.play_off())
+    if (x.play_off() || (x.decider() && is_open(x)))
       fitting.clear();
     if (x.state() == VOID)
       empty = &x;
@@ -144,15 +145,8 @@ std::optional<refusal> check_decidable(const state& now) {
   return std::nullopt;
 }
 
-std::optional<std::string> check_decision(const std::string& reason, const std::string& date) {
-  auto length = count_code_points(reason);
-  if (!length || *length > max_reason_code_points)
-    return "A reason has at most " + std::to_string(max_reason_code_points) + " characters.";
-  if (std::ranges::any_of(reason, [](char c) { return static_cast<unsigned char>(c) < ' '; }))
-    return "A reason is one line, without control characters.";
-  if (!date.empty() && !parse_date(date))
-    return "A date is written YYYY-MM-DD, not \"" + excerpt(date) + "\".";
-  return std::nullopt;
+std::optional<refusal> check_match_decidable(const state& now, const Fixture& match) {
+  return now.completed() || is_league_match(match) ? check_decidable(now) : std::nullopt;
 }
 
 namespace {
@@ -174,7 +168,7 @@ bool has_played_most(const state& now, const std::string& team, uint32_t percent
   uint32_t all = 0;
   for (auto& x : now.fixtures()) {
     const auto& other = x.home() == team ? x.away() : x.home();
-    if (x.play_off() || x.state() == REMOVED || is_expelled(now.rules(), other)
+    if (!is_league_match(x) || x.state() == REMOVED || is_expelled(now.rules(), other)
         || (x.home() != team && x.away() != team))
       continue;
     ++met[other];
@@ -208,7 +202,7 @@ void count_again(state& now) {
     const auto& x = now.fixtures(i);
     auto home = places.find(x.home());
     auto away = places.find(x.away());
-    if (x.play_off() || x.state() == REMOVED || home == places.end() || away == places.end())
+    if (!is_league_match(x) || x.state() == REMOVED || home == places.end() || away == places.end())
       continue;
     auto [low, high] = std::minmax(home->second, away->second);
     ++met[high * teams + low];
@@ -250,14 +244,14 @@ void change_fixtures(const state& now, event::Changed changed, decision<event>& 
 void tell_former_teams(const state& now, const event::Changed& matches, decision<event>& result) {
   for (auto& x : matches.fixtures()) {
     const auto& before = now.fixtures(static_cast<int>(x.number()) - 1);
-    if (x.state() == REMOVED || (before.home() == x.home() && before.away() == x.away()))
+    if (x.state() == REMOVED || has_same_teams(before, x))
       continue;
     InfoFixtureChanged info;
     info.set_league(now.league());
     info.set_season(now.season());
     info.set_home(before.home());
     info.set_away(before.away());
-    auto& gone = *info.mutable_fixture() = before;
+    auto& gone = *info.mutable_fixture() = as_told(before);
     gone.set_state(REMOVED);
     gone.clear_score();
     gone.clear_reason();
@@ -489,6 +483,8 @@ void apply_import(const ImportRecord& x, state& now) {
 } // namespace
 
 void apply_fact(state& now, const event& fact) {
+  if (fact.typed_causes())
+    now = with_typed_causes(std::move(now));
   switch (fact.event_case()) {
     case event::kGenerated:
       apply_list(fact.generated(), now);
@@ -502,7 +498,7 @@ void apply_fact(state& now, const event& fact) {
     case event::kCounted: {
       const auto& fixture = now.fixtures(static_cast<int>(fact.counted()) - 1);
       now.set_counted(static_cast<int>(fact.counted()) - 1, true);
-      if (!fixture.play_off() && !is_annulled(now, fixture))
+      if (is_league_match(fixture) && !is_struck(now.rules(), fixture))
         now.set_results(now.results() + 1);
       break;
     }

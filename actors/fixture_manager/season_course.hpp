@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/match_values.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/match_rules.hpp"
 #include "touchline/entity.hpp"
@@ -16,20 +17,14 @@ namespace touchline::actors {
 
 /// The most fixtures of a season: 64 teams that meet four times, twice over.
 inline constexpr int max_fixtures = 16'128;
-/// The longest reason of a decision, in Unicode code points.
-inline constexpr size_t max_reason_code_points = 300;
+/// The most matches of one fixtures.change, and of a decision that can be undone.
+inline constexpr size_t max_matches_per_decision = 512;
 /// Decisions of a season that can be taken back, the newest ones.
 inline constexpr int max_kept_decisions = 16;
 /// Requests of clubs that a season keeps. Answered ones are forgotten first.
 inline constexpr int max_kept_requests = 128;
 /// Imports of a season that can be taken back.
 inline constexpr int max_imports = 8;
-/// In the reason of the matches that a withdrawal decides: by it they are found again.
-inline constexpr const char* words_of_withdrawal = " withdrew";
-
-/// A fixture as others see it: played or awarded when it has a score, without what is the season's
-/// own.
-Fixture as_told(Fixture x);
 
 /// Changes the state of a season by a fact.
 void apply_fact(FixtureManagerState& now, const FixtureManagerEvent& fact);
@@ -40,9 +35,13 @@ bool is_annulled(const FixtureManagerState& now, const Fixture& x);
 /// Where and when a fixture list has a match.
 std::string place_in_list(const Fixture& x);
 
-/// The fixture with a number, or the one of two teams: of several the play-off, and else the only
-/// one that is not void. Refuses when the season or the fixture is not there, or when the number is
-/// needed.
+/// Refuses a message about a season that has no fixture list.
+std::optional<refusal> check_season_exists(const FixtureManagerState& now,
+                                           const std::string& league, const std::string& season);
+
+/// The fixture with a number, or the one of two teams: of several the play-off or open decider, and
+/// else the only one that is not void. Refuses when the season or the fixture is not there, or when
+/// the number is needed.
 tl::expected<const Fixture*, refusal> find_fixture(const FixtureManagerState& now,
                                                    const std::string& league,
                                                    const std::string& season, uint32_t number,
@@ -64,6 +63,16 @@ std::optional<refusal> check_seen(const Fixture& now, const Message& message) {
            : std::nullopt;
 }
 
+/// Refuses a message whose sender saw another revision of a match than the present one.
+template <class Message>
+std::optional<refusal> check_seen(const FixtureManagerState& now, const Fixture& match,
+                                  const Message& message) {
+  if (!message.has_revision() || message.revision() == match.revision())
+    return std::nullopt;
+  return refusal{CONFLICT, match_title(now.teams(), match)
+                             + " has been changed by someone else. Reload it and try again."};
+}
+
 /// Why nothing can be decided about the league matches of a season any more, if so: it is complete,
 /// or its play-offs have begun.
 std::optional<refusal> check_running(const FixtureManagerState& now);
@@ -72,12 +81,8 @@ std::optional<refusal> check_running(const FixtureManagerState& now);
 /// season is over and the next one has begun.
 std::optional<refusal> check_decidable(const FixtureManagerState& now);
 
-/// The reason of the matches that are not played because the season was ended: by it they are found
-/// again when it is reopened.
-std::string reason_of_ending(const SeasonRules& rules);
-
-/// What is wrong with the reason and the date of a decision, if anything; both may be empty.
-std::optional<std::string> check_decision(const std::string& reason, const std::string& date);
+/// The same for one match. Play-offs and deciders can be changed while the play-offs run.
+std::optional<refusal> check_match_decidable(const FixtureManagerState& now, const Fixture& match);
 
 /// Whether a team has results of at least so many percent of its league matches, with those that
 /// the list still lacks; never of 0 percent.

@@ -5,6 +5,7 @@
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/scorers.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -24,10 +25,6 @@ constexpr int64_t hour_ms = 3'600'000;
 std::string latest_day(int64_t time_ms) {
   constexpr int64_t ahead_ms = 14 * hour_ms;
   return day_of(time_ms + ahead_ms);
-}
-
-bool is_same(const Score& a, const Score& b) {
-  return a.SerializeAsString() == b.SerializeAsString();
 }
 
 /// Why nobody can say how a match ended, if so.
@@ -72,7 +69,7 @@ std::vector<const KeptReport*> all_reports(const DeskMatch& match) {
 int64_t first_said_ms(const DeskMatch& match, bool away, const Score& score, int64_t now_ms) {
   const auto& before = (away ? match.away() : match.home()).report();
   const auto is_there = away ? match.has_away() : match.has_home();
-  return is_there && is_same(before.score(), score) ? before.reported_ms() : now_ms;
+  return is_there && is_same_score(before.score(), score) ? before.reported_ms() : now_ms;
 }
 
 /// Each club knows best who scored for it, then the referee. Of another score nobody's scorers are
@@ -84,7 +81,8 @@ google::protobuf::RepeatedPtrField<Goal> scorers_of(const DeskMatch& match, cons
     for (const auto* x : {away ? &match.away() : &match.home(), &match.referee(),
                           away ? &match.home() : &match.away()}) {
       const auto& goals = x->report().goals();
-      if (!is_same(x->report().score(), score) || std::ranges::count(goals, team, &Goal::team) == 0)
+      if (!is_same_score(x->report().score(), score)
+          || std::ranges::count(goals, team, &Goal::team) == 0)
         continue;
       std::ranges::copy_if(goals, google::protobuf::RepeatedFieldBackInserter(&result),
                            [&team](auto& goal) { return goal.team() == team; });
@@ -92,6 +90,17 @@ google::protobuf::RepeatedPtrField<Goal> scorers_of(const DeskMatch& match, cons
     }
   }
   return result;
+}
+
+/// Line-ups and fines stay with their teams. A score that was reported the other way round is
+/// dropped.
+void reverse_sides(DeskMatch& match) {
+  match.mutable_home_players()->Swap(match.mutable_away_players());
+  if (match.has_home_fine() || match.has_away_fine())
+    match.mutable_home_fine()->Swap(match.mutable_away_fine());
+  match.clear_home();
+  match.clear_away();
+  match.clear_referee();
 }
 
 } // namespace
@@ -187,8 +196,9 @@ void settle(const DeskMatch& match, const state& now, decision<event>& result) {
 void settle_if_agreed(const DeskMatch& match, const state& now, decision<event>& result) {
   if (match.settling() || match.fixture().has_score() || !match.problem().empty())
     return;
-  const auto both_same = match.has_home() && match.has_away()
-                         && is_same(match.home().report().score(), match.away().report().score());
+  const auto both_same
+    = match.has_home() && match.has_away()
+      && is_same_score(match.home().report().score(), match.away().report().score());
   if (both_same || match.has_referee())
     settle(match, now, result);
 }
@@ -199,7 +209,8 @@ void apply_report(const event::Reported& fact, DeskMatch& match) {
                  : fact.away()  ? match.mutable_away()
                                 : match.mutable_home());
   side = fact.report();
-  if (!match.fixture().has_score() || !is_same(match.fixture().score(), side.report().score()))
+  if (!match.fixture().has_score()
+      || !is_same_score(match.fixture().score(), side.report().score()))
     return;
   if (fact.referee())
     match.clear_referee();
@@ -215,12 +226,14 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
   auto holds = [&](const KeptReport& x) {
     // What somebody said against the result that was on its way, or that is there already.
     if (now.has_score())
-      return !is_same(now.score(), x.report().score())
-             && (before.has_score() ? is_same(before.score(), now.score())
+      return !is_same_score(now.score(), x.report().score())
+             && (before.has_score() ? is_same_score(before.score(), now.score())
                                     : was_settling && x.disputes());
     return !before.has_score() && now.state() == before.state() && !now.date().empty()
            && now.date() <= latest_day(x.report().reported_ms());
   };
+  if (now.home() == before.away() && now.away() == before.home())
+    reverse_sides(match);
   *match.mutable_fixture() = now;
   match.clear_settling();
   match.clear_problem();
@@ -232,7 +245,8 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
     match.clear_referee();
   // Who can come on one day may not be free on another.
   if (match.appointment().state() == ACCEPTED
-      && (now.date() != before.date() || now.time() != before.time()))
+      && (now.date() != before.date() || now.time() != before.time()
+          || (now.home() == before.away() && now.away() == before.home())))
     match.mutable_appointment()->set_state(APPOINTED);
 }
 

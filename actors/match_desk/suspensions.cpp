@@ -1,6 +1,7 @@
 #include "actors/match_desk/suspensions.hpp"
 
 #include "actors/match_desk/desk_reports.hpp"
+#include "messages/match_rules.hpp"
 
 #include <algorithm>
 #include <map>
@@ -29,7 +30,7 @@ moment when(const Fixture& x) {
 /// One that is missed by who may not play: it was played, or is going to be.
 bool is_counted(const Fixture& x, const std::string& team) {
   return (x.home() == team || x.away() == team) && !x.date().empty()
-         && (x.has_score() || x.state() == SCHEDULED);
+         && (x.has_score() || is_scheduled(x));
 }
 
 /// When a suspension begins: behind its match, or before all matches of its day.

@@ -1,0 +1,144 @@
+#include "actors/fixture_manager/meetings.hpp"
+
+#include "actors/fixture_manager/match_moves.hpp"
+#include "messages/match_rules.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace touchline::actors {
+
+namespace {
+
+/// The matches of two teams, divided into those that count and the rest.
+struct pair_meetings {
+  std::vector<const Fixture*> kept;
+  std::vector<const Fixture*> spare;
+};
+
+bool is_surplus(const Fixture& match) {
+  return match.state() == VOID && match.cause() == FEWER_MEETINGS;
+}
+
+bool was_played(const Fixture& match) {
+  return match.has_score()
+         || (is_surplus(match) && match.has_former_score() && match.abandoned_on().empty());
+}
+
+/// A match that was moved keeps its place in the order of the season.
+auto order_of_meeting(const Fixture* match) {
+  const auto& date = match->has_listed_slot() ? match->listed_slot().date()
+                     : match->date().empty()  ? match->postponed_from()
+                                              : match->date();
+  return std::tuple{date.empty(), std::string_view{date}, match->number()};
+}
+
+/// Moves the best spare matches to `kept` until there are enough.
+void keep_meetings(pair_meetings& pair, uint32_t meetings) {
+  const auto most_at_one_ground = (meetings + 1) / 2;
+  while (pair.kept.size() < meetings && !pair.spare.empty()) {
+    const auto best = std::ranges::min_element(pair.spare, {}, [&](const Fixture* x) {
+      const auto hosted = std::ranges::count(pair.kept, x->home(), &Fixture::home);
+      return std::tuple{!was_played(*x), hosted >= int64_t{most_at_one_ground},
+                        order_of_meeting(x)};
+    });
+    pair.kept.push_back(*best);
+    pair.spare.erase(best);
+  }
+}
+
+/// With an odd number of meetings, the earliest ones may leave a team at home far more often than
+/// away. Exchanges open matches for those at the other ground while that evens it out.
+void balance_home_matches(std::vector<pair_meetings>& pairs) {
+  std::map<std::string_view, int> lead;
+  for (const auto& pair : pairs)
+    for (const auto* x : pair.kept) {
+      ++lead[x->home()];
+      --lead[x->away()];
+    }
+  const auto exchange = [&lead](pair_meetings& pair) {
+    for (auto& kept : pair.kept)
+      for (auto& spare : pair.spare) {
+        const auto hosted = std::ranges::count(pair.kept, kept->home(), &Fixture::home);
+        if (kept->has_score() || spare->home() == kept->home()
+            || 2 * hosted <= std::ssize(pair.kept) || lead[kept->home()] - lead[kept->away()] <= 2)
+          continue;
+        lead[kept->home()] -= 2;
+        lead[kept->away()] += 2;
+        std::swap(kept, spare);
+        return true;
+      }
+    return false;
+  };
+  // Every exchange lowers the sum of the squared leads, so this ends.
+  while (std::ranges::count_if(pairs, exchange) > 0) {
+  }
+}
+
+Fixture as_surplus(Fixture match) {
+  if (match.has_score()) {
+    *match.mutable_former_score() = match.score();
+    match.clear_score();
+    match.clear_abandoned_on();
+  } else if (match.state() == ABANDONED) {
+    match.set_abandoned_on(match.date());
+  } else if (match.abandoned_on().empty()) {
+    match.clear_former_score();
+  }
+  clear_cause(match);
+  match.set_state(VOID);
+  match.set_cause(FEWER_MEETINGS);
+  match.set_reason("The number of meetings was reduced");
+  match.set_revision(match.revision() + 1);
+  return match;
+}
+
+Fixture as_needed_again(Fixture match) {
+  const auto has_result = was_played(match);
+  reopen(match);
+  if (has_result) {
+    *match.mutable_score() = match.former_score();
+    match.clear_former_score();
+    match.clear_state();
+  } else if (!match.date().empty() && match.abandoned_on() == match.date()) {
+    match.set_state(ABANDONED);
+    match.clear_abandoned_on();
+  }
+  match.set_revision(match.revision() + 1);
+  return match;
+}
+
+} // namespace
+
+FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now,
+                                                  uint32_t meetings) {
+  const auto is_fewer = meetings < usual_meetings(now.rules());
+  std::map<std::pair<std::string_view, std::string_view>, size_t> places;
+  std::vector<pair_meetings> pairs;
+  for (const auto& x : now.fixtures()) {
+    if (!is_league_match(x) || is_struck(now.rules(), x)
+        || (is_void(x) && (is_fewer || !is_surplus(x))))
+      continue;
+    const auto [place, is_new] = places.emplace(std::minmax(x.home(), x.away()), pairs.size());
+    auto& pair = is_new ? pairs.emplace_back() : pairs[place->second];
+    (is_fewer || is_surplus(x) ? pair.spare : pair.kept).push_back(&x);
+  }
+  for (auto& pair : pairs)
+    keep_meetings(pair, meetings);
+  if (is_fewer)
+    balance_home_matches(pairs);
+  FixtureManagerEvent::Changed result;
+  for (const auto& pair : pairs)
+    for (const auto* x : is_fewer ? pair.spare : pair.kept)
+      if (is_fewer || is_surplus(*x))
+        *result.add_fixtures() = is_fewer ? as_surplus(*x) : as_needed_again(*x);
+  auto& changed = *result.mutable_fixtures();
+  std::sort(changed.pointer_begin(), changed.pointer_end(),
+            [](const Fixture* a, const Fixture* b) { return a->number() < b->number(); });
+  return result;
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,30 @@
+// What a season and its league's calendar share: checks of reasons and times, and matches as they
+// appear in answers.
+#pragma once
+
+#include "messages/calendars.hpp"
+#include "messages/values.hpp"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+
+namespace touchline::actors {
+
+/// The longest reason of a decision, in Unicode code points.
+inline constexpr size_t max_reason_code_points = 300;
+
+/// What is wrong with the reason and the date of a decision, if anything; both may be empty.
+std::optional<std::string> check_decision(const std::string& reason, const std::string& date);
+
+/// What is wrong with a time, "HH:MM", if anything; it may be empty.
+std::optional<std::string> check_kick_off(const std::string& time);
+
+/// A fixture as others see it: played or awarded when it has a score, and without its place in the
+/// posted list.
+Fixture as_told(Fixture x);
+
+/// The same for the matches of a change.
+ChangedMatches as_told(const google::protobuf::RepeatedPtrField<ChangedMatch>& matches);
+
+} // namespace touchline::actors
