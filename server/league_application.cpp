@@ -1,13 +1,14 @@
 #include "server/league_application.hpp"
 
 #include "actors/club_manager/club_manager.hpp"
-#include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/pyramid.hpp"
+#include "actors/fixture_manager/stored_fixture_manager.hpp"
 #include "actors/ground_manager/ground_manager.hpp"
 #include "actors/league_accounts/league_accounts.hpp"
 #include "actors/line_ups/line_ups.hpp"
 #include "actors/mail_manager/mail_manager.hpp"
 #include "actors/match_desk/match_desk.hpp"
+#include "actors/season_calendar/season_calendar.hpp"
 #include "actors/site/site.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 #include "actors/stats_manager/stats_manager.hpp"
@@ -34,7 +35,7 @@ application league_application() {
 
   app.entity<actors::team_manager>();
   app.entity<actors::team>();
-  app.entity<actors::fixture_manager>();
+  app.entity<actors::stored_fixture_manager>();
   app.entity<actors::pyramid>();
   app.entity<actors::stats_manager>();
   app.entity<actors::sponsor_manager>();
@@ -46,6 +47,7 @@ application league_application() {
   app.entity<actors::site>();
   app.entity<actors::club_manager>();
   app.entity<actors::ground_manager>();
+  app.entity<actors::season_calendar>();
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());
