@@ -2,12 +2,16 @@
 import { a, div, el, h2, p } from './components/elements.js';
 import { holder } from './components/account.js';
 import { accountCard } from './components/account_card.js';
-import { read, redraw } from './components/data.js';
+import { read, readOnce, redraw } from './components/data.js';
 import { texts } from './components/language.js';
 import { loadOffice } from './lazy.js';
 import { LostPassword } from './lost_password.js';
 import { heading } from './components/pieces.js';
 import { SignInPage } from './components/sign_in.js';
+
+/** A league's first account is an operator too, but on one machine it has no cluster to look after. */
+const runsCluster = who =>
+  who?.role === 'OPERATOR' && readOnce('/v1/cluster/nodes').data?.nodes.length > 1;
 
 export function AccountPage({ entered }) {
   const words = texts.account;
@@ -24,7 +28,7 @@ export function AccountPage({ entered }) {
     heading(words.title),
     accountCard(
       office?.me() && p({}, office.texts.roles[office.me().role]),
-      p({}, a({ href: '#/cluster' }, words.machines))
+      runsCluster(office?.me()) && p({}, a({ href: '#/cluster' }, words.machines))
     ),
     office &&
       div(

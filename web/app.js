@@ -2,17 +2,15 @@
 import {
   a,
   button,
+  classes,
   div,
   el,
   footer,
   header,
-  label,
   main,
   nav,
-  option,
   p,
   render,
-  select,
   span,
   strong,
   svg,
@@ -30,12 +28,13 @@ import {
   setStreaming,
   startReading
 } from './components/data.js';
-import { leagueChanged } from './league_data.js';
+import { leagueChanged, leagueEntry } from './league_data.js';
+import { Picker } from './league_picker.js';
 import { EventStream } from './components/events.js';
 import { accountIcon, Banner, Guard, oncePerFrame } from './components/frame.js';
 import { FixturesPage } from './fixtures_page.js';
 import { language, languages, offerLanguages, speak, texts } from './components/language.js';
-import { later, loadOffice } from './lazy.js';
+import { adminPart, later, loadOffice } from './lazy.js';
 import { loadStyle } from './components/load_style.js';
 import { wear, writtenSite } from './look.js';
 import { empty, heading, icon, instead } from './components/pieces.js';
@@ -70,6 +69,7 @@ const leaguePages = {
   seasons: later(() => import('./seasons_page.js').then(x => x.SeasonsPage))
 };
 const AccountPage = later(() => import('./account_page.js').then(x => x.AccountPage));
+const AdminPage = adminPart('AdminPage');
 const ClusterPage = later(() =>
   Promise.all([
     import('./operator/cluster_pages.js'),
@@ -105,8 +105,6 @@ const drawings = {
   ],
   dark: ['M20 14.5A8.5 8.5 0 1 1 9.5 4a7 7 0 0 0 10.5 10.5z'],
   account: accountIcon,
-  weekend: ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4', 'M8.5 13l2.5 2.5 4.5-5'],
-  office: ['M4 9h16v11H4z', 'M9 9V5h6v4', 'M4 14h16'],
   club: ['M5 4h14v9c0 4-3 6-7 8-4-2-7-4-7-8z', 'M9 12l2 2 4-4'],
   referee: ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4', 'M8.5 13l2.5 2.5 4.5-5']
 };
@@ -160,18 +158,17 @@ const logo = (where, site) => {
   );
 };
 
-/** Those who run the league begin with its weekend, and the secretary of a club with that. */
-const entries = (where, isOfficial, own, site) => [
-  ...(own ? [[own, toLeague(where, own)]] : []),
-  ...(isOfficial ? [['weekend', toLeague(where, 'weekend')]] : []),
-  ['table', toLeague(where, 'table')],
-  ['fixtures', toLeague(where, 'fixtures')],
-  // Where there is room for five, the table leads there.
-  ['positions', toLeague(where, 'positions'), isOfficial || own ? 'wide-only' : ''],
-  ...(site?.without_forecast ? [] : [['forecast', toLeague(where, 'forecast'), 'wide-only']]),
-  ['scorers', toLeague(where, 'scorers')],
-  ...(isOfficial ? [['office', toLeague(where, 'office')]] : [])
-];
+/** The navigation of visitors; `own` is the page of a club or a referee, who begin with it. */
+const publicEntries = (own, site) =>
+  [
+    ...(own ? [[own]] : []),
+    ['table'],
+    ['fixtures'],
+    // Where there is room for five, the table leads there.
+    ['positions', own ? 'wide-only' : ''],
+    ...(site?.without_forecast ? [] : [['forecast', 'wide-only']]),
+    ['scorers']
+  ].map(([page, room]) => ({ page, room, drawing: drawings[page], words: texts.frame[page] }));
 
 function Live() {
   const { frame } = texts;
@@ -186,44 +183,6 @@ function Live() {
     span({ class: 'dot', 'aria-hidden': 'true' }),
     span({ 'aria-hidden': 'true' }, words),
     unseen(whole)
-  );
-}
-
-function Picker({ where, leagues, isTruncated, names }) {
-  const list = leagues.some(x => x.league === where.league)
-    ? leagues
-    : [...leagues, { league: where.league, seasons: [where.season] }];
-  const seasons = list.find(x => x.league === where.league).seasons;
-  const goLeague = event => {
-    const chosen = list.find(x => x.league === event.currentTarget.value);
-    go(to('league', chosen.league, chosen.seasons.at(-1) ?? '', 'table'));
-  };
-  return div(
-    { class: 'picker' },
-    label(
-      { class: 'field' },
-      unseen(texts.frame.league),
-      select(
-        { value: where.league, onChange: goLeague },
-        ...list.map(x =>
-          option({ key: x.league, value: x.league }, names.get(x.league) ?? x.league)
-        ),
-        isTruncated && option({ disabled: true }, texts.frame.moreLeagues)
-      )
-    ),
-    label(
-      { class: 'field season' },
-      unseen(texts.frame.season),
-      select(
-        {
-          value: where.season,
-          onChange: event => go(to('league', where.league, event.currentTarget.value, 'table'))
-        },
-        ...(seasons.includes(where.season) ? seasons : [...seasons, where.season]).map(x =>
-          option({ key: x, value: x }, x)
-        )
-      )
-    )
   );
 }
 
@@ -250,7 +209,6 @@ function Footer() {
     p(
       {},
       'Touchline. ',
-      a({ href: '/openapi.json' }, texts.frame.data),
       span(
         { class: 'languages', role: 'group', 'aria-label': texts.frame.language },
         ...languages().map(([tag, name]) =>
@@ -294,7 +252,9 @@ function listen(where) {
 
 // -- the whole ------------------------------------------------------------------------------------
 
+/** As the tables have them, for a division that /v1/leagues leaves out. */
 const leagueNames = new Map();
+const nameOf = league => leagueEntry(league)?.name || leagueNames.get(league) || '';
 let lastLeague = null;
 let stream = null;
 let streamed = '';
@@ -323,17 +283,12 @@ const hadWaiting = (() => {
   }
 })();
 
-const roomNames = [
-  'weekend',
-  'office',
-  'club',
-  'referee',
-  'accounts',
-  'history',
-  'mend',
-  'site',
-  'do'
+/** The pages of administrators, by the name in the address; admin/pages.js has them. */
+const adminPages = [
+  ...['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
+  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend']
 ];
+const roomNames = [...adminPages, 'club', 'referee', 'do'];
 const isOfOffice = where =>
   ['office', 'first', 'invitation'].includes(where.area) ||
   (where.area === 'league' && roomNames.includes(where.page));
@@ -341,7 +296,7 @@ const isOfOffice = where =>
 const loading = () =>
   div(
     {},
-    heading(texts.frame.office),
+    heading('\u00a0'),
     div({ class: 'loading', role: 'status' }, texts.missing.loading(texts.frame.thePage))
   );
 
@@ -369,10 +324,12 @@ function Page({ where, leagues, office, site }) {
         code: where.rest[0] ?? '',
         entered: () => go('/')
       });
-    if (where.area === 'office' && where.page === 'next')
-      return el(office.NextSeasonPage, { league: where.rest[0], season: where.rest[1] });
-    if (where.area === 'office') return el(office.NewLeaguePage, {});
-    return el(office.OfficeRoom, {
+    if (where.area === 'office' && where.page === 'next') {
+      queueMicrotask(() => replace(to('league', where.rest[0], where.rest[1], 'rollover')));
+      return loading();
+    }
+    const isAdmin = where.area === 'office' || adminPages.includes(where.page);
+    return el(isAdmin ? AdminPage : office.OfficeRoom, {
       where,
       key: [where.league, where.season, where.page].join('/')
     });
@@ -403,7 +360,7 @@ function Page({ where, leagues, office, site }) {
   if (missing) return div({}, heading('Touchline'), missing);
   return div(
     {},
-    heading(where.league || 'Touchline'),
+    heading(nameOf(where.league) || where.league || 'Touchline'),
     where.league
       ? leagues.data.truncated
         ? empty(words.moreLeagues, words.moreLeaguesHelp(to('league', where.league)))
@@ -420,7 +377,12 @@ function Page({ where, leagues, office, site }) {
 /** Where to begin: at one's own club, or with the newest season of the league, or of the first one. */
 function start(leagues, league, home) {
   if (home && !league) return replace(toLeague(home, home.page));
-  const first = leagues.find(x => x.seasons.length && (!league || x.league === league));
+  const played = leagues.filter(x => x.seasons.length);
+  // An address may name a whole league, or the key that a division had before it joined one.
+  const first =
+    played.find(x => x.former_keys?.includes(league)) ??
+    played.find(x => x.league === league) ??
+    played.find(x => !league || x.pyramid === league);
   return first && replace(to('league', first.league, first.seasons.at(-1), 'table'));
 }
 
@@ -462,27 +424,28 @@ function App() {
         ? ''
         : followed
   );
-  const entered = entries(shown, isOfficial, own, site);
-  const here =
-    where.area === 'league' && !entered.some(x => x[0] === where.page)
-      ? (entryOf[where.page] ?? 'office')
-      : where.page;
-  const links = lastLeague
-    ? entered
-    : entered.map(([x, , room]) => [
-        x,
-        x === 'office' || x === 'weekend' ? '#/office/new' : '/',
-        room
-      ]);
+  const entries = isOfficial ? office.adminEntries : publicEntries(own, site);
+  const markedIn = kind => {
+    if (where.area !== 'league') return '';
+    if (isOfficial) return office.adminEntryOf(where.page, kind === 'bottom');
+    return entries.some(x => x.page === where.page) ? where.page : entryOf[where.page];
+  };
+  // Before any league was shown, an administrator's links lead to the first one.
+  const first = isOfficial && list.find(x => x.seasons.length);
+  const linked = lastLeague ?? (first && { league: first.league, season: first.seasons.at(-1) });
+  const hrefOf = page => (linked ? toLeague(linked, page) : isOfficial ? '#/office/new' : '/');
   const menu = kind =>
     nav(
-      { class: kind, 'aria-label': kind === 'menu' ? texts.frame.pages : texts.frame.pagesBelow },
-      ...links.map(([x, href, room]) =>
+      {
+        class: classes(kind, isOfficial && 'of-admin'),
+        'aria-label': kind === 'menu' ? texts.frame.pages : texts.frame.pagesBelow
+      },
+      ...entries.map(({ page, room, drawing, words, short }) =>
         navLink(
-          { href, class: room },
-          x === here,
-          icon(...drawings[x]),
-          span({}, texts.frame[x])
+          { href: hrefOf(page), class: room, lang: isOfficial ? englishOnly() : undefined },
+          page === markedIn(kind),
+          icon(...drawing),
+          span({}, (kind === 'bottom' && short) || words)
         )
       )
     );
@@ -508,9 +471,10 @@ function App() {
         where.area === 'league' && lastLeague
           ? el(Picker, {
               where: lastLeague,
+              page: adminPages.includes(where.page) ? where.page : 'table',
               leagues: list,
               isTruncated: leagues.data?.truncated,
-              names: leagueNames
+              nameOf: x => nameOf(x) || x
             })
           : div({ class: 'picker' }),
         menu('menu'),
@@ -549,7 +513,7 @@ function App() {
         el(PaperHead, {
           where: lastLeague,
           site,
-          name: leagueNames.get(lastLeague.league) ?? lastLeague.league
+          name: nameOf(lastLeague.league) || lastLeague.league
         }),
       el(Guard, {}, el(Page, { where, leagues, office, site }))
     ),
@@ -565,7 +529,7 @@ const draw = oncePerFrame(show);
 function show() {
   render(el(App, {}), root);
   const name = document.getElementById('heading')?.textContent?.trim() ?? '';
-  const league = lastLeague && leagueNames.get(lastLeague.league);
+  const league = lastLeague && nameOf(lastLeague.league);
   const whole = [name, league || 'Touchline']
     .filter((x, i, all) => x && all.indexOf(x) === i)
     .join(' · ');
@@ -573,6 +537,7 @@ function show() {
 }
 
 let lastPlace = '';
+const addressNow = () => location.pathname + location.search + location.hash;
 
 function moved() {
   settle();
@@ -580,7 +545,7 @@ function moved() {
   document
     .querySelector('.tabs [aria-current]')
     ?.scrollIntoView({ block: 'nearest', inline: 'center' });
-  const place = location.pathname + location.search + location.hash;
+  const place = addressNow();
   if (place === lastPlace) return;
   // As after loading a page: at the top, and the screen reader says where one is. Who has chosen
   // from a list may go on choosing.
@@ -593,7 +558,7 @@ function moved() {
 
 /** The address has changed already, so staying means putting the old one back. */
 function movedByBrowser() {
-  const isElsewhere = location.pathname + location.search + location.hash !== lastPlace;
+  const isElsewhere = addressNow() !== lastPlace;
   if (isElsewhere && !mayLeave()) history.pushState(null, '', lastPlace);
   else moved();
 }
@@ -602,6 +567,7 @@ afterEarlyReplies(() => {
   root.replaceChildren();
   for (const event of ['hashchange', 'popstate']) addEventListener(event, movedByBrowser);
   addEventListener('touchline-moved', moved);
+  addEventListener('touchline-amended', () => (lastPlace = addressNow()));
   addEventListener('touchline-language', draw);
   addEventListener('resize', draw);
   document.addEventListener('visibilitychange', () => follow(followed));

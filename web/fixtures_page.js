@@ -16,6 +16,7 @@ import {
 } from './components/elements.js';
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
+import { readGrounds, venueText } from './grounds.js';
 import { byDay, matchLine, roundsOf } from './match_list.js';
 import { empty, heading, icon, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
@@ -145,6 +146,7 @@ export function FixturesPage({ where }) {
   if (!source.data.fixtures.length)
     return div({}, heading(words.title), empty(words.none, words.noneHelp));
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
+  const groundOf = readGrounds(where);
   const view = viewOf(where, source.data);
   const played = view.fixtures.filter(x => x.score).length;
   const days = new Map();
@@ -176,7 +178,7 @@ export function FixturesPage({ where }) {
             section(
               { class: 'card', key: date, 'aria-label': date ? day(date) : words.noDay },
               h2({ class: 'day' }, date ? day(date) : words.noDay),
-              ul({ class: 'matches' }, ...list.map(x => matchLine(where, names, x)))
+              ul({ class: 'matches' }, ...list.map(x => matchLine(where, names, x, venueText(x, groundOf(x)))))
             )
           )
         )

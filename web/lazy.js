@@ -19,8 +19,9 @@ const again = (asked, pauseMs = 2000) =>
 /**
  * A page in a file of its own. Until it is there, it says that it comes.
  * @param {() => Promise<any>} load Gives the component.
+ * @param {boolean} [isPart] It is only a part of a page, and shows nothing until then.
  */
-export function later(load) {
+export function later(load, isPart = false) {
   const asked = { yet: false };
   /** @type {any} */
   let page = null;
@@ -44,6 +45,7 @@ export function later(load) {
           () => again(asked)
         );
       }
+      if (isPart) return null;
       return div(
         {},
         heading('\u00a0'),
@@ -52,6 +54,20 @@ export function later(load) {
     }
   };
 }
+
+/** @type {Promise<unknown> | undefined} */
+let adminStyle;
+
+/**
+ * A component that only administrators need.
+ * @param {string} name An export of admin/pages.js.
+ * @param {boolean} [isPart] As in `later`.
+ */
+export const adminPart = (name, isPart) =>
+  later(() => {
+    adminStyle ??= loadStyle('/page/admin/matches.css');
+    return Promise.all([import('./admin/pages.js'), adminStyle]).then(([x]) => x[name]);
+  }, isPart);
 
 /** @type {typeof import('./office/office.js') | null} */
 let office = null;

@@ -47,3 +47,23 @@ export const pyramidFor = where => leagueEntry(where.league)?.pyramid || pyramid
 
 /** "/v1/pyramids/P/". */
 export const pyramidPath = where => `/v1/pyramids/${encodeURIComponent(pyramidFor(where))}/`;
+
+/**
+ * The id under which a league's clubs, grounds and calendar know a team of one of its divisions.
+ * @param {string} pyramid
+ * @param {string} division
+ * @param {string} team
+ */
+export const teamId = (pyramid, division, team) =>
+  pyramidOf(division) === pyramid ? team : `${pyramidOf(division)}/${team}`;
+
+/** The entries in /v1/leagues of all divisions of the same league. */
+export const divisionEntries = where =>
+  (read('/v1/leagues').data?.leagues ?? []).filter(
+    x => (x.pyramid || pyramidOf(x.league)) === pyramidFor(where)
+  );
+
+/** Whether the league has started a season after this one. */
+export const hasLaterSeason = where =>
+  divisionEntries(where).some(x => x.seasons.slice(0, -1).includes(where.season)) ||
+  divisionEntries(where).some(x => x.former_keys?.includes(where.league) && x.seasons.length > 0);

@@ -2,6 +2,7 @@
 import { a, classes, li, span } from './components/elements.js';
 import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
+import { hasShootout, isByGoals } from './match_rules.js';
 import { toLeague } from './route.js';
 import { dayOfSeason, outcome, shortName } from './words.js';
 
@@ -11,8 +12,8 @@ export const comingLine = (where, names, x) => matchLine(where, names, x, dayOfS
 /** What has become of a match, when that is not what one expects; or ''. */
 export const stateOf = x => {
   const { score } = x;
-  if (score?.award && score.award !== 'BY_GOALS') return texts.match.awarded;
-  if (score?.shootout_home || score?.shootout_away)
+  if (score && !isByGoals(score)) return texts.match.awarded;
+  if (score && hasShootout(score))
     return texts.match.penalties(score.shootout_home, score.shootout_away);
   return texts.match.states[x.state] ?? '';
 };
@@ -23,11 +24,10 @@ export const byDay = (x, y) =>
   x.time.localeCompare(y.time) ||
   x.number - y.number;
 
-/** What nobody waits for is in no list of what is to come. */
-export const isOpen = x => !x.score && x.state !== 'VOID';
+export { isOpen } from './match_rules.js';
 
-/** `day` is said below the teams, in lists that do not say it otherwise. */
-export function matchLine(where, names, x, day = '') {
+/** `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground. */
+export function matchLine(where, names, x, note = '') {
   const side = (team, isHome) =>
     span(
       { class: isHome ? 'home' : 'away' },
@@ -38,7 +38,7 @@ export function matchLine(where, names, x, day = '') {
         span({ class: 'short' }, shortName(names.get(team) ?? team))
       )
     );
-  const beside = [stateOf(x), day].filter(Boolean).join(' · ');
+  const beside = [x.decider && texts.match.decider, stateOf(x), note].filter(Boolean).join(' · ');
   return li(
     { class: classes('match', x.score ? 'played' : 'to-come'), key: x.number },
     a(

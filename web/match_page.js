@@ -2,12 +2,16 @@
 import { a, div, el, h2, li, p, section, span, strong, ul } from './components/elements.js';
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
+import { readGrounds, venueText } from './grounds.js';
+import { adminPart, loadedOffice } from './lazy.js';
 import { byDay, matchLine, stateOf } from './match_list.js';
 import { crest, formMarks } from './league_pieces.js';
 import { empty, heading, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
-import { day, shortName } from './words.js';
+import { day } from './words.js';
+
+const MatchAdmin = adminPart('MatchAdmin', true);
 
 /** The goals of one side, by minute. */
 const goalsOf = (where, team, goals) =>
@@ -44,8 +48,8 @@ function Side({ where, team, names, rows, forms }) {
   return a(
     { href: toLeague(where, 'team', team) },
     crest(team, names.get(team) ?? team, 56),
-    span({}, shortName(names.get(team) ?? team)),
-    row && span({ class: 'quiet' }, texts.match.place(row.position, row.points)),
+    span({}, names.get(team) ?? team),
+    row && span({ class: 'quiet' }, texts.match.place(row.place || row.position, row.points)),
     forms.has(team) && formMarks(forms.get(team))
   );
 }
@@ -74,9 +78,12 @@ export function MatchPage({ where }) {
     .sort(byDay);
   const side = team => el(Side, { where, team, names, rows, forms });
   const { home, away } = match.score ?? {};
+  const ground = readGrounds(where)(match);
+  const venue = [venueText(match, ground), ground?.address].filter(Boolean).join(', ');
+  const office = loadedOffice();
   return div(
     { class: 'match-page' },
-    heading(`${shortName(name(match.home))} – ${shortName(name(match.away))}`, el(PageTools, {})),
+    heading(`${name(match.home)} – ${name(match.away)}`, el(PageTools, {})),
     section(
       { class: 'card', 'aria-label': words.title },
       p(
@@ -85,11 +92,12 @@ export function MatchPage({ where }) {
           match.date ? day(match.date) : texts.fixtures.noDay,
           match.time,
           match.round && texts.round(match.round),
-          match.ground
+          match.decider && words.decider
         ]
           .filter(Boolean)
           .join(' · ')
       ),
+      venue && p({ class: 'match-note quiet' }, venue),
       div(
         { class: 'face-off' },
         side(match.home),
@@ -105,6 +113,7 @@ export function MatchPage({ where }) {
           match.reason && span({ class: 'quiet' }, ` ${match.reason}`)
         )
     ),
+    office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),
     goals.length > 0 &&
       section(
         { class: 'card', 'aria-label': words.goals },

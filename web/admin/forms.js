@@ -108,12 +108,13 @@ export const confirmation = (text, ...more) =>
  * - `save()` gives the outcome of `send` or `ask` (office/outbox.js), or nothing to do nothing.
  * - `done(body)`, optional, gets the answer after a success.
  * - `submit`, optional, is the text of the main button.
+ * - `isUnsaved`, optional, says that the form starts with input that must not be lost.
  * - `cancel()`, optional, adds a Cancel button.
  */
 export class Form extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { isBusy: false, isEdited: false, refused: '' };
+    this.state = { isBusy: false, isEdited: Boolean(properties.isUnsaved), refused: '' };
   }
 
   async submit(event) {

@@ -1,8 +1,8 @@
 // A whole league, as the admin pages read it: its divisions, clubs, grounds and calendar.
 import { read } from '../components/data.js';
-import { leagueEntry, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
+import { leagueEntry, pyramidFor, pyramidPath, teamId } from '../league_data.js';
 
-export { pyramidFor, pyramidPath };
+export { pyramidFor, pyramidPath, teamId };
 
 /** @typedef {{league: string, season: string}} Where A division and a season. */
 
@@ -34,15 +34,6 @@ export function readLeagueSeason(where) {
   // Only the list says whether the division has joined another league.
   return leagues.data || leagues.problem ? read(seasonPath(where)) : leagues;
 }
-
-/**
- * The id under which a league's clubs, grounds and calendar know a team of one of its divisions.
- * @param {string} pyramid
- * @param {string} division
- * @param {string} team
- */
-export const teamId = (pyramid, division, team) =>
-  pyramidOf(division) === pyramid ? team : `${pyramidOf(division)}/${team}`;
 
 /**
  * The divisions of a LeagueSeason, in the league's order.

@@ -1,5 +1,6 @@
 // A page for any message of the catalogue: #/league/LEAGUE/SEASON/do/NAME/field=value/…
 import { a, button, div, el, p, Component } from '../components/elements.js';
+import { Warnings } from '../admin/warnings.js';
 import { read } from '../components/data.js';
 import { empty, heading, instead } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../route.js';
@@ -85,10 +86,10 @@ function wayBack(where, name, team) {
   const link = (words, ...names) => a({ class: 'more', href: toLeague(where, ...names) }, words);
   if (team && name === 'transfer.propose') return link(texts.back.offers, 'team', team, 'transfers');
   if (team) return link(texts.back.squad, 'team', team, 'squad');
-  if (!isOfficial(me(), where.league)) return link(texts.weekend.toTable, 'table');
-  if (name.startsWith('account.')) return link(texts.back.accounts, 'accounts');
+  if (!isOfficial(me(), where.league)) return link(texts.back.table, 'table');
+  if (name.startsWith('account.')) return link(texts.back.people, 'people');
   if (/^(result\.|fixture\.update)/u.test(name)) return link(texts.back.weekend, 'weekend');
-  return link(texts.back.office, 'office');
+  return link(texts.back.settings, 'settings');
 }
 
 /** Each address has a form and an answer of its own. */
@@ -125,6 +126,7 @@ class Action extends Component {
         div(
           { class: 'card', role: 'status' },
           p({}, answer.text || texts.form.done),
+          el(Warnings, { clashes: answer.warnings }),
           answer.invitation_code && el(InvitationLink, { account: answer }),
           said?.again &&
             button(

@@ -2,7 +2,8 @@
 // and who may.
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
-import { pyramidFor, pyramidOf } from '../league_data.js';
+import { divisionEntries, pyramidFor, pyramidOf } from '../league_data.js';
+import { leaguePath } from '../route.js';
 
 /**
  * @typedef {object} Field
@@ -160,11 +161,40 @@ export const isOfficial = (who, league = '') =>
 export const refereePath = (where, account) =>
   `/v1/leagues/${encodeURIComponent(where.league)}/seasons/${encodeURIComponent(where.season)}/referees/${encodeURIComponent(account)}`;
 
-/** Whether an account was asked to referee in a season; undefined until that is known. */
+/** The divisions that play a season and whose teams and matches an account's keys refer to. */
+export const divisionsOfAccount = (who, where) =>
+  divisionEntries(where)
+    .filter(x => pyramidOf(x.league) === pyramidOfAccount(who.account))
+    .filter(x => x.seasons.includes(where.season))
+    .map(x => ({ league: x.league, season: where.season }));
+
+/** Whether an account was asked to referee in any division; undefined until that is known. */
 export function isReferee(who, where) {
-  if (!who || pyramidOfAccount(who.account) !== pyramidOf(where.league)) return false;
-  const own = read(refereePath(where, who.account));
-  return own.data ? own.data.appointments.length > 0 : own.problem ? false : undefined;
+  if (!who) return false;
+  const all = divisionsOfAccount(who, where).map(x => read(refereePath(x, who.account)));
+  if (all.some(x => x.data?.appointments.length > 0)) return true;
+  return all.every(x => x.data || x.problem) ? false : undefined;
+}
+
+/**
+ * The teams that the signed-in account speaks for in a season, each with its division; null until
+ * they are known.
+ * @returns {{where: {league: string, season: string}, team: string, name: string}[] | null}
+ */
+export function ownTeams(where) {
+  const who = me();
+  const leagues = read('/v1/leagues');
+  if (!who || !(leagues.data || leagues.problem)) return null;
+  const lists = divisionsOfAccount(who, where).map(x => ({
+    where: x,
+    source: read(leaguePath(x) + 'fixtures')
+  }));
+  if (lists.some(x => !x.source.data && !x.source.problem)) return null;
+  return lists.flatMap(x =>
+    (x.source.data?.teams ?? [])
+      .filter(y => who.teams.includes(y.team))
+      .map(({ team, name }) => ({ where: x.where, team, name }))
+  );
 }
 
 /** The club that an account speaks for in a league, the first of several; empty for none. */

@@ -12,6 +12,7 @@ import {
   input,
   label,
   li,
+  nav,
   p,
   section,
   span,
@@ -19,14 +20,16 @@ import {
   ul
 } from '../components/elements.js';
 import { read } from '../components/data.js';
+import { readGrounds, venueText } from '../grounds.js';
+import { isOpen, isSameScore, isVoid, scoreText } from '../match_rules.js';
 import { crest } from '../league_pieces.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../route.js';
 import { navLink } from '../components/address.js';
-import { day, dayOfSeason, shortName } from '../words.js';
+import { day, dayOfSeason } from '../words.js';
 import { audienceNote } from './audience.js';
 import { CalendarLink } from './calendar_link.js';
-import { accountsOf, may, me, pyramidOf } from './catalogue.js';
+import { accountsOf, may, me, ownTeams, pyramidOf } from './catalogue.js';
 import {
   aboutReport,
   aboutRequest,
@@ -35,19 +38,19 @@ import {
   deskOf,
   isAnswered,
   report,
-  requestMove,
-  saidOf,
-  words
+  requestText,
+  saidOf
 } from './desk.js';
-import { MoveForm } from './match_menu.js';
-import { expected, isOpen } from './matches.js';
+import { LastChange } from './last_change.js';
+import { expected, pairOf } from './matches.js';
 import { LineUpCard, RegisterCard } from './line_up.js';
 import { latest, refusal, send } from './outbox.js';
+import { RequestForm } from './request_form.js';
 import { ScoreEntry } from './score_entry.js';
 import { texts } from './texts.js';
 import { Offers } from './transfers.js';
 import { mayDiscard } from './unsaved.js';
-import { missing, today } from './weeks.js';
+import { isDue, today } from './weeks.js';
 
 const other = (match, team) => (match.home === team ? match.away : match.home);
 
@@ -60,7 +63,7 @@ class ResultCard extends Component {
     this.state = { typing: false };
   }
 
-  render({ where, names, team, match, said }, { typing }) {
+  render({ where, names, team, match, said, rules }, { typing }) {
     const all = said ? saidOf(names, match, said) : [];
     const last = latest(aboutReport(where, match));
     const no = refusal(aboutReport(where, match));
@@ -70,15 +73,15 @@ class ResultCard extends Component {
       send(report(where, match, names, team, score));
       this.setState({ typing: false });
     };
-    const differs = mine && theirs && words(mine) !== words(theirs.score);
+    const differs = mine && theirs && !isSameScore(mine, theirs.score);
     const change = words_ =>
       button(
         { type: 'button', class: 'button', onClick: () => this.setState({ typing: true }) },
         words_
       );
     return section(
-      { class: 'card report', 'aria-label': `${names.get(match.home)} – ${names.get(match.away)}` },
-      h2({}, `${shortName(names.get(match.home))} – ${shortName(names.get(match.away))}`),
+      { class: 'card report', 'aria-label': pairOf(names, match) },
+      h2({}, pairOf(names, match)),
       p({ class: 'quiet' }, [day(match.date), match.time].filter(Boolean).join(', ')),
       no && p({ class: 'bad-words', role: 'alert' }, no.sentence),
       match.score && p({}, texts.tasks.recorded(match.score)),
@@ -86,7 +89,7 @@ class ResultCard extends Component {
       mine && p({}, texts.club.youSaid(mine)),
       mine && !match.score && p({ role: 'status' }, differs ? texts.club.differs : theirs ? '' : texts.club.waits(Number(said?.enough_ms ?? 0))),
       typing || (!mine && !theirs && !match.score)
-        ? el(ScoreEntry, { names, match, from: mine ?? theirs?.score ?? match.score, done })
+        ? el(ScoreEntry, { names, match, rules, from: mine ?? theirs?.score ?? match.score, done })
         : div(
             { class: 'toolbar' },
             !mine &&
@@ -113,7 +116,7 @@ class LastResult extends Component {
     if (wrong) return el(ResultCard, { ...properties, said: null });
     return p(
       { class: 'last-result' },
-      `${shortName(names.get(match.home))} ${words(match.score)} ${shortName(names.get(match.away))}`,
+      `${names.get(match.home)} ${scoreText(match.score)} ${names.get(match.away)}`,
       ' ',
       button(
         { type: 'button', class: 'link', onClick: () => this.setState({ wrong: true }) },
@@ -132,7 +135,8 @@ class Coming extends Component {
     this.state = { moving: 0 };
   }
 
-  render({ where, names, team, matches, fixtures, requests, closed }, { moving }) {
+  render({ where, names, team, matches, requests }, { moving }) {
+    const groundOf = readGrounds(where);
     const asked = match => requests.find(x => x.number === match.number && x.state === 'OPEN');
     return section(
       { class: 'card' },
@@ -156,7 +160,7 @@ class Coming extends Component {
                 ),
                 p(
                   { class: 'quiet' },
-                  [x.date ? day(x.date) : texts.match.states.POSTPONED, x.time, x.ground]
+                  [x.date ? day(x.date) : texts.match.states.POSTPONED, x.time, venueText(x, groundOf(x))]
                     .filter(Boolean)
                     .join(', ')
                 )
@@ -178,15 +182,11 @@ class Coming extends Component {
                 )
             ),
             moving === x.number &&
-              el(MoveForm, {
+              el(RequestForm, {
                 where,
+                team,
                 match: x,
                 names,
-                fixtures,
-                command: requestMove(team),
-                message: 'fixture.request',
-                closed,
-                submit: texts.club.ask,
                 close: () => this.setState({ moving: 0 })
               })
           )
@@ -203,10 +203,6 @@ function Requests({ where, names, team, byNumber, requests, consents }) {
     return x.state === 'OPEN' && match && (match.home === team || match.away === team);
   });
   if (!open.length) return null;
-  const wishOf = x =>
-    x.postponed
-      ? texts.tasks.postponed
-      : texts.tasks.wish(x.date ? dayOfSeason(x.date) : '', x.time, x.ground);
   return section(
     { class: 'card tasks' },
     h2({}, texts.club.requests),
@@ -221,13 +217,12 @@ function Requests({ where, names, team, byNumber, requests, consents }) {
           { class: 'task', key: x.request },
           strong(
             {},
-            `${shortName(names.get(match.home))} – ${shortName(names.get(match.away))}`,
+            pairOf(names, match),
             match.date && `, ${dayOfSeason(match.date)}`
           ),
           p(
             {},
-            texts.tasks.asks(names.get(x.team), wishOf(x)),
-            x.reason && ` "${x.reason}"`,
+            requestText(names, x),
             (isOwn || word) && ` ${texts.tasks.word(name, word)}`,
             ` ${texts.club.leagueDecides}`
           ),
@@ -361,12 +356,22 @@ const links = [
 const byDay = (x, y) =>
   (x.date || '9').localeCompare(y.date || '9') || x.time.localeCompare(y.time);
 
-/** #/league/LEAGUE/SEASON/club/TEAM; without a team the first one of who is signed in. */
+/**
+ * /league/LEAGUE/SEASON/club/TEAM. Without a team it shows the account's first one in this division,
+ * or else in another division of the league.
+ */
 export function ClubPage({ where }) {
-  const own = me()?.teams ?? [];
-  const team = where.rest[0] ?? own[0] ?? '';
+  const own = ownTeams(where);
+  if (!own) return div({ class: 'middle' }, heading(texts.club.title), instead({}, texts.match.theMatches, 6));
+  const first = own.find(x => x.where.league === where.league) ?? own[0];
+  const shown = where.rest[0] ? { where, team: where.rest[0] } : first;
+  const team = shown?.team ?? me()?.teams[0] ?? '';
+  return el(TeamMatches, { where: shown?.where ?? where, team, own, key: team });
+}
+
+function TeamMatches({ where, team, own }) {
   const source = read(leaguePath(where) + 'fixtures');
-  const absent = instead(source, texts.weekend.theMatches, 6);
+  const absent = instead(source, texts.match.theMatches, 6);
   if (absent) return div({ class: 'middle' }, heading(texts.club.title), absent);
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
   if (!may('result.report', { league: where.league, team }))
@@ -379,24 +384,28 @@ export function ClubPage({ where }) {
     return div({}, heading(texts.club.title), empty(texts.club.notHere, texts.club.notHereHelp));
   const fixtures = source.data.fixtures.map(x => expected(where, x));
   const matches = fixtures
-    .filter(x => (x.home === team || x.away === team) && x.state !== 'VOID')
+    .filter(x => (x.home === team || x.away === team) && !isVoid(x))
     .sort(byDay);
   const desk = deskOf(where, team) ?? { reports: [], consents: [], closed: [], rules: null };
   const said = new Map(desk.reports.map(x => [x.number, x]));
-  const due = missing(matches);
+  const due = matches.filter(isDue);
   const disputed = matches.filter(x => x.score && said.has(x.number));
-  const coming = matches.filter(x => (isOpen(x) || x.state === 'POSTPONED') && !due.includes(x));
-  const common = { where, names, team };
+  const coming = matches.filter(x => isOpen(x) && !due.includes(x));
+  const common = { where, names, team, rules: source.data.rules };
   const lately = matches.filter(x => x.score && !disputed.includes(x)).at(-1);
   return div(
     { class: 'middle club' },
     heading(names.get(team)),
     own.length > 1 &&
-      div(
-        { class: 'tabs' },
-        ...own
-          .filter(x => names.has(x))
-          .map(x => navLink(toLeague(where, 'club', x), x === team, names.get(x)))
+      nav(
+        { class: 'tabs', 'aria-label': texts.club.teams },
+        ...own.map(x =>
+          navLink(
+            toLeague(x.where, 'club', x.team),
+            x.team === team && x.where.league === where.league,
+            x.name
+          )
+        )
       ),
     due.length + disputed.length > 0 && h2({ class: 'club-part' }, texts.club.due),
     ...[...due, ...disputed].map(x =>
@@ -412,9 +421,7 @@ export function ClubPage({ where }) {
     el(Coming, {
       ...common,
       matches: coming.slice(0, 5),
-      fixtures,
-      requests: source.data.requests,
-      closed: desk.closed
+      requests: source.data.requests
     }),
     desk.rules?.line_ups &&
       [due.at(-1) ?? lately, coming[0]]
@@ -440,6 +447,7 @@ export function ClubPage({ where }) {
         days: desk.closed.find(x => x.team === team)?.days ?? []
       }),
     el(People, { where, team }),
-    el(CalendarLink, { where, team })
+    el(CalendarLink, { where, team }),
+    el(LastChange, {})
   );
 }

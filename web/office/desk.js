@@ -1,11 +1,12 @@
 // What clubs say about their matches before the league has decided, as the league has it, and what
 // they and the league say next, as commands.
 import { read } from '../components/data.js';
+import { scoreText } from '../match_rules.js';
 import { leaguePath } from '../route.js';
-import { aboutOf } from './matches.js';
+import { dayOfSeason } from '../words.js';
+import { aboutOf, pairOf } from './matches.js';
 import { latest } from './outbox.js';
 import { texts } from './texts.js';
-import { wishKinds } from './wishes.js';
 
 /** What is open in a season, or only what is about one club; null until it is known. */
 export const deskOf = (where, team = '') =>
@@ -17,17 +18,13 @@ export const isAnswered = about => Boolean(latest(about));
 export const aboutReport = (where, match) => aboutOf(where, match) + '/report';
 export const aboutRequest = (where, x) => `${where.league}/${where.season}/request/${x.request}`;
 
-export const words = score => `${score.home}–${score.away}`;
-
-const pairOf = (names, x) => `${names.get(x.home)} – ${names.get(x.away)}`;
-
 /** @param {{home: number, away: number}} score */
 export const report = (where, match, names, team, score) => ({
   method: 'POST',
   path: leaguePath(where) + 'reports',
   body: { team, number: match.number, score },
   about: aboutReport(where, match),
-  label: `${pairOf(names, match)}: ${words(score)}`,
+  label: `${pairOf(names, match)}: ${scoreText(score)}`,
   shown: score
 });
 
@@ -38,12 +35,12 @@ export const dropReports = (where, match, names) => ({
   label: `${pairOf(names, match)}: ${texts.tasks.left}`
 });
 
+/** Without its `label`. */
 export const answerRequest = (where, x, granted) => ({
   method: 'POST',
   path: `${leaguePath(where)}requests/${x.request}/answer`,
   body: { granted },
-  about: aboutRequest(where, x),
-  label: granted ? texts.tasks.grant : texts.tasks.refuse
+  about: aboutRequest(where, x)
 });
 
 export const consent = (where, x, team, agrees) => ({
@@ -55,7 +52,7 @@ export const consent = (where, x, team, agrees) => ({
 });
 
 /** A club asks for another day; the league decides. */
-export const requestMove = team => (where, match, names, { date, time = '', reason = '' }) => ({
+export const requestMove = (where, team, match, names, { date, time = '', reason = '' }) => ({
   method: 'POST',
   path: leaguePath(where) + 'requests',
   body: { team, number: match.number, date, ...(time ? { time } : {}), reason },
@@ -78,18 +75,11 @@ export const saidOf = (names, match, said) =>
     { team: '', name: texts.referee.of, score: said.referee?.score }
   ].filter(x => x.score);
 
-const lastOf = x => x.to || x.from;
-
-/** Why nobody can play on the ground of the hosts on a day; nothing when it is open. */
-export const closedOn = (closed, host, date) =>
-  closed.find(x => x.team === host)?.days.find(x => x.from <= date && date <= lastOf(x));
-
-/** Closed grounds as wishes for a fixture list, from a day on. */
-export const closedWishes = (closed, names, since) =>
-  closed.flatMap(ground =>
-    ground.days
-      .filter(x => lastOf(x) >= since && names.has(ground.team))
-      .map(x =>
-        wishKinds.notAtHome.write({ club: names.get(ground.team), date: x.from, last: x.to })
-      )
-  );
+/** A club's request to rearrange, with its reason, as a sentence. */
+export function requestText(names, { team, postponed, date, time, ground, reason }) {
+  const name = names.get(team) ?? team;
+  const sentence = postponed
+    ? texts.tasks.asksToPostpone(name)
+    : texts.tasks.asks(name, date && dayOfSeason(date), time, ground);
+  return reason ? `${sentence} “${reason}”` : sentence;
+}

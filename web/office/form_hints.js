@@ -1,5 +1,6 @@
 // What the catalogue does not say about its fields: in which order people think of them, which are
 // for programs, and which follow from others. A message without hints has a form all the same.
+import { isByGoals } from '../match_rules.js';
 import { day } from '../words.js';
 import { isOfficial, me, pyramidOf } from './catalogue.js';
 import { keyOf } from './keys.js';
@@ -12,7 +13,7 @@ const words = text => text.trim().split(/\s+/u);
 /** Who, what, when; then what is not named here; why at last. */
 const order = words(`
   name league_name short_name role team duplicate with buys home away player shirt_number position
-  to_team new_shirt_number score award abandoned win draw loss points tie_breaks matches number
+  to_team new_shirt_number score shootout_home shootout_away award abandoned win draw loss points tie_breaks matches number
   amount amount_per_season fee date time start end from to stadium squad_min squad_max windows
   time_zone one_report_hours referees line_ups registration refuse_barred cards yellow_cards
   red_card_matches yellow_card_fine red_card_fine teams contact mail promoted play_offs relegated`);
@@ -33,8 +34,8 @@ const newPlayer = 'player.name player.shirt_number player.position';
 /** A score for a match in the future is usually a slip. A walkover may be decided in advance. */
 function futureResult({ number, date, score }, { matches }) {
   const on = date || matches.find(x => String(x.number) === String(number))?.date;
-  const isPlayed = score?.home !== undefined && (score.award ?? 'BY_GOALS') === 'BY_GOALS';
-  return isPlayed && on > today() ? texts.weekend.inFuture(day(on)) : '';
+  const isPlayed = score?.home !== undefined && isByGoals(score);
+  return isPlayed && on > today() ? texts.match.inFuture(day(on)) : '';
 }
 
 /** Fields that are filled in together or not at all. */

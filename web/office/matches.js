@@ -1,4 +1,5 @@
 // What can be said about a match, as commands; and how the match looks when they have arrived.
+import { scoreText } from '../match_rules.js';
 import { leaguePath } from '../route.js';
 import { latest } from './outbox.js';
 import { texts } from './texts.js';
@@ -13,9 +14,8 @@ export function expected(where, x) {
   return last?.shown && last.shown.revision > x.revision ? { ...x, ...last.shown } : x;
 }
 
-/** Whether nothing was decided about a match yet. */
-export const isOpen = x =>
-  !x.score && (x.state === 'SCHEDULED' || x.state === 'ABANDONED' || !x.state);
+/** "Ash Rovers v Elm Town". */
+export const pairOf = (names, x) => `${names.get(x.home) ?? x.home} v ${names.get(x.away) ?? x.away}`;
 
 const pathOf = (where, x) => `${leaguePath(where)}fixtures/${x.number}`;
 
@@ -26,7 +26,7 @@ const pathOf = (where, x) => `${leaguePath(where)}fixtures/${x.number}`;
  */
 const common = (where, now, names, words, shown) => ({
   about: aboutOf(where, now),
-  label: `${names.get(now.home)} – ${names.get(now.away)}: ${words}`,
+  label: `${pairOf(names, now)}: ${words}`,
   shown: { ...shown, revision: now.revision + 1 }
 });
 
@@ -41,38 +41,43 @@ function resultOf(where, now, names, words, said, shown) {
   };
 }
 
-export function recordScore(where, now, names, home, away, date = '') {
-  const score = { home, away };
+/** @param {import('../match_rules.js').Score} score */
+export const recordScore = (where, now, names, score, reason = '') =>
+  resultOf(
+    where,
+    now,
+    names,
+    scoreText(score),
+    { score, ...(reason ? { reason } : {}) },
+    { score: { ...score, award: 'BY_GOALS' }, state: 'PLAYED' }
+  );
+
+/** @param {import('../match_rules.js').Score} score With its `award`. */
+export const awardMatch = (where, now, names, score, reason) =>
+  resultOf(
+    where,
+    now,
+    names,
+    texts.match.awarded(score.award, names.get(now.home), names.get(now.away)),
+    { score, reason },
+    { score, state: 'AWARDED', reason }
+  );
+
+/**
+ * @param {'STANDS' | 'TO_BE_REPLAYED' | 'ANNULLED'} abandoned
+ * @param {import('../match_rules.js').Score | null} score When the match ended.
+ */
+export function abandon(where, now, names, abandoned, score, reason) {
+  const state = abandoned === 'ANNULLED' ? 'VOID' : 'ABANDONED';
   return resultOf(
     where,
     now,
     names,
-    `${home}–${away}`,
-    { score, ...(date ? { date } : {}) },
-    { score: { ...score, award: 'BY_GOALS' }, state: 'PLAYED', ...(date ? { date } : {}) }
+    texts.match.states[state],
+    { abandoned, reason, ...(score ? { score } : {}) },
+    { score: abandoned === 'STANDS' ? score : null, state, reason }
   );
 }
-
-/** @param {'TO_HOME' | 'TO_AWAY' | 'TO_NOBODY'} award */
-export const awardMatch = (where, now, names, award, reason) =>
-  resultOf(
-    where,
-    now,
-    names,
-    texts.match.awarded(award, names.get(now.home), names.get(now.away)),
-    { score: { home: 0, away: 0, award }, reason },
-    { score: { home: 0, away: 0, award }, state: 'AWARDED', reason }
-  );
-
-export const breakOff = (where, now, names, reason) =>
-  resultOf(
-    where,
-    now,
-    names,
-    texts.match.states.ABANDONED,
-    { abandoned: 'TO_BE_REPLAYED', reason },
-    { score: null, state: 'ABANDONED', reason }
-  );
 
 export const setScorers = (where, now, names, goals) =>
   resultOf(
@@ -108,7 +113,8 @@ export const postpone = (where, now, names, reason) => ({
   body: { postponed: true, reason, revision: now.revision }
 });
 
-export const move = (where, now, names, { date, time = '', reason = '' }) => ({
+/** `venue` may have `ground`, `ground_id` and `pitch`. */
+export const move = (where, now, names, { date, time = '', reason = '', ...venue }) => ({
   ...common(where, now, names, texts.match.moved(date, time), {
     date,
     time: time || now.time,
@@ -117,31 +123,11 @@ export const move = (where, now, names, { date, time = '', reason = '' }) => ({
   }),
   method: 'PATCH',
   path: pathOf(where, now),
-  body: { date, ...(time ? { time } : {}), reason, revision: now.revision }
+  body: { date, ...(time ? { time } : {}), ...venue, reason, revision: now.revision }
 });
 
-const dayMs = 86400000;
-const daysBetween = (a, b) => Math.abs(Date.parse(a) - Date.parse(b)) / dayMs;
-
-/**
- * What else is on, or next to, a day to which a match would be moved.
- * @returns {{kind: 'same-day' | 'near' | 'ground', team: string, match: any}[]}
- */
-export function collisions(fixtures, match, date) {
-  if (!date) return [];
-  /** @type {ReturnType<typeof collisions>} */
-  const out = [];
-  for (const x of fixtures) {
-    if (x.number === match.number || !x.date || x.state === 'VOID') continue;
-    const days = daysBetween(x.date, date);
-    for (const team of [match.home, match.away])
-      if (x.home === team || x.away === team) {
-        if (days === 0) out.push({ kind: 'same-day', team, match: x });
-        else if (days < 3 && !x.score) out.push({ kind: 'near', team, match: x });
-      }
-    const ground = match.ground || match.home;
-    if (days === 0 && (x.ground || x.home) === ground && x.home !== match.home)
-      out.push({ kind: 'ground', team: x.home, match: x });
-  }
-  return out;
-}
+export const removeMatch = (where, now, names) => ({
+  method: 'DELETE',
+  path: pathOf(where, now),
+  label: `${pairOf(names, now)}: ${texts.match.states.REMOVED}`
+});

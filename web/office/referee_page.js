@@ -3,12 +3,13 @@ import { button, Component, div, el, h2, p, section, strong } from '../component
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
 import { empty, heading, instead } from '../components/pieces.js';
+import { readGrounds, venueText } from '../grounds.js';
+import { scoreText } from '../match_rules.js';
 import { leaguePath } from '../route.js';
-import { day, shortName } from '../words.js';
-import { refereePath } from './catalogue.js';
-import { words } from './desk.js';
+import { day } from '../words.js';
+import { divisionsOfAccount, refereePath } from './catalogue.js';
 import { ReportForm } from './match_report.js';
-import { aboutOf } from './matches.js';
+import { aboutOf, pairOf } from './matches.js';
 import { send } from './outbox.js';
 import { ScoreEntry } from './score_entry.js';
 import { texts } from './texts.js';
@@ -28,12 +29,13 @@ class RefereeMatch extends Component {
       path: `${leaguePath(where)}fixtures/${match.number}/referee/answer`,
       body: { account, accepts },
       about: `${aboutOf(where, match)}/referee`,
-      label: `${names.get(match.home)} – ${names.get(match.away)}: ${texts.referee.answers[String(accepts)]}`
+      label: `${pairOf(names, match)}: ${texts.referee.answers[String(accepts)]}`
     });
   }
 
   render(properties, { score, writes }) {
-    const { where, match, names, asked, sheet, lineUps, account, rules } = properties;
+    const { where, match, names, asked, sheet, lineUps, account, hasCards, rules } = properties;
+    const venue = venueText(match, readGrounds(where)(match));
     const isDue = match.date && match.date <= today();
     const choice = (accepts, kind) =>
       button(
@@ -42,14 +44,14 @@ class RefereeMatch extends Component {
       );
     return section(
       { class: 'card report' },
-      h2({}, `${shortName(names.get(match.home))} – ${shortName(names.get(match.away))}`),
+      h2({}, pairOf(names, match)),
       p(
         { class: 'quiet' },
-        [match.date ? day(match.date) : texts.match.states.POSTPONED, match.time, match.ground]
+        [match.date ? day(match.date) : texts.match.states.POSTPONED, match.time, venue]
           .filter(Boolean)
           .join(', ')
       ),
-      match.score && p({}, strong({}, words(match.score))),
+      match.score && p({}, strong({}, scoreText(match.score))),
       !isDue && p({ role: 'status' }, texts.referee.states[asked.state]),
       !isDue &&
         div(
@@ -63,7 +65,8 @@ class RefereeMatch extends Component {
         el(ScoreEntry, {
           names,
           match,
-          submit: x => texts.referee.goOn(words(x)),
+          rules,
+          submit: x => texts.referee.goOn(scoreText(x)),
           done: x => this.setState({ score: x, writes: true })
         }),
       isDue &&
@@ -82,44 +85,55 @@ class RefereeMatch extends Component {
           lineUps,
           account,
           score,
-          hasCards: rules,
+          hasCards,
           close: () => this.setState({ score: null, writes: false })
         })
     );
   }
 }
 
-/** #/league/LEAGUE/SEASON/referee */
+/** The properties of a RefereeMatch for each appointment in one division. */
+function appointmentsOf({ where, own, list }, account) {
+  if (!own.data || !list.data) return [];
+  const names = new Map(list.data.teams.map(x => [x.team, x.name]));
+  return own.data.appointments
+    .map(asked => ({
+      key: `${where.league}/${asked.number}`,
+      where,
+      names,
+      match: list.data.fixtures.find(x => x.number === asked.number),
+      asked,
+      account,
+      rules: list.data.rules,
+      hasCards: own.data.cards,
+      sheet: own.data.sheets.find(x => x.number === asked.number),
+      lineUps: own.data.line_ups
+    }))
+    .filter(x => x.match);
+}
+
+/** /league/LEAGUE/SEASON/referee: the matches in all divisions of the league. */
 export function RefereePage({ where }) {
   const account = holder()?.account ?? '';
-  const own = read(refereePath(where, account));
-  const source = read(leaguePath(where) + 'fixtures');
-  const absent = instead(own.data ? source : own, texts.weekend.theMatches, 4);
+  const others = divisionsOfAccount({ account }, where).filter(x => x.league !== where.league);
+  const divisions = [where, ...others].map(x => ({
+    where: x,
+    own: read(refereePath(x, account)),
+    list: read(leaguePath(x) + 'fixtures')
+  }));
+  const sources = divisions.flatMap(x => [x.own, x.list]);
+  const waited = sources.find(x => !x.data && !x.problem) ?? divisions[0].own;
+  const absent = instead(waited, texts.match.theMatches, 4);
   if (absent) return div({ class: 'middle' }, heading(texts.referee.title), absent);
-  const names = new Map(source.data.teams.map(x => [x.team, x.name]));
-  const byNumber = new Map(source.data.fixtures.map(x => [x.number, x]));
-  const all = own.data.appointments
-    .filter(x => byNumber.has(x.number))
-    .map(x => ({ asked: x, match: byNumber.get(x.number) }))
+  const all = divisions
+    .flatMap(x => appointmentsOf(x, account))
     .sort((x, y) => (x.match.date || '9').localeCompare(y.match.date || '9'));
   // What is over and reported stands last.
-  const isDone = x => x.match.score && own.data.sheets.some(y => y.number === x.match.number);
+  const isDone = x => x.match.score && x.sheet;
   return div(
     { class: 'middle club' },
     heading(texts.referee.title),
     all.length === 0 && empty(texts.referee.none, texts.referee.noneYet),
-    ...[...all.filter(x => !isDone(x)), ...all.filter(isDone)].map(({ asked, match }) =>
-      el(RefereeMatch, {
-        key: match.number,
-        where,
-        names,
-        match,
-        asked,
-        account,
-        rules: own.data.cards,
-        sheet: own.data.sheets.find(x => x.number === match.number),
-        lineUps: own.data.line_ups
-      })
-    )
+    ...[...all.filter(x => !isDone(x)), ...all.filter(isDone)].map(x => el(RefereeMatch, x))
   );
 }

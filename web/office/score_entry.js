@@ -1,8 +1,9 @@
 // A score for two thumbs.
 import { button, classes, Component, div, span, strong } from '../components/elements.js';
+import { numberField, pair } from '../admin/forms.js';
+import { allowsShootout, hasShootout } from '../match_rules.js';
 import { crest } from '../league_pieces.js';
 import { icon } from '../components/pieces.js';
-import { shortName } from '../words.js';
 import { texts } from './texts.js';
 import { unsaved } from './unsaved.js';
 
@@ -12,13 +13,38 @@ const mostGoals = 36;
 export class ScoreEntry extends Component {
   constructor(properties) {
     super(properties);
-    const { home = 0, away = 0 } = properties.from ?? {};
-    this.state = { home, away, isChanged: false };
+    const from = properties.from ?? { home: 0, away: 0 };
+    const penalties = hasShootout(from)
+      ? { home: String(from.shootout_home), away: String(from.shootout_away) }
+      : { home: '', away: '' };
+    this.state = { home: from.home, away: from.away, penalties, isChanged: false };
   }
 
-  render({ names, match, done, submit = texts.club.report }, score) {
+  render({ names, match, rules, done, submit = texts.club.report }, state) {
+    const { penalties } = state;
+    const asksShootout = state.home === state.away && allowsShootout(match, rules);
+    const typed = asksShootout ? [penalties.home, penalties.away].filter(Boolean).length : 0;
+    const score = {
+      home: state.home,
+      away: state.away,
+      ...(typed === 2
+        ? { shootout_home: Number(penalties.home), shootout_away: Number(penalties.away) }
+        : {})
+    };
+    const penaltyBox = x =>
+      numberField({
+        label: texts.match.penalties(names.get(match[x])),
+        name: `shootout-${x}`,
+        maxlength: 2,
+        value: penalties[x],
+        change: digits =>
+          this.setState({
+            penalties: { ...penalties, [x]: digits.replace(/\D/gu, '') },
+            isChanged: true
+          })
+      });
     const side = x => {
-      const name = shortName(names.get(match[x]) ?? match[x]);
+      const name = names.get(match[x]) ?? match[x];
       const change = by =>
         this.setState({ [x]: Math.min(mostGoals, Math.max(0, score[x] + by)), isChanged: true });
       const thumb = (by, words_, drawing) =>
@@ -41,13 +67,15 @@ export class ScoreEntry extends Component {
       );
     };
     return div(
-      { class: 'score-entry', ...unsaved(score.isChanged) },
+      { class: 'score-entry', ...unsaved(state.isChanged) },
       div({ class: 'score-sides' }, side('home'), side('away')),
+      asksShootout && pair(penaltyBox('home'), penaltyBox('away')),
       button(
         {
           type: 'button',
           class: 'button main whole-width',
-          onClick: () => done({ home: score.home, away: score.away })
+          disabled: typed === 1,
+          onClick: () => done(score)
         },
         submit(score)
       )

@@ -1,4 +1,6 @@
 // Every text of the office. Another language is another file like this one.
+import { scoreText } from '../match_rules.js';
+
 const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
 const list = names =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -8,6 +10,32 @@ const account = 'Not published. Only the account’s holder, their club and admi
 
 export const texts = {
   signIn: 'Sign in',
+  dismiss: 'Dismiss',
+
+  navigation: {
+    weekend: 'This week',
+    schedule: 'Fixtures',
+    teams: 'Teams and clubs',
+    people: 'People',
+    discipline: 'Discipline',
+    money: 'Money',
+    settings: 'Settings',
+    history: 'History',
+    table: 'Table',
+    scorers: 'Scorers',
+    office: 'More',
+    short: { teams: 'Teams' },
+    help: {
+      people: 'Club officials, referees and invitations',
+      discipline: 'Deductions, suspensions and fines',
+      money: 'Balances and sponsors',
+      settings: 'Divisions, rules, the public site and next season',
+      history: 'Who changed what, with Undo',
+      scorers: 'The season’s top scorers'
+    }
+  },
+
+  lastChange: { undo: 'Undo', undoing: 'Undoing…', undone: 'The change was undone.' },
 
   outbox: {
     full: most => `${most} entries wait on this device already. Let them go first.`,
@@ -82,11 +110,12 @@ export const texts = {
   },
 
   back: {
-    office: 'Back to the office',
+    settings: 'Back to Settings',
+    table: 'Back to the table',
     squad: 'Back to the squad',
     offers: 'To transfers and offers',
-    accounts: 'Back to people and rights',
-    weekend: 'Back to the weekend'
+    people: 'Back to People',
+    weekend: 'Back to This week'
   },
 
   transfers: {
@@ -104,122 +133,39 @@ export const texts = {
     takeBack: 'Take the offer back'
   },
 
-  weekend: {
-    title: 'Weekend',
-    theMatches: 'the matches',
-    none: 'No matches',
-    noneYet: 'The season has no fixture list yet.',
-    before: 'The week before',
-    after: 'The week after',
-    current: 'This week',
-    progress: (done, all) => (done === all ? 'All decided' : `${done} of ${all} decided`),
-    goalsOf: (team, other) => `Goals of ${team} against ${other}`,
-    more: match => `More about ${match}`,
-    twoResults: 'Somebody else was faster.',
-    notSaved: 'Not saved.',
-    recordedMeanwhile: (theirs, yours) =>
-      `Recorded is ${theirs.home}–${theirs.away}. You typed ${yours.home}–${yours.away}.`,
-    saveAllTheSame: score => `Save ${score.home}–${score.away}`,
-    leave: score => `Leave ${score.home}–${score.away}`,
-    forget: 'Forget it',
-    waitsHere: 'Waits on this device',
-    isSaved: 'Saving…',
-    saved: 'Saved',
-    oneSide: 'And the other side?',
-    undo: 'Undo',
-    ask: name => `No result yet. Ask ${name}`,
-    older: count => `${many(count, 'match', 'matches')} of other weeks without a result`,
-    needDays: count => `${many(count, 'postponed match', 'postponed matches')} without a new day`,
-    undated: 'Without a date',
-    keys: 'Type one digit for each team. Scores save as you type.',
-    tenOrMore: '10 or more goals',
-    typeBoth: 'Type both teams’ goals, then save.',
-    notSavedYet: 'Not saved yet.',
-    whichScore: 'You typed three digits. Which score did you mean?',
-    inFuture: date => `This match is in the future, on ${date}. Save a result anyway?`,
-    cancel: 'Cancel',
-    table: 'Table',
-    played: 'P',
-    points: 'Pts',
-    toTable: 'The whole table'
-  },
-
   match: {
+    theMatches: 'the matches',
     states: {
       SCHEDULED: 'To be played',
       POSTPONED: 'Postponed',
       PLAYED: 'Played',
       AWARDED: 'Awarded',
-      ABANDONED: 'Broken off, to be replayed',
-      VOID: 'Not played',
-      REMOVED: 'Off the list'
+      ABANDONED: 'Abandoned',
+      VOID: 'Void',
+      REMOVED: 'Deleted'
     },
-    menu: (home, away) => `${home} – ${away}: what happened`,
-    wasWrong: 'Entered wrongly',
-    takeBack: 'Take it back',
-    takenBack: 'taken back',
-    whoScored: 'Who scored',
+    takenBack: 'result removed',
     scorers: 'Scorers',
-    theScorers: 'the scorers',
-    calledOff: 'Called off because of',
-    weather: ['Snow', 'Frozen pitch', 'Waterlogged pitch', 'Too few players', 'No referee'],
-    otherDay: 'Another day',
-    move: 'Move it…',
-    moveIt: 'Move it',
     moved: (date, time) => `on ${date}${time ? ' at ' + time : ''}`,
-    isClosed: (club, reason) => `The ground of ${club} is closed then${reason ? ': ' + reason : ''}.`,
-    isFree: 'Neither team has a match near that day.',
-    collisions: {
-      'same-day': (team, match, on) => `${team} plays that day: ${match}, ${on}.`,
-      near: (team, match, on) => `${team} plays close to it: ${match}, ${on}.`,
-      ground: (team, match) => `The ground is taken that day: ${match}.`
-    },
-    awardedTo: 'Awarded, because',
-    awardedShort: 'awarded',
     awarded: (award, home, away) =>
       award === 'TO_NOBODY' ? 'Lost by both' : `Awarded to ${award === 'TO_HOME' ? home : away}`,
-    absent: team => `${team} did not come`,
-    nobody: 'Nobody came',
-    nobodyCame: 'Nobody came',
-    brokenOff: 'Broken off because of',
-    accidents: ['Fog', 'Thunderstorm', 'Injury', 'Floodlights', 'Crowd'],
-    otherwise: 'Another reason or case…',
-    otherGround: 'Ground, round, or called off otherwise…',
-    close: 'Close',
-    unknown: 'Not known',
-    ownGoal: 'Own goal',
-    ownGoalBy: 'Own goal',
-    goalOf: (number, team) => `Goal ${number} of ${team}`,
-    noSquads: 'Scorers are chosen from the squads, and neither club has one yet:',
-    saveScorers: 'Save the scorers'
+    inFuture: date => `This match is in the future, on ${date}. Save a result anyway?`,
+    penalties: team => `Penalties: ${team}`
   },
 
   tasks: {
-    title: 'For you to decide',
-    says: (club, score) => `${club}: ${score.home}–${score.away}.`,
-    recorded: score => `Recorded is ${score.home}–${score.away}.`,
-    correct: score => `Correct to ${score.home}–${score.away}`,
-    take: score => `Take ${score}`,
-    left: 'left as it is',
-    asks: (club, wish) => `${club} would like to play ${wish}.`,
-    wish: (date, time, ground) =>
-      [date && `on ${date}`, time && `at ${time}`, ground && `at the ground ${ground}`]
+    says: (club, score) => `${club}: ${scoreText(score)}.`,
+    recorded: score => `The saved result is ${scoreText(score)}.`,
+    left: 'result kept',
+    asks: (club, date, time, ground) =>
+      [`${club} asked to play`, date && `on ${date}`, time && `at ${time}`, ground && `at ${ground}`]
         .filter(Boolean)
-        .join(' '),
-    postponed: 'another time',
+        .join(' ') + '.',
+    asksToPostpone: club => `${club} asked to postpone the match.`,
     word: (club, word) =>
       word
         ? `${club} ${word.agrees ? 'agrees' : 'is against it'}${word.reason ? ': ' + word.reason : ''}.`
-        : `${club} has not answered.`,
-    grant: 'Move it',
-    refuse: 'Leave it',
-    barred: (club, player, why) => `${club} has ${player} in its line-up: ${why}.`,
-    wantsPlayers: players => `Wants to register ${list(players)}.`,
-    refereeNote: 'Referee’s note',
-    markRead: 'Mark as read',
-    register: 'Register',
-    reject: 'Reject',
-    declined: (name, reason) => `${name} cannot referee${reason ? ': ' + reason : ''}.`
+        : `${club} has not answered.`
   },
 
   lineUp: {
@@ -260,8 +206,8 @@ export const texts = {
     due: 'How did it end?',
     goalMore: club => `A goal more for ${club}`,
     goalLess: club => `A goal less for ${club}`,
-    report: score => `Report ${score.home}–${score.away}`,
-    youSaid: score => `You have reported ${score.home}–${score.away}.`,
+    report: score => `Report ${scoreText(score)}`,
+    youSaid: score => `You have reported ${scoreText(score)}.`,
     differs: 'You do not agree. The league decides, unless one of you changes the report.',
     waits: enough =>
       enough
@@ -269,7 +215,7 @@ export const texts = {
             enough
           ).toLocaleString('en-GB', { weekday: 'short', hour: '2-digit', minute: '2-digit' })} on.`
         : 'The other club has not reported yet.',
-    isRight: score => `Yes, ${score.home}–${score.away}`,
+    isRight: score => `Yes, ${scoreText(score)}`,
     wasDifferent: 'It was different',
     change: 'Change it',
     isWrong: 'That is wrong',
@@ -277,10 +223,12 @@ export const texts = {
     nothingComes: 'No match has to be played any more.',
     atHome: club => `${club} at home`,
     away: club => `at ${club}`,
-    otherDay: 'Another day',
-    otherDayFor: club => `Another day for the match with ${club}`,
-    ask: 'Ask for it',
-    requests: 'Wishes for other days',
+    otherDay: 'Rearrange',
+    otherDayFor: club => `Rearrange the match against ${club}`,
+    ask: 'Send request',
+    requested: 'Your request was sent. The league will see these clashes too.',
+    requests: 'Requests to rearrange',
+    teams: 'Your teams',
     leagueDecides: 'The league decides.',
     agree: 'We agree',
     cannot: 'We cannot',
@@ -382,25 +330,6 @@ export const texts = {
     unmetHelp: 'It is the list that breaks the least. Change a wish, or a match by hand.',
     andMore: count => `and ${many(count, 'more match', 'more matches')}`,
     instead: wishes => `Would give way for it: ${list(wishes.map(x => `"${x}"`))}.`
-  },
-
-  mend: {
-    title: 'New days',
-    help: 'Matches without a day, and days that are lost: the rest of the list is put right around what was played, with as few changes as possible.',
-    theList: 'the fixture list',
-    open: (undated, missed) =>
-      [
-        undated && many(undated, 'match', 'matches') + ' without a day',
-        missed && many(missed, 'match', 'matches') + ' without a result, which stay where they are'
-      ]
-        .filter(Boolean)
-        .join(', ') || 'Every open match has a day.',
-    find: 'Find new days',
-    closed: wishes => `As the clubs say: ${wishes.join('; ')}.`,
-    changes: count => (count ? `${many(count, 'match', 'matches')} would change` : 'Nothing changes'),
-    change: (match, is, was) => `${match}: ${is}, before ${was}`,
-    accept: 'Accept these days',
-    back: 'Change the wishes'
   },
 
   importing: {
@@ -594,24 +523,10 @@ export const texts = {
   },
 
   office: {
-    title: 'Office',
-    theOffice: 'the office',
-    forOfficials: 'Here the league is run. Visitors find everything else without an account.',
-    sponsors: 'Sponsors',
-    deal: (amount, club) => `${amount} a season for ${club || 'all clubs'}`,
-    weekend: 'Results, and what was not played',
-    accounts: 'Invitations, passwords, clubs handed on',
-    history: 'Who did what, and the way back',
-    newLeague: 'From a few answers, or a file',
-    next: 'The same clubs, another list',
-    mend: 'For what was called off',
-    decide: 'Decide',
-    clubs: 'Clubs and players',
-    files: 'For spreadsheets',
-    'table.csv': 'Table',
-    'fixtures.csv': 'Fixtures',
-    'results.csv': 'Results',
-    cluster: 'The machines that keep it all'
+    title: 'Admin',
+    theOffice: 'the admin pages',
+    signIn: 'Sign in first',
+    forOfficials: 'This page is for the league’s administrators, clubs and referees.'
   },
 
   site: {

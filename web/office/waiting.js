@@ -54,7 +54,7 @@ export function Waiting() {
               p({}, x.sentence),
               button(
                 { type: 'button', class: 'button small', onClick: () => drop(x) },
-                texts.weekend.forget
+                texts.dismiss
               )
             )
           )

@@ -1,5 +1,5 @@
 // Matches by the week in which they are played: the secretary's unit of work.
-import { isOpen } from './matches.js';
+import { isOpen } from '../match_rules.js';
 
 /** Today, where the reader is: "2026-09-05". */
 export const today = (now = new Date()) => {
@@ -17,44 +17,43 @@ export function later(date, days) {
 const mondayOf = date => later(date, -((new Date(date + 'T00:00:00Z').getUTCDay() + 6) % 7));
 
 /** A postponed match belongs to the week in which it was missing. */
-const dayOf = x => x.date || x.postponed_from;
+export const dayOf = x => x.date || x.postponed_from;
 
 /**
- * @typedef {{monday: string, first: string, last: string, matches: any[]}} Week
+ * @typedef {{monday: string, first: string, last: string, items: any[]}} Week
  */
 
-/** @returns {{weeks: Week[], undated: any[]}} */
-export function weeksOf(fixtures) {
+/**
+ * The weeks that have matches, each with its matches by date and time.
+ * @param {{match: any}[]} items
+ * @returns {Week[]}
+ */
+export function weeksOf(items) {
   /** @type {Map<string, Week>} */
   const found = new Map();
-  /** @type {any[]} */
-  const undated = [];
-  for (const x of fixtures) {
-    const day = dayOf(x);
-    if (!day) {
-      undated.push(x);
-      continue;
-    }
+  for (const item of items) {
+    const day = dayOf(item.match);
+    if (!day) continue;
     const monday = mondayOf(day);
     /** @type {Week} */
-    const week = found.get(monday) ?? { monday, first: day, last: day, matches: [] };
+    const week = found.get(monday) ?? { monday, first: day, last: day, items: [] };
     found.set(monday, week);
     if (day < week.first) week.first = day;
     if (day > week.last) week.last = day;
-    week.matches.push(x);
+    week.items.push(item);
   }
-  const weeks = [...found.values()].sort((x, y) => x.monday.localeCompare(y.monday));
-  for (const week of weeks) {
+  for (const week of found.values()) {
+    const matches = week.items.map(x => x.match);
     // A match that is postponed loses its time, and keeps its place on the page.
-    const timeOf = x => x.time || usualTime(week.matches, dayOf(x));
-    week.matches.sort(
-      (x, y) =>
+    const timeOf = x => x.time || usualTime(matches, dayOf(x));
+    week.items.sort(
+      ({ match: x }, { match: y }) =>
         dayOf(x).localeCompare(dayOf(y)) ||
         timeOf(x).localeCompare(timeOf(y)) ||
         x.number - y.number
     );
   }
-  return { weeks, undated };
+  return [...found.values()].sort((x, y) => x.monday.localeCompare(y.monday));
 }
 
 /** The week that is worked on: the last one that has begun. */
@@ -70,6 +69,5 @@ export function usualTime(fixtures, date) {
   return [...counts].sort((x, y) => y[1] - x[1])[0]?.[0] ?? '';
 }
 
-/** Matches that should have a result. */
-export const missing = (matches, day = today()) =>
-  matches.filter(x => isOpen(x) && x.date && x.date <= day);
+/** Whether a match should have a result by now. */
+export const isDue = match => isOpen(match) && Boolean(match.date) && match.date <= today();

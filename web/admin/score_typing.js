@@ -1,4 +1,4 @@
-// Typing a result on the Weekend page. One digit fills a box and moves on, so "120" is either 12–0,
+// Typing a result on This week. One digit fills a box and moves on, so "120" is either 12–0,
 // or 1–2 and the start of the next match. Such a result waits until the next digits settle which it
 // is, and asks when they do not.
 

@@ -1,0 +1,102 @@
+// For the Settings page: a division's rare actions as generated forms, its downloads and imports.
+import { a, button, Component, div, el, h2, li, p, section, span, ul } from '../components/elements.js';
+import { headers } from '../components/account.js';
+import { CalendarLink } from '../office/calendar_link.js';
+import { catalogue, may } from '../office/catalogue.js';
+import { ImportBox } from '../office/import_box.js';
+import { texts as office } from '../office/texts.js';
+import { mayDiscard } from '../office/unsaved.js';
+import { leaguePath, toLeague } from '../route.js';
+import { problem, selectField } from './forms.js';
+import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { texts } from './texts/matches.js';
+
+/** Messages that have a designed form, or that only clubs, referees and programs send. */
+const elsewhere =
+  /^(?:result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|update)|team\.(?:create|fine|withdraw))$/u;
+
+/** The order of the known actions; others come first. Removing a season is last. */
+const order = ['desk.update', 'league.update', 'team.merge', 'season.close', 'season.reopen', 'season.remove'];
+
+/** Whether a message can be started with nothing but the division and the season. */
+const isOfDivision = x =>
+  x.method !== 'GET' &&
+  x.inPath.includes('league') &&
+  x.inPath.every(y => y === 'league' || y === 'season');
+
+const actionsOf = ({ where, entry }) =>
+  [...catalogue().values()]
+    .filter(x => x.name !== (entry.list?.complete ? 'season.close' : 'season.reopen'))
+    .filter(x => !elsewhere.test(x.name) && may(x.name, where))
+    .filter(x => isOfDivision(x) || order.includes(x.name))
+    .sort((x, y) => order.indexOf(x.name) - order.indexOf(y.name));
+
+/** Properties: `where`. */
+export class OtherActions extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { league: properties.where.league, failed: '' };
+  }
+
+  /** A plain link would not send the token. */
+  async download(where, file) {
+    const locale = encodeURIComponent(navigator.language || 'en');
+    const reply = await fetch(`${leaguePath(where)}${file}?locale=${locale}`, {
+      headers: headers()
+    }).catch(() => null);
+    this.setState({ failed: reply?.ok ? '' : texts.other.notDownloaded });
+    if (!reply?.ok) return;
+    const link = document.createElement('a');
+    link.href = URL.createObjectURL(await reply.blob());
+    link.download = `${where.league}-${where.season}-${file}`;
+    link.click();
+    setTimeout(() => URL.revokeObjectURL(link.href), 60000);
+  }
+
+  render(properties, { league, failed }) {
+    const season = readLeagueSeason(properties.where).data;
+    const divisions = season ? divisionsOf(season) : [];
+    const division = divisions.find(x => x.where.league === league) ?? divisions[0];
+    if (!division) return null;
+    const { where } = division;
+    return div(
+      { id: 'other-actions' },
+      section(
+        { class: 'card stack' },
+        h2({}, texts.other.title),
+        divisions.length > 1 &&
+          selectField({
+            label: texts.division,
+            name: 'actions-division',
+            value: where.league,
+            options: divisions.map(x => [x.where.league, x.name]),
+            change: x =>
+              this.setState(mayDiscard(document.getElementById('other-actions')) ? { league: x } : {})
+          }),
+        ul(
+          { class: 'actions' },
+          ...actionsOf(division).map(({ name, summary }) =>
+            li(
+              { key: name },
+              a(
+                { href: toLeague(where, 'do', name), class: name === 'season.remove' ? 'bad-words' : '' },
+                office.actions[name]?.title ?? summary
+              ),
+              office.actions[name]?.help && span({ class: 'quiet' }, office.actions[name].help)
+            )
+          )
+        ),
+        p(
+          {},
+          texts.other.download,
+          ...Object.entries(texts.other.files).map(([file, words]) =>
+            button({ type: 'button', class: 'link', onClick: () => this.download(where, file) }, words)
+          )
+        ),
+        problem(failed),
+        el(CalendarLink, { where, key: where.league })
+      ),
+      el(ImportBox, { where, key: where.league })
+    );
+  }
+}

@@ -1,0 +1,45 @@
+// The administrators' pages. They are loaded together, when the first of them is opened.
+import { el } from '../components/elements.js';
+import { AccountsPage } from '../office/accounts_page.js';
+import { SignedInPage } from '../office/signed_in_page.js';
+import { SitePage } from '../office/site_page.js';
+import { CalendarPage } from './calendar_page.js';
+import { DisciplinePage } from './discipline_page.js';
+import { HistoryPage } from './history_page.js';
+import { MorePage } from './more_page.js';
+import { RolloverPage } from './rollover_page.js';
+import { RulesPage } from './rules_page.js';
+import { SchedulePage } from './schedule_page.js';
+import { SettingsPage } from './settings_page.js';
+import { SetupPage } from './setup_page.js';
+import { TeamsPage } from './teams_page.js';
+import { WeekPage } from './week_page.js';
+
+export { MatchAdmin } from './match_menu.js';
+
+/** By the name in the address after division and season; app.js lists the same names. */
+const pages = {
+  weekend: WeekPage,
+  schedule: SchedulePage,
+  teams: TeamsPage,
+  people: AccountsPage,
+  discipline: DisciplinePage,
+  money: MorePage,
+  settings: SettingsPage,
+  history: HistoryPage,
+  office: MorePage,
+  calendar: CalendarPage,
+  rollover: RolloverPage,
+  rules: RulesPage,
+  join: MorePage,
+  site: SitePage
+};
+
+/** Addresses of earlier releases. */
+const formerNames = { accounts: 'people', mend: 'schedule' };
+
+/** The page at an address, or why it cannot be shown. */
+export const AdminPage = ({ where }) =>
+  where.area === 'office'
+    ? el(SetupPage, {})
+    : el(SignedInPage, { where, page: pages[formerNames[where.page] ?? where.page], isForAdmins: true });

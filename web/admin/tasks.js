@@ -1,0 +1,226 @@
+// What waits for the league's decision in one division. Each task is settled where it is shown.
+import { button, Component, div, el, li, p, span, strong } from '../components/elements.js';
+import { isByGoals, isSameScore, scoreText } from '../match_rules.js';
+import {
+  aboutReport,
+  aboutRequest,
+  answerRequest,
+  deskOf,
+  dropReports,
+  isAnswered,
+  requestText,
+  saidOf
+} from '../office/desk.js';
+import { sendAndWarn } from '../office/last_change.js';
+import { aboutOf, awardMatch, recordScore } from '../office/matches.js';
+import { texts as office } from '../office/texts.js';
+import { later, today } from '../office/weeks.js';
+import { leaguePath } from '../route.js';
+import { line, titleOf, whenOf } from './league_matches.js';
+import { Preview, previewOf } from './preview.js';
+import { RefereeChoice } from './referee_choice.js';
+import { texts } from './texts/matches.js';
+import { Warnings } from './warnings.js';
+
+/** @typedef {import('./league_matches.js').LeagueMatch} LeagueMatch */
+
+const words = texts.attention;
+
+const act = (label, command, kind = '') =>
+  button(
+    { type: 'button', class: 'choice ' + kind, key: label, onClick: () => sendAndWarn(command()) },
+    label
+  );
+
+/** One entry of the list "Needs attention". */
+export const task = (key, title, body, ...choices) =>
+  li(
+    { class: 'task', key },
+    strong({}, title),
+    typeof body === 'string' ? body && p({}, body) : body,
+    div({ class: 'task-choices' }, ...choices)
+  );
+
+/** @param {LeagueMatch} item */
+const matchTask = (kind, item, ...rest) =>
+  task(`${kind}/${item.key}`, line(titleOf(item), whenOf(item.match)), ...rest);
+
+/** The clubs, or a club and the saved result, disagree. */
+function reportTask(item, report) {
+  const { match } = item;
+  const { where, names } = item.division;
+  const all = saidOf(names, match, report);
+  const sentence = all.map(x => office.tasks.says(x.name, x.score)).join(' ');
+  const keep = label => act(label, () => dropReports(where, match, names));
+  const accept = label => x =>
+    act(label(x.score), () => recordScore(where, match, names, x.score), 'good');
+  const different = all.filter((x, i) => all.findIndex(y => isSameScore(y.score, x.score)) === i);
+  if (report.state === 'RESULT_DISPUTED' && match.score)
+    return matchTask(
+      'report',
+      item,
+      `${office.tasks.recorded(match.score)} ${sentence}`,
+      keep(texts.row.keep(match.score)),
+      ...different.map(accept(words.correct))
+    );
+  return matchTask(
+    'report',
+    item,
+    [sentence, report.problem].filter(Boolean).join(' '),
+    ...different.map(accept(scoreText)),
+    report.state === 'NOT_RECORDED' && keep(office.dismiss)
+  );
+}
+
+/** The clashes that approving a request would cause. */
+class RequestWarnings extends Component {
+  constructor(properties) {
+    super(properties);
+    this.preview = new Preview(() => this.setState({}));
+  }
+
+  render({ item, request: { date, time, ground }, all }) {
+    const { where } = item.division;
+    const change = {
+      number: item.match.number,
+      date,
+      ...(time ? { time } : {}),
+      ...(ground ? { ground, ground_id: '', pitch: '' } : {})
+    };
+    const sameDay = all.filter(x => x.stored.date === (date || item.match.date));
+    this.preview.follow(
+      previewOf(where, { divisions: [{ league: where.league, matches: [change] }] }),
+      sameDay.map(x => `${x.key}/${x.stored.revision}`).join()
+    );
+    return el(Warnings, { clashes: this.preview.outcome?.body.warnings });
+  }
+}
+
+function requestTask(item, request, consent, all) {
+  const { match } = item;
+  const { where, names } = item.division;
+  const other = request.team === match.home ? match.away : match.home;
+  const answer = isGranted => ({
+    ...answerRequest(where, request, isGranted),
+    label: isGranted ? words.granted(titleOf(item)) : `${titleOf(item)}: ${words.refuse}`
+  });
+  return matchTask(
+    `request-${request.request}`,
+    item,
+    div(
+      {},
+      p({}, `${requestText(names, request)} ${office.tasks.word(names.get(other), consent)}`),
+      !request.postponed && el(RequestWarnings, { item, request, all })
+    ),
+    act(words.grant, () => answer(true), 'good'),
+    act(words.refuse, () => answer(false))
+  );
+}
+
+/** A line-up has a player who is suspended or not registered. */
+function ineligibleTask(item, lineUp) {
+  const { match } = item;
+  const { where, names } = item.division;
+  const players = lineUp.players.filter(x => x.barred);
+  if (!players.length) return null;
+  const award = lineUp.team === match.home ? 'TO_AWAY' : 'TO_HOME';
+  return matchTask(
+    `ineligible-${lineUp.team}`,
+    item,
+    players.map(x => words.ineligible(names.get(lineUp.team), x.name, x.barred)).join(' '),
+    match.score &&
+      act(office.match.awarded(award, names.get(match.home), names.get(match.away)), () =>
+        awardMatch(where, match, names, { home: 0, away: 0, award }, words.ineligibleReason)
+      )
+  );
+}
+
+const approve = (where, team, approved) => ({
+  method: 'PUT',
+  path: leaguePath(where) + 'registrations',
+  body: { team, approved },
+  about: `${where.league}/${where.season}/registrations/${team}`,
+  label: approved ? words.register : words.reject
+});
+
+function registrationTasks({ where, names }, registrations) {
+  const wanted = registrations.filter(x => x.state === 'WANTED');
+  return [...new Set(wanted.map(x => x.team))]
+    .filter(team => !isAnswered(approve(where, team, true).about))
+    .map(team =>
+      task(
+        `registration/${where.league}/${team}`,
+        names.get(team) ?? team,
+        words.wantsPlayers(wanted.filter(x => x.team === team).map(x => x.name)),
+        act(words.register, () => approve(where, team, true), 'good'),
+        act(words.reject, () => approve(where, team, false))
+      )
+    );
+}
+
+/** A referee's note waits until somebody marks it as read. */
+function noteTask(item, sheet) {
+  const { where } = item.division;
+  const about = `${aboutOf(where, item.match)}/note`;
+  if (isAnswered(about)) return null;
+  return matchTask(
+    'note',
+    item,
+    p({}, span({ class: 'referee-note' }, `${words.refereeNote}: ${sheet.text}`)),
+    act(words.markRead, () => ({
+      method: 'POST',
+      path: `${leaguePath(where)}fixtures/${item.match.number}/note/acknowledgement`,
+      body: { text: sheet.text },
+      about,
+      label: words.refereeNote
+    }))
+  );
+}
+
+const undecided = new Set(['REPORTS_DIFFER', 'RESULT_DISPUTED', 'NOT_RECORDED']);
+const recentDays = 14;
+
+/** An older match, or one that was awarded, needs no decision about its players or referee. */
+const isRecent = ({ date, score }) =>
+  date >= later(today(), -recentDays) && (!score || isByGoals(score));
+
+/**
+ * A division's tasks, as list items.
+ * @param {import('./league_season.js').DivisionView} division
+ * @param {LeagueMatch[]} all The matches of the whole league.
+ */
+export function tasksOf(division, all) {
+  const { where } = division;
+  const desk = division.fixtures.length > 0 ? deskOf(where) : null;
+  const items = new Map(all.filter(x => x.division === division).map(x => [x.match.number, x]));
+  const isSettled = ({ match }) =>
+    isAnswered(aboutOf(where, match)) || isAnswered(aboutReport(where, match));
+  const each = (list, make) =>
+    (list ?? []).map(x => items.has(x.number) && make(items.get(x.number), x));
+  return [
+    ...each(
+      desk?.reports,
+      (item, x) => undecided.has(x.state) && !isSettled(item) && reportTask(item, x)
+    ),
+    ...each(
+      division.entry.list?.requests,
+      (item, x) =>
+        x.state === 'OPEN' &&
+        !isAnswered(aboutRequest(where, x)) &&
+        requestTask(item, x, desk?.consents.find(y => y.request === x.request), all)
+    ),
+    ...each(
+      desk?.line_ups,
+      (item, x) => isRecent(item.match) && !isSettled(item) && ineligibleTask(item, x)
+    ),
+    ...each(desk?.sheets, (item, x) => x.unread && noteTask(item, x)),
+    ...registrationTasks(division, desk?.registrations ?? []),
+    ...each(
+      desk?.appointments,
+      (item, x) =>
+        x.state === 'REFUSED' &&
+        isRecent(item.match) &&
+        matchTask('referee', item, words.declined(x.name, x.reason), el(RefereeChoice, { item }))
+    )
+  ].filter(Boolean);
+}

@@ -1,0 +1,262 @@
+// This week: the matches of all divisions by date, and what needs the secretary's attention.
+import {
+  a,
+  button,
+  Component,
+  div,
+  el,
+  h2,
+  h3,
+  p,
+  section,
+  strong,
+  table,
+  tbody,
+  td,
+  th,
+  thead,
+  tr,
+  ul
+} from '../components/elements.js';
+import { read } from '../components/data.js';
+import { empty, heading, icon, instead } from '../components/pieces.js';
+import { hasLaterSeason } from '../league_data.js';
+import { crest, progress } from '../league_pieces.js';
+import { isOpen, takesResult } from '../match_rules.js';
+import { LastChange } from '../office/last_change.js';
+import { mayDiscard } from '../office/unsaved.js';
+import { currentWeek, dayOf, isDue, today, weeksOf } from '../office/weeks.js';
+import { leaguePath, replace, toLeague } from '../route.js';
+import { day } from '../words.js';
+import { ChangeForm } from './change_form.js';
+import { action } from './forms.js';
+import { clashingKeys, grouped, matchesOf } from './league_matches.js';
+import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { MatchRow, typedLeague } from './match_row.js';
+import { task, tasksOf } from './tasks.js';
+import { texts } from './texts/matches.js';
+import { Ties } from './ties.js';
+
+const words = texts.week;
+
+/** The clashes that This week spells out; Fixtures shows all of them. */
+const mostClashes = 3;
+
+const link = (label, href, kind = '') => a({ class: 'button ' + kind, href, key: label }, label);
+
+/** The table of the division whose results are being typed. */
+function SmallTable({ division }) {
+  const known = read(leaguePath(division.where) + 'table').data;
+  if (!known?.rows.length) return null;
+  return section(
+    { class: 'card flush small-table', 'aria-label': words.table },
+    table(
+      {},
+      thead(
+        {},
+        tr(
+          {},
+          th({ scope: 'col', class: 'n' }, '#'),
+          th({ scope: 'col' }, division.name),
+          th({ scope: 'col', class: 'n' }, words.played),
+          th({ scope: 'col', class: 'n' }, words.points)
+        )
+      ),
+      tbody(
+        {},
+        ...known.rows.map(x =>
+          tr(
+            { key: x.team },
+            td({ class: 'n' }, x.place || x.position),
+            th({ scope: 'row' }, crest(x.team, x.name, 18), ' ', x.name),
+            td({ class: 'n' }, x.played),
+            td({ class: 'n points' }, x.points)
+          )
+        )
+      )
+    ),
+    a({ class: 'more', href: toLeague(division.where, 'table') }, words.toTable)
+  );
+}
+
+/** `otherWeeks` are the weeks that are not shown. */
+function Attention({ where, season, divisions, all, otherWeeks }) {
+  const { attention } = texts;
+  const playing = divisions.filter(x => x.fixtures.length > 0);
+  const isOver = playing.every(x => x.entry.list.complete) && !hasLaterSeason(where);
+  const isLate = x => isDue(x.match);
+  const late = otherWeeks.flatMap(x => x.items).filter(isLate);
+  const undated = all.filter(x => isOpen(x.match) && !x.match.date);
+  const clashes = season.clashes.filter(x => x.date >= today());
+  const schedule = toLeague(where, 'schedule');
+  const findDates = link(texts.rearrange.title, toLeague(where, 'schedule', 'rearrange'));
+  const tasks = [
+    isOver &&
+      task(
+        'over',
+        attention.seasonOver,
+        attention.seasonOverHelp,
+        link(attention.nextSeason, toLeague(where, 'rollover'), 'main')
+      ),
+    ...playing.flatMap(x => tasksOf(x, all)),
+    clashes.length > 0 &&
+      task(
+        'clashes',
+        attention.clashes(clashes.length),
+        clashes.slice(0, mostClashes).map((x, i) => p({ key: i }, x.text)),
+        link(attention.showMatches, `${schedule}?show=clashes`),
+        findDates
+      ),
+    undated.length > 0 &&
+      task(
+        'undated',
+        attention.undated(undated.length),
+        '',
+        link(attention.showMatches, `${schedule}?show=undated`),
+        findDates
+      ),
+    late.length > 0 &&
+      task(
+        'late',
+        attention.missing(late.length),
+        '',
+        link(
+          attention.enterResults,
+          toLeague(where, 'weekend', otherWeeks.find(x => x.items.some(isLate)).monday)
+        )
+      )
+  ].filter(Boolean);
+  return div(
+    {},
+    ...playing.map(x => el(Ties, { where: x.where, key: x.where.league })),
+    tasks.length > 0 &&
+      section(
+        { class: 'card tasks', 'aria-label': attention.title },
+        h2({}, attention.title),
+        ul({}, ...tasks)
+      )
+  );
+}
+
+/** One date's matches, by division. */
+class Matchday extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { isPostponing: false };
+  }
+
+  render({ where, season, divisions, date, items }, { isPostponing }) {
+    const open = items.filter(x => takesResult(x.match));
+    const clashing = clashingKeys(season);
+    const toggle = event =>
+      mayDiscard(event.currentTarget.closest('.entries').querySelector('.postpone-all')) &&
+      this.setState({ isPostponing: !isPostponing });
+    const row = item =>
+      el(MatchRow, {
+        key: item.key,
+        season,
+        item,
+        position: divisions.indexOf(item.division),
+        hasClash: clashing.has(item.key)
+      });
+    return section(
+      { class: 'card entries', 'aria-label': day(date) },
+      div(
+        { class: 'date-bar' },
+        h2({}, day(date)),
+        open.length > 0 &&
+          action(words.postponeAll, toggle, 'small', {
+            'aria-expanded': String(isPostponing),
+            'aria-label': words.postponeAllOn(day(date))
+          })
+      ),
+      isPostponing &&
+        open.length > 0 &&
+        div(
+          { class: 'postpone-all' },
+          el(ChangeForm, {
+            where,
+            season,
+            kind: 'postpone',
+            chosen: open,
+            closedDate: date,
+            close: () => this.setState({ isPostponing: false })
+          })
+        ),
+      ...divisions
+        .filter(division => items.some(x => x.division === division))
+        .map(division =>
+          div(
+            { key: division.where.league },
+            divisions.length > 1 && h3({ class: 'division-name' }, division.name),
+            ul({}, ...items.filter(x => x.division === division).map(row))
+          )
+        )
+    );
+  }
+}
+
+function weekBar(where, weeks, at, now) {
+  const { first, last } = weeks[at];
+  const open = index => replace(toLeague(where, 'weekend', weeks[index].monday));
+  const step = (index, label, drawing) =>
+    button(
+      {
+        type: 'button',
+        class: 'icon-button',
+        disabled: !weeks[index],
+        onClick: () => open(index),
+        'aria-label': label
+      },
+      icon(drawing)
+    );
+  return div(
+    { class: 'toolbar week-bar' },
+    step(at - 1, words.before, 'M15 5l-7 7 7 7'),
+    strong({ class: 'grow week-name' }, first === last ? day(first) : `${day(first)} – ${day(last)}`),
+    step(at + 1, words.after, 'M9 5l7 7-7 7'),
+    at !== now && action(words.current, () => open(now))
+  );
+}
+
+/** The address may end with the Monday of a week. */
+export function WeekPage({ where }) {
+  const source = readLeagueSeason(where);
+  const absent = instead(source, texts.theMatches, 8);
+  if (absent) return div({}, heading(words.title), absent);
+  const season = source.data;
+  const divisions = divisionsOf(season);
+  const all = matchesOf(divisions);
+  const weeks = weeksOf(all);
+  if (!weeks.length)
+    return div(
+      {},
+      heading(words.title),
+      empty(words.none, words.noneHelp, link(words.toFixtures, toLeague(where, 'schedule'), 'main'))
+    );
+  const now = currentWeek(weeks);
+  const chosen = weeks.findIndex(x => x.monday === where.rest[0]);
+  const at = chosen < 0 ? now : chosen;
+  const { items } = weeks[at];
+  const done = items.filter(x => !takesResult(x.match)).length;
+  const otherWeeks = weeks.filter((_, i) => i !== at);
+  const tableOf = typedLeague() || where.league;
+  return div(
+    {},
+    div(
+      { class: 'columns weekend' },
+      div(
+        {},
+        heading(words.title, progress(done, items.length, words.progress(done, items.length))),
+        el(Attention, { where, season, divisions, all, otherWeeks }),
+        weekBar(where, weeks, at, now),
+        p({ class: 'quiet keys' }, words.keys),
+        ...grouped(items, x => dayOf(x.match)).map(([date, ofDate]) =>
+          el(Matchday, { key: date, where, season, divisions, date, items: ofDate })
+        )
+      ),
+      el(SmallTable, { division: divisions.find(x => x.where.league === tableOf) ?? items[0].division })
+    ),
+    el(LastChange, {})
+  );
+}

@@ -1,0 +1,70 @@
+// Chooses a league's division and a season.
+import { div, el, label, option, select, unseen } from './components/elements.js';
+import { texts } from './components/language.js';
+import { pyramidOf } from './league_data.js';
+import { go, to } from './route.js';
+
+/** Admin pages that show all divisions at once, so that only the league is chosen. */
+const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'calendar', 'rollover'];
+
+/**
+ * The entries of /v1/leagues as divisions. One that was a separate league also has the seasons that
+ * are stored under its former keys: `keys` gives the key of each season, the oldest first.
+ */
+function divisionsOf(entries) {
+  const former = new Set(entries.flatMap(x => x.former_keys ?? []));
+  return entries
+    .filter(x => !former.has(x.league))
+    .map(x => {
+      const own = [...entries.filter(y => x.former_keys?.includes(y.league)), x];
+      const keys = new Map(own.flatMap(y => y.seasons.map(season => [season, y.league])));
+      return { ...x, pyramid: x.pyramid || pyramidOf(x.league), keys };
+    });
+}
+
+/** `page` is the page that is kept when another division or season is chosen. */
+export function Picker({ where, page, leagues, isTruncated, nameOf }) {
+  const isShown = x => x.league === where.league || x.former_keys?.includes(where.league);
+  const divisions = divisionsOf(
+    leagues.some(isShown) ? leagues : [...leagues, { league: where.league, seasons: [where.season] }]
+  );
+  const shown = divisions.find(isShown);
+  const open = (division, season) =>
+    go(to('league', division.keys.get(season) ?? division.league, season, page));
+  const choose = event => {
+    const chosen = divisions.find(x => x.league === event.currentTarget.value);
+    const keepsSeason = chosen.pyramid === shown.pyramid && chosen.keys.has(where.season);
+    open(chosen, keepsSeason ? where.season : ([...chosen.keys.keys()].at(-1) ?? ''));
+  };
+  const byLeague = new Map();
+  for (const x of divisions) byLeague.set(x.pyramid, [...(byLeague.get(x.pyramid) ?? []), x]);
+  const options = [...byLeague].map(([key, all]) => {
+    const name = all[0].pyramid_name || nameOf(all[0].league);
+    const one = (x, words) => option({ key: x.league, value: x.league }, words);
+    if (ofWholeLeague.includes(page) || (all.length === 1 && name === nameOf(all[0].league)))
+      return one(all.includes(shown) ? shown : all[0], name);
+    return el('optgroup', { key, label: name }, ...all.map(x => one(x, nameOf(x.league))));
+  });
+  return div(
+    { class: 'picker' },
+    label(
+      { class: 'field' },
+      unseen(texts.frame.league),
+      select(
+        { value: shown.league, onChange: choose },
+        ...options,
+        isTruncated && option({ disabled: true }, texts.frame.moreLeagues)
+      )
+    ),
+    label(
+      { class: 'field season' },
+      unseen(texts.frame.season),
+      select(
+        { value: where.season, onChange: event => open(shown, event.currentTarget.value) },
+        ...[...new Set([...shown.keys.keys(), where.season])].map(x =>
+          option({ key: x, value: x }, x)
+        )
+      )
+    )
+  );
+}

@@ -1,0 +1,63 @@
+// What a match's state and score mean. messages/match_rules.hpp is the server's version;
+// tests/data/match_rules.json holds the cases on which both must agree.
+
+/** @typedef {{home: number, away: number, award?: string, shootout_home?: number, shootout_away?: number}} Score */
+
+/** Void, or deleted from the list. */
+export const isVoid = match => ['VOID', 'REMOVED'].includes(match.state);
+
+/** Whether a match still has to be played, with or without a date. */
+export const isOpen = match => !match.score && !isVoid(match);
+
+/** Whether a match is open and has not been postponed. */
+export const takesResult = match => isOpen(match) && match.state !== 'POSTPONED';
+
+/** Whether a team's results count for nobody. */
+const isExpelled = (rules, team) =>
+  Boolean(
+    rules.expelled?.includes(team) ||
+      rules.moved?.includes(team) ||
+      rules.withdrawn?.some(x => x.team === team && !x.results_stand) ||
+      rules.mergers?.some(x => x.duplicate === team)
+  );
+
+/** Whether a match counts for nobody because of one of its teams. */
+export const isStruck = (match, rules) =>
+  isExpelled(rules, match.home) || isExpelled(rules, match.away);
+
+/** Whether a match's result counts in the table, or will once it has one. */
+export const countsInTable = (match, rules) =>
+  !match.play_off && !match.decider && !isVoid(match) && !isStruck(match, rules);
+
+/**
+ * Whether goals decided a result, and not the league.
+ * @param {Score} score
+ */
+export const isByGoals = score => (score.award ?? 'BY_GOALS') === 'BY_GOALS';
+
+/** @param {Score} score */
+export const hasShootout = score => Boolean(score.shootout_home || score.shootout_away);
+
+/** Whether a level match may be decided by a shoot-out under a season's rules. */
+export const allowsShootout = (match, rules) =>
+  Boolean(
+    match.play_off || match.decider || rules?.points?.shootout_win || rules?.points?.shootout_loss
+  );
+
+/**
+ * @param {Score} x
+ * @param {Score} y
+ */
+export const isSameScore = (x, y) =>
+  (x.award ?? 'BY_GOALS') === (y.award ?? 'BY_GOALS') &&
+  ['home', 'away', 'shootout_home', 'shootout_away'].every(
+    part => (x[part] ?? 0) === (y[part] ?? 0)
+  );
+
+/**
+ * "2–1", or "1–1 (4–3 pens)".
+ * @param {Score} score
+ */
+export const scoreText = score =>
+  `${score.home}–${score.away}` +
+  (hasShootout(score) ? ` (${score.shootout_home ?? 0}–${score.shootout_away ?? 0} pens)` : '');
