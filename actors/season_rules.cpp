@@ -441,6 +441,15 @@ std::optional<std::string> check_time_zone(const std::string& name) {
   return "A time zone is written as in Europe/London, or UTC; not \"" + excerpt(name) + "\".";
 }
 
+void add_scoring_rules(const SeasonRules& rules, const league::rules& by, LeagueTable& table) {
+  auto& points = *table.mutable_points() = rules.points();
+  points.set_win(static_cast<uint32_t>(by.points.win));
+  points.set_draw(static_cast<uint32_t>(by.points.draw));
+  points.set_loss(static_cast<uint32_t>(by.points.loss));
+  for (const auto kind : by.tie_breaks)
+    table.add_tie_breaks(static_cast<TieBreak>(static_cast<int>(kind) + 1));
+}
+
 void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& table) {
   for (auto& row : *table.mutable_rows()) {
     row.set_note(note_about(rules, row.team()));

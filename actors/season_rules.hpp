@@ -92,6 +92,9 @@ league::result to_league_result(league::team_index home, league::team_index away
 void add_standings(const std::vector<league::standing>& rows, const team_refs& teams,
                    google::protobuf::RepeatedPtrField<Standing>& out);
 
+/// Puts the points and tie-breaks that are in force into a table. `by` is made from `rules`.
+void add_scoring_rules(const SeasonRules& rules, const league::rules& by, LeagueTable& table);
+
 /// Says in a table what the league decided since the season began: "9 points deducted on
 /// 2021-11-16: accounts", who withdrew, how the season ended, and the groups of the teams. Needs to
 /// know whether it is complete.

@@ -2,6 +2,7 @@
 // none of this.
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
+#include "actors/season_rules.hpp"
 
 namespace touchline::actors {
 
@@ -64,6 +65,10 @@ DeskNews news_between(const state& before, const state& after) {
     if (auto match = match_for_desk(after, i);
         i >= before.fixtures_size() || !is_same(match, match_for_desk(before, i)))
       *result.add_fixtures() = std::move(match);
+  if (has_league_shoot_outs(before.rules()) != has_league_shoot_outs(after.rules()))
+    result.set_shootouts(has_league_shoot_outs(after.rules()));
+  if (uses_fair_play(before.rules()) != uses_fair_play(after.rules()))
+    result.set_fair_play(uses_fair_play(after.rules()));
   if (!has_same_requests(before, after))
     *result.mutable_requests() = after.requests();
   if (before.next_season() != after.next_season())
@@ -73,7 +78,7 @@ DeskNews news_between(const state& before, const state& after) {
 
 bool says_anything(const DeskNews& x) {
   return x.code() != OK || !x.fixtures().empty() || !x.requests().empty()
-         || !x.next_season().empty();
+         || !x.next_season().empty() || x.has_shootouts() || x.has_fair_play();
 }
 
 } // namespace

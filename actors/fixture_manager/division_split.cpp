@@ -2,6 +2,7 @@
 
 #include "actors/calendar.hpp"
 #include "actors/fixture_manager/season_course.hpp"
+#include "actors/old_records.hpp"
 #include "league/fixture_list.hpp"
 #include "messages/match_rules.hpp"
 
@@ -49,7 +50,7 @@ void halve_points(const standings& table, const std::string& date, SeasonRules& 
     entry.set_date(date);
     entry.set_cause(SPLIT_HALVING);
     // Exported files and older releases have only the reason.
-    entry.set_reason("half of the points go on after the league was divided");
+    entry.set_reason(std::string{old_halving_reason});
   }
 }
 

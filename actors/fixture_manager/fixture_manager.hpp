@@ -20,14 +20,13 @@ struct fixture_manager {
   static constexpr std::string_view kind = "fixture-manager";
   using state = FixtureManagerState;
   using event = FixtureManagerEvent;
-  using messages
-    = message_list<FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove,
-                   FixturesChange, ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer,
-                   ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust, TeamWithdraw,
-                   TeamMerge, DecisionUndo, SeasonClose, SeasonReopen, SeasonUpdate, SeasonRemove,
-                   SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle, InfoSeasonSucceeded,
-                   InfoFixtureCompleted, LeagueTableUpdateResults, SponsorDistribute,
-                   InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle>;
+  using messages = message_list<
+    FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove, FixturesChange,
+    ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer, ResultCreate, ResultCorrect,
+    ResultWithdraw, TableAdjust, TeamWithdraw, TeamMerge, DecisionUndo, SeasonClose, SeasonReopen,
+    SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle,
+    InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults, SponsorDistribute,
+    InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle, FairPlayUpdate>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -153,6 +152,9 @@ struct fixture_manager {
   /// Records what clubs have reported, as result.create does. A refusal is told to the match desk;
   /// a match that has changed since is left alone, as the desk is about to hear of it.
   static decided<event> decide(const state&, const ResultSettle&, const header&);
+
+  /// Takes the disciplinary points from the match desk, as long as the table may still change.
+  static decided<event> decide(const state&, const FairPlayUpdate&, const header&);
 
   /// Tells the match desk what a decision changes, if there is one that follows the season.
   static void add_consequences(const state& before, decision<event>& made);

@@ -1,5 +1,7 @@
 // Results: recorded, corrected and taken back.
+#include "actors/calendar.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
@@ -85,7 +87,7 @@ tl::expected<const Fixture*, refusal> check_result(const state& now, const Messa
 
 /// Why what was recorded of a match cannot be changed any more, if so.
 std::optional<refusal> check_correctable(const state& now, const Fixture& fixture) {
-  if (auto over = check_decidable(now); over && (now.completed() || is_league_match(fixture)))
+  if (auto over = check_match_decidable(now, fixture))
     return over;
   if (fixture.play_off() && has_later_round(now, fixture))
     return refusal{CONFLICT, "The next round of the play-offs has begun; the result of "
@@ -93,12 +95,22 @@ std::optional<refusal> check_correctable(const state& now, const Fixture& fixtur
   return std::nullopt;
 }
 
+/// Whether the date of a message is that of a replay: a match cannot be abandoned in the future.
+template <class Message>
+bool names_replay_date(const Message& message, const header& head) {
+  return message.abandoned() == TO_BE_REPLAYED && message.date() > day_of(head.time_ms);
+}
+
 /// Whether a message says what is recorded already, scorers apart.
 template <class Message>
-bool is_known(const Fixture& fixture, const Message& message) {
+bool is_known(const Fixture& fixture, const Message& message, const header& head) {
   switch (message.abandoned()) {
     case TO_BE_REPLAYED:
-      return !fixture.has_score() && fixture.state() == ABANDONED;
+      if (fixture.has_score() || (!message.date().empty() && message.date() != fixture.date()))
+        return false;
+      return fixture.state() == ABANDONED
+             || (!fixture.abandoned_on().empty() && is_scheduled(fixture)
+                 && names_replay_date(message, head));
     case ANNULLED:
       return !fixture.has_score() && fixture.state() == VOID;
     default:
@@ -111,8 +123,7 @@ bool is_known(const Fixture& fixture, const Message& message) {
 template <class Message>
 Fixture with_result(Fixture x, const Message& message) {
   if (!message.date().empty() && message.date() != x.date()) {
-    if (x.listed().empty())
-      x.set_listed(place_in_list(x));
+    remember_listed_slot(x);
     x.set_date(message.date());
   } else if (x.date().empty()) {
     x.set_date(x.postponed_from());
@@ -130,6 +141,7 @@ Fixture with_result(Fixture x, const Message& message) {
     x.clear_score();
     x.set_state(message.abandoned() == ANNULLED ? VOID : ABANDONED);
   }
+  clear_cause(x);
   x.set_reason(message.reason());
   x.set_revision(x.revision() + 1);
   return x;
@@ -137,8 +149,12 @@ Fixture with_result(Fixture x, const Message& message) {
 
 template <class Message>
 decided<event> take_result(const state& now, const Message& message, const Fixture& fixture,
-                           bool goals_kept) {
+                           bool goals_kept, const header& head) {
   auto after = with_result(fixture, message);
+  if (names_replay_date(message, head) && message.date() > fixture.date()) {
+    after.set_date(fixture.date().empty() ? fixture.postponed_from() : fixture.date());
+    set_new_date(after, message.date());
+  }
   decision<event> result;
   if (!after.has_score()) {
     event::Changed changed;
@@ -181,12 +197,12 @@ bool lacks_day(const Fixture& fixture, const Message& message) {
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const ResultCreate& message,
-                                       const header&) {
+                                       const header& head) {
   auto found = check_result(now, message);
   if (!found)
     return tl::unexpected{found.error()};
   const auto& fixture = **found;
-  if (is_known(fixture, message))
+  if (is_known(fixture, message, head))
     return decision<event>{};
   if (fixture.has_score())
     return refuse(CONFLICT, pair_of(fixture) + " is recorded as " + score_text(fixture.score())
@@ -205,7 +221,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultCreate& mes
   if (!counts(message))
     if (auto wrong = check_open_play_off(now, fixture, message.abandoned() == ANNULLED))
       return tl::unexpected{*wrong};
-  return take_result(now, message, fixture, false);
+  return take_result(now, message, fixture, false, head);
 }
 
 decided<event> fixture_manager::decide(const state& now, const ResultCorrect& message,
@@ -226,15 +242,16 @@ decided<event> fixture_manager::decide(const state& now, const ResultCorrect& me
     if (auto wrong = check_open_play_off(now, fixture, message.abandoned() == ANNULLED))
       return tl::unexpected{*wrong};
   // The scorers may be what is corrected, or the reason.
-  if (is_known(fixture, message) && message.goals().empty() && !message.without_goals()
+  if (is_known(fixture, message, head) && message.goals().empty() && !message.without_goals()
       && (message.reason().empty() || message.reason() == fixture.reason())
       && (message.date().empty() || message.date() == fixture.date()))
     return decision<event>{};
-  if (auto changed = check_seen(fixture, message))
+  if (auto changed = check_seen(now, fixture, message))
     return tl::unexpected{*changed};
   if (!head.allows(2) && now.completed())
     return tl::unexpected{needs_finished_upgrade("corrections after the end of a season")};
-  return take_result(now, message, fixture, message.goals().empty() && !message.without_goals());
+  return take_result(now, message, fixture, message.goals().empty() && !message.without_goals(),
+                     head);
 }
 
 decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& message,
@@ -254,12 +271,13 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
     return tl::unexpected{*wrong};
   if (auto wrong = check_open_play_off(now, fixture, false))
     return tl::unexpected{*wrong};
-  if (auto changed = check_seen(fixture, message))
+  if (auto changed = check_seen(now, fixture, message))
     return tl::unexpected{*changed};
   auto open = fixture;
   open.clear_score();
   open.clear_former_score();
   open.clear_state();
+  clear_cause(open);
   open.set_reason(message.reason());
   open.set_revision(open.revision() + 1);
   event::Changed changed;

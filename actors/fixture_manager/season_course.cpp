@@ -342,7 +342,10 @@ void apply_rules(const SeasonRules& rules, state& now) {
     now.clear_decisions();
   if (rules.meetings() != now.rules().meetings())
     now.set_meetings(usual_meetings(rules));
+  // Undoing a decision restores earlier rules, but cards shown since then still count.
+  auto fair_play = now.rules().fair_play();
   *now.mutable_rules() = rules;
+  *now.mutable_rules()->mutable_fair_play() = std::move(fair_play);
   now.set_changes(now.changes() + 1);
   count_again(now);
 }
@@ -518,6 +521,10 @@ void apply_fact(state& now, const event& fact) {
       if (!now.has_posted_rules())
         *now.mutable_posted_rules() = now.rules();
       apply_rules(fact.rules_replaced(), now);
+      break;
+    case event::kFairPlay:
+      *now.mutable_rules()->mutable_fair_play() = fact.fair_play().teams();
+      now.set_changes(now.changes() + 1);
       break;
     case event::kFollowed:
       now.set_followed(fact.followed());

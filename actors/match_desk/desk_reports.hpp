@@ -33,7 +33,8 @@ bool is_in_question(const DeskMatch& match);
 int64_t enough_ms(const MatchDeskState& now, const DeskMatch& match);
 
 /// Why nobody can say how a match ended, or not like this, if so.
-std::optional<refusal> check_said(const Fixture& fixture, const Score& score,
+std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixture,
+                                  const Score& score,
                                   const google::protobuf::RepeatedPtrField<Goal>& goals,
                                   int64_t time_ms);
 

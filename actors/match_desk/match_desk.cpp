@@ -98,9 +98,15 @@ void take_news(const DeskNews& x, state& now) {
     now.clear_matches();
     now.clear_requests();
     now.clear_consents();
+    now.clear_shootouts();
+    now.clear_fair_play();
     return;
   }
   now.set_known(true);
+  if (x.has_shootouts())
+    now.set_shootouts(x.shootouts());
+  if (x.has_fair_play())
+    now.set_fair_play(x.fair_play());
   for (auto& fixture : x.fixtures()) {
     while (now.matches_size() < static_cast<int>(fixture.number()))
       now.add_matches();

@@ -94,6 +94,9 @@ struct match_desk {
   /// One report has become enough.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);
 
+  /// Sends the teams' disciplinary points when they change, if the table needs them.
+  static void add_consequences(const state& before, decision<event>& made);
+
   static void apply(state&, const event&);
 
   /// When the next report is enough.

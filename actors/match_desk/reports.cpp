@@ -5,6 +5,7 @@
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/scorers.hpp"
+#include "actors/season_rules.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
@@ -48,8 +49,6 @@ std::optional<std::string> check_score(const Fixture& fixture, const Score& scor
     return "A side has 0 to " + std::to_string(max_goals) + " goals.";
   if (score.award() != BY_GOALS)
     return "The league awards matches; say how many goals there were.";
-  if (!fixture.play_off() && (score.shootout_home() > 0 || score.shootout_away() > 0))
-    return pair_of(fixture) + " is a league match; it has no shoot-out.";
   return check_scorers(fixture, score, goals);
 }
 
@@ -250,11 +249,14 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
     match.mutable_appointment()->set_state(APPOINTED);
 }
 
-std::optional<refusal> check_said(const Fixture& fixture, const Score& score,
+std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixture,
+                                  const Score& score,
                                   const google::protobuf::RepeatedPtrField<Goal>& goals,
                                   int64_t time_ms) {
   if (auto wrong = check_due(fixture, time_ms))
     return refusal{CONFLICT, *wrong};
+  if (auto wrong = check_shoot_out(fixture, score, now.shootouts(), "This match"))
+    return refusal{INVALID_ARGUMENT, *wrong};
   if (auto wrong = check_score(fixture, score, goals))
     return refusal{INVALID_ARGUMENT, *wrong};
   return std::nullopt;
@@ -295,7 +297,7 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   if (!message.has_score())
     return refuse(INVALID_ARGUMENT, "Say the goals of both sides, as in score.home=2 "
                                     "score.away=1.");
-  if (auto wrong = check_said(fixture, message.score(), message.goals(), head.time_ms))
+  if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
     return tl::unexpected{*wrong};
   event::Reported made;
   made.set_number(message.number());

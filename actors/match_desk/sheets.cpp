@@ -242,7 +242,7 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
   if (auto wrong = check_cards(fixture, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.has_score())
-    if (auto wrong = check_said(fixture, message.score(), message.goals(), head.time_ms))
+    if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
       return tl::unexpected{*wrong};
   decision<event> result;
   auto next = now;

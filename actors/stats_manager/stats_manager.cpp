@@ -1,5 +1,6 @@
 #include "actors/stats_manager/stats_manager.hpp"
 
+#include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/values.hpp"
 
@@ -333,7 +334,10 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableGet& mes
                                      const header&) {
   if (auto wrong = check_season(now, message.league(), message.season()))
     return tl::unexpected{*wrong};
-  auto rules = to_league_rules(now.rules(), now.teams());
+  auto season_rules = now.rules();
+  if (!season_rules.adjustments().empty())
+    read_old_fields(season_rules);
+  auto rules = to_league_rules(season_rules, now.teams());
   if (!rules)
     return refuse(DAMAGED, rules.error());
   for (auto& [number, x] : now.matches())
@@ -350,7 +354,8 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableGet& mes
   reply.set_results(static_cast<uint32_t>(counting));
   reply.set_fixtures(now.needed_results());
   reply.set_complete(reply.results() == reply.fixtures());
-  add_notes(now.rules(), now.teams(), reply);
+  add_scoring_rules(season_rules, *rules, reply);
+  add_notes(season_rules, now.teams(), reply);
   return decision<event>{}.answer_with(reply);
 }
 

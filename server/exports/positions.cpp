@@ -21,14 +21,16 @@ struct round {
   std::string name;
   std::vector<league::result> results;
   std::size_t fixtures = 0;
+  bool is_after_split = false;
 };
 
 /// In the order in which the list names them; those behind `max_rounds` are left out.
 std::vector<round> rounds_of(const FixtureList& season) {
   std::vector<round> out;
   std::map<std::string, std::size_t> places;
+  std::map<std::pair<std::string, std::string>, uint32_t> meetings;
   for (auto& x : season.fixtures()) {
-    if (x.play_off())
+    if (!is_league_match(x))
       continue;
     auto [at, is_new] = places.try_emplace(x.round(), out.size());
     if (is_new && out.size() < max_rounds)
@@ -37,6 +39,8 @@ std::vector<round> rounds_of(const FixtureList& season) {
       continue;
     auto& its = out[at->second];
     ++its.fixtures;
+    if (!is_void(x) && ++meetings[std::minmax(x.home(), x.away())] > usual_meetings(season.rules()))
+      its.is_after_split = true;
     auto home = actors::index_of_team(season.teams(), x.home());
     auto away = actors::index_of_team(season.teams(), x.away());
     const bool annulled = actors::is_expelled(season.rules(), x.home())
@@ -45,6 +49,16 @@ std::vector<round> rounds_of(const FixtureList& season) {
       its.results.push_back(actors::to_league_result(*home, *away, x.score()));
   }
   return out;
+}
+
+/// The rules of the rounds before a split or a decider.
+league::rules before_the_end(league::rules by, bool is_after_split) {
+  by.arranged_deciders.clear();
+  if (by.groups_are_ranked && !is_after_split) {
+    by.groups.clear();
+    std::erase_if(by.deductions, [](const league::deduction& x) { return x.is_halving; });
+  }
+  return by;
 }
 
 } // namespace
@@ -59,7 +73,7 @@ json positions_json(const FixtureList& season) {
   out["season_rounds"] = rounds.size();
   while (!rounds.empty() && rounds.back().results.empty())
     rounds.pop_back();
-  auto rules = actors::to_league_rules(season.rules(), season.teams());
+  auto rules = actors::to_league_rules(season.rules(), season.teams(), season.fixtures());
   if (!rules)
     return out;
   league::table table{static_cast<std::size_t>(season.teams_size())};
@@ -68,16 +82,20 @@ json positions_json(const FixtureList& season) {
     of_team.push_back({{"team", x.team()},
                        {"name", x.name()},
                        {"positions", json::array()},
+                       {"places", json::array()},
                        {"points", json::array()}});
   auto order = table.standings(*rules);
+  auto is_after_split = false;
   for (auto& x : rounds) {
+    is_after_split = is_after_split || x.is_after_split;
     for (auto& result : x.results)
       table.add(result);
-    order = table.standings(*rules);
+    order = table.standings(&x == &rounds.back() ? *rules : before_the_end(*rules, is_after_split));
     out["rounds"].push_back(
       {{"name", x.name}, {"results", x.results.size()}, {"fixtures", x.fixtures}});
     for (auto& row : order) {
       of_team[row.team]["positions"].push_back(row.position);
+      of_team[row.team]["places"].push_back(row.place);
       of_team[row.team]["points"].push_back(row.points);
     }
   }

@@ -18,7 +18,8 @@ inline constexpr std::size_t max_rounds = 256;
 /// "teams":[{"team":…,"name":…,"positions":[…],"points":[…]}]}`: the rounds in the order of the
 /// list up to the last one that has a result, and the teams in the order of the table with their
 /// place and points after each of these rounds. A result counts for its own round, whenever it was
-/// played, so that the last places are those of the table. Play-offs are not among them.
+/// played, so that the last places are those of the table. Play-offs and deciders are not among
+/// them. Each team also has `places`, which tied teams share.
 nlohmann::json positions_json(const FixtureList& season);
 
 } // namespace touchline::front

@@ -19,6 +19,7 @@ json positions_schema() {
   auto team = object_of({{"team", text()},
                          {"name", text()},
                          {"positions", list_of(number("After each round."))},
+                         {"places", list_of(number("The same, but shared by tied teams."))},
                          {"points", list_of(number("After each round."))}});
   return object_of({{"league", text()},
                     {"season", text()},

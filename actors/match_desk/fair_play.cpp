@@ -1,0 +1,63 @@
+// Disciplinary points for cards, which the fair-play tie-break compares.
+#include "actors/match_desk/match_desk.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/tables.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string>
+
+namespace touchline::actors {
+
+namespace {
+
+constexpr uint32_t yellow_card_points = 1;
+/// Also the total for two yellow cards in one match.
+constexpr uint32_t red_card_points = 3;
+
+uint32_t points_for_card(const MatchSheet& sheet, const Card& card) {
+  if (card.kind() != YELLOW)
+    return red_card_points;
+  const auto is_their_second = [&card](const Card& x) {
+    return x.kind() == SECOND_YELLOW && x.team() == card.team() && x.player() == card.player()
+           && (!x.player().empty() || x.name() == card.name());
+  };
+  return std::ranges::any_of(sheet.cards(), is_their_second) ? 0 : yellow_card_points;
+}
+
+/// By team. Cards in play-offs, deciders and void matches do not count.
+std::map<std::string, uint32_t> disciplinary_points(const MatchDeskState& now) {
+  std::map<std::string, uint32_t> result;
+  for (auto& match : now.matches())
+    if (is_league_match(match.fixture()) && !is_void(match.fixture()))
+      for (auto& card : match.sheet().cards())
+        result[card.team()] += points_for_card(match.sheet(), card);
+  return result;
+}
+
+} // namespace
+
+void match_desk::add_consequences(const state& before, decision<event>& made) {
+  const auto matters = [&before](const event& x) {
+    return x.told().fair_play() || (before.fair_play() && (x.has_sheet() || x.has_told()));
+  };
+  if (std::ranges::none_of(made.events, matters))
+    return;
+  auto after = before;
+  for (auto& fact : made.events)
+    apply(after, fact);
+  const auto points = disciplinary_points(after);
+  if (!after.fair_play() || (before.fair_play() && points == disciplinary_points(before)))
+    return;
+  FairPlayUpdate update;
+  update.set_league(after.league());
+  update.set_season(after.season());
+  for (auto& [team, sum] : points) {
+    auto& x = *update.add_teams();
+    x.set_team(team);
+    x.set_points(sum);
+  }
+  made.send(std::move(update));
+}
+
+} // namespace touchline::actors
