@@ -29,23 +29,6 @@ struct booked_match {
 
 using booked_matches = std::vector<const booked_match*>;
 
-std::optional<uint32_t> minutes_after_midnight(const std::string& time) {
-  constexpr uint32_t hour = 60;
-  const auto colon = time.find(':');
-  uint32_t hours = 0;
-  uint32_t minutes = 0;
-  if (colon == std::string::npos
-      || std::from_chars(time.data(), time.data() + colon, hours).ec != std::errc{}
-      || std::from_chars(time.data() + colon + 1, time.data() + time.size(), minutes).ec
-           != std::errc{})
-    return std::nullopt;
-  return hours * hour + minutes;
-}
-
-bool takes_place(const Fixture& x) {
-  return !x.date().empty() && (x.has_score() ? x.score().award() == BY_GOALS : is_scheduled(x));
-}
-
 /// "1 November 2026".
 std::string date_in_words(const std::string& date) {
   static constexpr std::array months{"January",   "February", "March",    "April",
@@ -284,6 +267,23 @@ const Ground* ground_with_name(const LeagueSeason& season, const std::string& na
 }
 
 } // namespace
+
+std::optional<uint32_t> minutes_after_midnight(const std::string& time) {
+  constexpr uint32_t hour = 60;
+  const auto colon = time.find(':');
+  uint32_t hours = 0;
+  uint32_t minutes = 0;
+  if (colon == std::string::npos
+      || std::from_chars(time.data(), time.data() + colon, hours).ec != std::errc{}
+      || std::from_chars(time.data() + colon + 1, time.data() + time.size(), minutes).ec
+           != std::errc{})
+    return std::nullopt;
+  return hours * hour + minutes;
+}
+
+bool takes_place(const Fixture& x) {
+  return !x.date().empty() && (x.has_score() ? x.score().award() == BY_GOALS : is_scheduled(x));
+}
 
 uint32_t match_minutes(const Calendar& calendar) {
   constexpr uint32_t usual = 120;

@@ -4,9 +4,17 @@
 #include "messages/schedules.hpp"
 
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <vector>
 
 namespace touchline::nodes {
+
+/// Minutes after midnight of a kick-off time; nothing when the match has none.
+std::optional<uint32_t> minutes_after_midnight(const std::string& time);
+
+/// Whether a match needs its teams, a pitch and its referee on its date.
+bool takes_place(const Fixture& x);
 
 /// How long a match holds its pitch and its referee, in minutes.
 uint32_t match_minutes(const Calendar& calendar);
