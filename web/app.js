@@ -528,7 +528,8 @@ const draw = oncePerFrame(show);
 
 function show() {
   render(el(App, {}), root);
-  const name = document.getElementById('heading')?.textContent?.trim() ?? '';
+  const top = document.getElementById('heading');
+  const name = (top?.querySelector('.page-name') ?? top)?.textContent?.trim() ?? '';
   const league = lastLeague && nameOf(lastLeague.league);
   const whole = [name, league || 'Touchline']
     .filter((x, i, all) => x && all.indexOf(x) === i)

@@ -6,7 +6,8 @@ import { oncePerFrame } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
 import { leagueTable } from './league_table.js';
 import { wear } from './look.js';
-import { byDay, comingLine, isOpen, matchLine } from './match_list.js';
+import { byDay, comingLine, matchLine } from './match_list.js';
+import { isOpen } from './match_rules.js';
 import { instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
 import { translations } from './texts/translations.js';
@@ -64,7 +65,7 @@ function Table({ where }) {
     leagueTable({
       where,
       data: source.data,
-      rules: read(leaguePath(where) + 'fixtures').data?.rules,
+      season: read(leaguePath(where) + 'fixtures').data,
       stats: read(leaguePath(where) + 'stats').data
     })
   );

@@ -28,11 +28,12 @@ import {
 } from './components/elements.js';
 import { Chart, colourOf } from './components/chart.js';
 import { read, refresh } from './components/data.js';
+import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
-import { empty, heading, instead, scroller } from './components/pieces.js';
+import { empty, instead, scroller } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
-import { day, shortName } from './words.js';
+import { day } from './words.js';
 import { number } from './components/formats.js';
 
 /** "34 %"; 0 and 1 only when arithmetic says so. */
@@ -54,6 +55,12 @@ const chanceText = ({ probability, proved }) =>
 
 /** 0 to 10, by which the style sheet colours a chance. */
 const heat = x => 'heat-' + Math.round(10 * Math.sqrt(x));
+
+/** The forecast knows only the matches that are on the list, and a split adds more. */
+function awaitsSplit(where) {
+  const season = read(leaguePath(where) + 'fixtures').data;
+  return Boolean(season?.rules?.split && !season.rules.groups.length && !season.complete);
+}
 
 const prizesOf = teams => Object.keys(teams[0]?.chances ?? {});
 
@@ -88,7 +95,7 @@ const chances = (where, teams, keys) => {
                   { href: toLeague(where, 'team', keys.get(x.team) ?? '') },
                   crest(keys.get(x.team) ?? x.team, x.team, 18),
                   ' ',
-                  shortName(x.team)
+                  x.team
                 )
               ),
               ...prizes.map(y =>
@@ -130,7 +137,7 @@ const placesMap = teams =>
           ...teams.map(x =>
             tr(
               { key: x.team },
-              th({ scope: 'row', class: 'team sticky' }, shortName(x.team)),
+              th({ scope: 'row', class: 'team sticky' }, x.team),
               ...x.places.map((y, i) =>
                 td(
                   { key: i, class: classes('n', heat(y)), title: `${texts.forecast.place(i + 1)}: ${percent(y)}` },
@@ -149,13 +156,13 @@ const stakeLine = (team, { what, after_win, after_defeat }) =>
   Math.abs(after_win - after_defeat) >= 0.02 &&
   p(
     { class: 'quiet' },
-    texts.forecast.stake(shortName(team), texts.forecast.inWords[what], percent(after_win), percent(after_defeat))
+    texts.forecast.stake(team, texts.forecast.inWords[what], percent(after_win), percent(after_defeat))
   );
 
 const outcomes = [
-  { key: 'home', chance: x => x.home_win, words: x => texts.forecast.wins(shortName(x.home)) },
+  { key: 'home', chance: x => x.home_win, words: x => texts.forecast.wins(x.home) },
   { key: 'draw', chance: x => x.draw, words: () => texts.forecast.draw },
-  { key: 'away', chance: x => x.away_win, words: x => texts.forecast.wins(shortName(x.away)) }
+  { key: 'away', chance: x => x.away_win, words: x => texts.forecast.wins(x.away) }
 ];
 
 /** Of what has happened: 0 and 100 % are facts there. */
@@ -236,7 +243,7 @@ class Moved extends Component {
       ul(
         { class: 'legend', key: 'legend' },
         ...shown.map((x, i) =>
-          li({ key: x }, span({ class: 'swatch line-' + tones[i] }), ' ', shortName(x))
+          li({ key: x }, span({ class: 'swatch line-' + tones[i] }), ' ', x)
         )
       )
     ];
@@ -354,10 +361,10 @@ export class ForecastPage extends Component {
     const known = read(leaguePath(where) + 'forecast');
     const positions = read(leaguePath(where) + 'positions').data;
     const missing = instead(source, texts.forecast.theForecast, 12);
-    if (missing) return div({}, heading(texts.forecast.title), missing);
+    if (missing) return div({}, divisionHeading(where, texts.forecast.title), missing);
     const { played, matches, teams, runs, too_few_results } = source.data;
     const keys = new Map((positions?.teams ?? []).map(x => [x.name, x.team]));
-    const head = heading(texts.forecast.title, span({ class: 'quiet' }, texts.forecast.after(played, matches)));
+    const head = divisionHeading(where, texts.forecast.title, span({ class: 'quiet' }, texts.forecast.after(played, matches)));
     if (too_few_results) return div({}, head, empty(texts.forecast.tooFew, texts.forecast.tooFewHelp));
     // What is chosen stays in the list, though it is assumed to be played.
     const next = known.data?.upcoming ?? source.data.upcoming;
@@ -375,6 +382,7 @@ export class ForecastPage extends Component {
             texts.forecast.forget
           )
         ),
+      awaitsSplit(where) && p({ class: 'hint' }, texts.forecast.beforeSplit),
       chances(where, teams, keys),
       next.length > 0 &&
         section(

@@ -2,6 +2,7 @@
 import {
   a,
   caption,
+  classes,
   Component,
   div,
   el,
@@ -16,17 +17,9 @@ import {
 import { texts } from './components/language.js';
 import { crest, formMarks, movement } from './league_pieces.js';
 import { toLeague } from './route.js';
-import { shortName, signed } from './words.js';
-
-/** Which places lead somewhere: by the season's own rules. */
-function zoneOf(position, teams, rules) {
-  if (!rules) return null;
-  const { promoted = 0, play_offs = 0, relegated = 0 } = rules;
-  if (position <= promoted) return 'promoted';
-  if (position <= promoted + play_offs) return 'play-offs';
-  if (position > teams - relegated) return 'relegated';
-  return position === 1 ? 'champion' : null;
-}
+import { footnoteMarks, tableNotes } from './table_notes.js';
+import { positionText, prizesOf } from './table_positions.js';
+import { signed } from './words.js';
 
 /** How many places each team moved since before the round that is being played. */
 function movements(positions) {
@@ -80,8 +73,32 @@ class MovingRows extends Component {
   }
 }
 
-function tableRow(where, row, zone, form, moved) {
-  return tr(
+/**
+ * The columns between the team and its form: [name in texts.table.columns, class, value of a row].
+ * Those for shoot-outs and bonuses appear only in divisions that have them.
+ */
+function numberColumns({ rows, points }) {
+  const hasShootOuts = points?.shootout_win > 0;
+  const plainDraws = x => x.drawn - (x.shootouts_won ?? 0) - (x.shootouts_lost ?? 0);
+  return /** @type {[string, string, (row: any) => any][]} */ (
+    [
+      ['played', 'n', x => x.played],
+      ['won', 'n', x => x.won],
+      hasShootOuts && ['shootOutsWon', 'n', x => x.shootouts_won],
+      hasShootOuts && ['shootOutsLost', 'n', x => x.shootouts_lost],
+      (!hasShootOuts || rows.some(plainDraws)) && ['drawn', 'n', plainDraws],
+      ['lost', 'n', x => x.lost],
+      ['goalsFor', 'n widest', x => x.goals_for],
+      ['goalsAgainst', 'n widest', x => x.goals_against],
+      ['difference', 'n', x => signed(x.goals_for - x.goals_against)],
+      points?.bonuses?.length > 0 && ['bonus', 'n', x => x.bonus_points],
+      ['points', 'n points', x => (x.points < 0 ? signed(x.points) : x.points)]
+    ].filter(Boolean)
+  );
+}
+
+const tableRow = (where, row, { columns, position, zone, mark, form, moved }) =>
+  tr(
     {
       key: row.team,
       'data-team': row.team,
@@ -90,7 +107,7 @@ function tableRow(where, row, zone, form, moved) {
     },
     td(
       { class: 'place' },
-      span({ class: 'place-number' }, row.position),
+      span({ class: 'place-number' }, position),
       zone && unseen(`, ${texts.table.zones[zone]}`)
     ),
     td({ class: 'moved' }, movement(moved)),
@@ -102,44 +119,64 @@ function tableRow(where, row, zone, form, moved) {
         span(
           { class: 'team-name' },
           span({ class: 'long' }, row.name),
-          span({ class: 'short' }, shortName(row.name)),
-          row.deducted > 0 &&
-            span({ class: 'deducted' }, ` −${row.deducted}`, unseen(texts.table.deducted))
+          mark && span({ class: 'footnote-mark' }, unseen(texts.table.notes.see), mark)
         )
-      ),
-      span({ class: 'form-below' }, formMarks(form))
+      )
     ),
-    td({ class: 'n' }, row.played),
-    td({ class: 'n wide' }, row.won),
-    td({ class: 'n wide' }, row.drawn),
-    td({ class: 'n wide' }, row.lost),
-    td({ class: 'n widest' }, row.goals_for),
-    td({ class: 'n widest' }, row.goals_against),
-    td({ class: 'n' }, signed(row.goals_for - row.goals_against)),
-    td({ class: 'n points' }, row.points),
+    ...columns.map(([name, kind, value]) => td({ key: name, class: kind }, value(row))),
     td({ class: 'form-cell' }, formMarks(form))
   );
-}
 
 /** A heading of a column: short, with the whole word for those who point at it. */
 export const column = ([name, whole], kind) =>
   th({ scope: 'col', class: kind }, el('abbr', { title: whole }, name));
 
+/** Position, movement, team and form. */
+const otherColumns = 4;
+
+const groupHeading = (name, columns) =>
+  tr(
+    { key: '/' + name, class: 'table-section' },
+    th({ scope: 'rowgroup', colspan: columns.length + otherColumns }, texts.table.section(name))
+  );
+
 /**
- * The rows of a table, and what their colours mean.
- * @param {{where: any, data: any, rules?: any, stats?: any, positions?: any}} known `data` is the
- *   table.
+ * The rows of a table, what their colours mean, and its footnotes.
+ * @param {{where: any, data: any, season?: any, stats?: any, positions?: any}} known `data` is the
+ *   table, `season` the fixture list with the rules.
  */
-export function leagueTable({ where, data, rules, stats, positions }) {
+export function leagueTable({ where, data, season, stats, positions }) {
   const { rows, league_name, results, fixtures: all } = data;
   const words = texts.table;
   const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
   const moved = movements(positions);
-  const zoned = rows.map(x => zoneOf(x.position, rows.length, rules));
+  const marks = footnoteMarks(rows);
+  const zones = new Map(rows.map(x => [x.team, prizesOf(data, x, season?.rules).certain[0]]));
+  const columns = numberColumns(data);
   const round = positions?.rounds?.at(-1);
+  const rowsOf = group =>
+    rows
+      .filter(x => x.group === group)
+      .map(x =>
+        tableRow(where, x, {
+          columns,
+          position: positionText(data, x),
+          zone: zones.get(x.team),
+          mark: marks.get(x.team),
+          form: forms.get(x.team) ?? '',
+          moved: moved.get(x.team) ?? 0
+        })
+      );
+  const hasExtras = columns.some(([name]) => name === 'bonus' || name === 'shootOutsWon');
+  const legend = [
+    ...[...new Set(zones.values())]
+      .filter(Boolean)
+      .map(x => span({ key: x }, span({ class: 'swatch ' + x }), words.zones[x])),
+    round && span({ class: 'legend-note', key: 'since' }, words.since(texts.round(round.name)))
+  ].filter(Boolean);
   return [
     table(
-      { class: 'league-table', key: 'table' },
+      { class: classes('league-table', hasExtras && 'crowded'), key: 'table' },
       caption({ class: 'unseen' }, words.caption(league_name, where.season, results, all)),
       thead(
         {},
@@ -148,29 +185,18 @@ export function leagueTable({ where, data, rules, stats, positions }) {
           column(['#', words.position], 'place'),
           th({ scope: 'col', class: 'moved' }, unseen(words.movement)),
           th({ scope: 'col', class: 'team' }, words.team),
-          column(words.columns.played, 'n'),
-          column(words.columns.won, 'n wide'),
-          column(words.columns.drawn, 'n wide'),
-          column(words.columns.lost, 'n wide'),
-          column(words.columns.goalsFor, 'n widest'),
-          column(words.columns.goalsAgainst, 'n widest'),
-          column(words.columns.difference, 'n'),
-          column(words.columns.points, 'n points'),
+          ...columns.map(([name, kind]) => column(words.columns[name], kind)),
           th({ scope: 'col', class: 'form-cell' }, words.form)
         )
       ),
-      el(MovingRows, {
-        rows: rows.map((x, i) =>
-          tableRow(where, x, zoned[i], forms.get(x.team) ?? '', moved.get(x.team) ?? 0)
-        )
-      })
+      ...[...new Set(rows.map(x => x.group))].map(group =>
+        el(MovingRows, {
+          key: group,
+          rows: [...(group ? [groupHeading(group, columns)] : []), ...rowsOf(group)]
+        })
+      )
     ),
-    div(
-      { class: 'legend', key: 'legend' },
-      ...[...new Set(zoned)]
-        .filter(Boolean)
-        .map(x => span({ key: x }, span({ class: 'swatch ' + x }), words.zones[x])),
-      round && span({ class: 'legend-note' }, words.since(texts.round(round.name)))
-    )
+    legend.length > 0 && div({ class: 'legend', key: 'legend' }, ...legend),
+    tableNotes({ where, data, season })
   ];
 }

@@ -24,8 +24,6 @@ export const byDay = (x, y) =>
   x.time.localeCompare(y.time) ||
   x.number - y.number;
 
-export { isOpen } from './match_rules.js';
-
 /** `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground. */
 export function matchLine(where, names, x, note = '') {
   const side = (team, isHome) =>

@@ -6,7 +6,7 @@ import { byDay } from './match_list.js';
 import { crest } from './league_pieces.js';
 import { empty, heading, instead, tile } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
-import { birthday, dayOfSeason, shortName } from './words.js';
+import { birthday, dayOfSeason } from './words.js';
 import { number } from './components/formats.js';
 
 /** Address: player/TEAM/NAME. Scorers are known by their names. */
@@ -68,7 +68,7 @@ export function PlayerPage({ where }) {
                   { href: toLeague(where, 'match', String(match.number)) },
                   (isHome ? texts.team.home : texts.team.guest)[2],
                   ' ',
-                  shortName(names.get(other) ?? other)
+                  names.get(other) ?? other
                 ),
                 span({ class: 'quiet' }, match.date ? ` · ${dayOfSeason(match.date)}` : ''),
                 span(

@@ -19,11 +19,12 @@ import {
 } from './components/elements.js';
 import { Chart, colourOf } from './components/chart.js';
 import { read } from './components/data.js';
+import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
-import { empty, heading, instead, scroller } from './components/pieces.js';
+import { empty, instead, scroller } from './components/pieces.js';
 import { leaguePath } from './route.js';
-import { initials, shortName } from './words.js';
+import { initials } from './words.js';
 
 const tones = [
   '--line-1',
@@ -40,12 +41,24 @@ const shownAtFirst = 4;
 /** "Matchday 12" is 12 where room is short. */
 const roundLabel = name => /(\d+)\s*$/.exec(name)?.[1] ?? name.slice(0, 6);
 
+/** A team's position after each round, which it shares when it is tied. */
+const placesOf = team => team.places ?? team.positions;
+
+/** "3", or "3=" for a team that was tied after that round. */
+const placeText = (teams, team, round) => {
+  const place = placesOf(team)[round];
+  const isShared = teams.some(
+    x => x !== team && placesOf(x)[round] === place && x.points[round] === team.points[round]
+  );
+  return place + (isShared ? '=' : '');
+};
+
 const labelFont = ratio => `600 ${12 * ratio}px ${colourOf('--font') || 'sans-serif'}`;
 const labelGap = 9;
 
 /** What stands where a chosen team's line ends. */
 const labelOf = (team, narrow) =>
-  narrow ? initials(team.name) : shortName(team.name).slice(0, 18);
+  narrow ? initials(team.name) : team.name.slice(0, 18);
 
 /** Pixels to the right of the lines: as many as the longest label needs that may be chosen. */
 function labelRoom(teams, narrow) {
@@ -162,7 +175,7 @@ class PositionsChart extends Component {
     const round = this.props.positions.rounds[at];
     const words =
       x && round && x.positions[at]
-        ? texts.positions.at(x.name, x.positions[at], texts.round(round.name), x.points[at])
+        ? texts.positions.at(x.name, placesOf(x)[at], texts.round(round.name), x.points[at])
         : '';
     if (words !== this.state.words) this.setState({ words });
   }
@@ -237,7 +250,7 @@ class PositionsChart extends Component {
               onClick: () => this.toggle(x.team)
             },
             crest(x.team, x.name, 18),
-            span({}, shortName(x.name))
+            span({}, x.name)
           );
         })
       )
@@ -249,17 +262,17 @@ export function PositionsPage({ where }) {
   const words = texts.positions;
   const source = read(leaguePath(where) + 'positions');
   const missing = instead(source, words.thePlaces, 12);
-  if (missing) return div({}, heading(words.title), missing);
+  if (missing) return div({}, divisionHeading(where, words.title), missing);
   const { rounds, teams } = source.data;
   if (!rounds.length)
     return div(
       {},
-      heading(words.title),
+      divisionHeading(where, words.title),
       empty(words.none, words.noneHelp)
     );
   return div(
     {},
-    heading(words.title, span({ class: 'quiet' }, words.after(texts.round(rounds.at(-1).name)))),
+    divisionHeading(where, words.title, span({ class: 'quiet' }, words.after(texts.round(rounds.at(-1).name)))),
     el(PositionsChart, { positions: source.data, where }),
     details(
       { class: 'card numbers' },
@@ -287,8 +300,8 @@ export function PositionsPage({ where }) {
             ...teams.map(x =>
               tr(
                 { key: x.team },
-                th({ scope: 'row', class: 'team sticky' }, shortName(x.name)),
-                ...x.positions.map((place, i) => td({ key: i, class: 'n' }, place))
+                th({ scope: 'row', class: 'team sticky' }, x.name),
+                ...x.positions.map((_, i) => td({ key: i, class: 'n' }, placeText(teams, x, i)))
               )
             )
           )

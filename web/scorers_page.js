@@ -14,28 +14,28 @@ import {
   unseen
 } from './components/elements.js';
 import { read } from './components/data.js';
+import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
 import { column } from './league_table.js';
 import { crest } from './league_pieces.js';
-import { empty, heading, instead } from './components/pieces.js';
+import { empty, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
-import { shortName } from './words.js';
 
 export function ScorersPage({ where }) {
   const words = texts.scorers;
   const stats = read(leaguePath(where) + 'stats');
   const missing = instead(stats, words.theScorers, 12);
-  if (missing) return div({}, heading(words.title), missing);
+  if (missing) return div({}, divisionHeading(where, words.title), missing);
   const names = new Map(stats.data.teams.map(x => [x.team, x.name]));
   const scorers = stats.data.top_scorers;
-  if (!scorers.length) return div({}, heading(words.title), empty(words.none, words.noneHelp));
+  if (!scorers.length) return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp));
   const most = scorers[0].goals;
   // Who has as many goals has the same place.
   const placeOf = x => 1 + scorers.findIndex(y => y.goals === x.goals);
   return div(
     {},
-    heading(words.title, el(PageTools, {})),
+    divisionHeading(where, words.title, el(PageTools, {})),
     div(
       { class: 'card flush' },
       table(
@@ -71,7 +71,7 @@ export function ScorersPage({ where }) {
                     ),
                     a(
                       { class: 'quiet-link', href: toLeague(where, 'team', x.team) },
-                      shortName(names.get(x.team) ?? x.team)
+                      names.get(x.team) ?? x.team
                     )
                   )
                 )

@@ -2,10 +2,13 @@
 import { a, div, el, h2, p, section, ul } from './components/elements.js';
 import { read } from './components/data.js';
 import { EmbedHelp } from './embed_help.js';
+import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
+import { later, loadedOffice } from './lazy.js';
 import { leagueTable } from './league_table.js';
-import { byDay, comingLine, isOpen, matchLine } from './match_list.js';
-import { empty, heading, instead } from './components/pieces.js';
+import { byDay, comingLine, matchLine } from './match_list.js';
+import { isOpen } from './match_rules.js';
+import { empty, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
@@ -21,6 +24,13 @@ const matches = (title, list, none, ...more) =>
     ...more
   );
 
+const Ties = later(() => import('./admin/ties.js').then(x => x.Ties), true);
+
+function isAdministrator(where) {
+  const office = loadedOffice();
+  return Boolean(office?.isOfficial(office.me(), where.league));
+}
+
 export function TablePage({ where, site }) {
   const words = texts.table;
   const source = read(leaguePath(where) + 'table');
@@ -28,7 +38,7 @@ export function TablePage({ where, site }) {
   const fixtures = read(leaguePath(where) + 'fixtures');
   const positions = read(leaguePath(where) + 'positions');
   const missing = instead(source, words.theTable, 20);
-  if (missing) return div({}, heading(words.title), missing);
+  if (missing) return div({}, divisionHeading(where, words.title), missing);
   const { rows, results, fixtures: all, complete } = source.data;
   const names = new Map(rows.map(x => [x.team, x.name]));
   const list = [...(fixtures.data?.fixtures ?? [])].sort(byDay);
@@ -36,7 +46,8 @@ export function TablePage({ where, site }) {
   const coming = list.filter(x => isOpen(x) && x.date).slice(0, listed);
   return div(
     { class: 'table-page' },
-    heading(
+    divisionHeading(
+      where,
       words.title,
       progress(
         results,
@@ -45,6 +56,7 @@ export function TablePage({ where, site }) {
       ),
       el(PageTools, {})
     ),
+    isAdministrator(where) && el(Ties, { where }),
     div(
       { class: 'columns' },
       div(
@@ -54,7 +66,7 @@ export function TablePage({ where, site }) {
           : leagueTable({
               where,
               data: source.data,
-              rules: fixtures.data?.rules,
+              season: fixtures.data,
               stats: stats.data,
               positions: positions.data
             })

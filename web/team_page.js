@@ -25,6 +25,7 @@ import {
 import { Chart, colourOf } from './components/chart.js';
 import { read } from './components/data.js';
 import { EmbedHelp } from './embed_help.js';
+import { divisionName } from './division_heading.js';
 import { texts } from './components/language.js';
 import { loadedOffice } from './lazy.js';
 import { PageTools } from './page_tools.js';
@@ -32,7 +33,8 @@ import { leaguePath, toLeague } from './route.js';
 import { navLink } from './components/address.js';
 import { crest, formMarks } from './league_pieces.js';
 import { empty, instead, tile } from './components/pieces.js';
-import { birthday, day, dayOfSeason, money, outcome, shortName, signed } from './words.js';
+import { positionOf, ranking, tiedWith } from './table_positions.js';
+import { birthday, day, dayOfSeason, money, outcome, signed } from './words.js';
 import { number } from './components/formats.js';
 
 const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
@@ -100,7 +102,7 @@ function Results({ where, team, names, positions }) {
       a(
         { href: toLeague(where, 'match', String(x.number)) },
         crest(other, names.get(other) ?? other, 20),
-        span({}, shortName(names.get(other) ?? other))
+        span({}, names.get(other) ?? other)
       ),
       x.score
         ? span(
@@ -420,6 +422,13 @@ function Ledger({ team }) {
 
 const record = x => `${x.won}–${x.drawn}–${x.lost}`;
 
+const placeOf = (standings, row) =>
+  texts.team.place(
+    positionOf(standings, row),
+    ranking(standings, row).length,
+    tiedWith(standings, row).length > 1
+  );
+
 export function TeamPage({ where, site }) {
   const words = texts.team;
   const [key, part = 'results'] = where.rest;
@@ -455,7 +464,8 @@ export function TeamPage({ where, site }) {
           [
             team.stadium,
             team.relegated ? words.left : '',
-            row ? words.place(row.position, rows.length) : ''
+            row ? divisionName(where) : '',
+            row && table_.data.results > 0 ? placeOf(table_.data, row) : ''
           ]
             .filter(Boolean)
             .join(' · ')

@@ -56,12 +56,13 @@ export const signed = n => (n > 0 ? '+' : n < 0 ? '−' : '') + Math.abs(n);
 
 const ending = /\s+(FC|AFC|CF|SC|SV|AC)$/u;
 
-/** "Arsenal" of "Arsenal FC": for where room is short. */
-export const shortName = name => name.replace(ending, '').replace(/^(AFC|FC)\s+/u, '');
+/** "Arsenal" of "Arsenal FC": only for labels that have no room for the whole name. */
+export const shortName = name => name.replace(ending, '');
 
 /** Three letters for a team: those of its words, or the first of its only word. */
 export const initials = name => {
   const parts = shortName(name)
+    .replace(/^(AFC|FC)\s+/u, '')
     .split(/[\s\-&.]+/u)
     .filter(x => x && x !== 'and');
   if (parts.length >= 3) return (parts[0][0] + parts[1][0] + parts[2][0]).toUpperCase();

@@ -1,4 +1,245 @@
-// The rules of a division.
-import { heading } from '../components/pieces.js';
+// The rules of a division: points, tie-breaks, format and withdrawals.
+import { read } from '../components/data.js';
+import { a, button, Component, details, div, el, h2, li, p, summary, ul } from '../components/elements.js';
+import { loadStyle } from '../components/load_style.js';
+import { instead } from '../components/pieces.js';
+import { divisionHeading } from '../division_heading.js';
+import { isOpen } from '../match_rules.js';
+import { ask, send } from '../office/outbox.js';
+import { unsaved } from '../office/unsaved.js';
+import { go, leaguePath, toLeague } from '../route.js';
+import { dayOfSeason } from '../words.js';
+import { checkField, confirmation, Form, selectField } from './forms.js';
+import { divisionsOf, readLeagueSeason } from './league_season.js';
+import {
+  bonusFields,
+  formatFields,
+  pointsFields,
+  tieBreakFields,
+  withdrawalFields
+} from './rule_fields.js';
+import { differences, rulesOf, updateOf, valuesOf } from './rule_values.js';
+import { texts } from './texts/rules.js';
+import { Warnings } from './warnings.js';
 
-export const RulesPage = () => heading('Rules');
+/**
+ * What saving does to one division.
+ * @typedef {object} RuleChange
+ * @property {import('./league_season.js').DivisionView} division
+ * @property {Record<string, any>} changes Fields of SeasonRules.
+ * @property {any[]} matches Those that it voids or restores, as they are afterwards.
+ */
+
+const refused = detail => ({ ok: false, status: 0, body: { detail } });
+const pathOf = division => leaguePath(division.where).slice(0, -1);
+const voided = matches => matches.filter(x => x.state === 'VOID');
+const restored = matches => matches.filter(x => x.state !== 'VOID');
+
+const fitsTeams = ({ sizes }, teams) =>
+  sizes.length > 1 && sizes.every(x => x > 1) && sizes.reduce((x, y) => x + y) === teams;
+
+/** @param {RuleChange} change */
+function splitsAtOnce({ division, changes, matches }) {
+  const after = division.fixtures.map(x => matches.find(y => y.number === x.number) ?? x);
+  const isLeft = x => isOpen(x) && !x.decider;
+  const hasSplit = 'split' in changes ? changes.split : division.entry.list.rules.split;
+  return Boolean(hasSplit) && !division.entry.list.rules.groups.length && !after.some(isLeft);
+}
+
+/** @param {RuleChange} change */
+function reviewOf(change) {
+  const { name, names, where } = change.division;
+  const words = texts.review;
+  const line = x =>
+    li(
+      { key: x.number },
+      x.date && `${dayOfSeason(x.date)}: `,
+      x.score
+        ? `${names.get(x.home)} ${x.score.home}–${x.score.away} ${names.get(x.away)}`
+        : texts.ties.versus(names.get(x.home), names.get(x.away))
+    );
+  const part = (matches, sentence) =>
+    matches.length > 0 &&
+    div(
+      {},
+      p({}, sentence(name, matches.length)),
+      details({}, summary({}, words.show), ul({ class: 'plain' }, ...matches.map(line)))
+    );
+  return div(
+    { key: where.league, class: 'stack' },
+    part(voided(change.matches), words.voided),
+    part(restored(change.matches), words.restored),
+    splitsAtOnce(change) && p({}, words.splitsNow(name))
+  );
+}
+
+/** @param {RuleChange[]} plan */
+function savedText(plan) {
+  const { saved } = texts;
+  if (!plan.length) return saved.nothing;
+  const matches = plan.flatMap(x => x.matches);
+  const changes = Object.assign({}, ...plan.map(x => x.changes));
+  return [
+    saved.for(plan.map(x => x.division.name)),
+    ...Object.entries(changes).map(([name, value]) => saved[name](value)),
+    voided(matches).length > 0 && saved.voided(voided(matches).length),
+    restored(matches).length > 0 && saved.restored(restored(matches).length)
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Properties: `own` and `all` divisions, the `table` of its own, and the `calendar`. */
+class RulesForm extends Component {
+  constructor(properties) {
+    super(properties);
+    /** `edits` holds only what was changed, so the other fields follow the server. */
+    this.state = { edits: {}, toAll: false, review: null, saved: '', warnings: [], saves: 0, isEdited: false };
+  }
+
+  stored() {
+    const { own, table } = this.props;
+    return valuesOf(own.entry.list.rules, table, own.teams.length);
+  }
+
+  /** @returns {RuleChange[]} */
+  plan() {
+    const { own, all, calendar } = this.props;
+    const wanted = rulesOf({ ...this.stored(), ...this.state.edits });
+    const changes = differences(rulesOf(this.stored()), wanted);
+    if (changes.split) changes.split.closed = calendar?.closed ?? [];
+    const { points, tie_breaks, results_stand_from } = wanted;
+    const shared = { points, tie_breaks, results_stand_from };
+    if ('meetings' in changes) Object.assign(shared, { meetings: changes.meetings });
+    return (this.state.toAll ? all : [own])
+      .map(division => ({ division, changes: division === own ? changes : shared, matches: [] }))
+      .filter(x => Object.keys(x.changes).length > 0);
+  }
+
+  /** Every division is asked first, so that a refusal comes before anything is saved. */
+  async check() {
+    const plan = this.plan();
+    for (const x of plan) {
+      const { division, changes } = x;
+      if (changes.split && !fitsTeams(changes.split, division.teams.length))
+        return refused(texts.wrongSizes(division.teams.length));
+      const body = { ...updateOf(changes), preview: true };
+      const preview = await ask({ method: 'PATCH', path: pathOf(division), body });
+      if (!preview.ok) return refused(texts.refusedIn(division.name, preview.body.detail));
+      x.matches = preview.body.matches ?? [];
+    }
+    if (!plan.some(x => x.matches.length > 0 || splitsAtOnce(x))) return this.save(plan);
+    this.setState({ review: plan, saved: '' }, () => scrollTo(0, 0));
+    return undefined;
+  }
+
+  /** @param {RuleChange[]} plan */
+  async save(plan) {
+    const done = [];
+    const warnings = [];
+    for (const { division, changes } of plan) {
+      const outcome = await send({
+        method: 'PATCH',
+        path: pathOf(division),
+        body: updateOf(changes),
+        label: texts.label(division.name)
+      });
+      if (!outcome.ok) {
+        const before = done.length > 0 ? texts.partly(done.map(x => x.division.name)) : '';
+        return refused(texts.refusedIn(division.name, outcome.body.detail) + before);
+      }
+      done.push({ division, changes, matches: outcome.body.matches ?? [] });
+      warnings.push(...(outcome.body.warnings ?? []));
+    }
+    const saves = this.state.saves + 1;
+    this.setState({ review: null, saved: savedText(done), warnings, saves, isEdited: false }, () =>
+      scrollTo(0, 0)
+    );
+    return { ok: true, status: 200, body: {} };
+  }
+
+  render({ own, all }, { edits, toAll, review, saved, warnings, saves, isEdited }) {
+    if (review)
+      return div(
+        { class: 'card', ...unsaved(true) },
+        h2({}, texts.review.title),
+        el(
+          Form,
+          {
+            key: 'review',
+            save: () => this.save(review),
+            submit: texts.review.confirm
+          },
+          ...review.map(reviewOf),
+          button(
+            { type: 'button', class: 'link', onClick: () => this.setState({ review: null }) },
+            texts.review.back
+          )
+        )
+      );
+    const values = { ...this.stored(), ...edits };
+    const set = part => this.setState({ edits: { ...edits, ...part }, isEdited: true, saved: '' });
+    return div(
+      unsaved(isEdited),
+      confirmation(
+        saved,
+        a({ class: 'button small', href: toLeague(own.where, 'table') }, texts.saved.toTable),
+        el(Warnings, { clashes: warnings })
+      ),
+      div(
+        { class: 'card' },
+        el(
+          Form,
+          { key: saves, save: () => this.check(), submit: texts.save },
+          pointsFields(values, set),
+          bonusFields(values, set),
+          tieBreakFields(values, set),
+          formatFields(values, set, own.entry.list),
+          withdrawalFields(values, set),
+          all.length > 1 &&
+            checkField({
+              name: 'toAll',
+              label: texts.toAll,
+              value: toAll,
+              change: x => this.setState({ toAll: x })
+            })
+        )
+      )
+    );
+  }
+}
+
+/** @type {Promise<unknown> | undefined} */
+let rulesStyle;
+
+/** @param {{where: import('./league_season.js').Where}} properties */
+export function RulesPage({ where }) {
+  rulesStyle ??= loadStyle('/page/admin/rules.css');
+  const season = readLeagueSeason(where);
+  const table = read(leaguePath(where) + 'table');
+  const head = divisionHeading(where, texts.title);
+  const missing = instead(table, texts.theRules) ?? instead(season, texts.theRules);
+  if (missing) return div({}, head, missing);
+  const all = divisionsOf(season.data).filter(x => x.fixtures.length > 0);
+  const own = all.find(x => x.where.league === where.league);
+  return div(
+    { class: 'narrow rules-page' },
+    head,
+    all.length > 1 &&
+      selectField({
+        name: 'division',
+        label: texts.division,
+        value: where.league,
+        options: all.map(x => [x.where.league, x.name]),
+        change: league => go(toLeague({ ...where, league }, 'rules'))
+      }),
+    own &&
+      el(RulesForm, {
+        key: where.league,
+        own,
+        all,
+        table: table.data,
+        calendar: season.data.calendar
+      })
+  );
+}

@@ -4,6 +4,8 @@ import { common } from '../components/texts.js';
 
 const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
 
+const listed = all => `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;
+
 const ordinal = n => {
   const tens = n % 100;
   return n + (tens > 10 && tens < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th'));
@@ -28,13 +30,11 @@ export const english = {
     pagesBelow: 'Pages, below',
     club: 'My club',
     referee: 'My matches',
-    weekend: 'Weekend',
     table: 'Table',
     fixtures: 'Fixtures',
     positions: 'Positions',
     forecast: 'Forecast',
     scorers: 'Scorers',
-    office: 'Office',
     league: 'League',
     moreLeagues: 'Not all leagues are listed',
     moreLeaguesHelp: path => `Add the season to the address, as in ${path}/2026-27.`,
@@ -46,7 +46,6 @@ export const english = {
     polling: 'Live: asked for every two seconds',
     light: 'Light colours',
     dark: 'Dark colours',
-    data: 'The same data as JSON',
     language: 'Language',
     news: (results, name, points) =>
       `${many(results, 'new result')}. ${name} lead with ${many(points, 'point')}.`,
@@ -95,6 +94,9 @@ export const english = {
       lost: ['L', 'Lost'],
       goalsFor: ['GF', 'Goals for'],
       goalsAgainst: ['GA', 'Goals against'],
+      shootOutsWon: ['PW', 'Won on penalties'],
+      shootOutsLost: ['PL', 'Lost on penalties'],
+      bonus: ['BP', 'Bonus points'],
       difference: ['GD', 'Goal difference'],
       points: ['Pts', 'Points']
     },
@@ -105,7 +107,28 @@ export const english = {
       relegated: 'Relegation',
       champion: 'Champion'
     },
-    deducted: ' points deducted',
+    /** Of a group, or a section that a split has named. */
+    section: name => name,
+    notes: {
+      see: ', see note ',
+      adjusted: (points, date) =>
+        `${many(Math.abs(points), 'point')} ${points < 0 ? 'deducted' : 'awarded'}` +
+        (date ? ` on ${date}` : ''),
+      halved: isUp => `Points were halved at the split, rounded ${isUp ? 'up' : 'down'}.`,
+      willSplit: sizes =>
+        `After the regular matches, the division splits into sections of ${listed(sizes)} teams.`,
+      shootOuts: (won, lost) =>
+        `A draw goes to penalties: ${many(won, 'point')} for winning them (PW), ${lost} for losing (PL).`,
+      bonus: (points, what) => `${many(points, 'bonus point')} (BP) for ${what}.`,
+      bonuses: {
+        GOALS_SCORED: goals => `scoring at least ${many(goals, 'goal')}`,
+        WINNING_MARGIN: goals => `winning by at least ${many(goals, 'goal')}`,
+        NARROW_DEFEAT: goals => `losing by no more than ${many(goals, 'goal')}`,
+        CLEAN_SHEET: () => 'a clean sheet'
+      },
+      tied: names => `${listed(names)} are level on points and on every tie-break.`,
+      decider: 'Decider, not counted in the table: '
+    },
     complete: 'Season complete',
     progress: (done, all, count) => `${done} of ${all} ${count === 1 ? 'match' : 'matches'}`,
     caption: (league, season, done, all) => `${league}, ${season}: ${done} of ${all} results`,
@@ -134,6 +157,7 @@ export const english = {
     noneHelp: 'The fixture list of this season has no match with this number.',
     lineUps: 'Line-ups',
     versus: 'v',
+    decider: 'Decider',
     awarded: 'awarded',
     penalties: (home, away) => `${home}–${away} pens`,
     states: {
@@ -203,6 +227,7 @@ export const english = {
     title: 'Seasons',
     champion: 'Champion',
     leads: 'In the lead',
+    tied: 'Tied for first',
     points: points => many(points, 'point'),
     older: 'Older seasons'
   },
@@ -213,7 +238,7 @@ export const english = {
     about: 'About the team',
     parts: { results: 'Results', squad: 'Squad', transfers: 'Transfers', ledger: 'Ledger' },
     left: 'left the pyramid',
-    place: (place, all) => `${ordinal(place)} of ${all}`,
+    place: (place, all, isTied) => `${isTied ? 'Joint ' : ''}${ordinal(place)} of ${all}`,
     points: 'Points',
     from: count => `from ${many(count, 'match', 'matches')}`,
     goals: 'Goals',
@@ -299,6 +324,8 @@ export const english = {
     title: 'How will it end?',
     theForecast: 'the forecast',
     after: (played, all) => `after ${played} of ${many(all, 'match', 'matches')}`,
+    beforeSplit:
+      'This forecast ends at the split. It does not include the matches after it, so the chances are for the table at that point.',
     tooFew: 'Too few results yet',
     tooFewHelp:
       'A forecast begins when the clubs have played about four matches each. Earlier seasons count.',

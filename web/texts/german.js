@@ -4,6 +4,7 @@ const matches = count => many(count, 'Spiel', 'Spiele');
 /** Behind "von" and its like. */
 const ofMatches = count => many(count, 'Spiel', 'Spielen');
 const points = count => many(count, 'Punkt', 'Punkte');
+const listed = all => `${all.slice(0, -1).join(', ')} und ${all.at(-1)}`;
 
 export const german = {
   name: 'Deutsch',
@@ -37,13 +38,11 @@ export const german = {
     pagesBelow: 'Seiten, unten',
     club: 'Mein Verein',
     referee: 'Meine Spiele',
-    weekend: 'Wochenende',
     table: 'Tabelle',
     fixtures: 'Spielplan',
     positions: 'Verlauf',
     forecast: 'Prognose',
     scorers: 'Torjäger',
-    office: 'Verwaltung',
     league: 'Liga',
     moreLeagues: 'Nicht alle Ligen sind aufgeführt',
     moreLeaguesHelp: path => `Bitte die Saison an die Adresse anhängen, etwa ${path}/2026-27.`,
@@ -60,7 +59,6 @@ export const german = {
     dark: 'Dunkle Farben',
     account: name => `Konto ${name}`,
     signIn: 'Anmelden',
-    data: 'Dieselben Daten als JSON',
     language: 'Sprache',
     news: (results, name, count) =>
       `${many(results, 'neues Ergebnis', 'neue Ergebnisse')}. ${name} führt mit ${many(count, 'Punkt', 'Punkten')}.`,
@@ -122,6 +120,9 @@ export const german = {
       lost: ['N', 'Niederlagen'],
       goalsFor: ['T+', 'Tore'],
       goalsAgainst: ['T−', 'Gegentore'],
+      shootOutsWon: ['SE', 'Siege im Elfmeterschießen'],
+      shootOutsLost: ['NE', 'Niederlagen im Elfmeterschießen'],
+      bonus: ['BP', 'Bonuspunkte'],
       difference: ['Diff', 'Tordifferenz'],
       points: ['Pkt', 'Punkte']
     },
@@ -132,7 +133,33 @@ export const german = {
       relegated: 'Abstieg',
       champion: 'Meister'
     },
-    deducted: ' Punkte Abzug',
+    section: name =>
+      name
+        .replace(/^Top half$/u, 'Obere Hälfte')
+        .replace(/^Bottom half$/u, 'Untere Hälfte')
+        .replace(/^Part (\d+)$/u, 'Gruppe $1'),
+    notes: {
+      see: ', siehe Anmerkung ',
+      adjusted: (count, date) =>
+        `${points(Math.abs(count))}${date ? ` am ${date}` : ''} ` +
+        (count < 0 ? 'abgezogen' : 'zugesprochen'),
+      halved: isUp =>
+        `Bei der Teilung wurden die Punkte halbiert und ${isUp ? 'aufgerundet' : 'abgerundet'}.`,
+      willSplit: sizes =>
+        `Nach der Hauptrunde wird die Staffel in Gruppen mit ${listed(sizes)} Mannschaften geteilt.`,
+      shootOuts: (won, lost) =>
+        `Nach einem Unentschieden folgt ein Elfmeterschießen: ${points(won)} für den Sieger (SE), ${lost} für den Verlierer (NE).`,
+      bonus: (count, what) => `${many(count, 'Bonuspunkt', 'Bonuspunkte')} (BP) für ${what}.`,
+      bonuses: {
+        GOALS_SCORED: goals => `mindestens ${many(goals, 'erzieltes Tor', 'erzielte Tore')}`,
+        WINNING_MARGIN: goals => `einen Sieg mit mindestens ${many(goals, 'Tor', 'Toren')} Vorsprung`,
+        NARROW_DEFEAT: goals =>
+          `eine Niederlage mit höchstens ${many(goals, 'Tor', 'Toren')} Rückstand`,
+        CLEAN_SHEET: () => 'ein Spiel ohne Gegentor'
+      },
+      tied: names => `${listed(names)} sind nach Punkten und allen weiteren Kriterien gleich.`,
+      decider: 'Entscheidungsspiel, zählt nicht für die Tabelle: '
+    },
     complete: 'Saison beendet',
     progress: (done, all, count) => `${done} von ${all} ${count === 1 ? 'Spiel' : 'Spielen'}`,
     caption: (league, season, done, all) => `${league}, ${season}: ${done} von ${all} Ergebnissen`,
@@ -161,6 +188,7 @@ export const german = {
     noneHelp: 'Der Spielplan dieser Saison hat kein Spiel mit dieser Nummer.',
     lineUps: 'Aufstellungen',
     versus: '–',
+    decider: 'Entscheidungsspiel',
     awarded: 'Wertung',
     penalties: (home, away) => `${home}:${away} i. E.`,
     states: {
@@ -230,6 +258,7 @@ export const german = {
     title: 'Spielzeiten',
     champion: 'Meister',
     leads: 'An der Spitze',
+    tied: 'Gleichauf an der Spitze',
     points,
     older: 'Ältere Spielzeiten'
   },
@@ -240,7 +269,7 @@ export const german = {
     about: 'Über den Verein',
     parts: { results: 'Spiele', squad: 'Kader', transfers: 'Wechsel', ledger: 'Kasse' },
     left: 'nicht mehr dabei',
-    place: (place, all) => `${place}. von ${all}`,
+    place: (place, all, isTied) => `${place}. von ${all}${isTied ? ' (geteilt)' : ''}`,
     points: 'Punkte',
     from: count => `aus ${ofMatches(count)}`,
     goals: 'Tore',
@@ -325,6 +354,8 @@ export const german = {
     title: 'Wie geht es aus?',
     theForecast: 'die Prognose',
     after: (played, all) => `nach ${played} von ${ofMatches(all)}`,
+    beforeSplit:
+      'Diese Prognose endet mit der Hauptrunde. Die Spiele nach der Teilung fehlen, die Chancen gelten also für die Tabelle zu diesem Zeitpunkt.',
     tooFew: 'Noch zu wenige Ergebnisse',
     tooFewHelp:
       'Eine Prognose gibt es, wenn jeder Verein etwa vier Spiele hat. Frühere Spielzeiten zählen mit.',

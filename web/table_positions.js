@@ -1,0 +1,70 @@
+// What a position in a table means: which teams share it, and whether it wins or loses anything.
+
+/**
+ * The teams that share a row's position, including its own. Before the first result nobody is tied.
+ * @param {any} table A LeagueTable.
+ * @param {any} row One of its rows.
+ * @returns {any[]}
+ */
+export const tiedWith = (table, row) =>
+  table.results > 0 && row.place > 0
+    ? table.rows.filter(x => x.place === row.place && x.group === row.group)
+    : [row];
+
+/** The position of a row as a number: the shared one if it is tied. */
+export const positionOf = (table, row) =>
+  table.results > 0 ? row.place || row.position : ranking(table, row).indexOf(row) + 1;
+
+/** "1", or "1=" for a tied team. */
+export const positionText = (table, row) =>
+  positionOf(table, row) + (tiedWith(table, row).length > 1 ? '=' : '');
+
+/** Whether the groups of a table stand side by side, each with a winner of its own. */
+const hasParallelGroups = table =>
+  table.rows.some(x => x.group && x.place === 1 && x.group !== table.rows[0].group);
+
+/** The rows among which a row is ranked. The sections of a split are one ranking. */
+export const ranking = (table, row) =>
+  hasParallelGroups(table) ? table.rows.filter(x => x.group === row.group) : table.rows;
+
+/**
+ * What a position leads to by the season's rules; it can be several things.
+ * @returns {string[]} The one that the table marks comes first.
+ */
+function prizesAt(position, teams, { promoted = 0, play_offs = 0, relegated = 0 }) {
+  const prizes = {
+    promoted: position <= promoted,
+    'play-offs': position > promoted && position <= promoted + play_offs,
+    relegated: position > teams - relegated,
+    champion: position === 1
+  };
+  return Object.keys(prizes).filter(x => prizes[x]);
+}
+
+/**
+ * What a row's position leads to.
+ * @param {any} table
+ * @param {any} row
+ * @param {any} rules The season's; undefined while they are loading.
+ * @returns {{certain: string[], undecided: string[]}} `undecided` is what only some of the tied
+ *   teams will get.
+ */
+export function prizesOf(table, row, rules) {
+  if (!rules || !table.results || rules.ending === 'WITHOUT_RESULT')
+    return { certain: [], undecided: [] };
+  const all = ranking(table, row);
+  const each = tiedWith(table, row).map(x => prizesAt(all.indexOf(x) + 1, all.length, rules));
+  const possible = [...new Set(each.flat())];
+  const isCertain = prize => each.every(x => x.includes(prize));
+  return { certain: possible.filter(isCertain), undecided: possible.filter(x => !isCertain(x)) };
+}
+
+/**
+ * The ties that leave the title, promotion, a play-off place or relegation undecided.
+ * @returns {{rows: any[], undecided: string[]}[]}
+ */
+export const decisiveTies = (table, rules) =>
+  table.rows
+    .filter(x => tiedWith(table, x)[0] === x)
+    .map(x => ({ rows: tiedWith(table, x), undecided: prizesOf(table, x, rules).undecided }))
+    .filter(x => x.undecided.length > 0);
