@@ -107,17 +107,10 @@ bool any_confidential(const Descriptor& type, std::set<const Descriptor*>& seen)
 
 } // namespace
 
-bool has_key(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key) {
-  return std::ranges::find(keys, key) != keys.end();
-}
-
 bool is_insider(const Grant& who, std::string_view pyramid) {
   auto own = tenant_of_account(who.account());
-  return !who.account().empty() && who.token() != link_token && (own.empty() || own == pyramid);
-}
-
-bool acts_for(const Grant& who, std::string_view pyramid, const std::string& team) {
-  return tenant_of_account(who.account()) == pyramid && has_key(who.teams(), team);
+  return !who.account().empty() && who.token() != link_token
+         && (own.empty() || belongs_to(who, pyramid));
 }
 
 std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
@@ -131,15 +124,16 @@ std::optional<bool> is_about_own(const Grant& who, std::string_view pyramid,
     if (key.empty())
       continue;
     is_named = true;
-    if (tenant_of_account(who.account()) == pyramid
-        && has_key(std::string_view{name} == "sponsor" ? who.sponsors() : who.teams(), key))
+    if (std::string_view{name} == "sponsor" ? acts_for_sponsor(who, pyramid, key)
+                                            : acts_for(who, pyramid, key))
       return true;
   }
   return is_named ? std::optional{false} : std::nullopt;
 }
 
 bool may_read(const Grant& who, std::string_view pyramid, const Disclosure& shown, bool is_public) {
-  if (pyramid.empty() || is_insider(who, pyramid) || tenant_of_account(who.account()) == pyramid)
+  if (pyramid.empty() || is_insider(who, pyramid) || belongs_to(who, pyramid)
+      || shown.audience() == EVERYBODY)
     return true;
   return shown.audience() == ALL_ACCOUNTS ? is_public || !who.account().empty()
                                           : is_public && shown.audience() == BY_FRONT;
@@ -150,7 +144,7 @@ bool sees_all(const Grant& who, std::string_view pyramid) {
     return true;
   auto own = tenant_of_account(who.account());
   return who.role() == LEAGUE_ADMINISTRATOR && !who.account().empty()
-         && (own.empty() || own == pyramid);
+         && (own.empty() || belongs_to(who, pyramid));
 }
 
 std::string pyramid_of_address(std::string_view address) {

@@ -2,6 +2,7 @@
 // it shows to whom; this is the one place that reads both, for every way out.
 #pragma once
 
+#include "messages/account_rights.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/values.hpp"
@@ -21,14 +22,8 @@ namespace touchline {
 /// its pyramid but sees no more of it than a visitor would.
 inline constexpr const char* link_token = "link";
 
-/// Whether a key is among the teams, or the sponsors, of an account.
-bool has_key(const google::protobuf::RepeatedPtrField<std::string>& keys, const std::string& key);
-
 /// Whether an account belongs to a pyramid, or to none and therefore to all. A link does not.
 bool is_insider(const Grant& who, std::string_view pyramid);
-
-/// Whether a team of a pyramid is one of the account's own.
-bool acts_for(const Grant& who, std::string_view pyramid, const std::string& team);
 
 /// Whether a message names one of the account's own teams or sponsors. Nothing when it names no
 /// team or sponsor.

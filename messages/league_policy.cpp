@@ -45,27 +45,28 @@ void add_pyramids(const Message& body, std::vector<std::string>& out) {
   }
 }
 
-bool is_about_own_league(const std::string& account, const Message& body) {
-  if (account.find('/') == std::string::npos)
-    return !account.empty();
-  auto own = tenant_of_account(account);
+bool is_about_own_league(const Grant& who, const Message& body) {
+  if (who.account().find('/') == std::string::npos)
+    return !who.account().empty();
   std::vector<std::string> named;
   add_pyramids(body, named);
-  return !named.empty() && std::ranges::all_of(named, [own](auto& x) { return x == own; });
+  return !named.empty()
+         && std::ranges::all_of(named, [&who](auto& x) { return belongs_to(who, x); });
 }
 
-bool is_in_own_pyramid(const std::string& account, const Message& body) {
-  auto own = tenant_of_account(account);
-  return !own.empty() && pyramid_of(text_field(body, "league")) == own;
+/// The pyramid of the message's field `league`; empty when it has none.
+std::string pyramid_named_in(const Message& body) {
+  return std::string{pyramid_of(text_field(body, "league"))};
 }
 
 /// Whether every team that the message names is one of the account's: a transfer moves players and
 /// money of both.
 bool is_about_own_teams(const Grant& who, const Message& body) {
+  const auto pyramid = pyramid_named_in(body);
   for (const auto* field : {"from_team", "to_team"})
-    if (auto other = text_field(body, field); !other.empty() && !has_key(who.teams(), other))
+    if (auto other = text_field(body, field); !other.empty() && !acts_for(who, pyramid, other))
       return false;
-  return has_key(who.teams(), text_field(body, "team"));
+  return !pyramid.empty() && acts_for(who, pyramid, text_field(body, "team"));
 }
 
 std::optional<std::string> check_subjects(const std::string& what,
@@ -78,7 +79,7 @@ std::optional<std::string> check_subjects(const std::string& what,
     return "An account names at most " + std::to_string(max_account_subjects) + " " + what + "s.";
   std::set<std::string_view> seen;
   for (auto& key : subjects) {
-    if (auto wrong = check_key("The key of a " + what, key))
+    if (auto wrong = what == "team" ? check_team_id(key) : check_key("The key of a " + what, key))
       return wrong;
     if (!seen.insert(key).second)
       return std::string{"The account names the "}.append(what + ' ').append(key + " twice.");
@@ -161,12 +162,12 @@ access_policy::about_words league_policy::words_for(int about) const {
 bool league_policy::is_about(const Grant& who, int about, const Message& body) const {
   switch (about) {
     case OWN_LEAGUE:
-      return is_about_own_league(who.account(), body);
+      return is_about_own_league(who, body);
     case OWN_TEAM:
-      return is_in_own_pyramid(who.account(), body) && is_about_own_teams(who, body);
+      return is_about_own_teams(who, body);
     case OWN_SPONSOR:
-      return is_in_own_pyramid(who.account(), body)
-             && has_key(who.sponsors(), text_field(body, "sponsor"));
+      return !pyramid_named_in(body).empty()
+             && acts_for_sponsor(who, pyramid_named_in(body), text_field(body, "sponsor"));
     default:
       return access_policy::is_about(who, about, body);
   }
@@ -189,7 +190,7 @@ std::optional<refusal> league_policy::check_consent(const Grant& who, const Mess
                    "transfer.propose, and an administrator agrees."};
   const auto* purchase = dynamic_cast<const TransferIn*>(&body);
   auto other = sale ? sale->to_team() : purchase ? purchase->from_team() : std::string{};
-  if (who.role() == TEAM_OWNER && !other.empty() && !has_key(who.teams(), other))
+  if (who.role() == TEAM_OWNER && !other.empty() && !acts_for(who, pyramid_named_in(body), other))
     return refusal{FORBIDDEN, "A transfer between two clubs takes the word of both: offer it to "
                                 + excerpt(other) + " with transfer.propose."};
   const auto* deal = dynamic_cast<const SponsorUpdate*>(&body);

@@ -1,7 +1,6 @@
 #include "messages/people.hpp"
 
 #include "messages/disclosure.hpp"
-#include "messages/runtime/account_name.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -64,7 +63,7 @@ class people_view {
 public:
   people_view(const Grant& who, std::string_view pyramid, const PeopleRules& rules)
     : who_{who},
-      is_own_pyramid_{tenant_of_account(who.account()) == pyramid},
+      pyramid_{pyramid},
       rules_{rules} {
     shown_ = is_insider(who, pyramid) ? FULL_NAMES : rules.shown();
     for (auto& x : rules.hidden())
@@ -122,8 +121,7 @@ private:
   bool conceal_name(Message& message, const naming_type& type, const std::string& team,
                     const std::string& seller) const {
     auto name = text_in(message, type.name);
-    if (name.empty()
-        || (is_own_pyramid_ && std::ranges::find(who_.teams(), team) != who_.teams().end()))
+    if (name.empty() || acts_for(who_, pyramid_, team))
       return false;
     // The team of an own goal is not that of whoever scored it.
     const auto of = is_own_goal(message) ? std::string{} : team;
@@ -164,7 +162,7 @@ private:
   }
 
   const Grant& who_;
-  bool is_own_pyramid_;
+  std::string_view pyramid_;
   const PeopleRules& rules_;
   PeopleShown shown_ = FULL_NAMES;
   std::multimap<std::string, const HiddenPerson*> hidden_;

@@ -1,6 +1,8 @@
 #include "actors/league_accounts/league_accounts.hpp"
 
 #include "actors/league_accounts/account_mail.hpp"
+#include "messages/account_rights.hpp"
+#include "messages/league_policy.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 
@@ -82,6 +84,9 @@ decided<event> follow_team(const IdentityState& now, const Message& message,
   if (!is_owner(now, message.team()))
     return result;
   const auto& to = message.to_league();
+  // A club's official goes on acting for its other teams.
+  if (to.empty() && now.rights().teams_size() > 1)
+    return std::move(result.record(notice(message.name() + " left the league.")));
   result.record(moved_to(to));
   result.record(notice(message.league() + ' ' + message.season() + ": " + message.name()
                        + (to.empty() ? " left the pyramid; the rights of this account end."
@@ -137,6 +142,35 @@ decided<event> league_accounts::decide(const state& now, const InfoTeamRelegated
 decided<event> league_accounts::decide(const state& now, const InfoTeamPromoted& message,
                                        const header&) {
   return follow_team(now, message, "was promoted");
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamCarried& message,
+                                       const header&) {
+  decision<event> result;
+  if (is_owner(now, message.team()) && now.league() != message.to_league())
+    result.record(moved_to(message.to_league()));
+  return with_mail(now, owner_of_team(message), std::move(result));
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoClubTeams& message,
+                                       const header&) {
+  decision<event> result;
+  if (now.rights().role() != TEAM_OWNER
+      || tenant_of_account(message.account()) != message.pyramid())
+    return result;
+  auto rights = now.rights();
+  rights.clear_teams();
+  // A change of teams is what ends a lock-out.
+  if (now.team_left() && !message.teams().empty())
+    result.record(changed(rights));
+  for (const auto& id : message.teams())
+    if (!check_team_id(id) && rights.teams_size() < max_account_subjects)
+      rights.add_teams(id);
+  if (rights.teams().empty())
+    result.record(moved_to({}));
+  else if (now.team_left() || !std::ranges::equal(rights.teams(), now.rights().teams()))
+    result.record(changed(std::move(rights)));
+  return with_mail(now, message.account(), std::move(result));
 }
 
 decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredIn& message,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/identity/identity.hpp"
+#include "messages/joining.hpp"
 #include "messages/mail.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
@@ -16,7 +17,7 @@ struct league_accounts : identity {
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, AccountCreate, AccountUpdate,
                    AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
                    AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
-                   TokenRevoke, TokenCheck>;
+                   TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams>;
 
   using identity::decide;
 
@@ -31,6 +32,13 @@ struct league_accounts : identity {
   /// rights and its tokens.
   static decided<event> decide(const state&, const InfoTeamRelegated&, const header&);
   static decided<event> decide(const state&, const InfoTeamPromoted&, const header&);
+
+  /// The owner's account follows a carried team, even if its old league had relegated it.
+  static decided<event> decide(const state&, const InfoTeamCarried&, const header&);
+
+  /// A club's official acts for exactly the club's teams, and cannot sign in while it has none.
+  /// Ignored by an account of another league or role.
+  static decided<event> decide(const state&, const InfoClubTeams&, const header&);
 
   /// Tells the owner.
   static decided<event> decide(const state&, const InfoPlayerTransferredIn&, const header&);

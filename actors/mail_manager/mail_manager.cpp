@@ -1,6 +1,7 @@
 #include "actors/mail_manager/mail_manager.hpp"
 
 #include "actors/calendar.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -202,6 +203,23 @@ decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
   return std::move(result.record(std::move(outcome)));
 }
 
+/// A subscription in the league that teams were carried into; one that ends it if the account has
+/// none of those teams. `carried` is not empty.
+template <class Account>
+MailSubscribe carried_subscription(const google::protobuf::RepeatedPtrField<CarriedTeam>& carried,
+                                   const Account& who) {
+  MailSubscribe out;
+  out.set_pyramid(std::string{pyramid_of(carried[0].to_league())});
+  out.set_account(who.account());
+  for (const auto& x : carried)
+    if (std::ranges::count(who.teams(), x.team()) > 0)
+      out.add_teams(x.to_team());
+  if (!out.teams().empty())
+    out.set_role(who.role());
+  *out.mutable_without_mail() = who.without_mail();
+  return out;
+}
+
 // -- apply ----------------------------------------------------------------------------------------
 
 void apply_subscribed(MailManagerState& now, const event::Subscribed& fact) {
@@ -300,6 +318,8 @@ void apply_repeated(MailManagerState& now, const event::Repeated& fact) {
 decided<event> mail_manager::decide(const state& now, const MailSubscribe& message,
                                     const header& head) {
   decision<event> result;
+  if (!now.carried().empty())
+    result.send(carried_subscription(now.carried(), message));
   const bool is_known
     = std::ranges::binary_search(now.subscribers(), message.account(), {}, &Subscriber::account);
   event fact;
@@ -318,6 +338,23 @@ decided<event> mail_manager::decide(const state& now, const MailSubscribe& messa
   *who.mutable_without_mail() = message.without_mail();
   if (now.subscribers().empty())
     fact.mutable_subscribed()->set_next_day_ms(next_day_after(head.time_ms));
+  return std::move(result.record(std::move(fact)));
+}
+
+decided<event> mail_manager::decide(const state& now, const InfoTeamCarried& message,
+                                    const header&) {
+  decision<event> result;
+  if (std::ranges::count(now.carried(), message.team(), &CarriedTeam::team) > 0)
+    return result;
+  event fact;
+  fact.mutable_carried()->set_team(message.team());
+  fact.mutable_carried()->set_to_league(message.to_league());
+  fact.mutable_carried()->set_to_team(message.to_team());
+  auto carried = now.carried();
+  *carried.Add() = fact.carried();
+  for (const auto& who : now.subscribers())
+    if (std::ranges::count(who.teams(), message.team()) > 0)
+      result.send(carried_subscription(carried, who));
   return std::move(result.record(std::move(fact)));
 }
 
@@ -504,6 +541,9 @@ void mail_manager::apply(state& now, const event& fact) {
   switch (fact.event_case()) {
     case event::kSubscribed:
       return apply_subscribed(now, fact.subscribed());
+    case event::kCarried:
+      *now.add_carried() = fact.carried();
+      return;
     case event::kUnsubscribed:
       return apply_unsubscribed(now, fact.unsubscribed());
     case event::kMade:

@@ -6,6 +6,7 @@
 
 #include "actors/mail_manager/mail_manager.pb.h"
 #include "messages/fixtures.hpp"
+#include "messages/joining.hpp"
 #include "messages/mail.hpp"
 #include "messages/runtime/operations.hpp"
 #include "touchline/entity.hpp"
@@ -46,9 +47,12 @@ struct mail_manager {
   using state = MailManagerState;
   using event = MailManagerEvent;
   using messages = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, DeadlinePassed,
-                                MailTake, MailReport, MailGet, MailRepeat>;
+                                MailTake, MailReport, MailGet, MailRepeat, InfoTeamCarried>;
 
   static decided<event> decide(const state&, const MailSubscribe&, const header&);
+
+  /// Subscribes the officials of a carried team in its new league.
+  static decided<event> decide(const state&, const InfoTeamCarried&, const header&);
 
   /// Makes a letter.
   static decided<event> decide(const state&, const MailWrite&, const header&);

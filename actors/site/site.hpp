@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/site/site.pb.h"
+#include "messages/joining.hpp"
 #include "messages/site.hpp"
 #include "touchline/entity.hpp"
 
@@ -23,7 +24,7 @@ struct site {
   using state = SiteState;
   using event = SiteEvent;
   using messages = message_list<SiteUpdate, SiteGet, CrestGet, PersonHide, PersonShow,
-                                PeopleRulesGet, TextStrike>;
+                                PeopleRulesGet, TextStrike, PrivacyHandOver, PrivacyAdopt>;
 
   /// Changes what the message has. Refuses what is no colour, and pictures that are not small or of
   /// another kind.
@@ -40,6 +41,12 @@ struct site {
 
   /// Strikes a text, or publishes it again. Striking a text twice changes nothing.
   static decided<event> decide(const state&, const TextStrike&, const header&);
+
+  /// Passes a carried team on with the rules that protect its people, under their new keys.
+  static decided<event> decide(const state&, const PrivacyHandOver&, const header&);
+
+  /// Adds those rules to this league's, even beyond its limits, and passes the team on.
+  static decided<event> decide(const state&, const PrivacyAdopt&, const header&);
 
   static void apply(state&, const event&);
 };

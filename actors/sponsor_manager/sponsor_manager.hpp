@@ -4,6 +4,7 @@
 
 #include "actors/sponsor_manager/sponsor_manager.pb.h"
 #include "messages/fixtures.hpp"
+#include "messages/joining.hpp"
 #include "messages/sponsors.hpp"
 #include "touchline/entity.hpp"
 
@@ -39,9 +40,9 @@ struct sponsor_manager {
   static constexpr std::string_view kind = "sponsor-manager";
   using state = SponsorManagerState;
   using event = SponsorManagerEvent;
-  using messages
-    = message_list<SponsorCreate, SponsorUpdate, SponsorRemove, SponsorPropose, SponsorAccept,
-                   SponsorDistribute, InfoSeasonCompleted, InfoSeasonChanged, SponsorList>;
+  using messages = message_list<SponsorCreate, SponsorUpdate, SponsorRemove, SponsorPropose,
+                                SponsorAccept, SponsorDistribute, InfoSeasonCompleted,
+                                InfoSeasonChanged, SponsorList, InfoTeamCarried, SponsorAdopt>;
 
   /// Adds a deal with a league or a team. Refuses bad names and amounts, bonuses whose positions
   /// overlap or are not 1 to 64, a start after the end, keys that are taken in the pyramid, and a
@@ -79,6 +80,13 @@ struct sponsor_manager {
 
   /// The deals with the league, and those with teams of its pyramid.
   static decided<event> decide(const state&, const SponsorList&, const header&);
+
+  /// Sends the deals of a carried team, and of its old division, to the league that they joined.
+  /// What was paid here stays in this league's books.
+  static decided<event> decide(const state&, const InfoTeamCarried&, const header&);
+
+  /// Adds such a deal, unless it has arrived before. Refuses a 201st sponsor.
+  static decided<event> decide(const state&, const SponsorAdopt&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -10,20 +10,26 @@ namespace touchline::actors {
 
 namespace {
 
-/// What the keys of a team's own players begin with: the team's key and a point; of a long one its
-/// beginning and a hash (FNV-1a), so that a number fits behind it.
-std::string own_prefix(const std::string& team) {
-  constexpr size_t longest = max_key_bytes - 1 - 10;
-  constexpr size_t hash_digits = 8;
-  if (team.size() <= longest)
-    return team + '.';
+constexpr size_t hash_digits = 8;
+
+/// The first hexadecimal digits of a hash (FNV-1a).
+std::string short_hash(std::string_view text) {
   uint64_t hash = 14'695'981'039'346'656'037u;
-  for (char c : team)
+  for (char c : text)
     hash = (hash ^ static_cast<unsigned char>(c)) * 1'099'511'628'211u;
-  auto result = team.substr(0, longest - hash_digits - 1) + '-';
+  std::string result;
   for (size_t i = 0; i < hash_digits; ++i)
     result += "0123456789abcdef"[hash >> (60 - 4 * i) & 0xf];
-  return result + '.';
+  return result;
+}
+
+/// What the keys of a team's own players begin with: the team's key and a point; of a long one its
+/// beginning and a hash, so that a number fits behind it.
+std::string own_prefix(const std::string& team) {
+  constexpr size_t longest = max_key_bytes - 1 - 10;
+  if (team.size() <= longest)
+    return team + '.';
+  return team.substr(0, longest - hash_digits - 1) + '-' + short_hash(team) + '.';
 }
 
 std::string own_prefix(const TeamDetails& team) {
@@ -87,6 +93,12 @@ const TeamTransfer* find_transfer(const TeamDetails& team, const std::string& tr
 
 std::string next_player_key(const TeamState& state) {
   return own_prefix(state.details()) + std::to_string(state.named_players() + 1);
+}
+
+std::string carried_player_key(const std::string& team, std::string_view from,
+                               const std::string& former_key) {
+  // The league comes last: the first digits of this hash hardly depend on the last characters.
+  return own_prefix(team) + 'c' + short_hash((former_key + " of the league ").append(from));
 }
 
 bool is_own_key(const std::string& team, const std::string& key) {

@@ -8,6 +8,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace touchline::actors {
 
@@ -48,6 +49,11 @@ std::optional<std::string> check_given_key(const TeamState& state, const std::st
 
 /// Whether a key begins as those of the team do.
 bool is_own_key(const std::string& team, const std::string& key);
+
+/// The key that a player gets in `team` when it is carried over from the league `from`. No team
+/// gives out keys of this form itself.
+std::string carried_player_key(const std::string& team, std::string_view from,
+                               const std::string& former_key);
 
 /// Gives a player without a key the next one, which nobody else gets.
 Player with_key(const TeamState& state, Player player);

@@ -13,7 +13,7 @@ std::optional<std::string> check_player(const Player& x) {
   constexpr std::array positions{"GK", "DF", "MF", "FW"};
   if (auto wrong = check_name("A player's name", x.name()))
     return wrong;
-  if (std::ranges::find(positions, x.position()) == positions.end())
+  if (!x.position().empty() && std::ranges::find(positions, x.position()) == positions.end())
     return "The position of " + x.name() + " must be GK, DF, MF or FW.";
   if (x.shirt_number() < 1 || x.shirt_number() > max_shirt_number)
     return "The shirt number of " + x.name() + " must be 1 to 99.";
@@ -24,6 +24,20 @@ std::optional<std::string> check_player(const Player& x) {
     return "The wage of " + x.name() + " must be 0 to " + std::to_string(max_wage)
            + " minor units a week.";
   return x.player().empty() ? std::nullopt : check_key("The key of " + x.name(), x.player());
+}
+
+void number_squad(squad_players& squad) {
+  std::set<uint32_t> worn;
+  for (const auto& player : squad)
+    worn.insert(player.shirt_number());
+  uint32_t next = 1;
+  for (auto& player : squad) {
+    if (player.shirt_number() != 0)
+      continue;
+    while (worn.contains(next))
+      ++next;
+    player.set_shirt_number(next++);
+  }
 }
 
 std::optional<std::string> check_squad(const squad_players& squad) {
@@ -60,7 +74,7 @@ std::optional<std::string> check_league_rules(const LeagueRules& x) {
       || !std::ranges::all_of(shown.opened(),
                               [](int y) { return y != NOT_CONFIDENTIAL && Confidence_IsValid(y); }))
     return "A league opens WAGES, DATES_OF_BIRTH and FINANCES, each at most once, to BY_FRONT, "
-           "OWN_ACCOUNTS or ALL_ACCOUNTS.";
+           "OWN_ACCOUNTS, ALL_ACCOUNTS or EVERYBODY.";
   for (auto& window : x.windows()) {
     if (auto wrong = check_name("The name of a transfer window", window.name()))
       return wrong;

@@ -24,8 +24,11 @@ inline constexpr int max_opened = 3;
 using squad_players = google::protobuf::RepeatedPtrField<Player>;
 
 /// What is wrong with the details of a player, if anything: a bad name, position, shirt number
-/// (1 to 99), date of birth (may be empty), key (may be empty) or wage.
+/// (1 to 99), date of birth, key or wage. The position, date of birth and key may be empty.
 std::optional<std::string> check_player(const Player& x);
+
+/// Gives each player who has no shirt number the lowest free one.
+void number_squad(squad_players& squad);
 
 /// What is wrong with a squad, if anything: a player, or two with one shirt number or key.
 std::optional<std::string> check_squad(const squad_players& squad);

@@ -1,5 +1,6 @@
 #include "actors/team_manager/team.hpp"
 
+#include "actors/revisions.hpp"
 #include "actors/team_manager/ledger.hpp"
 #include "actors/team_manager/squad.hpp"
 #include "messages/values.hpp"
@@ -61,6 +62,7 @@ void apply_created(TeamState& now, const event::Created& fact) {
     now.set_revision(fact.revision());
   }
   details.set_relegated(false);
+  now.clear_carried();
   if (!created.squad().empty())
     replace_squad(now, created.squad());
   book(details, "capital", {}, fact.capital());
@@ -247,7 +249,7 @@ decided<event> team::decide(const state& now, const SponsorPay& message, const h
   event fact;
   fact.mutable_sponsors_paid()->set_season(message.season());
   *fact.mutable_sponsors_paid()->mutable_items() = message.items();
-  return decision<event>{}.record(std::move(fact));
+  return forward_balance(now, decision<event>{}.record(std::move(fact)));
 }
 
 decided<event> team::decide(const state& now, const TeamFine& message, const header& head) {
@@ -258,6 +260,9 @@ decided<event> team::decide(const state& now, const TeamFine& message, const hea
   if (details.team().empty())
     return refuse(NOT_FOUND,
                   "The league " + message.league() + " has no team \"" + message.team() + "\".");
+  if (auto stale
+      = check_seen_revision(message, ledger_revision(details), "The balance of " + details.name()))
+    return tl::unexpected{*stale};
   auto amount = message.amount();
   amount.set_minor_units(std::abs(amount.minor_units()));
   if (auto wrong = check_amount("The fine", amount))
@@ -269,7 +274,8 @@ decided<event> team::decide(const state& now, const TeamFine& message, const hea
                               + std::to_string(max_balance) + " minor units of a currency.");
   event fact;
   *fact.mutable_fined() = message;
-  return decision<event>{}.record(std::move(fact));
+  fact.mutable_fined()->clear_revision();
+  return forward_balance(now, decision<event>{}.record(std::move(fact)));
 }
 
 void team::apply(state& now, const event& fact) {
@@ -319,6 +325,14 @@ void team::apply(state& now, const event& fact) {
       book(details, "fine", fact.fined().reason(), paid);
       break;
     }
+    case event::kCarried:
+      details.set_relegated(true);
+      *now.mutable_carried() = fact.carried();
+      break;
+    case event::kBalanceCarried:
+      for (const auto& amount : fact.balance_carried().amounts())
+        book(details, "carried", {}, amount);
+      break;
     case event::EVENT_NOT_SET:
       break;
   }

@@ -5,6 +5,7 @@
 #include "actors/team_manager/team_limits.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/fixtures.hpp"
+#include "messages/joining.hpp"
 #include "messages/match_sheets.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
@@ -30,7 +31,7 @@ struct team {
     = message_list<InfoTeamCreated, InfoTeamUpdated, InfoTeamRelegated, InfoTeamPromoted,
                    InfoFixtureListGenerated, InfoFixtureChanged, TeamGet, SquadAdd, SquadUpdate,
                    SquadRemove, TransferReserve, TransferRelease, TransferSign, TransferPay,
-                   TransferCancel, SponsorPay, TeamFine>;
+                   TransferCancel, SponsorPay, TeamFine, TeamHandOver, BalanceCarry>;
 
   /// A new team, or a former one that is back: that one keeps its money, its part in transfers, and
   /// its squad when it brings no other.
@@ -76,7 +77,18 @@ struct team {
   /// Books a fine. The league has no ledger: what it gets is not counted.
   static decided<event> decide(const state&, const TeamFine&, const header&);
 
+  /// Sends the squad and the money to the team's new league. The squad also stays here, for the
+  /// pages of old seasons.
+  static decided<event> decide(const state&, const TeamHandOver&, const header&);
+
+  /// Books the money that the team had in its old league.
+  static decided<event> decide(const state&, const BalanceCarry&, const header&);
+
   static void apply(state&, const event&);
+
+private:
+  /// If the team was carried to another league, sends on the balance that `result` leaves here.
+  static decision<event> forward_balance(const state& now, decision<event> result);
 };
 
 } // namespace touchline::actors

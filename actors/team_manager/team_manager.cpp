@@ -1,5 +1,6 @@
 #include "actors/team_manager/team_manager.hpp"
 
+#include "actors/revisions.hpp"
 #include "actors/team_manager/league_reservations.hpp"
 #include "league/team_names.hpp"
 #include "messages/field_mask.hpp"
@@ -235,6 +236,8 @@ Request squad_request(const Message& message, const header& head) {
   result.set_league(message.league());
   result.set_team(message.team());
   result.set_command(head.id);
+  if (message.has_revision())
+    result.set_revision(message.revision());
   return result;
 }
 
@@ -284,7 +287,9 @@ event resized(const std::string& team, int32_t change) {
 
 // -- teams ----------------------------------------------------------------------------------------
 
-decided<event> team_manager::decide(const state& now, const TeamCreate& message, const header&) {
+decided<event> team_manager::decide(const state& now, const TeamCreate& given, const header&) {
+  auto message = given;
+  number_squad(*message.mutable_squad());
   auto key = message.team().empty() ? league::team_key(message.name()) : message.team();
   if (auto wrong = check_new_team(now, message, key))
     return tl::unexpected{*wrong};
@@ -314,6 +319,8 @@ decided<event> team_manager::decide(const state& now, const TeamUpdate& message,
   auto known = find_in(now, message.league(), message.team());
   if (!known)
     return tl::unexpected{known.error()};
+  if (auto stale = check_seen_revision(message, (*known)->revision(), (*known)->name()))
+    return tl::unexpected{*stale};
   event fact;
   auto& entry = *fact.mutable_updated();
   entry = **known;
@@ -331,7 +338,7 @@ decided<event> team_manager::decide(const state& now, const TeamUpdate& message,
     entry.set_stadium(message.stadium());
   if (auto wrong = check_names(entry.name(), entry.short_name(), entry.stadium()))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (const auto* other = find_name(now, entry.name()); other && other->team() != entry.team())
+  if (const auto* other = find_name(now, entry.name()); other && entry.name() != (*known)->name())
     return refuse(ALREADY_EXISTS, "The league " + other->league() + " has a team called \""
                                     + entry.name() + "\" already.");
   decision<event> result;
@@ -423,6 +430,9 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
 
 decided<event> team_manager::decide(const state& now, const LeagueConfigure& message,
                                     const header&) {
+  if (auto stale
+      = check_seen_revision(message, now.rules().revision(), "The league's configuration"))
+    return tl::unexpected{*stale};
   auto rules = message.rules();
   if (!rules.has_disclosure() && now.rules().has_disclosure())
     *rules.mutable_disclosure() = now.rules().disclosure();
@@ -461,7 +471,11 @@ decided<event> team_manager::decide(const state& now, const PlayerAdd& message,
                                     const header& head) {
   if (auto known = find_member(now, message.league(), message.team()); !known)
     return tl::unexpected{known.error()};
-  if (auto wrong = check_player(message.player()))
+  // The team gives out the number, which nodes of an earlier release cannot do.
+  auto numbered = message.player();
+  if (numbered.shirt_number() == 0 && head.allows(3))
+    numbered.set_shirt_number(1);
+  if (auto wrong = check_player(numbered))
     return refuse(INVALID_ARGUMENT, *wrong);
   auto request = squad_request<SquadAdd>(message, head);
   *request.mutable_player() = message.player();
@@ -475,6 +489,7 @@ decided<event> team_manager::decide(const state& now, const PlayerUpdate& messag
     return tl::unexpected{known.error()};
   auto request = squad_request<SquadUpdate>(message, head);
   request.set_shirt_number(message.shirt_number());
+  request.set_without_position(message.without_position());
   *request.mutable_player() = message.player();
   return ask_squad(std::move(request));
 }
@@ -570,6 +585,9 @@ void team_manager::apply(state& now, const event& fact) {
     }
     case event::kReserved:
       store_reservation(fact.reserved(), now);
+      break;
+    case event::kCarried:
+      *now.add_carried() = fact.carried();
       break;
     case event::kConfigured:
       *now.mutable_rules() = fact.configured();

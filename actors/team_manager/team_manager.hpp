@@ -6,6 +6,7 @@
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
+#include "messages/joining.hpp"
 #include "messages/seasons.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
@@ -30,7 +31,8 @@ struct team_manager {
     = message_list<TeamCreate, TeamUpdate, TeamRelegate, TeamPromote, TeamList, LeagueConfigure,
                    LeagueUpdate, LeagueGet, PlayerAdd, PlayerUpdate, PlayerDelete, SquadChanged,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
-                   InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve>;
+                   InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
+                   CarriedTeamList>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -89,6 +91,17 @@ struct team_manager {
   static decided<event> decide(const state&, const TeamAlias&, const header&);
 
   static decided<event> decide(const state&, const AliasList&, const header&);
+
+  /// Takes a team out of this league, which has joined another, and asks it for its belongings. A
+  /// team that was carried before is only reported again.
+  static decided<event> decide(const state&, const TeamCarry&, const header&);
+
+  /// Enters a carried team, or takes back a former one with that key, and publishes
+  /// info.teamcreated and info.teamcarried. From then on the league shows no more than the team's
+  /// old league did.
+  static decided<event> decide(const state&, const TeamAdopt&, const header&);
+
+  static decided<event> decide(const state&, const CarriedTeamList&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -1,4 +1,5 @@
 // How a team changes its squad when the team manager asks.
+#include "actors/revisions.hpp"
 #include "actors/team_manager/squad.hpp"
 #include "actors/team_manager/team.hpp"
 #include "messages/teams.hpp"
@@ -60,6 +61,11 @@ decision<event> answer_yes(const Message& message, int change, const Player& pla
   return std::move(yes.send(std::move(result)).record(std::move(fact)));
 }
 
+template <class Message>
+std::optional<refusal> check_squad_revision(const TeamDetails& team, const Message& message) {
+  return check_seen_revision(message, squad_revision(team), "The squad of " + team.name());
+}
+
 /// Whether the team let this player go, by key and name: he comes back as the same player.
 bool was_let_go(const TeamDetails& team, const Player& player) {
   const auto& all = team.former_players();
@@ -107,20 +113,27 @@ Player changed(const Player& before, const PlayerChange& change) {
 } // namespace
 
 decided<event> team::decide(const state& now, const SquadAdd& message, const header&) {
+  if (auto stale = check_squad_revision(now.details(), message))
+    return answer_no(message, *stale);
   if (auto wrong = check_new(now, message))
     return answer_no(message, *wrong);
   event fact;
   auto& player = *fact.mutable_player_added() = with_key(now, message.player());
   player.clear_transfer();
+  player.set_shirt_number(free_shirt(now.details(), player.shirt_number()));
   return answer_yes(message, 1, player, fact);
 }
 
 decided<event> team::decide(const state& now, const SquadUpdate& message, const header&) {
+  if (auto stale = check_squad_revision(now.details(), message))
+    return answer_no(message, *stale);
   const auto& details = now.details();
   auto before = free_player(details, message.team(), message.shirt_number());
   if (!before)
     return answer_no(message, before.error());
   auto player = changed(**before, message.player());
+  if (message.without_position())
+    player.clear_position();
   if (auto wrong = check_player(player))
     return answer_no(message, {INVALID_ARGUMENT, *wrong});
   const auto* other = find_shirt(details, player.shirt_number());
@@ -135,6 +148,8 @@ decided<event> team::decide(const state& now, const SquadUpdate& message, const 
 }
 
 decided<event> team::decide(const state& now, const SquadRemove& message, const header&) {
+  if (auto stale = check_squad_revision(now.details(), message))
+    return answer_no(message, *stale);
   const auto& details = now.details();
   auto player = free_player(details, message.team(), message.shirt_number());
   if (!player)

@@ -181,7 +181,7 @@ decided<event> team::decide(const state& now, const TransferPay& message, const 
     fee.set_minor_units(-fee.minor_units());
   else
     *fact.mutable_transferred()->mutable_player() = kept->player();
-  return std::move(result.record(std::move(fact)));
+  return forward_balance(now, std::move(result.record(std::move(fact))));
 }
 
 decided<event> team::decide(const state& now, const TransferCancel& message, const header&) {

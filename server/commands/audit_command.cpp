@@ -24,6 +24,7 @@ json to_json(const money_audit& x) {
           {"from_sponsors", x.from_sponsors},
           {"from_transfers", x.from_transfers},
           {"from_fines", x.from_fines},
+          {"carried", x.carried},
           {"in_transfers", x.in_transfers},
           {"outside", x.outside},
           {"paid_by_sponsors", x.paid_by_sponsors},
@@ -57,6 +58,9 @@ void print_text(const pyramid_audit& x) {
               << (money.from_fines == 0
                     ? std::string{}
                     : ", " + std::to_string(-money.from_fines) + " paid in fines")
+              << (money.carried == 0
+                    ? std::string{}
+                    : ", " + std::to_string(money.carried) + " carried between leagues")
               << '\n';
   for (auto& problem : x.problems)
     std::cout << "  " << problem << '\n';

@@ -6,6 +6,7 @@
 #include "actors/team_manager/team.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "actors/transfer_manager/transfer_manager.pb.h"
+#include "messages/joining.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
@@ -141,8 +142,8 @@ bool waits_for(const stored_pyramid& x, const std::string& address) {
 
 /// What the team manager and the team itself say of where it plays.
 void audit_team(const stored_pyramid& x, const TeamEntry& entry, pyramid_audit& out) {
-  if (waits_for<InfoTeamCreated, InfoTeamUpdated, InfoTeamRelegated, InfoTeamPromoted>(
-        x, x.team_address(entry.team())))
+  if (waits_for<InfoTeamCreated, InfoTeamUpdated, InfoTeamRelegated, InfoTeamPromoted,
+                TeamHandOver>(x, x.team_address(entry.team())))
     return;
   auto at = x.teams.find(entry.team());
   if (at == x.teams.end() || at->second.team().empty())
@@ -321,6 +322,7 @@ void audit_ledger(const std::string& key, const TeamDetails& team, pyramid_audit
     (total.kind() == "capital"   ? money.capital
      : total.kind() == "sponsor" ? money.from_sponsors
      : total.kind() == "fine"    ? money.from_fines
+     : total.kind() == "carried" ? money.carried
                                  : money.from_transfers)
       += amount;
   }
@@ -353,7 +355,7 @@ std::string units(int64_t amount, const std::string& currency) {
 }
 
 void complain_about_money(const std::string& currency, const money_audit& x, pyramid_audit& out) {
-  const auto booked = x.capital + x.from_sponsors + x.from_transfers + x.from_fines;
+  const auto booked = x.capital + x.from_sponsors + x.from_transfers + x.from_fines + x.carried;
   if (x.balances != booked)
     out.problems.push_back("The teams have " + units(x.balances, currency)
                            + ", and their ledgers say " + std::to_string(booked) + '.');
@@ -385,6 +387,24 @@ void audit_money(const stored_pyramid& x, pyramid_audit& out) {
     complain_about_money(currency, money, out);
 }
 
+/// The balances that left joined leagues have arrived in others, or are on their way.
+void audit_carried_money(const std::vector<open_step>& open, std::vector<pyramid_audit>& all) {
+  std::map<std::string, int64_t> sums;
+  for (const auto& step : open)
+    if (BalanceCarry payment;
+        step.number == number_of<BalanceCarry> && payment.ParseFromString(step.body))
+      for (const auto& amount : payment.amounts())
+        sums[amount.currency()] += amount.minor_units();
+  for (const auto& pyramid : all)
+    for (const auto& [currency, money] : pyramid.money)
+      sums[currency] += money.carried;
+  for (auto& pyramid : all)
+    for (const auto& [currency, money] : pyramid.money)
+      if (money.carried != 0 && sums[currency] != 0)
+        pyramid.problems.push_back("The balances carried between leagues differ by "
+                                   + units(sums[currency], currency) + '.');
+}
+
 } // namespace
 
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage::store& from) {
@@ -414,6 +434,7 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
     audit_players(*stored, out);
     audit_money(*stored, out);
   }
+  audit_carried_money(open, result);
   return result;
 }
 

@@ -26,6 +26,8 @@ struct money_audit {
   int64_t from_transfers = 0;
   /// Negative: what teams paid to their leagues, which have no ledger.
   int64_t from_fines = 0;
+  /// Balances that teams brought from a joined league; negative in the league that they left.
+  int64_t carried = 0;
   /// Fees that the buyer has paid and the seller has not booked, less those booked and not paid.
   int64_t in_transfers = 0;
   /// Paid to outside the pyramid, less what came from there.
@@ -36,7 +38,7 @@ struct money_audit {
 
   bool adds_up() const noexcept {
     return from_transfers + in_transfers + outside == 0
-           && balances == capital + from_sponsors + from_transfers + from_fines
+           && balances == capital + from_sponsors + from_transfers + from_fines + carried
            && paid_by_sponsors == from_sponsors + on_the_way;
   }
 };

@@ -1,6 +1,7 @@
 // Routes about a league's accounts, and about links, each of which is an account that only reads.
 #include "server/routes/route_groups.hpp"
 
+#include "messages/joining.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/account_list.hpp"
@@ -56,8 +57,8 @@ bool show_to_colleague(const Grant& holder, AccountDetails& x) {
     x.clear_mail();
     x.clear_without_mail();
   }
-  return std::ranges::any_of(x.teams(), [&holder](auto& team) {
-    return std::ranges::find(holder.teams(), team) != holder.teams().end();
+  return std::ranges::any_of(x.teams(), [&](const std::string& team) {
+    return acts_for(holder, tenant_of_account(x.account()), team);
   });
 }
 
@@ -69,7 +70,7 @@ http_response serve_account_list(gateway& services, const exchange& x) {
   const auto own = tenant_of_account(holder.account());
   if (query->tenant.empty())
     query->tenant = own;
-  if (holder.role() == TEAM_OWNER && query->tenant == own)
+  if (holder.role() == TEAM_OWNER && belongs_to(holder, query->tenant))
     return list_accounts(*query, services.access, *services.client_for({}),
                          std::bind_front(show_to_colleague, std::cref(holder)));
   if (sees_all(holder, query->tenant))
@@ -77,6 +78,14 @@ http_response serve_account_list(gateway& services, const exchange& x) {
   return response_of(
     wrong(FORBIDDEN, "The account " + excerpt(holder.account())
                        + " may not list accounts; an administrator lists those of his pyramid."));
+}
+
+void serve_own_rights(const shared_exchange& x) {
+  if (x->path.field("account") != x->holder->account())
+    return x->refuse(wrong(FORBIDDEN, "An account can only read its own rights."));
+  auto rights = rights_of(*x->holder);
+  rights.set_public_reads(x->config.public_reads);
+  x->respond(read_response({answer_json(rights), "application/json"}, x->request, false));
 }
 
 } // namespace
@@ -90,6 +99,14 @@ void add_league_account_routes(route_list& routes, league_services& services) {
   routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
               on_worker(base.account_worker, std::bind_front(serve_account_list, std::ref(base))),
               std::move(list)});
+
+  routes.add({"GET", "/v1/accounts/{account}/rights", "account.rights", permission::signed_in,
+              serve_own_rights,
+              route_description{.summary = "The leagues, teams and sponsors that the signed-in "
+                                           "account acts for, those of joined leagues included",
+                                .parameters = {{"account", "path", "The caller's own account"}},
+                                .response = {"Rights"},
+                                .messages = {Rights::descriptor()}}});
 
   const auto links = on_worker(base.account_worker, [&base, &services](const exchange& x) {
     return answer_links(x.request, x.path.field("link"), *x.holder, base.key,

@@ -41,6 +41,14 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
       x.description->parameters.push_back({"key", "query", "Of a link, in the place of a token"});
 }
 
+void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
+  services_.open_to_all.admit(*x, std::move(done));
+}
+
+void league_hooks::complete_grant(Grant stored, grant_callback done) {
+  services_.joined.extend(std::move(stored), std::move(done));
+}
+
 std::string league_hooks::take_url_credential(http_request& request) const {
   return take_parameter(request.query, "key");
 }
@@ -81,7 +89,12 @@ void league_hooks::when_readable(const shared_exchange& x, std::function<void()>
 }
 
 void league_hooks::note_command(const exchange& x) {
-  services_.published.note_command(*x.where.found->info, *x.message);
+  const auto& info = *x.where.found->info;
+  services_.published.note_command(info, *x.message);
+  if (sets_audience(info))
+    services_.open_to_all.forget();
+  if (info.receivers.front().kind == "pyramid")
+    services_.joined.forget();
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.

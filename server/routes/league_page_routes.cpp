@@ -54,7 +54,7 @@ void serve_page_of(league_services& services, const shared_exchange& x, const pa
   auto& base = services.base;
   const auto& page = *find_page_file("/");
   const bool is_asked
-    = base.config.public_reads && !where.league.empty() && !base.access.partition_without_leader()
+    = !where.league.empty() && !base.access.partition_without_leader()
       && base.limiter.take(base.caller_of(*x, std::nullopt), base.time.steady_ms()) == 0;
   if (!is_asked)
     return x->respond(page_response(page, x->request));
@@ -68,8 +68,6 @@ void serve_page_of(league_services& services, const shared_exchange& x, const pa
 /// A table or matches within another web site, if the league allows that.
 void serve_embedded_page(league_services& services, const shared_exchange& x) {
   const auto& page = *find_page_file("/page/embedded.html");
-  if (!x->config.public_reads)
-    return x->respond(page_response(page, x->request));
   services.heads.find_site(x->path.field("league"),
                            [x, &page](const std::optional<page_head>& head) {
                              auto out = page_response(page, x->request);
@@ -113,11 +111,8 @@ void add_league_page_routes(route_list& routes, league_services& services) {
     add_page(address, [&services](const shared_exchange& x) {
       serve_page_of(services, x, read_page_address(x->request.path));
     });
-  routes
-    .add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
-          std::bind_front(serve_embedded_page, std::ref(services)), outside_api})
-    .is_rate_limited
-    = services.base.config.public_reads;
+  routes.add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
+              std::bind_front(serve_embedded_page, std::ref(services)), outside_api});
   routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
               std::bind_front(serve_crest, std::ref(services)), outside_api});
 }

@@ -13,7 +13,9 @@ league_services::league_services(gateway& runtime)
     leagues{base.access},
     shown{base.client, base.time},
     published{base.access, shown, base.time},
-    heads{base.client, published} {}
+    heads{base.client, published, base.config.public_reads},
+    joined{base.client, base.time},
+    open_to_all{base, shown} {}
 
 void league_services::when_shown(const shared_exchange& x, const std::string& address,
                                  std::function<void()> then) {

@@ -2,8 +2,10 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
+#include "server/routes/joined_leagues.hpp"
 #include "server/routes/league_list.hpp"
 #include "server/routes/page_head.hpp"
+#include "server/routes/public_leagues.hpp"
 #include "server/routes/publications.hpp"
 #include "server/routes/shown_leagues.hpp"
 
@@ -42,6 +44,8 @@ public:
   shown_leagues shown;
   publications published;
   page_heads heads;
+  joined_leagues joined;
+  public_leagues open_to_all;
   worker importer;
   /// Drafts fixture lists.
   worker planner;

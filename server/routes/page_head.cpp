@@ -276,7 +276,7 @@ void page_heads::find_site(const std::string& league, head_callback done) {
   published_.find_access(nodes::league_address(league), [this, pyramid, league,
                                                          done
                                                          = std::move(done)](const auto& rules) {
-    if (!rules || !may_read_entity({}, pyramid, *rules, true))
+    if (!rules || !may_read_entity({}, pyramid, *rules, has_public_reads_))
       return done(std::nullopt);
     auto get = std::make_shared<SiteGet>();
     get->set_league(league);

@@ -63,9 +63,10 @@ using head_callback = std::function<void(std::optional<page_head>)>;
 /// Asks the league for what heads are made of. Thread safe.
 class page_heads {
 public:
-  page_heads(guarded_client& client, publications& published)
+  page_heads(guarded_client& client, publications& published, bool has_public_reads)
     : client_{client},
-      published_{published} {}
+      published_{published},
+      has_public_reads_{has_public_reads} {}
 
   /// `done` is called at once or later, on any thread.
   void find(const page_address& where, head_callback done);
@@ -79,6 +80,7 @@ private:
 
   guarded_client& client_;
   publications& published_;
+  bool has_public_reads_;
 };
 
 } // namespace touchline::front

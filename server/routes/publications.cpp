@@ -2,6 +2,7 @@
 
 #include "messages/fixtures.hpp"
 #include "messages/seasons.hpp"
+#include "messages/teams.hpp"
 #include "nodes/front/client/written_records.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -22,6 +23,10 @@ std::string published_address(const message_info& info, const google::protobuf::
   if (league && info.receivers.front().key_template == "{league:pyramid}")
     return nodes::league_address(body.GetReflection()->GetString(body, league));
   return addresses.front();
+}
+
+bool sets_audience(const message_info& info) {
+  return info.number == number_of<LeagueUpdate> || info.number == number_of<LeagueConfigure>;
 }
 
 publications::publications(nodes::league_access& league, shown_leagues& shown,
@@ -114,7 +119,7 @@ void publications::note_command(const message_info& info, const google::protobuf
     standings_.forget([](const nodes::entity_standing&) { return true; });
   else if (info.number == number_of<FixtureListGenerate>)
     standings_.forget([](const nodes::entity_standing& x) { return x.is_removed; });
-  else if (info.receivers.front().context == "site")
+  else if (info.receivers.front().context == "site" || sets_audience(info))
     shown_.forget(subject_of(info, body).pyramid);
 }
 

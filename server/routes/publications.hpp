@@ -18,6 +18,9 @@ namespace touchline::front {
 /// The address that decides whether the answer to a message is published.
 std::string published_address(const message_info& info, const google::protobuf::Message& body);
 
+/// Whether a command can change who may read a league.
+bool sets_audience(const message_info& info);
+
 /// Thread safe. Callbacks are called at once or later, on any thread.
 class publications {
 public:

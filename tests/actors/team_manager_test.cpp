@@ -242,14 +242,14 @@ BOOST_AUTO_TEST_CASE(a_squad_has_at_most_64_players) {
              == "invalid-argument: A squad has at most 64 players; this one has 65.");
 }
 
-BOOST_AUTO_TEST_CASE(a_player_has_a_position_and_a_shirt_number_from_1_to_99) {
+BOOST_AUTO_TEST_CASE(a_position_and_a_shirt_number_are_checked_if_they_are_given) {
   league_context league;
-  for (auto position : {"GK", "DF", "MF", "FW"})
+  for (auto position : {"GK", "DF", "MF", "FW", ""})
     BOOST_TEST(league.refusal_of(with_player("Bukayo Saka", position, 99)) == "taken");
-  for (auto position : {"", "gk", "ST", "FWD"})
+  for (auto position : {"gk", "ST", "FWD"})
     BOOST_TEST(league.refusal_of(with_player("Bukayo Saka", position, 7))
                == "invalid-argument: The position of Bukayo Saka must be GK, DF, MF or FW.");
-  for (auto shirt : {0u, 100u, 4'294'967'295u})
+  for (auto shirt : {100u, 4'294'967'295u})
     BOOST_TEST(league.refusal_of(with_player("Bukayo Saka", "FW", shirt))
                == "invalid-argument: The shirt number of Bukayo Saka must be 1 to 99.");
 }

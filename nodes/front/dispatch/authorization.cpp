@@ -5,6 +5,31 @@
 
 namespace touchline::front {
 
+namespace {
+
+void check_token(gateway& services, gateway_hooks& hooks, const std::string& token,
+                 grant_callback done) {
+  services.tokens.authenticate(
+    token, [&hooks, done = std::move(done)](tl::expected<Grant, problem> grant) mutable {
+      if (!grant)
+        return done(std::move(grant));
+      hooks.complete_grant(std::move(*grant), std::move(done));
+    });
+}
+
+/// Calls `then` for an admitted visitor, and tells any other to sign in.
+void receive_visitor(exchange& x, bool is_admitted, const std::function<void()>& then) {
+  if (!is_admitted)
+    return x.refuse(wrong(UNAUTHENTICATED, "This needs a token; POST a password to "
+                                           "/v1/accounts/{account}/tokens to get one."));
+  x.is_for_everybody = true;
+  x.holder = Grant{};
+  x.holder->set_role(VIEWER);
+  then();
+}
+
+} // namespace
+
 void authenticate(gateway& services, gateway_hooks& hooks, const shared_exchange& x,
                   std::function<void()> then) {
   const auto token = gatekeeper::token_of(x->request);
@@ -17,11 +42,11 @@ void authenticate(gateway& services, gateway_hooks& hooks, const shared_exchange
     return;
   if (x->where.found && is_sign_in(*x->where.found->info->descriptor))
     return then();
-  if (x->is_for_everybody) {
-    x->holder = Grant{};
-    x->holder->set_role(VIEWER);
-    return then();
-  }
+  if (x->is_for_everybody || (!token && !from_url && !x->is_reading))
+    return receive_visitor(*x, x->is_for_everybody, then);
+  if (!token && !from_url)
+    return hooks.admit_visitor(
+      x, [x, then = std::move(then)](bool is_admitted) { receive_visitor(*x, is_admitted, then); });
   auto go_on = [x, then = std::move(then)](tl::expected<Grant, problem> grant) {
     if (!grant)
       return x->refuse(grant.error());
@@ -29,13 +54,10 @@ void authenticate(gateway& services, gateway_hooks& hooks, const shared_exchange
     then();
   };
   if (token)
-    return services.tokens.authenticate(*token, std::move(go_on));
+    return check_token(services, hooks, *token, std::move(go_on));
   if (uses_url)
     return from_url->value()(std::move(go_on));
-  if (from_url)
-    return x->refuse(from_url->error());
-  x->refuse(wrong(UNAUTHENTICATED, "This needs a token; POST a password to "
-                                   "/v1/accounts/{account}/tokens to get one."));
+  x->refuse(from_url->error());
 }
 
 void authorize(gateway& services, gateway_hooks& hooks, const shared_exchange& x,
@@ -57,8 +79,8 @@ void authorize(gateway& services, gateway_hooks& hooks, const shared_exchange& x
 
 grant_source grant_source_of(gateway& services, gateway_hooks& hooks, const exchange& x) {
   if (auto token = gatekeeper::token_of(x.request))
-    return [&services, token = std::move(*token)](grant_callback done) {
-      services.tokens.authenticate(token, std::move(done));
+    return [&services, &hooks, token = std::move(*token)](grant_callback done) {
+      check_token(services, hooks, token, std::move(done));
     };
   return x.url_credential.empty() ? grant_source{}
                                   : hooks.accept_url_credential(x).value_or(grant_source{});

@@ -9,7 +9,8 @@
 namespace touchline::front {
 
 /// Applies the rate limit and sets `x->holder`, then calls `then`; otherwise refuses the exchange.
-/// With public reads, a visitor who reads is a VIEWER without an account.
+/// With public reads, or if the hooks admit them, a visitor who reads is a VIEWER without an
+/// account.
 void authenticate(gateway& services, gateway_hooks& hooks, const shared_exchange& x,
                   std::function<void()> then);
 

@@ -24,6 +24,14 @@ std::optional<problem> gateway_hooks::check_command(const exchange&) const {
 }
 
 // NOLINTBEGIN(performance-unnecessary-value-param): overrides keep the callback for later.
+void gateway_hooks::admit_visitor(const shared_exchange&, std::function<void(bool)> done) {
+  done(false);
+}
+
+void gateway_hooks::complete_grant(Grant stored, grant_callback done) {
+  done(std::move(stored));
+}
+
 void gateway_hooks::when_readable(const shared_exchange& x, std::function<void()> then) {
   if (auto why = policy().check_audience(*x->holder, *x->where.found->info, *x->message))
     return x->refuse(problem_of(*why));

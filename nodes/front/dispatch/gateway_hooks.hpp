@@ -29,6 +29,15 @@ public:
   /// Adds routes to the built-in ones, or replaces some. `messages` outlives their handlers' work.
   virtual void add_routes(route_list& routes, message_handler& messages);
 
+  // -- callers ------------------------------------------------------------------------------------
+
+  /// Calls `done` with whether a visitor may make this read although the gateway has no public
+  /// reads. The default is no.
+  virtual void admit_visitor(const shared_exchange& x, std::function<void(bool)> done);
+
+  /// Calls `done` with the grant of a valid token, and any rights that the application adds to it.
+  virtual void complete_grant(Grant stored, grant_callback done);
+
   // -- credentials in URLs, for clients that cannot send a token ----------------------------------
 
   /// Removes the credential from the query of a GET or HEAD and returns it; empty for none.
