@@ -45,7 +45,7 @@ std::string comparable_name(std::string_view name) {
   return out.empty() ? std::string{name} : out;
 }
 
-void remove_team_ids(text_list& ids, const text_list& gone) {
+void remove_all(text_list& ids, const text_list& gone) {
   const auto is_gone = [&gone](const auto& id) { return std::ranges::count(gone, id) > 0; };
   ids.erase(std::remove_if(ids.begin(), ids.end(), is_gone), ids.end());
 }

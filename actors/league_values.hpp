@@ -27,8 +27,8 @@ bool is_in_range(const DateRange& range, const std::string& date);
 /// A name without case, accents and punctuation: two names with the same result are the same name.
 std::string comparable_name(std::string_view name);
 
-/// Removes the ids in `gone` from `ids`.
-void remove_team_ids(text_list& ids, const text_list& gone);
+/// Removes the team ids or accounts in `gone` from `ids`.
+void remove_all(text_list& ids, const text_list& gone);
 
 /// Refuses a command whose sender saw another revision of `name` than the present one.
 template <class Message>

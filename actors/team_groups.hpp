@@ -67,12 +67,35 @@ public:
         return refuse(ALREADY_EXISTS,
                       "The league already has a " + noun_ + " called " + other.name() + '.');
       auto rest = other;
-      remove_team_ids(*rest.mutable_teams(), item.teams());
-      if (rest.teams_size() != other.teams_size())
+      remove_all(*rest.mutable_teams(), item.teams());
+      if constexpr (requires { item.officials(); })
+        remove_all(*rest.mutable_officials(), item.officials());
+      if (rest.ByteSizeLong() != other.ByteSizeLong())
         result.record(saved(std::move(rest)));
     }
     result.record(saved(std::move(item)));
     return std::move(result.answer_with(result.events.back().saved()));
+  }
+
+  /// Gives a team that was carried into the league its new id. If that id is in use already, the
+  /// team stays where the new id is.
+  decision<Event> rename_team(const std::string& old_id, const std::string& new_id) const {
+    const auto has_new
+      = [&new_id](const Item& x) { return std::ranges::count(x.teams(), new_id) > 0; };
+    const auto is_placed = std::ranges::any_of(all_, has_new);
+    decision<Event> result;
+    for (const auto& item : all_) {
+      if (old_id == new_id || std::ranges::count(item.teams(), old_id) == 0)
+        continue;
+      auto changed = item;
+      const auto at = std::ranges::find(*changed.mutable_teams(), old_id);
+      if (is_placed)
+        changed.mutable_teams()->erase(at);
+      else
+        *at = new_id;
+      result.record(saved(std::move(changed)));
+    }
+    return result;
   }
 
   /// Records that an item is gone, and answers with it.

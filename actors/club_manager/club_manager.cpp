@@ -1,6 +1,8 @@
 #include "actors/club_manager/club_manager.hpp"
 
 #include "actors/team_groups.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/account_name.hpp"
 
 namespace touchline::actors {
 
@@ -11,6 +13,52 @@ using clubs = team_groups<Club, &Club::club, event>;
 
 clubs clubs_of(const ClubManagerState& present) {
   return {present.clubs(), "club"};
+}
+
+void change_list(text_list& list, const text_list& removed, const text_list& added) {
+  remove_all(list, removed);
+  for (const auto& x : added)
+    if (std::ranges::count(list, x) == 0)
+      *list.Add() = x;
+}
+
+std::string too_many_officials() {
+  return "A club can have at most " + std::to_string(max_club_officials) + " officials.";
+}
+
+std::optional<std::string> check_officials(const ClubUpdate& message, const Club& changed) {
+  for (const auto& account : message.add_officials())
+    if (check_account(account) || tenant_of_account(account) != message.pyramid())
+      return std::string{"\""}
+        .append(excerpt(account))
+        .append("\" is not an account of this league.");
+  if (changed.officials_size() > max_club_officials)
+    return too_many_officials();
+  return std::nullopt;
+}
+
+/// Tells new officials their club's teams, and all of its officials when those have changed.
+decided<event> tell_officials(const ClubManagerState& present, const std::string& pyramid,
+                              decided<event> made) {
+  if (!made)
+    return made;
+  for (const auto& change : made->events) {
+    const auto& club = change.saved();
+    const auto at = std::ranges::find(present.clubs(), club.club(), &Club::club);
+    const auto& before = at == present.clubs().end() ? Club::default_instance() : *at;
+    const auto has_same_teams = std::ranges::equal(before.teams(), club.teams());
+    for (const auto& account : club.officials()) {
+      if (has_same_teams && std::ranges::count(before.officials(), account) > 0)
+        continue;
+      InfoClubTeams info;
+      info.set_pyramid(pyramid);
+      info.set_account(account);
+      info.set_club_name(club.name());
+      *info.mutable_teams() = club.teams();
+      made->send(std::move(info));
+    }
+  }
+  return made;
 }
 
 } // namespace
@@ -25,7 +73,7 @@ decided<event> club_manager::decide(const state& present, const ClubCreate& mess
   club.set_name(message.name());
   *club.mutable_teams() = message.teams();
   club.set_revision(present.removed_revision());
-  return clubs_of(present).save(std::move(club));
+  return tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(club)));
 }
 
 decided<event> club_manager::decide(const state& present, const ClubUpdate& message,
@@ -38,11 +86,13 @@ decided<event> club_manager::decide(const state& present, const ClubUpdate& mess
       return refuse(INVALID_ARGUMENT, *wrong);
   if (!message.name().empty())
     club->set_name(message.name());
-  remove_team_ids(*club->mutable_teams(), message.remove_teams());
-  auto added = message.add_teams();
-  remove_team_ids(added, club->teams());
-  club->mutable_teams()->MergeFrom(added);
-  return clubs_of(present).save(std::move(*club));
+  change_list(*club->mutable_teams(), message.remove_teams(), message.add_teams());
+  if (message.add_officials_size() > max_club_officials)
+    return refuse(INVALID_ARGUMENT, too_many_officials());
+  change_list(*club->mutable_officials(), message.remove_officials(), message.add_officials());
+  if (auto wrong = check_officials(message, *club))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  return tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(*club)));
 }
 
 decided<event> club_manager::decide(const state& present, const ClubRemove& message,
@@ -54,6 +104,14 @@ decided<event> club_manager::decide(const state& present, const ClubList&, const
   Clubs reply;
   *reply.mutable_clubs() = present.clubs();
   return decision<event>{}.answer_with(reply);
+}
+
+decided<event> club_manager::decide(const state& present, const InfoTeamCarried& message,
+                                    const header&) {
+  return tell_officials(
+    present, message.pyramid(),
+    clubs_of(present).rename_team(team_id(message.pyramid(), message.league(), message.team()),
+                                  message.to_team()));
 }
 
 void club_manager::apply(state& present, const event& change) {

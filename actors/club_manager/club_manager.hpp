@@ -3,28 +3,34 @@
 
 #include "actors/club_manager/club_manager.pb.h"
 #include "messages/clubs.hpp"
+#include "messages/joining.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
 
-/// Clubs of one league.
+/// Clubs of one league, and officials of one club.
 inline constexpr int max_clubs = 2'048;
+inline constexpr int max_club_officials = 16;
 
 /// The context "club-manager".
 struct club_manager {
   static constexpr std::string_view kind = "club-manager";
   using state = ClubManagerState;
   using event = ClubManagerEvent;
-  using messages = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList>;
+  using messages = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList, InfoTeamCarried>;
 
   /// Refuses a key or a name that another club has. Its teams leave their old clubs.
   static decided<event> decide(const state&, const ClubCreate&, const header&);
 
-  /// Teams that are added leave their old clubs.
+  /// Teams and officials that are added leave their old clubs. Officials are told when their club
+  /// has other teams.
   static decided<event> decide(const state&, const ClubUpdate&, const header&);
 
   static decided<event> decide(const state&, const ClubRemove&, const header&);
   static decided<event> decide(const state&, const ClubList&, const header&);
+
+  /// A team of a joined division keeps its club under its new key.
+  static decided<event> decide(const state&, const InfoTeamCarried&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -2,6 +2,7 @@
 
 #include "actors/team_groups.hpp"
 #include "messages/field_mask.hpp"
+#include "messages/pyramid.hpp"
 
 #include <set>
 
@@ -105,6 +106,12 @@ decided<event> ground_manager::decide(const state& present, const GroundList&, c
   Grounds reply;
   *reply.mutable_grounds() = present.grounds();
   return decision<event>{}.answer_with(reply);
+}
+
+decided<event> ground_manager::decide(const state& present, const InfoTeamCarried& message,
+                                      const header&) {
+  return grounds_of(present).rename_team(
+    team_id(message.pyramid(), message.league(), message.team()), message.to_team());
 }
 
 void ground_manager::apply(state& present, const event& change) {

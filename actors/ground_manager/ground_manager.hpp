@@ -3,6 +3,7 @@
 
 #include "actors/ground_manager/ground_manager.pb.h"
 #include "messages/grounds.hpp"
+#include "messages/joining.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -17,7 +18,8 @@ struct ground_manager {
   static constexpr std::string_view kind = "ground-manager";
   using state = GroundManagerState;
   using event = GroundManagerEvent;
-  using messages = message_list<GroundCreate, GroundUpdate, GroundRemove, GroundList>;
+  using messages
+    = message_list<GroundCreate, GroundUpdate, GroundRemove, GroundList, InfoTeamCarried>;
 
   /// Refuses a key or a name that another ground has. Its teams leave their old grounds.
   static decided<event> decide(const state&, const GroundCreate&, const header&);
@@ -27,6 +29,9 @@ struct ground_manager {
 
   static decided<event> decide(const state&, const GroundRemove&, const header&);
   static decided<event> decide(const state&, const GroundList&, const header&);
+
+  /// A team of a joined division keeps its ground under its new key.
+  static decided<event> decide(const state&, const InfoTeamCarried&, const header&);
 
   static void apply(state&, const event&);
 };

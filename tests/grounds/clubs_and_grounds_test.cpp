@@ -35,6 +35,30 @@ BOOST_AUTO_TEST_CASE(a_team_belongs_to_one_club) {
   BOOST_TEST(clubs.changes_nothing(written<ClubUpdate>("club: 'oak' add_teams: 'oak'")));
 }
 
+BOOST_AUTO_TEST_CASE(officials_hear_when_their_club_gains_or_loses_a_team) {
+  lone_context<club_manager> clubs;
+  const auto told = [&clubs](const auto& message) {
+    std::string out;
+    for (const auto& x : sent<InfoClubTeams>(clubs.take(message))) {
+      out += x.account();
+      for (const auto& team : x.teams())
+        out.append(" ").append(team);
+    }
+    return out;
+  };
+  clubs.take(written<ClubCreate>("pyramid: 'p' name: 'Oak' teams: ['oak', 'u12/oak']"));
+  const auto update
+    = [](const std::string& x) { return written<ClubUpdate>("pyramid: 'p' club: 'oak' " + x); };
+  BOOST_TEST(told(update("add_officials: 'p/ann'")) == "p/ann oak u12/oak");
+  BOOST_TEST(told(update("name: 'Oak FC'")) == "");
+  BOOST_TEST(
+    told(written<InfoTeamCarried>("pyramid: 'p' league: 'u12' team: 'oak' to_team: 'oak-u12'"))
+    == "p/ann oak oak-u12");
+  BOOST_TEST(told(written<ClubCreate>("pyramid: 'p' name: 'Elm' teams: 'oak'")) == "p/ann oak-u12");
+  BOOST_TEST(clubs.refusal_of(update("add_officials: 'other/bob'"))
+             == R"(invalid-argument: "other/bob" is not an account of this league.)");
+}
+
 BOOST_AUTO_TEST_CASE(a_club_has_its_own_name_and_key) {
   lone_context<club_manager> clubs;
   clubs.take(written<ClubCreate>("name: 'Red Lion'"));
