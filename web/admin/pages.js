@@ -1,12 +1,14 @@
 // The administrators' pages. They are loaded together, when the first of them is opened.
 import { el } from '../components/elements.js';
-import { AccountsPage } from '../office/accounts_page.js';
 import { SignedInPage } from '../office/signed_in_page.js';
 import { SitePage } from '../office/site_page.js';
 import { CalendarPage } from './calendar_page.js';
 import { DisciplinePage } from './discipline_page.js';
 import { HistoryPage } from './history_page.js';
+import { JoinPage } from './join_page.js';
+import { MoneyPage } from './money_page.js';
 import { MorePage } from './more_page.js';
+import { PeoplePage } from './people_page.js';
 import { RolloverPage } from './rollover_page.js';
 import { RulesPage } from './rules_page.js';
 import { SchedulePage } from './schedule_page.js';
@@ -22,16 +24,16 @@ const pages = {
   weekend: WeekPage,
   schedule: SchedulePage,
   teams: TeamsPage,
-  people: AccountsPage,
+  people: PeoplePage,
   discipline: DisciplinePage,
-  money: MorePage,
+  money: MoneyPage,
   settings: SettingsPage,
   history: HistoryPage,
   office: MorePage,
   calendar: CalendarPage,
   rollover: RolloverPage,
   rules: RulesPage,
-  join: MorePage,
+  join: JoinPage,
   site: SitePage
 };
 

@@ -1,8 +1,8 @@
 // The catalogue's messages as /openapi.json describes them: what there is to do, with which fields,
 // and who may.
 import { holder } from '../components/account.js';
-import { read } from '../components/data.js';
-import { divisionEntries, pyramidFor, pyramidOf } from '../league_data.js';
+import { read, redraw } from '../components/data.js';
+import { divisionEntries, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
 import { leaguePath } from '../route.js';
 
 /**
@@ -113,6 +113,18 @@ export function me() {
   return now ? read('/v1/accounts/' + encodeURIComponent(now.account)).data : null;
 }
 
+/** The pages of accounts that have been read, by their paths. */
+const accountPages = new Map();
+
+/** Reads the accounts and rights again now; they are otherwise read only every ten seconds. */
+export function refreshAccounts() {
+  for (const source of [...accountPages.values(), readRights()]) {
+    source.isOutrun = source.loading;
+    source.at = 0;
+  }
+  redraw();
+}
+
 /** Pages of 100 accounts that are read. A pyramid has at most 4,096 teams. */
 const mostAccountPages = 64;
 
@@ -126,6 +138,7 @@ export function accountsOf(pyramid) {
   const accounts = [];
   for (let pages = 1; ; ++pages) {
     const page = read('/v1/accounts' + (query.toString() && '?' + query));
+    accountPages.set(page.url, page);
     if (!page.data) return page;
     const { next } = page.data;
     accounts.push(...page.data.accounts);
@@ -146,17 +159,53 @@ export const squadOf = (where, team) =>
 
 export { pyramidOf };
 
+const settingsOf = where => read(pyramidPath(where) + 'league').data?.settings;
+
 export const pyramidOfAccount = account => (account.includes('/') ? account.split('/')[0] : '');
 
-/** Whether an account is of no league, of a division's own, or of the one that it has joined. */
+/** The signed-in account's Rights, as `read` gives them. */
+export const readRights = () =>
+  read(`/v1/accounts/${encodeURIComponent(holder()?.account ?? '')}/rights`);
+
+/**
+ * The leagues in which the signed-in account acts: its own, and those joined with it.
+ * @returns {{pyramid: string, teams: string[], sponsors: string[]}[]}
+ */
+function ownLeagues(who) {
+  const pyramid = pyramidOfAccount(who.account);
+  if (!pyramid) return [];
+  const { teams = [], sponsors = [] } = who;
+  return readRights().data?.leagues ?? [{ pyramid, teams, sponsors }];
+}
+
+const rightsIn = (who, league) => ownLeagues(who).find(x => x.pyramid === pyramidOf(league));
+
+/** Whether an account is of no league, of a division's own, or of one joined with it. */
 const belongsTo = (who, league) =>
-  ['', pyramidOf(league), pyramidFor({ league })].includes(pyramidOfAccount(who.account));
+  ['', pyramidFor({ league })].includes(pyramidOfAccount(who.account)) ||
+  Boolean(rightsIn(who, league));
+
+/**
+ * Whether the pages offer wages: the league uses them, or one of these players has a wage.
+ * @param {{league: string}} where
+ * @param {any[]} players
+ */
+export const usesWages = (where, players) =>
+  Boolean(settingsOf(where)?.uses_wages) || players.some(x => Number(x.wage_minor_units) > 0);
+
+/**
+ * Whether the pages offer transfers: the league uses them, or has a transfer window, without which
+ * it cannot have had any.
+ * @param {{league: string}} where
+ */
+export const usesTransfers = where =>
+  Boolean(settingsOf(where)?.uses_transfers) ||
+  read(leagueOf(where) + 'rules').data?.windows.length > 0;
 
 /** Whether an account runs leagues: all, or those of its pyramid. */
 export const isOfficial = (who, league = '') =>
   who?.role === 'OPERATOR' ||
-  (who?.role === 'LEAGUE_ADMINISTRATOR' &&
-    (!league || belongsTo(who, league)));
+  (who?.role === 'LEAGUE_ADMINISTRATOR' && (!league || belongsTo(who, league)));
 
 export const refereePath = (where, account) =>
   `/v1/leagues/${encodeURIComponent(where.league)}/seasons/${encodeURIComponent(where.season)}/referees/${encodeURIComponent(account)}`;
@@ -164,7 +213,7 @@ export const refereePath = (where, account) =>
 /** The divisions that play a season and whose teams and matches an account's keys refer to. */
 export const divisionsOfAccount = (who, where) =>
   divisionEntries(where)
-    .filter(x => pyramidOf(x.league) === pyramidOfAccount(who.account))
+    .filter(x => rightsIn(who, x.league))
     .filter(x => x.seasons.includes(where.season))
     .map(x => ({ league: x.league, season: where.season }));
 
@@ -184,7 +233,7 @@ export function isReferee(who, where) {
 export function ownTeams(where) {
   const who = me();
   const leagues = read('/v1/leagues');
-  if (!who || !(leagues.data || leagues.problem)) return null;
+  if (!who || [leagues, readRights()].some(x => !x.data && !x.problem)) return null;
   const lists = divisionsOfAccount(who, where).map(x => ({
     where: x,
     source: read(leaguePath(x) + 'fixtures')
@@ -192,15 +241,15 @@ export function ownTeams(where) {
   if (lists.some(x => !x.source.data && !x.source.problem)) return null;
   return lists.flatMap(x =>
     (x.source.data?.teams ?? [])
-      .filter(y => who.teams.includes(y.team))
+      .filter(y => rightsIn(who, x.where.league)?.teams.includes(y.team))
       .map(({ team, name }) => ({ where: x.where, team, name }))
   );
 }
 
 /** The club that an account speaks for in a league, the first of several; empty for none. */
 export const ownTeam = (who, league) =>
-  who?.role === 'TEAM_OWNER' && pyramidOf(league) === pyramidOfAccount(who.account)
-    ? (who.teams[0] ?? '')
+  who?.role === 'TEAM_OWNER' && rightsIn(who, league)
+    ? ([rightsIn(who, league), ...ownLeagues(who)].flatMap(x => x?.teams)[0] ?? '')
     : '';
 
 /**
@@ -213,9 +262,14 @@ export function homeOf(leagues) {
   if (!now) return null;
   const own = read('/v1/accounts/' + encodeURIComponent(now.account));
   if (!own.data) return own.problem ? null : undefined;
-  const played = leagues.filter(x => x.seasons.length && ownTeam(own.data, x.league));
-  const home = played.find(x => x.league === own.data.league) ?? played[0];
-  if (home) return { league: home.league, season: home.seasons.at(-1) ?? '', page: 'club' };
+  const [newest] = leagues
+    .filter(x => x.seasons.length && ownTeam(own.data, x.league))
+    .map(x => ({ league: x.league, season: x.seasons.at(-1) ?? '' }))
+    .sort((x, y) => y.season.localeCompare(x.season));
+  if (newest) {
+    const teams = ownTeams(newest);
+    return teams ? { ...(teams[0]?.where ?? newest), page: 'club' } : undefined;
+  }
   if (own.data.role !== 'VIEWER') return null;
   for (const { league, seasons } of leagues) {
     const where = { league, season: seasons.at(-1) ?? '' };
@@ -236,11 +290,12 @@ export function may(name, about = {}) {
   const who = me();
   if (!who) return false;
   const isOwnLeague = !about.league || belongsTo(who, about.league);
+  const own = about.league ? rightsIn(who, about.league) : who;
   const holds = {
     ANYONE: true,
     OWN_LEAGUE: isOwnLeague,
-    OWN_TEAM: isOwnLeague && who.teams.includes(about.team),
-    OWN_SPONSOR: isOwnLeague && who.sponsors.includes(about.sponsor),
+    OWN_TEAM: own?.teams.includes(about.team),
+    OWN_SPONSOR: own?.sponsors.includes(about.sponsor),
     OWN_ACCOUNT: true
   };
   return (catalogue().get(name)?.allow ?? []).some(x => x.role === who.role && holds[x.about]);

@@ -18,9 +18,12 @@ import {
 } from '../components/elements.js';
 import { postSecret } from '../components/account.js';
 import { read } from '../components/data.js';
-import { refreshLeague } from '../league_data.js';
+import { pyramidOf, refreshLeague } from '../league_data.js';
 import { heading, instead } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
+import { tenantsOf } from '../admin/invitations.js';
+import { readLeagueSeason } from '../admin/league_season.js';
+import { PublicSwitch } from '../admin/public_switch.js';
 import { audienceNote, note } from './audience.js';
 import { texts } from './texts.js';
 
@@ -56,9 +59,13 @@ class Sender extends Component {
     this.state = { said: '', isWrong: false };
   }
 
-  async send(path, body, method) {
+  /** `elsewhere`, if given, is sent to the leagues that are joined with this one. */
+  async send(path, body, method, elsewhere) {
+    const { where, joined } = this.props;
     try {
-      await postSecret(leagueOf(this.props.where) + path, body, method);
+      await postSecret(leagueOf(where) + path, body, method);
+      for (const league of elsewhere ? joined : [])
+        await postSecret(leagueOf({ league }) + path, elsewhere, method);
       this.setState({ said: texts.form.done, isWrong: false });
       refreshLeague();
       return true;
@@ -148,11 +155,16 @@ class Look extends Sender {
 }
 
 class People extends Sender {
+  showNames(people) {
+    // Only hiding spreads to joined leagues: each has to be opened by itself.
+    return this.send('site', { people }, 'PATCH', people === 'NO_NAMES' ? { people } : undefined);
+  }
+
   async hide(event) {
     event.preventDefault();
     const { elements } = event.currentTarget;
     const name = elements.person.value.trim();
-    if (await this.send('hidden-people', { name, team: elements.team.value }, 'POST'))
+    if (await this.send('hidden-people', { name, team: elements.team.value }, 'POST', { name }))
       elements.person.value = '';
   }
 
@@ -171,7 +183,7 @@ class People extends Sender {
           {
             name: 'people',
             value: site.people,
-            onChange: x => this.send('site', { people: x.currentTarget.value }, 'PATCH')
+            onChange: x => this.showNames(x.currentTarget.value)
           },
           ...Object.entries(words.shown).map(([x, name]) => option({ key: x, value: x }, name))
         )
@@ -227,7 +239,8 @@ class StruckTexts extends Sender {
   async strike(event) {
     event.preventDefault();
     const field = /** @type {HTMLInputElement} */ (event.currentTarget.elements.namedItem('text'));
-    if (await this.send('struck-texts', { text: field.value.trim() }, 'POST')) field.value = '';
+    const body = { text: field.value.trim() };
+    if (await this.send('struck-texts', body, 'POST', body)) field.value = '';
   }
 
   /** @param {{where: {league: string}}} properties */
@@ -245,7 +258,13 @@ class StruckTexts extends Sender {
         label(
           { class: 'field' },
           span({}, words.text),
-          input({ name: 'text', required: true, minlength: 3, maxlength: 500, autocomplete: 'off' }),
+          input({
+            name: 'text',
+            required: true,
+            minlength: 3,
+            maxlength: 500,
+            autocomplete: 'off'
+          }),
           note(texts.audience.administrators)
         ),
         button({ type: 'submit', class: 'button main' }, words.remove)
@@ -271,14 +290,20 @@ class StruckTexts extends Sender {
 
 export function SitePage({ where }) {
   const source = read(leagueOf(where) + 'site');
-  const missing = instead(source, texts.site.theSite, 6);
+  const season = readLeagueSeason(where);
+  const missing = instead(source.data ? season : source, texts.site.theSite, 6);
+  // Hiding a person or a text must cover the seasons that joined leagues played under their own keys.
+  const joined = season.data
+    ? tenantsOf(season.data.league).filter(x => x !== pyramidOf(where.league))
+    : [];
   return div(
     { class: 'narrow' },
     heading(texts.site.title),
     missing ?? [
+      el(PublicSwitch, { key: 'switch', where }),
       el(Look, { key: 'look', where, site: source.data }),
-      el(People, { key: 'people', where, site: source.data }),
-      el(StruckTexts, { key: 'struck', where })
+      el(People, { key: 'people', where, joined, site: source.data }),
+      el(StruckTexts, { key: 'struck', where, joined })
     ]
   );
 }

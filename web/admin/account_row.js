@@ -1,0 +1,172 @@
+// One account on the People page, and the form for a person's name and contact details.
+import { a, Component, div, el, li, p, span, strong } from '../components/elements.js';
+import { note } from '../office/audience.js';
+import { me, pyramidOfAccount } from '../office/catalogue.js';
+import { InvitationLink } from '../office/invitation.js';
+import { texts as office } from '../office/texts.js';
+import { mayDiscard } from '../office/unsaved.js';
+import { toLeague } from '../route.js';
+import { action, Form, problem, textField } from './forms.js';
+import {
+  accountPath,
+  handOver,
+  newLink,
+  sendAboutAccounts,
+  setOfficial,
+  updatePerson
+} from './invitations.js';
+import { texts } from './texts/people.js';
+
+/**
+ * Properties: those of `Form`, but `save` gets a Person. Optional: `person` to start from,
+ * `nameLabel`, `isNameOptional`.
+ */
+export class PersonForm extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { name: properties.person?.name ?? '', contact: properties.person?.contact ?? '' };
+  }
+
+  render(
+    { save, done, cancel, submit, nameLabel = texts.name, isNameOptional },
+    { name, contact }
+  ) {
+    return el(
+      Form,
+      { save: () => save({ name: name.trim(), contact: contact.trim() }), done, cancel, submit },
+      textField({
+        label: nameLabel,
+        name: 'name',
+        value: name,
+        required: !isNameOptional,
+        placeholder: isNameOptional ? texts.optional : '',
+        maxlength: 100,
+        autocomplete: 'off',
+        change: value => this.setState({ name: value })
+      }),
+      textField({
+        label: texts.contact,
+        name: 'contact',
+        value: contact,
+        placeholder: texts.optional,
+        maxlength: 100,
+        autocomplete: 'off',
+        change: value => this.setState({ contact: value }),
+        note: note(office.audience.people)
+      })
+    );
+  }
+}
+
+/** A new link, until it is closed. */
+export const linkPanel = (account, close) =>
+  div({ class: 'people-panel' }, el(InvitationLink, { account }), action(texts.close, close));
+
+const stateTag = x =>
+  x.suspended
+    ? span({ class: 'tag bad' }, texts.states.suspended)
+    : span(
+        { class: x.active ? 'tag good' : 'tag under-way' },
+        x.active ? texts.states.active : texts.states.invited
+      );
+
+/** Properties: `where`, `account`, and optionally `remark`, and the `club` of the league `pyramid`. */
+export class AccountRow extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { open: '', link: null, refused: '' };
+  }
+
+  async run(sent) {
+    const { ok, body } = await sent;
+    if (ok) this.finish(body);
+    else this.setState({ refused: body.detail });
+  }
+
+  finish(body) {
+    this.setState({ open: '', refused: '', link: body?.invitation_code ? body : null });
+  }
+
+  actions() {
+    const { where, account, pyramid, club } = this.props;
+    const { account: key, name } = account;
+    const path = accountPath(key);
+    const command = (method, to, body) => () =>
+      this.run(sendAboutAccounts({ method, path: to, body, label: name }));
+    const follows = club?.officials.includes(key);
+    return div(
+      { class: 'form-buttons' },
+      action(
+        account.active ? texts.resetPassword : texts.newLink,
+        () => (!account.active || confirm(texts.confirmReset(name))) && this.run(newLink(key)),
+        'small'
+      ),
+      action(texts.handOver, () => this.setState({ open: 'hand-over' }), 'small'),
+      club &&
+        pyramidOfAccount(key) === pyramid &&
+        action(
+          follows ? texts.leaveClub : texts.coverClub,
+          () => this.run(setOfficial(pyramid, club, key, !follows)),
+          'small'
+        ),
+      !follows &&
+        a(
+          {
+            class: 'button small',
+            href: toLeague(where, 'do', 'account.update', `account=${key}`)
+          },
+          texts.rights
+        ),
+      action(
+        account.suspended ? texts.restore : texts.suspend,
+        command('PATCH', path, { suspended: !account.suspended }),
+        'small'
+      ),
+      account.locks.length > 0 && action(texts.unlock, command('DELETE', path + '/locks'), 'small')
+    );
+  }
+
+  render({ account, remark }, { open, link, refused }) {
+    const { account: key, name } = account;
+    const form = { done: body => this.finish(body), cancel: () => this.finish() };
+    const manage = event =>
+      mayDiscard(event.currentTarget.closest('li')) &&
+      this.setState({ open: open ? '' : 'manage', link: null });
+    return li(
+      { class: 'person' },
+      div(
+        { class: 'person-line' },
+        div(
+          { class: 'grow' },
+          strong({}, name),
+          ' ',
+          stateTag(account),
+          p({ class: 'quiet' }, [remark, key, account.contact].filter(Boolean).join(' · '))
+        ),
+        action(texts.manage, manage, 'small', {
+          'aria-label': texts.manageAccount(name),
+          'aria-expanded': String(Boolean(open))
+        })
+      ),
+      open === 'manage' &&
+        div(
+          { class: 'people-panel' },
+          me()?.account !== key && this.actions(),
+          problem(refused),
+          el(PersonForm, { ...form, person: account, save: x => updatePerson(key, x) })
+        ),
+      open === 'hand-over' &&
+        div(
+          { class: 'people-panel' },
+          p({}, texts.handOverHelp(name)),
+          el(PersonForm, {
+            ...form,
+            nameLabel: texts.successor,
+            submit: texts.handOver,
+            save: x => handOver(key, x)
+          })
+        ),
+      link && linkPanel(link, () => this.finish())
+    );
+  }
+}

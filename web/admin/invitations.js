@@ -1,0 +1,174 @@
+// The commands that invite people to a league, and which accounts belong to which club.
+import { read } from '../components/data.js';
+import { pyramidOf, pyramidOfAccount, refreshAccounts } from '../office/catalogue.js';
+import { mailIn } from '../office/mail.js';
+import { send } from '../office/outbox.js';
+import { divisionsOf, teamId } from './league_season.js';
+
+/**
+ * A club, or a team that belongs to none.
+ * @typedef {object} ClubView
+ * @property {string} key
+ * @property {string} name
+ * @property {any} [club] Its Club, if it is one.
+ * @property {{id: string, pyramid: string, team: string, name: string}[]} teams
+ */
+
+/** @typedef {{name: string, contact: string}} Person */
+
+/** Leaves room for a number behind it. */
+const longestUserName = 56;
+
+export const accountPath = account => '/v1/accounts/' + encodeURIComponent(account);
+
+/** The tenants of a League: its own, and those of the leagues that joined it. */
+export const tenantsOf = league => [
+  ...new Set([
+    league.pyramid,
+    ...league.divisions.flatMap(x => [x.league, ...x.former_keys]).map(pyramidOf)
+  ])
+];
+
+/**
+ * The clubs of a LeagueSeason by name.
+ * @returns {ClubView[]}
+ */
+export function clubsOf(season) {
+  const teams = divisionsOf(season).flatMap(({ where, teams: members }) =>
+    members.map(({ team, name }) => ({
+      id: teamId(season.league.pyramid, where.league, team),
+      pyramid: pyramidOf(where.league),
+      team,
+      name
+    }))
+  );
+  const clubs = season.clubs.map(club => ({
+    key: 'club/' + club.club,
+    name: club.name,
+    club,
+    teams: teams.filter(x => club.teams.includes(x.id))
+  }));
+  const alone = teams
+    .filter(x => !season.clubs.some(y => y.teams.includes(x.id)))
+    .map(x => ({ key: 'team/' + x.id, name: x.name, teams: [x] }));
+  return [...clubs, ...alone]
+    .filter(x => x.teams.length > 0)
+    .sort((x, y) => x.name.localeCompare(y.name));
+}
+
+/** Whether an account acts for a team of a ClubView, under the key that it has or had. */
+export function actsFor(account, { pyramid, team }) {
+  const own = pyramidOfAccount(account.account);
+  if (own === pyramid) return account.teams.includes(team);
+  if (account.role !== 'TEAM_OWNER') return false;
+  const carried = read(`/v1/leagues/${encodeURIComponent(own)}/carried-teams`).data?.teams ?? [];
+  return (
+    account.teams.includes(`${pyramid}/${team}`) ||
+    carried.some(
+      x =>
+        account.teams.includes(x.team) && x.to_team === team && pyramidOf(x.to_league) === pyramid
+    )
+  );
+}
+
+/** Every team has an account from the start. Nobody has been given its link yet. */
+export const isUnclaimed = x =>
+  x.role === 'TEAM_OWNER' &&
+  !x.active &&
+  !x.suspended &&
+  Number(x.invitation) <= 1 &&
+  Boolean(x.league) &&
+  x.teams.length === 1;
+
+/** Sends a command, and reads the accounts again. */
+export async function sendAboutAccounts(command) {
+  const outcome = await send(command);
+  refreshAccounts();
+  return outcome;
+}
+
+const detailsOf = ({ name, contact }) => ({ name, contact, ...mailIn(contact) });
+
+/** @param {Person} person */
+export const updatePerson = (account, person) =>
+  sendAboutAccounts({
+    method: 'PATCH',
+    path: accountPath(account),
+    body: detailsOf(person),
+    label: person.name
+  });
+
+/** A new link, which ends the account's password. */
+export const newLink = account =>
+  sendAboutAccounts({
+    method: 'POST',
+    path: accountPath(account) + '/invitations',
+    body: {},
+    label: account
+  });
+
+/** @param {Person} person */
+export async function handOver(account, person) {
+  const updated = await updatePerson(account, person);
+  return updated.ok ? newLink(account) : updated;
+}
+
+/**
+ * Creates an account with a user name made of the person's name.
+ * @param {string} pyramid
+ * @param {Person} person
+ * @param {{role: string, teams?: string[]}} rights
+ * @param {any[]} accounts Those that exist.
+ */
+export function createAccount(pyramid, person, rights, accounts) {
+  const words = person.name
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/[a-z0-9]+/gu);
+  const first = `${pyramid}/${(words ?? ['user']).join('-').slice(0, longestUserName)}`;
+  const taken = new Set(accounts.map(x => x.account));
+  let account = first;
+  for (let number = 2; taken.has(account); ++number) account = `${first}-${number}`;
+  return sendAboutAccounts({
+    method: 'POST',
+    path: '/v1/accounts',
+    body: { account, ...rights, ...detailsOf(person) },
+    label: person.name
+  });
+}
+
+/** Makes an account follow a club's teams, or stop following them. */
+export const setOfficial = (pyramid, club, account, isOfficial) =>
+  sendAboutAccounts({
+    method: 'PATCH',
+    path: `/v1/pyramids/${encodeURIComponent(pyramid)}/clubs/${encodeURIComponent(club.club)}`,
+    body: { [isOfficial ? 'add_officials' : 'remove_officials']: [account] },
+    label: club.name
+  });
+
+/**
+ * Invites an official for all of a club's teams. Without a name, the account is called as the club.
+ * @param {string} pyramid
+ * @param {ClubView} view
+ * @param {Person} person
+ * @param {any[]} accounts
+ */
+export async function inviteOfficial(pyramid, view, person, accounts) {
+  const named = { ...person, name: person.name || view.name };
+  const [first] = view.teams;
+  const tenant = view.club ? pyramid : first.pyramid;
+  const unclaimed = accounts.find(
+    x =>
+      x.account === `${tenant}/${view.club?.club ?? first.team}` &&
+      isUnclaimed(x) &&
+      view.teams.some(y => y.pyramid === tenant && x.teams.includes(y.team))
+  );
+  const teams = view.club?.teams ?? [first.team];
+  const invited = await (unclaimed
+    ? handOver(unclaimed.account, named)
+    : createAccount(tenant, named, { role: 'TEAM_OWNER', teams }, accounts));
+  if (!invited.ok || !view.club) return invited;
+  const added = await setOfficial(pyramid, view.club, invited.body.account, true);
+  return added.ok ? invited : added;
+}

@@ -1,0 +1,198 @@
+// People: the clubs' officials and the league's administrators, squads, and referees.
+import {
+  a,
+  Component,
+  details,
+  div,
+  el,
+  h2,
+  li,
+  p,
+  section,
+  strong,
+  summary,
+  ul
+} from '../components/elements.js';
+import { navLink } from '../components/address.js';
+import { empty, heading, instead } from '../components/pieces.js';
+import { accountsOf, may, me, pyramidOfAccount } from '../office/catalogue.js';
+import { FailedMail } from '../office/mail.js';
+import { texts as office } from '../office/texts.js';
+import { go, toLeague } from '../route.js';
+import { AccountRow, linkPanel, PersonForm } from './account_row.js';
+import { ClubOfficials, officialsOf } from './club_officials.js';
+import { action, selectField } from './forms.js';
+import { clubsOf, createAccount, isUnclaimed, tenantsOf } from './invitations.js';
+import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { SquadEditor } from './squad_editor.js';
+import { texts } from './texts/people.js';
+import { texts as squads } from './texts/squads.js';
+
+const accountList = (where, accounts, remarkOn) =>
+  ul(
+    { class: 'people-list' },
+    ...accounts.map(account =>
+      el(AccountRow, { key: account.account, where, account, remark: remarkOn?.(account) })
+    )
+  );
+
+/** The accounts of one role. Properties: `where`, `pyramid`, `accounts`, `role`, `title`, `invite`, `help`. */
+class RoleCard extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { isOpen: false, link: null };
+  }
+
+  render({ where, pyramid, accounts, role, title, invite, help }, { isOpen, link }) {
+    return section(
+      { class: 'card stack', 'aria-label': title },
+      h2({}, title),
+      help && p({ class: 'quiet' }, help),
+      accountList(
+        where,
+        accounts.filter(x => x.role === role && !isReadingLink(x))
+      ),
+      link && linkPanel(link, () => this.setState({ link: null })),
+      isOpen
+        ? div(
+            { class: 'people-panel' },
+            el(PersonForm, {
+              submit: texts.createLink,
+              save: person => createAccount(pyramid, person, { role }, accounts),
+              done: account => this.setState({ isOpen: false, link: account }),
+              cancel: () => this.setState({ isOpen: false })
+            })
+          )
+        : action(invite, () => this.setState({ isOpen: true, link: null }))
+    );
+  }
+}
+
+/** A calendar link is stored as an account. */
+const isReadingLink = x => /-link-\d+$/u.test(x.account);
+
+/** The accounts of all of a league's tenants, as `read` gives them. */
+function readAccounts(league) {
+  const sources = tenantsOf(league).map(accountsOf);
+  return (
+    sources.find(x => !x.data) ?? {
+      problem: null,
+      data: {
+        accounts: sources.flatMap(x => x.data?.accounts),
+        next: sources.some(x => x.data?.next)
+      }
+    }
+  );
+}
+
+function officialsTab(where, season, { accounts, next }) {
+  const { pyramid } = season.league;
+  const clubs = clubsOf(season);
+  const listed = new Set(clubs.flatMap(x => officialsOf(x, accounts)));
+  const ofNoLeague = pyramidOfAccount(me()?.account ?? '')
+    ? []
+    : (accountsOf().data?.accounts ?? []).filter(x => !pyramidOfAccount(x.account));
+  const others = accounts
+    .filter(
+      x => x.role === 'SPONSOR' || (x.role === 'TEAM_OWNER' && !isUnclaimed(x) && !listed.has(x))
+    )
+    .concat(ofNoLeague);
+  return div(
+    {},
+    may('mail.repeat', where) &&
+      tenantsOf(season.league).map(x => el(FailedMail, { key: x, pyramid: x })),
+    clubs.length > 0 && el(ClubOfficials, { where, pyramid, clubs, accounts }),
+    el(RoleCard, {
+      where,
+      pyramid,
+      accounts,
+      role: 'LEAGUE_ADMINISTRATOR',
+      title: texts.administrators,
+      invite: texts.inviteAdministrator
+    }),
+    section(
+      { class: 'card stack' },
+      h2({}, texts.others),
+      others.length > 0 && accountList(where, others, x => office.roles[x.role]),
+      a({ href: toLeague(where, 'do', 'account.create') }, texts.otherAccount)
+    ),
+    next && p({ class: 'hint' }, texts.notAll(accounts.length)),
+    details(
+      {},
+      summary({}, texts.whoMay),
+      ul(
+        { class: 'plain' },
+        ...Object.entries(office.roles).map(([role, name]) =>
+          li({ key: role }, strong({}, name), ': ', office.roleHelp[role])
+        )
+      )
+    )
+  );
+}
+
+const refereesTab = (where, season, { accounts }) =>
+  el(RoleCard, {
+    key: 'referees',
+    where,
+    pyramid: season.league.pyramid,
+    accounts,
+    role: 'VIEWER',
+    title: texts.referees,
+    help: texts.refereesHelp,
+    invite: texts.inviteReferee
+  });
+
+/** The address names the team: …/LEAGUE/SEASON/people/squads/TEAM. */
+function squadsTab(where, season) {
+  const divisions = divisionsOf(season);
+  const teams = divisions.flatMap(division =>
+    [...division.teams]
+      .sort((x, y) => x.name.localeCompare(y.name))
+      .map(x => ({ ...x, division, address: toLeague(division.where, 'people', 'squads', x.team) }))
+  );
+  const own = teams.filter(x => x.division.where.league === where.league);
+  const chosen = own.find(x => x.team === where.rest[1]) ?? own[0] ?? teams[0];
+  if (!chosen) return empty(texts.noTeams, texts.noTeamsHelp);
+  return div(
+    {},
+    div(
+      { class: 'people-chooser' },
+      selectField({
+        label: squads.team,
+        name: 'squad-team',
+        value: chosen.address,
+        options: teams.map(x => [
+          x.address,
+          divisions.length > 1 ? `${x.name} (${x.division.name})` : x.name
+        ]),
+        change: go
+      })
+    ),
+    el(SquadEditor, { key: chosen.address, where: chosen.division.where, team: chosen.team })
+  );
+}
+
+function tabContent(tab, where) {
+  const season = readLeagueSeason(where);
+  if (!season.data) return instead(season, texts.theLeague, 6);
+  if (tab === 'squads') return squadsTab(where, season.data);
+  const accounts = readAccounts(season.data.league);
+  if (!accounts.data) return instead(accounts, texts.theAccounts, 6);
+  return (tab === 'referees' ? refereesTab : officialsTab)(where, season.data, accounts.data);
+}
+
+/** @param {{where: import('./league_season.js').Where & {rest: string[]}}} properties */
+export function PeoplePage({ where }) {
+  const tab = Object.hasOwn(texts.tabs, where.rest[0] ?? '') ? where.rest[0] : 'officials';
+  return div(
+    { class: 'middle' },
+    heading(texts.title),
+    div(
+      { class: 'tabs' },
+      ...Object.entries(texts.tabs).map(([name, words]) =>
+        navLink(toLeague(where, 'people', name), name === tab, words)
+      )
+    ),
+    tabContent(tab, where)
+  );
+}

@@ -1,0 +1,53 @@
+// Texts about joining leagues, and about making a league public.
+
+export const texts = {
+  title: 'Join leagues',
+  theLeague: 'the league',
+  intro: name =>
+    `Add a league that was set up separately as a division of ${name}. Its results and addresses stay as they are.`,
+  consequences: [
+    'The administrators of each league can work in both.',
+    'When the next season starts, its teams move across with their squads, money and accounts.',
+    'From then on, the stricter of the two leagues’ privacy settings applies to all divisions.',
+    'You can separate the leagues again until the next season starts.'
+  ],
+  add: 'Add a league as a division',
+  league: 'League',
+  choose: 'Choose a league',
+  noneLeft: 'There is no other league on this server.',
+  signInHelp: 'To show that you administer the other league, enter its administrator’s details.',
+  userName: 'User name in the other league',
+  userNameExample: 'league/name',
+  password: 'Password',
+  next: 'Continue',
+  noOtherLeague: 'This account does not administer another league.',
+  name: 'Division name',
+  upper: 'Promotion and relegation',
+  below: name => `With ${name}, above it`,
+  noPromotion: 'None',
+  up: 'Teams going up',
+  down: 'Teams coming down',
+  tier: 'Tier (1 is the highest)',
+  age_group: 'Age group (optional)',
+  join: 'Join leagues',
+  joined: (divisions, league) => `${divisions} is now part of ${league}.`,
+  joinedLeagues: 'Joined leagues',
+  separate: 'Separate',
+  separateLeague: name => `Separate ${name}`,
+  confirmSeparate: name =>
+    `Make ${name} a separate league again? Administrators will lose access to the other league.`,
+  separated: name => `${name} is a separate league again.`,
+  visibility: {
+    title: 'Public pages',
+    theSetting: 'the setting',
+    label: 'Anyone can see tables, fixtures and results',
+    public: 'This league is public.',
+    private: 'This league is private. Only people with an account can see it.',
+    mixed: names => `Only some divisions are public. Private: ${names.join(', ')}.`,
+    makePrivate: 'Make all private',
+    address: 'Address to share',
+    copy: 'Copy address',
+    copied: 'Copied',
+    names: 'Choose whether players’ names are shown'
+  }
+};
