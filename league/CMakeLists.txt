@@ -22,6 +22,10 @@ touchline_library(league HEADERS standard OPTIMIZED little
     forecast/season_history.cpp
     forecast/season_outlook.cpp
     forecast/strength_sampler.cpp
+    scheduling/draft_board.cpp
+    scheduling/draft_moves.cpp
+    scheduling/draft_search.cpp
+    scheduling/match_diary.cpp
     timetable/annealing.cpp
     timetable/board.cpp
     timetable/contradiction.cpp

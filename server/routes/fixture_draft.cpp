@@ -48,6 +48,11 @@ json unmet_json(const nodes::drafted_list& made) {
 
 } // namespace
 
+void lower_search_priority() {
+  constexpr int modest = 10;
+  ::setpriority(PRIO_PROCESS, 0, modest);
+}
+
 tl::expected<draft_request, problem> read_draft_request(const http_request& request) {
   auto body = json::parse(request.body, nullptr, false);
   if (!body.is_object())
@@ -80,9 +85,7 @@ tl::expected<draft_request, problem> read_draft_request(const http_request& requ
 
 http_response run_draft(nodes::league_access& league, const std::string& key,
                         const std::string& season, const draft_request& asked) {
-  // Of this thread alone: whatever else the machine does comes first.
-  constexpr int modest = 10;
-  ::setpriority(PRIO_PROCESS, 0, modest);
+  lower_search_priority();
   auto about = nodes::read_wished_season(league, key, season);
   if (!about)
     return response_of(problem_of(about.error()));

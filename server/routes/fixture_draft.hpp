@@ -26,6 +26,9 @@ struct draft_request {
   uint64_t seconds = 2;
 };
 
+/// Lets whatever else the machine does go before the calling thread, for good.
+void lower_search_priority();
+
 tl::expected<draft_request, problem> read_draft_request(const http_request& request);
 
 /// The list, what of the wishes it does not meet, and what would have to give. A season that has a

@@ -28,6 +28,7 @@ const std::map<std::string, std::vector<std::string>>& short_runs() {
     {"season_forecast", {"100", "1"}},
     {"match_model_fit", fitted_seasons()},
     {"timetabling", {project_file("tests/data/timetabling"), "1"}},
+    {"bench_league_schedule", {"1"}},
     {"bench_storage_writer",
      {"--batches", "1000", "--window", "64", "--rounds", "1", "--streams", "1000"}},
     {"bench_commit_path", {"1000", "64"}},

@@ -1,0 +1,136 @@
+// What scheduling knows about a league: its dates, grounds, teams and rules. Things refer to each
+// other by their index in the plan.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace touchline::scheduling {
+
+using date = std::chrono::sys_days;
+using index = std::uint32_t;
+
+/// The index of nothing.
+inline constexpr index none = 0xffff'ffff;
+
+/// Minutes after midnight. A match without a kick-off time occupies the whole date.
+using kick_off = std::optional<std::uint32_t>;
+
+/// The longest season that is scheduled.
+inline constexpr std::chrono::days max_season_length{731};
+
+/// Dates from the first to the last, both included.
+struct date_range {
+  date first;
+  date last;
+};
+
+using date_ranges = std::vector<date_range>;
+
+/// Whether one of the ranges includes the date.
+bool includes(const date_ranges& ranges, date day);
+
+/// A day of the week on which matches are played.
+struct match_day {
+  std::chrono::weekday weekday;
+  /// The first is the usual one. Matches have no kick-off time when there is none.
+  std::vector<std::uint32_t> kick_offs;
+
+  friend bool operator==(const match_day&, const match_day&) = default;
+};
+
+struct ground {
+  std::uint32_t pitches = 1;
+  date_ranges closed;
+};
+
+struct team {
+  index division = 0;
+  index ground = none;
+  /// Dates on which its home ground is closed, when that is not among the plan's grounds.
+  date_ranges ground_closed;
+};
+
+struct division {
+  std::vector<index> teams;
+  /// How often two teams meet in a draft; 0 for a division that is not drafted.
+  std::uint32_t meetings = 0;
+  /// Its usual days, the preferred one first.
+  std::vector<match_day> days;
+};
+
+/// The kinds of SchedulingRule in messages/calendars.proto.
+enum class constraint_kind : std::uint8_t {
+  team_unavailable,
+  not_at_home,
+  at_home,
+  alternate_at_home,
+  match_on,
+  home_day,
+};
+
+struct constraint {
+  constraint_kind kind = constraint_kind::team_unavailable;
+  /// For `match_on`, the home team and the away team.
+  std::vector<index> teams;
+  date_ranges dates;
+  match_day home_day;
+  /// It is broken sooner than a match is moved out of its round.
+  bool preference = false;
+};
+
+struct match {
+  index home = 0;
+  index away = 0;
+  std::optional<date> day;
+  kick_off time;
+  index ground = none;
+  /// From 0; `none` for any pitch.
+  index pitch = none;
+  index referee = none;
+  /// From 1, in a draft.
+  std::uint32_t round = 0;
+};
+
+struct league_plan {
+  /// At most `max_season_length` apart.
+  date start;
+  date end;
+  /// Used only when a division's usual days are not enough.
+  std::vector<match_day> midweek;
+  date_ranges closed;
+  /// How long a match occupies its pitch and its referee.
+  std::uint32_t match_minutes = 120;
+  std::vector<ground> grounds;
+  std::vector<team> teams;
+  std::vector<division> divisions;
+  std::vector<constraint> constraints;
+  /// The matches that exist already.
+  std::vector<match> matches;
+
+  /// Whether the date is in the season and not closed.
+  [[nodiscard]] bool is_open(date day) const;
+
+  /// Whether two matches of one date need their pitch or referee at the same time.
+  [[nodiscard]] bool overlap(kick_off one, kick_off other) const;
+
+  /// For each team, the constraints that name it.
+  [[nodiscard]] std::vector<std::vector<index>> constraints_by_team() const;
+};
+
+/// The entry for the date's day of the week; null when there is none.
+const match_day* find_match_day(const std::vector<match_day>& days, date day);
+
+/// Whether a constraint forbids a team that it names to play at home, or away, on a date. False for
+/// the kinds that depend on other matches.
+bool forbids(const constraint& rule, bool at_home, date day);
+
+/// The kick-off times for a team's home match on a date, the usual one first: those of its own home
+/// day, of its division's day or of the midweek day, or else of its division's first day. Never
+/// empty. `rules` are the constraints that name the team.
+std::vector<kick_off> kick_offs_for(const league_plan& plan, index home,
+                                    const std::vector<index>& rules, date day);
+
+} // namespace touchline::scheduling

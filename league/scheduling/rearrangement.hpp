@@ -1,0 +1,52 @@
+// New dates for some of a league's matches. All other matches stay where they are.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "league/scheduling/match_diary.hpp"
+
+namespace touchline::scheduling {
+
+/// The most matches that get new dates at once.
+inline constexpr std::size_t max_rearranged_matches = 1'000;
+
+/// A match without a result, which may be moved.
+struct open_match {
+  /// In `league_plan::matches`.
+  index number = 0;
+  /// It needs another date whatever the calendar says. Otherwise it moves only if it has no date,
+  /// is double-booked or breaks the calendar.
+  bool must_move = false;
+  /// The date that it was postponed from or abandoned on, which it never gets again.
+  std::optional<date> postponed_from;
+  /// It follows the season, as a play-off does: it may stay after the last date, and is never
+  /// brought forward.
+  bool follows_season = false;
+};
+
+/// A match for which no date was found.
+struct unplaced_match {
+  index number = 0;
+  /// What stood in the way most often on the dates on which both teams are free, or else
+  /// `team_busy`. Nothing when no match day is left.
+  std::optional<obstacle> cause;
+};
+
+struct rearrangement {
+  /// Matches by their index, ascending, with their new date, time and pitch.
+  std::vector<std::pair<index, match>> moved;
+  std::vector<unplaced_match> unplaced;
+  /// The constraints that moved matches break, and those matches: only preferences, and `match_on`
+  /// when its dates are impossible.
+  std::vector<std::pair<index, index>> broken;
+};
+
+/// Finds dates from `earliest` on, as near to the old ones as possible, and usual days before
+/// midweek ones. Of matches that are double-booked with each other, the first in `open` stays.
+/// Matches before `today` may just be waiting for their results: only a closed date moves them.
+/// Gives nothing when more than `max_rearranged_matches` need a date.
+std::optional<rearrangement> rearrange(const league_plan& plan, const std::vector<open_match>& open,
+                                       date today, date earliest);
+
+} // namespace touchline::scheduling

@@ -1,0 +1,27 @@
+// A calendar for a season that has none stored: from its fixtures, or from the season before.
+#pragma once
+
+#include "messages/runtime/error.hpp"
+#include "messages/schedules.hpp"
+#include "nodes/access/league_access.hpp"
+
+#include <tl/expected.hpp>
+
+#include <string>
+
+namespace touchline::nodes {
+
+/// The season's stored calendar, with what it lacks inferred from the fixtures: match days and
+/// kick-off times, teams' own home days, the first and last date, and long gaps as closed dates.
+Calendar working_calendar(const LeagueSeason& season);
+
+/// The calendar of `before` for `season`, `years` later on the same weekdays. Leaves out short
+/// closures, which were postponements or movable holidays, and teams and divisions that are gone.
+Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, int years);
+
+/// The working calendar of a season, or one from the latest earlier season if that has no dates.
+/// Empty when there is nothing to go by. Blocks.
+tl::expected<Calendar, refusal> propose_calendar(league_access& access, const std::string& pyramid,
+                                                 const std::string& season);
+
+} // namespace touchline::nodes

@@ -1,0 +1,276 @@
+#include "server/seasons/planned_league.hpp"
+
+#include "actors/calendar.hpp"
+#include "league/timetable/spoken_dates.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/pyramid.hpp"
+#include "server/history/kick_off.hpp"
+#include "server/seasons/clashes.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace touchline::nodes {
+
+namespace {
+
+void add_plan_range(const std::string& from, const std::string& to, scheduling::date_ranges& all) {
+  if (const auto first = plan_date(from))
+    all.push_back({*first, plan_date(to).value_or(*first)});
+}
+
+scheduling::date_ranges plan_ranges(const google::protobuf::RepeatedPtrField<DateRange>& ranges) {
+  scheduling::date_ranges out;
+  for (const auto& x : ranges)
+    add_plan_range(x.start(), x.end(), out);
+  return out;
+}
+
+scheduling::match_day plan_day(const MatchDay& day) {
+  scheduling::match_day out{std::chrono::weekday{day.weekday()}, {}};
+  for (const auto& text : day.kick_offs())
+    if (const auto time = plan_time(text))
+      out.kick_offs.push_back(*time);
+  return out;
+}
+
+std::vector<scheduling::match_day> plan_days(
+  const google::protobuf::RepeatedPtrField<MatchDay>& days) {
+  std::vector<scheduling::match_day> out;
+  for (const auto& x : days)
+    out.push_back(plan_day(x));
+  return out;
+}
+
+scheduling::constraint_kind plan_kind(SchedulingRuleKind kind) {
+  using enum scheduling::constraint_kind;
+  switch (kind) {
+    case NOT_AT_HOME:
+      return not_at_home;
+    case AT_HOME:
+      return at_home;
+    case ALTERNATE_AT_HOME:
+      return alternate_at_home;
+    case MATCH_ON:
+      return match_on;
+    case HOME_DAY:
+      return home_day;
+    default:
+      return team_unavailable;
+  }
+}
+
+template <class Key>
+scheduling::index index_in(const std::map<Key, scheduling::index>& all, const Key& key) {
+  const auto found = all.find(key);
+  return found == all.end() ? scheduling::none : found->second;
+}
+
+} // namespace
+
+std::optional<scheduling::date> plan_date(std::string_view text) {
+  return actors::parse_date(text);
+}
+
+scheduling::kick_off plan_time(const std::string& text) {
+  return minutes_after_midnight(text);
+}
+
+std::string kick_off_text(scheduling::kick_off time) {
+  return time ? timetable::time_text(*time) : std::string{};
+}
+
+scheduling::date today_in(const std::string& time_zone) {
+  using namespace std::chrono;
+  const auto now = time_point_cast<milliseconds>(system_clock::now());
+  const auto in_utc = floor<days>(now);
+  Fixture midnight;
+  midnight.set_time("00:00");
+  for (const auto day : {in_utc + days{1}, in_utc, in_utc - days{1}}) {
+    midnight.set_date(timetable::date_text(day));
+    if (const auto start = kick_off_ms(midnight, time_zone);
+        start && *start <= now.time_since_epoch().count())
+      return day;
+  }
+  return in_utc;
+}
+
+planned_league::planned_league(const LeagueSeason& season,
+                               const std::map<int, drafted_division>& drafted)
+  : season_{season} {
+  add_calendar();
+  for (int place = 0; place < season.divisions_size(); ++place) {
+    const auto own = drafted.find(place);
+    add_teams(place, own == drafted.end() ? nullptr : &own->second);
+    add_matches(season.divisions(place), plan_.divisions.back().teams);
+  }
+  uint32_t number = 0;
+  for (const auto& rule : season.calendar().rules())
+    add_rule(rule, ++number);
+}
+
+void planned_league::add_calendar() {
+  const auto& calendar = season_.calendar();
+  plan_.start = plan_date(calendar.start()).value();
+  plan_.end
+    = std::min(plan_date(calendar.end()).value(), plan_.start + scheduling::max_season_length);
+  plan_.midweek = plan_days(calendar.midweek());
+  plan_.closed = plan_ranges(calendar.closed());
+  plan_.match_minutes = match_minutes(calendar);
+  for (const auto& x : season_.grounds()) {
+    ground_by_id_.emplace(x.ground_id(), plan_.grounds.size());
+    plan_.grounds.push_back(
+      {static_cast<uint32_t>(std::max(x.pitches_size(), 1)), plan_ranges(x.closed())});
+  }
+}
+
+void planned_league::add_teams(int place, const drafted_division* drafted) {
+  const auto& entry = season_.divisions(place);
+  const auto& key = entry.division().league();
+  auto& division = plan_.divisions.emplace_back();
+  division.meetings = drafted ? drafted->meetings : 0;
+  division.days = plan_days(season_.calendar().days());
+  for (const auto& own : season_.calendar().division_days())
+    if (own.league() == key && !own.days().empty())
+      division.days = plan_days(own.days());
+  for (const auto& x : entry.list().teams()) {
+    const auto member = static_cast<scheduling::index>(teams_.size());
+    teams_.push_back(&x);
+    division.teams.push_back(member);
+    // A team that has moved is still listed in its old division.
+    const auto id = team_id(season_.league().pyramid(), key, x.team());
+    if (!is_expelled(entry.list().rules(), x.team()))
+      team_by_id_[id] = member;
+    if (drafted && drafted->other_ids.contains(x.team()))
+      team_by_other_id_[drafted->other_ids.at(x.team())] = member;
+    auto& added = plan_.teams.emplace_back();
+    added.division = static_cast<scheduling::index>(place);
+    if (const auto home = entry.home_grounds().find(x.team()); home != entry.home_grounds().end())
+      added.ground = index_in(ground_by_id_, home->second);
+    auto& closed
+      = added.ground == scheduling::none ? added.ground_closed : plan_.grounds[added.ground].closed;
+    for (const auto& by_club : entry.closed())
+      if (by_club.team() == x.team())
+        for (const auto& days : by_club.days())
+          add_plan_range(days.from(), days.to(), closed);
+  }
+}
+
+void planned_league::add_matches(const LeagueSeason::Entry& entry,
+                                 const std::vector<scheduling::index>& members) {
+  std::map<std::string, scheduling::index> by_key;
+  for (const auto member : members)
+    by_key[teams_[member]->team()] = member;
+  std::map<uint32_t, scheduling::index> referees;
+  for (const auto& x : entry.referees()) {
+    if (x.account().empty() || x.state() == REFUSED)
+      continue;
+    const auto [known, is_new] = referee_by_account_.emplace(x.account(), referee_names_.size());
+    if (is_new)
+      referee_names_.push_back(x.name().empty() ? "the referee" : x.name());
+    referees[x.number()] = known->second;
+  }
+  for (const auto& x : entry.list().fixtures()) {
+    if (!by_key.contains(x.home()) || !by_key.contains(x.away()))
+      continue;
+    fixtures_.push_back(&x);
+    auto& added = plan_.matches.emplace_back();
+    added.home = by_key[x.home()];
+    added.away = by_key[x.away()];
+    added.day = takes_place(x) ? plan_date(x.date()) : std::nullopt;
+    added.time = plan_time(x.time());
+    added.referee = index_in(referees, x.number());
+    const auto* ground = ground_of(season_, entry, x);
+    if (!ground)
+      continue;
+    added.ground = index_in(ground_by_id_, ground->ground_id());
+    const auto& pitches = ground->pitches();
+    if (const auto pitch = std::ranges::find(pitches, x.pitch()); pitch != pitches.end())
+      added.pitch = static_cast<scheduling::index>(pitch - pitches.begin());
+  }
+}
+
+void planned_league::add_rule(const SchedulingRule& rule, uint32_t number) {
+  scheduling::constraint added{plan_kind(rule.kind()),
+                               {},
+                               plan_ranges(rule.dates()),
+                               plan_day(rule.home_day()),
+                               rule.preference()};
+  for (const auto& id : rule.teams())
+    if (const auto member
+        = index_in(team_by_id_.contains(id) ? team_by_id_ : team_by_other_id_, id);
+        member != scheduling::none && std::ranges::count(added.teams, member) == 0)
+      added.teams.push_back(member);
+  if (added.teams.size() < (rule.kind() == MATCH_ON ? 2U : 1U))
+    return;
+  if (rule.kind() == MATCH_ON
+      && plan_.teams[added.teams[0]].division != plan_.teams[added.teams[1]].division)
+    return impossible_rules_.push_back(number);
+  plan_.constraints.push_back(std::move(added));
+  rule_numbers_.push_back(number);
+}
+
+const LeagueSeason::Entry& planned_league::division_of(scheduling::index match) const {
+  return season_.divisions(static_cast<int>(plan_.teams[plan_.matches[match].home].division));
+}
+
+std::string planned_league::title_of(const scheduling::match& x) const {
+  return team(x.home).name() + " v " + team(x.away).name();
+}
+
+std::string planned_league::pitch_of(const scheduling::match& x) const {
+  if (x.pitch == scheduling::none)
+    return {};
+  return season_.grounds(static_cast<int>(x.ground)).pitches(static_cast<int>(x.pitch));
+}
+
+std::string planned_league::rule_text(scheduling::index constraint) const {
+  constexpr size_t most_names = 3;
+  const auto& rule = plan_.constraints[constraint];
+  std::string names;
+  for (size_t at = 0; at < std::min(rule.teams.size(), most_names); ++at)
+    names.append(at == 0 ? "" : ", ").append(team(rule.teams[at]).name());
+  if (rule.teams.size() > most_names)
+    names += " and others";
+  switch (rule.kind) {
+    case scheduling::constraint_kind::team_unavailable:
+      return "dates on which " + names + " cannot play";
+    case scheduling::constraint_kind::not_at_home:
+      return "dates on which " + names + " cannot play at home";
+    case scheduling::constraint_kind::at_home:
+      return "dates on which " + names + " must play at home";
+    case scheduling::constraint_kind::alternate_at_home:
+      return names + " not at home on the same date";
+    case scheduling::constraint_kind::match_on:
+      return "the date of " + team(rule.teams[0]).name() + " v " + team(rule.teams[1]).name();
+    case scheduling::constraint_kind::home_day:
+      break;
+  }
+  return "the home day of " + names;
+}
+
+std::string planned_league::subject_of(scheduling::obstacle found) const {
+  const auto place = static_cast<int>(found.subject);
+  switch (found.kind) {
+    case scheduling::obstacle_kind::team_busy:
+      return team(found.subject).name();
+    case scheduling::obstacle_kind::club_ground_closed:
+      return "the ground of " + team(found.subject).name();
+    case scheduling::obstacle_kind::ground_closed:
+    case scheduling::obstacle_kind::ground_busy:
+      return season_.grounds(place).name();
+    case scheduling::obstacle_kind::referee_busy:
+      return referee_names_[found.subject];
+    case scheduling::obstacle_kind::constraint:
+      return "scheduling rule " + std::to_string(rule_number(found.subject)) + " ("
+             + rule_text(found.subject) + ")";
+    case scheduling::obstacle_kind::out_of_order:
+      return season_.divisions(place).division().name();
+    case scheduling::obstacle_kind::date_closed:
+    case scheduling::obstacle_kind::outside_season:
+      break;
+  }
+  return "the calendar";
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,339 @@
+#include "server/seasons/schedule_draft.hpp"
+
+#include "actors/ground_manager/ground_manager.hpp"
+#include "actors/league_values.hpp"
+#include "actors/season_calendar/calendar_check.hpp"
+#include "league/fixture_list.hpp"
+#include "league/scheduling/league_draft.hpp"
+#include "league/timetable/spoken_dates.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/text.hpp"
+#include "server/seasons/calendar_proposal.hpp"
+#include "server/seasons/clashes.hpp"
+#include "server/seasons/planned_league.hpp"
+#include "text/counted.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+using draft_entries = std::vector<DraftRequest::Entry>;
+
+tl::unexpected<refusal> refuse_draft(std::string text) {
+  return tl::unexpected{refusal{INVALID_ARGUMENT, std::move(text)}};
+}
+
+const Division* described_division(const League& described, const std::string& key) {
+  const auto found = std::ranges::find(described.divisions(), key, &Division::league);
+  return found == described.divisions().end() ? nullptr : &*found;
+}
+
+// -- the request ----------------------------------------------------------------------------------
+
+/// The divisions of the request, with the names and teams that it leaves to the league.
+draft_entries entries_to_draft(const LeagueSeason& season, const DraftRequest& asked) {
+  draft_entries out{asked.divisions().begin(), asked.divisions().end()};
+  for (const auto& stored : season.divisions()) {
+    const auto& key = stored.division().league();
+    if (asked.divisions().empty() && stored.list().fixtures().empty()
+        && !stored.list().teams().empty())
+      out.emplace_back().set_league(key);
+    const auto entry = std::ranges::find(out, key, &DraftRequest::Entry::league);
+    if (entry != out.end() && entry->name().empty())
+      entry->set_name(stored.division().name());
+    if (entry != out.end() && entry->teams().empty())
+      *entry->mutable_teams() = stored.list().teams();
+  }
+  for (auto& x : out)
+    x.set_meetings(x.meetings() == 0 ? usual_meetings({}) : x.meetings());
+  return out;
+}
+
+std::optional<std::string> check_draft_entry(const DraftRequest::Entry& entry) {
+  for (const auto& wrong : {check_key("A division's key", entry.league()),
+                            check_name("A division's name", entry.name())})
+    if (wrong)
+      return wrong;
+  const auto teams = static_cast<size_t>(entry.teams_size());
+  if (teams < league::min_league_teams || teams > league::max_teams)
+    return entry.name() + " has " + counted(teams, "team") + ". A division needs 2 to "
+           + std::to_string(league::max_teams) + ".";
+  if (entry.meetings() > league::max_meetings)
+    return "The teams of " + entry.name() + " can meet 1 to " + std::to_string(league::max_meetings)
+           + " times, not " + std::to_string(entry.meetings()) + ".";
+  std::set<std::string> names;
+  for (const auto& x : entry.teams()) {
+    for (const auto& wrong :
+         {check_key("A team's key", x.team()), check_name("A team's name", x.name())})
+      if (wrong)
+        return wrong;
+    if (!names.insert(x.name()).second)
+      return x.name() + " is listed twice. List each team once.";
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> check_draft_entries(const std::string& pyramid,
+                                               const draft_entries& entries) {
+  if (entries.empty())
+    return "There is no division to draft. Add a division with teams that has no fixtures yet.";
+  if (entries.size() > max_drafted_divisions)
+    return "At most " + std::to_string(max_drafted_divisions)
+           + " divisions can be drafted at once. Draft them in several parts.";
+  std::set<std::string> divisions;
+  std::set<std::string> teams;
+  size_t matches = 0;
+  for (const auto& entry : entries) {
+    if (auto wrong = check_draft_entry(entry))
+      return wrong;
+    if (!divisions.insert(entry.league()).second)
+      return entry.name() + " is listed twice. List each division once.";
+    for (const auto& x : entry.teams())
+      if (!teams.insert(team_id(pyramid, entry.league(), x.team())).second)
+        return x.name() + " is listed twice. List each team once.";
+    const auto size = static_cast<size_t>(entry.teams_size());
+    matches += size * (size - 1) / 2 * entry.meetings();
+  }
+  if (matches > scheduling::max_drafted_matches)
+    return "These divisions have " + std::to_string(matches) + " matches, and at most "
+           + std::to_string(scheduling::max_drafted_matches)
+           + " can be drafted at once. Draft them in several parts.";
+  return std::nullopt;
+}
+
+std::optional<std::string> check_draft_grounds(const DraftRequest& asked) {
+  if (asked.grounds_size() > actors::max_grounds)
+    return "A league can have at most " + std::to_string(actors::max_grounds) + " grounds.";
+  for (const auto& x : asked.grounds()) {
+    for (const auto& wrong :
+         {check_key("A ground's id", x.ground_id()), check_name("A ground's name", x.name()),
+          actors::check_periods(x.closed()), actors::check_team_ids(x.teams())})
+      if (wrong)
+        return wrong;
+    if (x.pitches_size() > actors::max_pitches)
+      return "A ground can have at most " + std::to_string(actors::max_pitches) + " pitches.";
+  }
+  return std::nullopt;
+}
+
+// -- the season as it will be ---------------------------------------------------------------------
+
+/// Adds the request's grounds. Returns the id of each team's home ground, by the team's id.
+std::map<std::string, std::string> merge_home_grounds(const DraftRequest& asked,
+                                                      LeagueSeason& season) {
+  std::map<std::string, std::string> homes;
+  for (const auto& entry : season.divisions())
+    for (const auto& [team, ground] : entry.home_grounds())
+      homes[team_id(season.league().pyramid(), entry.division().league(), team)] = ground;
+  for (const auto* grounds : {&season.grounds(), &asked.grounds()})
+    for (const auto& ground : *grounds)
+      for (const auto& team : ground.teams())
+        homes[team] = ground.ground_id();
+  auto& all = *season.mutable_grounds();
+  for (const auto& ground : asked.grounds()) {
+    const auto known = std::ranges::find(all, ground.ground_id(), &Ground::ground_id);
+    (known == all.end() ? *all.Add() : *known) = ground;
+  }
+  return homes;
+}
+
+/// Makes the drafted divisions the season's first ones, without fixtures. Of the others, those with
+/// fixtures stay.
+void seat_drafted_divisions(const DraftRequest& asked, const draft_entries& entries,
+                            LeagueSeason& season) {
+  const auto homes = merge_home_grounds(asked, season);
+  google::protobuf::RepeatedPtrField<LeagueSeason::Entry> stored;
+  stored.Swap(season.mutable_divisions());
+  for (const auto& entry : entries) {
+    auto& added = *season.add_divisions();
+    added.mutable_division()->set_league(entry.league());
+    added.mutable_division()->set_name(entry.name());
+    for (const auto& x : entry.teams()) {
+      auto& team = *added.mutable_list()->add_teams();
+      team.set_team(x.team());
+      team.set_name(x.name());
+      const auto present = entry.present_ids().find(x.team());
+      const auto home = homes.find(present == entry.present_ids().end()
+                                     ? team_id(season.league().pyramid(), entry.league(), x.team())
+                                     : present->second);
+      if (home != homes.end())
+        (*added.mutable_home_grounds())[x.team()] = home->second;
+    }
+  }
+  for (auto& x : stored) {
+    const auto drafted
+      = std::ranges::find(entries, x.division().league(), &DraftRequest::Entry::league);
+    if (drafted != entries.end())
+      *season.mutable_divisions(static_cast<int>(drafted - entries.begin()))->mutable_closed()
+        = x.closed();
+    else if (!x.list().fixtures().empty())
+      *season.add_divisions() = std::move(x);
+  }
+}
+
+// -- the answer -----------------------------------------------------------------------------------
+
+std::string shortage_text(const planned_league& planned, const DraftRequest::Entry& entry,
+                          scheduling::date_shortage shortage) {
+  const auto& plan = planned.plan();
+  if (plan.divisions[shortage.division].days.empty() && plan.midweek.empty())
+    return "The calendar has no match days for " + entry.name()
+           + ". Choose the day of the week on which it plays.";
+  return entry.name() + " needs " + counted(shortage.rounds, "date")
+         + ", but the calendar has only " + std::to_string(shortage.dates) + " from "
+         + timetable::day_text(plan.start) + " to " + timetable::day_text(plan.end)
+         + ". Start earlier, finish later" + (plan.closed.empty() ? "" : ", close fewer dates")
+         + (entry.meetings() > 1 ? ", let the teams meet less often" : "")
+         + " or add a midweek day.";
+}
+
+std::string drafted_matches_text(const planned_league& planned,
+                                 const scheduling::league_draft& draft,
+                                 const std::vector<scheduling::index>& numbers) {
+  constexpr size_t most = 3;
+  std::string out;
+  for (size_t at = 0; at < std::min(numbers.size(), most); ++at) {
+    const auto& x = draft.matches[numbers[at]];
+    out.append(at == 0 ? "" : ", ").append(planned.title_of(x));
+    out.append(" on ").append(timetable::day_text(*x.day));
+  }
+  if (numbers.size() > most)
+    out.append(" and ").append(std::to_string(numbers.size() - most)).append(" more");
+  return out;
+}
+
+ScheduleProblem draft_problem_of(const planned_league& planned,
+                                 const scheduling::league_draft& draft,
+                                 const scheduling::draft_problem& found) {
+  const auto subject = planned.subject_of(found.cause);
+  const auto matches = drafted_matches_text(planned, draft, found.matches);
+  ScheduleProblem out;
+  switch (found.cause.kind) {
+    case scheduling::obstacle_kind::constraint:
+      out.set_rule(planned.rule_number(found.cause.subject));
+      out.set_text("The draft does not meet " + subject + (matches.empty() ? "" : ": ") + matches
+                   + (planned.plan().constraints[found.cause.subject].preference
+                        ? ". The rule is a preference. Make it compulsory if it must be met."
+                        : ". Change the rule, or add or reopen dates in the calendar."));
+      break;
+    case scheduling::obstacle_kind::ground_busy:
+      out.set_text("There are too few free pitches at " + subject + " for " + matches
+                   + ". Add a kick-off time, a pitch or more dates, or move a team to another "
+                     "ground.");
+      break;
+    case scheduling::obstacle_kind::ground_closed:
+    case scheduling::obstacle_kind::club_ground_closed:
+      out.set_text("No date was found on which " + subject + " is open for " + matches
+                   + ". Add more dates, or move these matches to another ground.");
+      break;
+    case scheduling::obstacle_kind::out_of_order:
+      out.set_text("In " + subject
+                   + ", some teams meet again before they have met everyone, because of " + matches
+                   + ". Add more dates to avoid this.");
+      break;
+    default:
+      out.set_text("No free date was found for " + matches + ". Add more dates to the calendar.");
+  }
+  return out;
+}
+
+SeasonRules drafted_rules(const League& described, const DraftRequest::Entry& entry) {
+  SeasonRules rules;
+  rules.set_meetings(entry.meetings());
+  rules.set_time_zone(described.settings().time_zone());
+  if (const auto* own = described_division(described, entry.league())) {
+    rules.set_tier(own->tier());
+    rules.set_promoted(own->promotion().up());
+    rules.set_play_offs(own->promotion().play_offs());
+  }
+  for (const auto& lower : described.divisions())
+    if (lower.promotion().league() == entry.league())
+      rules.set_relegated(rules.relegated() + lower.promotion().down());
+  return rules;
+}
+
+void write_drafted_fixtures(const planned_league& planned, const scheduling::league_draft& draft,
+                            LeagueSeason& season) {
+  for (const auto& x : draft.matches) {
+    auto& list = *season.mutable_divisions(static_cast<int>(planned.plan().teams[x.home].division))
+                    ->mutable_list();
+    auto& added = *list.add_fixtures();
+    added.set_number(static_cast<uint32_t>(list.fixtures_size()));
+    added.set_round("Round " + std::to_string(x.round));
+    added.set_date(timetable::date_text(*x.day));
+    added.set_time(kick_off_text(x.time));
+    added.set_home(planned.team(x.home).team());
+    added.set_away(planned.team(x.away).team());
+    added.set_pitch(planned.pitch_of(x));
+  }
+}
+
+FixtureListGenerate drafted_list_of(const LeagueSeason& season, const DraftRequest::Entry& entry,
+                                    const FixtureList& list) {
+  FixtureListGenerate out;
+  out.set_league(entry.league());
+  out.set_season(season.season());
+  out.set_league_name(entry.name());
+  out.set_create_only(true);
+  *out.mutable_teams() = list.teams();
+  *out.mutable_fixtures() = list.fixtures();
+  *out.mutable_rules() = drafted_rules(season.league(), entry);
+  return out;
+}
+
+} // namespace
+
+tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
+                                                    const DraftRequest& asked) {
+  const auto entries = entries_to_draft(season, asked);
+  *season.mutable_calendar() = asked.has_calendar() ? asked.calendar() : working_calendar(season);
+  for (const auto& wrong :
+       {check_key("The season's key", season.season()),
+        check_draft_entries(season.league().pyramid(), entries), check_draft_grounds(asked),
+        asked.has_calendar() ? actors::check_calendar(asked.calendar()) : std::nullopt})
+    if (wrong)
+      return refuse_draft(*wrong);
+  if (season.calendar().start().empty() || season.calendar().end().empty())
+    return refuse_draft("The season has no first or last date yet. Set its calendar first.");
+  const auto is_drafted = [&entries](const std::string& key) {
+    return std::ranges::count(entries, key, &DraftRequest::Entry::league) > 0;
+  };
+  ScheduleDraft out;
+  for (const auto& x : season.divisions())
+    if (is_drafted(x.division().league()) && !x.list().fixtures().empty())
+      out.add_problems()->set_text(x.division().name()
+                                   + " already has fixtures this season, which a draft cannot "
+                                     "replace. Rearrange them, or remove its season first.");
+  seat_drafted_divisions(asked, entries, season);
+  std::map<int, planned_league::drafted_division> drafted;
+  for (int place = 0; const auto& x : entries)
+    drafted[place++] = {x.meetings(), {x.present_ids().begin(), x.present_ids().end()}};
+  const planned_league planned{season, drafted};
+  const auto draft = scheduling::draft_league(planned.plan(), asked.seed(),
+                                              scheduling::usual_draft_steps(planned.plan()));
+  if (!draft)
+    return refuse_draft(shortage_text(planned, entries[draft.error().division], draft.error()));
+  write_drafted_fixtures(planned, *draft, season);
+  for (int place = 0; const auto& x : entries)
+    *out.add_lists() = drafted_list_of(season, x, season.divisions(place++).list());
+  for (const auto day : draft->spare_dates)
+    out.add_spare_dates(timetable::date_text(day));
+  for (const auto& x : draft->problems)
+    *out.add_problems() = draft_problem_of(planned, *draft, x);
+  for (const auto number : planned.impossible_rules()) {
+    auto& added = *out.add_problems();
+    added.set_rule(number);
+    added.set_text("Scheduling rule " + std::to_string(number)
+                   + " fixes a match between teams of different divisions. Remove the rule.");
+  }
+  for (auto& clash : find_clashes(season))
+    if (std::ranges::any_of(clash.matches(), is_drafted, &Clash::Match::league))
+      *out.add_warnings() = std::move(clash);
+  return out;
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,19 @@
+// Finds new dates for matches of a league's divisions. Nothing is stored.
+#pragma once
+
+#include "league/scheduling/league_plan.hpp"
+#include "messages/runtime/error.hpp"
+#include "messages/schedules.hpp"
+
+#include <tl/expected.hpp>
+
+namespace touchline::nodes {
+
+/// `season` is the one that the request names, as read_league_season gives it. `today` is in the
+/// league's time zone; no match gets an earlier date. The change has no divisions when nothing
+/// moves.
+tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
+                                                        const RearrangeRequest& asked,
+                                                        scheduling::date today);
+
+} // namespace touchline::nodes
