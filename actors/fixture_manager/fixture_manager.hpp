@@ -11,6 +11,7 @@
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
+#include "messages/undo.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -20,13 +21,15 @@ struct fixture_manager {
   static constexpr std::string_view kind = "fixture-manager";
   using state = FixtureManagerState;
   using event = FixtureManagerEvent;
-  using messages = message_list<
-    FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove, FixturesChange,
-    ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer, ResultCreate, ResultCorrect,
-    ResultWithdraw, TableAdjust, TeamWithdraw, TeamMerge, DecisionUndo, SeasonClose, SeasonReopen,
-    SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle,
-    InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults, SponsorDistribute,
-    InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle, FairPlayUpdate>;
+  using messages
+    = message_list<FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove,
+                   FixturesChange, ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer,
+                   ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust, TeamWithdraw,
+                   TeamMerge, DecisionUndo, SeasonRestore, SeasonClose, SeasonReopen, SeasonUpdate,
+                   SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle,
+                   InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
+                   SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow,
+                   ResultSettle, FairPlayUpdate>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -106,6 +109,10 @@ struct fixture_manager {
   /// Takes the newest decision about a match, a team or the season back, as long as nothing that it
   /// changed was changed since.
   static decided<event> decide(const state&, const DecisionUndo&, const header&);
+
+  /// Puts back the matches and the decision that the message names, if they are as its sender saw
+  /// them.
+  static decided<event> decide(const state&, const SeasonRestore&, const header&);
 
   /// A club asks for something; nothing happens to the match before the league agrees.
   static decided<event> decide(const state&, const FixtureRequestCreate&, const header&);

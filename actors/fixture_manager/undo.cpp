@@ -1,13 +1,25 @@
-// Decisions that are taken back: each remembers how matches and rules were before it.
+// Undo. decision.undo finds the earlier state among the season's last decisions, and season.restore
+// brings it along. Both put it back with `put_back`.
+#include "actors/fixture_manager/undo.hpp"
+
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/imported_rules.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/old_records.hpp"
+#include "actors/scorers.hpp"
 #include "actors/season_rules.hpp"
+#include "league/season_match.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
 
 #include <algorithm>
 #include <optional>
+#include <set>
+#include <utility>
 
 namespace touchline::actors {
 
@@ -15,10 +27,6 @@ namespace {
 
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
-
-/// Matches that one decision remembers: more than a team plays that leaves. A longer list is posted
-/// again instead.
-constexpr int max_remembered_matches = 512;
 
 /// How a match was before an event changed it. One that was added was not there.
 Fixture before(const state& now, const Fixture& changed) {
@@ -70,64 +78,79 @@ bool opens_play_off(const Fixture& before) {
   return before.play_off() && !before.has_score();
 }
 
-/// A club that was made one with another is two again, and has its place in the league.
-void bring_duplicate_back(const state& now, const SeasonDecision& undone, decision<event>& result) {
-  if (!undone.has_rules() || undone.rules().mergers_size() >= now.rules().mergers_size())
-    return;
-  TeamPromote back;
-  back.set_league(now.league());
-  back.set_season(now.season());
-  back.set_team(now.rules().mergers().rbegin()->duplicate());
-  back.set_to_league(now.league());
-  back.set_may_be_unknown(true);
-  result.send(std::move(back));
+/// A team whose merger is cancelled has its place in the division again.
+void bring_duplicates_back(const state& now, const SeasonRules& rules, decision<event>& result) {
+  for (const auto& merger : now.rules().mergers()) {
+    if (std::ranges::count(rules.mergers(), merger.duplicate(), &Merger::duplicate) > 0)
+      continue;
+    TeamPromote back;
+    back.set_league(now.league());
+    back.set_season(now.season());
+    back.set_team(merger.duplicate());
+    back.set_to_league(now.league());
+    back.set_may_be_unknown(true);
+    result.send(std::move(back));
+  }
+}
+
+using restored_matches = google::protobuf::RepeatedPtrField<RestoredMatch>;
+
+/// Records earlier rules, if given, and earlier matches, and tells teams and statistics.
+void put_back(const state& now, const SeasonRules* rules, const restored_matches& matches,
+              const std::string& reason, decision<event>& result) {
+  if (rules) {
+    event fact;
+    *fact.mutable_ruled() = *rules;
+    result.record(std::move(fact));
+    bring_duplicates_back(now, *rules, result);
+  }
+  event::Changed changed;
+  for (const auto& match : matches) {
+    auto& x = *changed.add_fixtures() = match.fixture();
+    read_old_fields(x);
+    const auto& present = now.fixtures(static_cast<int>(x.number()) - 1);
+    // One revision more is that in which another team loses it.
+    x.set_revision(present.revision() + (has_same_teams(x, present) ? 1 : 2));
+    if (!reason.empty())
+      x.set_reason(reason);
+  }
+  tell_former_teams(now, changed, result);
+  change_fixtures(now, changed, result);
+  for (int i = 0; i < matches.size(); ++i)
+    if (changed.fixtures(i).has_score()) {
+      auto info = result_of(now, changed.fixtures(i));
+      *info.mutable_goals() = matches[i].goals();
+      info.set_goals_kept(matches[i].goals().empty() && !matches[i].without_goals());
+      result.send(std::move(info));
+    }
+}
+
+Changes answer_to_undo(const state& now, const restored_matches& matches) {
+  if (matches.size() == 1)
+    return changes_of(1, match_title(now.teams(), matches[0].fixture()) + " is as before.");
+  if (matches.empty())
+    return changes_of(1, "The decision was undone.");
+  return changes_of(matches.size(), std::to_string(matches.size()) + " matches are as before.");
 }
 
 decided<event> take_back(const state& now, int place, const std::string& reason) {
   if (auto touched = check_untouched(now, place))
     return tl::unexpected{*touched};
-  if (now.completed() && std::ranges::any_of(now.decisions(place).before(), opens_play_off))
+  const auto& taken = now.decisions(place);
+  if (now.completed() && std::ranges::any_of(taken.before(), opens_play_off))
     return refuse(CONFLICT, "The season " + now.season()
                               + " is complete; the result of a play-off can be corrected, and not "
                                 "taken back.");
-  const auto& decision_taken = now.decisions(place);
+  restored_matches matches;
+  for (const auto& earlier : taken.before())
+    *matches.Add()->mutable_fixture() = earlier;
   decision<event> result;
-  if (decision_taken.has_rules()) {
-    event fact;
-    *fact.mutable_ruled() = decision_taken.rules();
-    result.record(std::move(fact));
-  }
-  event::Changed changed;
-  for (int i = 0; i < decision_taken.before_size(); ++i) {
-    auto& x = *changed.add_fixtures() = decision_taken.before(i);
-    const auto& present = now.fixtures(static_cast<int>(x.number()) - 1);
-    // One revision more is that in which another team loses it.
-    const auto changes_hands = x.home() != present.home() || x.away() != present.away();
-    x.set_revision(decision_taken.revisions(i) + (changes_hands ? 2 : 1));
-    if (!reason.empty())
-      x.set_reason(reason);
-  }
-  const auto matches = changed;
-  bring_duplicate_back(now, decision_taken, result);
-  tell_former_teams(now, changed, result);
-  change_fixtures(now, std::move(changed), result);
-  for (int i = 0; i < matches.fixtures_size(); ++i)
-    if (matches.fixtures(i).has_score()) {
-      auto info = result_of(now, matches.fixtures(i));
-      info.set_goals_kept(true);
-      result.send(std::move(info));
-    }
+  put_back(now, taken.has_rules() ? &taken.rules() : nullptr, matches, reason, result);
   event undone;
   undone.set_reason(reason);
   undone.set_undone(static_cast<uint32_t>(place));
   result.record(std::move(undone));
-  Changes reply;
-  reply.set_changed(static_cast<uint32_t>(std::max(matches.fixtures_size(), 1)));
-  reply.set_text(
-    matches.fixtures_size() == 1
-      ? matches.fixtures(0).home() + " against " + matches.fixtures(0).away() + " is as before."
-      : "It is as before. Matches that changed: " + std::to_string(matches.fixtures_size()) + ".");
-  result.answer_with(reply);
+  result.answer_with(answer_to_undo(now, matches));
   return go_on(now, std::move(result));
 }
 
@@ -166,7 +189,223 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
   return done;
 }
 
+// -- season.restore -------------------------------------------------------------------------------
+
+/// The rules without the adjustment, withdrawal or merger that a message cancels.
+tl::expected<SeasonRules, refusal> rules_without_cancelled(const state& now,
+                                                           const SeasonRestore& message) {
+  auto rules = now.rules();
+  const auto erase_last = [](auto& list, auto is_meant) {
+    for (int i = list.size() - 1; i >= 0; --i)
+      if (is_meant(list[i])) {
+        list.DeleteSubrange(i, 1);
+        return true;
+      }
+    return false;
+  };
+  bool is_found = true;
+  if (message.has_adjustment())
+    is_found = erase_last(*rules.mutable_adjustments(), [&message](const Adjustment& x) {
+      return x.SerializeAsString() == message.adjustment().SerializeAsString();
+    });
+  if (message.has_withdrawn_team())
+    is_found = erase_last(*rules.mutable_withdrawn(), [&message](const Withdrawal& x) {
+      return x.team() == message.withdrawn_team();
+    });
+  if (message.has_merged_team())
+    is_found = erase_last(*rules.mutable_mergers(), [&message](const Merger& x) {
+      return x.duplicate() == message.merged_team();
+    });
+  if (!is_found)
+    return refuse(CONFLICT, "This decision is not in force, so there is nothing to undo.");
+  return rules;
+}
+
+bool is_possible_score(const Score& x) {
+  return std::max(x.home(), x.away()) <= max_goals && Award_IsValid(x.award())
+         && std::max(x.shootout_home(), x.shootout_away()) <= league::max_shoot_out_goals;
+}
+
+/// Why a season cannot have had this match. It comes from outside, like any other input.
+std::optional<std::string> check_restored_values(const state& now, const RestoredMatch& match,
+                                                 const Fixture& present) {
+  const auto& x = match.fixture();
+  if (x.home() == x.away() || !index_of_team(now.teams(), x.home())
+      || !index_of_team(now.teams(), x.away()))
+    return "A match is between two different teams of the division.";
+  if (x.play_off() != present.play_off() || x.decider() != present.decider()
+      || (x.play_off() && (x.home() != present.home() || x.away() != present.away())))
+    return "A play-off or decider cannot become another kind of match, and a play-off keeps its "
+           "teams.";
+  const auto fits_score = x.state() == SCHEDULED || x.state() == ABANDONED;
+  if (!FixtureState_IsValid(x.state()) || x.state() == PLAYED || x.state() == AWARDED
+      || (x.has_score() && !fits_score) || !MatchCause_IsValid(x.cause()))
+    return "A match with a score is SCHEDULED or ABANDONED. One without may also be POSTPONED, "
+           "VOID "
+           "or REMOVED.";
+  if (!is_possible_score(x.score()) || !is_possible_score(x.former_score()))
+    return "A score has 0 to " + std::to_string(max_goals) + " goals for each team.";
+  constexpr size_t longest_match_bytes = 8'192;
+  if (!x.warnings().empty() || x.ByteSizeLong() > longest_match_bytes)
+    return "Send the match as its history entry gives it.";
+  for (const auto* name : {&x.round(), &x.ground(), &x.ground_id(), &x.pitch()})
+    if (auto wrong = name->empty() ? std::nullopt : check_name("A round, ground or pitch", *name))
+      return wrong;
+  // The reason of a withdrawal's matches is longer than one that is typed.
+  const auto is_control = [](unsigned char c) { return c < ' '; };
+  if (std::ranges::any_of(x.reason(), is_control))
+    return "A reason is one line, without control characters.";
+  for (const auto& wrong : {check_decision({}, x.date()), check_decision({}, x.postponed_from()),
+                            check_kick_off(x.time()), check_scorers(x, x.score(), match.goals())})
+    if (wrong)
+      return wrong;
+  return std::nullopt;
+}
+
+/// A play-off may be restored as far as the ordinary commands could change it.
+std::optional<refusal> check_restored_play_off(const state& now, const Fixture& earlier,
+                                               const Fixture& present, const header& head) {
+  const auto refusal_of = [&](auto message) -> std::optional<refusal> {
+    message.set_number(present.number());
+    if constexpr (requires { message.score(); })
+      *message.mutable_score() = earlier.score();
+    const auto tried = fixture_manager::decide(now, message, head);
+    return tried ? std::nullopt : std::optional{tried.error()};
+  };
+  if (is_void(earlier))
+    return refusal{CONFLICT,
+                   match_title(now.teams(), present) + " is a play-off and needs a winner."};
+  if (has_same_score(earlier, present))
+    return now.completed() ? check_decidable(now) : std::nullopt;
+  if (!earlier.has_score())
+    return refusal_of(ResultWithdraw{});
+  return present.has_score() ? refusal_of(ResultCorrect{}) : refusal_of(ResultCreate{});
+}
+
+std::optional<refusal> check_restored_match(const state& now, const SeasonRestore& message,
+                                            const SeasonRules& rules, const RestoredMatch& match,
+                                            const header& head) {
+  const auto& x = match.fixture();
+  const auto found = fixture_of_any_state(now, x.number());
+  if (!found)
+    return found.error();
+  const auto& present = **found;
+  if (x.revision() != present.revision())
+    return refusal{CONFLICT, match_title(now.teams(), present)
+                               + " has changed since you saw it. Check it and try again."};
+  if (auto wrong = check_restored_values(now, match, present))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  if (x.play_off())
+    return check_restored_play_off(now, x, present, head);
+  if (auto over = check_decidable(now); over && (now.completed() || is_league_match(x)))
+    return over;
+  const auto has_left
+    = is_struck(rules, x) || (message.has_withdrawn_team() && has_withdrawn_team(rules, x));
+  if (has_left && is_open(x) && !is_open(present))
+    return refusal{CONFLICT, match_title(now.teams(), x)
+                               + " cannot be played, because one of its teams has withdrawn. Undo "
+                                 "that withdrawal first."};
+  return std::nullopt;
+}
+
+/// Earlier rules and names are checked and recorded as season.update does it. Matches that the
+/// message brings take the place of those that the update would change.
+decided<event> update_back(const state& now, const SeasonRestore& message, const header& head) {
+  SeasonUpdate update;
+  update.set_league(message.league());
+  update.set_season(message.season());
+  update.set_league_name(message.league_name());
+  update.set_reason(message.reason());
+  if (message.has_rules())
+    *update.mutable_rules() = message.rules();
+  auto updated = fixture_manager::decide(now, update, head);
+  if (!updated || message.matches().empty())
+    return updated;
+  decision<event> result;
+  for (auto& fact : updated->events)
+    if (fact.has_rules_replaced() || fact.has_league_renamed())
+      result.record(std::move(fact));
+  put_back(now, nullptr, message.matches(), {}, result);
+  result.answer_with(answer_to_undo(now, message.matches()));
+  remember_decision(now, {}, result);
+  return go_on(now, std::move(result));
+}
+
 } // namespace
+
+uint32_t rules_revision(const state& season) {
+  state part;
+  part.set_league_name(season.league_name());
+  part.set_removals(season.removals());
+  // Old adjustments are given their cause when a decision is made, and cards are no decision.
+  auto& rules = *part.mutable_rules() = season.rules();
+  rules.clear_fair_play();
+  for (auto& adjustment : *rules.mutable_adjustments())
+    adjustment.clear_cause();
+  return content_revision(part);
+}
+
+std::optional<refusal> check_restore(const state& season, const SeasonRestore& message,
+                                     const header& head) {
+  if (season.fixtures().empty())
+    return refusal{NOT_FOUND,
+                   "The league " + message.league() + " has no season " + message.season() + "."};
+  if (auto wrong = check_decision(message.reason(), {}))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  const auto has_decision = message.decision_case() != SeasonRestore::DECISION_NOT_SET;
+  const auto is_renaming = !message.league_name().empty();
+  if (has_decision || is_renaming ? !message.has_revision() : message.matches().empty())
+    return refusal{INVALID_ARGUMENT, "Give the matches to restore, or a decision with `revision`."};
+  if ((message.has_reopen() && (!message.reopen() || !message.matches().empty()))
+      || (is_renaming && has_decision && !message.has_rules()))
+    return refusal{INVALID_ARGUMENT,
+                   "`reopen` is true and stands alone, and `league_name` goes only with `rules`."};
+  if (message.matches_size() > max_restored_matches)
+    return refusal{TOO_LARGE, "At most " + std::to_string(max_restored_matches)
+                                + " matches can be restored at once."};
+  if (auto stale = check_seen_revision(message, rules_revision(season), season.league_name()))
+    return stale;
+  if (message.has_reopen())
+    return season.next_season().empty() ? std::nullopt : check_decidable(season);
+  if (auto over = has_decision ? check_decidable(season) : std::nullopt)
+    return over;
+  const auto rules = rules_without_cancelled(season, message);
+  if (!rules)
+    return rules.error();
+  std::set<uint32_t> numbers;
+  for (const auto& match : message.matches()) {
+    if (!numbers.insert(match.fixture().number()).second)
+      return refusal{INVALID_ARGUMENT, "Name each match only once."};
+    if (auto wrong = check_restored_match(season, message, *rules, match, head))
+      return wrong;
+  }
+  return std::nullopt;
+}
+
+decided<event> fixture_manager::decide(const state& now, const SeasonRestore& message,
+                                       const header& head) {
+  if (auto wrong = check_restore(now, message, head))
+    return tl::unexpected{*wrong};
+  if (message.has_reopen()) {
+    SeasonReopen reopen;
+    reopen.set_league(message.league());
+    reopen.set_season(message.season());
+    reopen.set_reason(message.reason());
+    return decide(now, reopen, head);
+  }
+  if (message.has_rules() || !message.league_name().empty())
+    return update_back(now, message, head);
+  const auto rules = rules_without_cancelled(now, message);
+  const auto has_decision = message.decision_case() != SeasonRestore::DECISION_NOT_SET;
+  decision<event> result;
+  put_back(now, has_decision ? &*rules : nullptr, message.matches(), {}, result);
+  result.events.front().set_reason(message.reason());
+  result.answer_with(answer_to_undo(now, message.matches()));
+  // At most one of these is set.
+  remember_decision(
+    now, message.adjustment().team() + message.withdrawn_team() + message.merged_team(), result);
+  return go_on(now, std::move(result));
+}
 
 void remember_decision(const state& now, const std::string& team, decision<event>& result) {
   SeasonDecision made;
@@ -182,7 +421,8 @@ void remember_decision(const state& now, const std::string& team, decision<event
       add_match(now, changed, made);
     }
   }
-  if ((made.before().empty() && !made.has_rules()) || made.before_size() > max_remembered_matches)
+  if ((made.before().empty() && !made.has_rules())
+      || std::cmp_greater(made.before_size(), max_matches_per_decision))
     return;
   event fact;
   *fact.mutable_decided() = std::move(made);

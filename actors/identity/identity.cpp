@@ -5,6 +5,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/operations.hpp"
+#include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -390,6 +391,8 @@ decided<event> identity::decide(const state& now, const AccountCreate& message, 
 decided<event> identity::decide(const state& now, const AccountUpdate& message, const header&) {
   if (!exists(now))
     return tl::unexpected{no_such_account(message.account())};
+  if (auto stale = check_seen_revision(message, content_revision(now.rights()), "This account"))
+    return tl::unexpected{*stale};
   auto rights = now.rights();
   if (!message.name().empty())
     rights.set_name(message.name());

@@ -5,6 +5,7 @@
 #include "actors/match_desk/desk_line_ups.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/suspensions.hpp"
+#include "actors/revisions.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -297,6 +298,9 @@ decided<event> match_desk::decide(const state& now, const DeskUpdate& message, c
   const auto is_inherited = !head.from_outside();
   if (!now.known() && !is_inherited)
     return wait_for_season(now, message, head);
+  if (auto stale = check_seen_revision(message, content_revision(rules_of(now)),
+                                       "A rule for clubs and referees"))
+    return tl::unexpected{*stale};
   decision<event> result;
   if (is_inherited && now.has_rules())
     return result;

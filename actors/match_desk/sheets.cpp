@@ -7,6 +7,7 @@
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/match_desk/suspensions.hpp"
 #include "actors/match_name.hpp"
+#include "actors/revisions.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -288,6 +289,8 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   const auto is_inherited = !head.from_outside();
   if (!now.known() && !is_inherited)
     return wait_for_season(now, message, head);
+  if (auto stale = check_seen_revision(message, suspensions_revision(now), "A suspension"))
+    return tl::unexpected{*stale};
   if (auto wrong = check_person(message.player(), message.name()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.matches() > max_suspended_matches)

@@ -261,7 +261,7 @@ BOOST_AUTO_TEST_CASE(what_was_decided_last_about_a_match_is_taken_back) {
   played_season league;
   league.take(update_of(2, "2022-12-20", "20:00"));
   league.take(postponed(2));
-  BOOST_TEST(league.answer<Changes>(undo_of(2)).text() == "ash against cedar is as before.");
+  BOOST_TEST(league.answer<Changes>(undo_of(2)).text() == "The ash v The cedar is as before.");
   BOOST_TEST(league.fixture(2).date() == "2022-12-20");
   BOOST_TEST(league.team("cedar").fixtures(0).date() == "2022-12-20");
   league.take(undo_of(2));
