@@ -2,265 +2,189 @@
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "actors/season_rules.hpp"
-#include "messages/values.hpp"
-#include "nodes/records/whole_stream.hpp"
-#include "server/history/privacy_facts.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/undo.hpp"
+#include "server/history/history_reader.hpp"
 
 #include <algorithm>
 #include <cstdlib>
-#include <map>
-#include <utility>
 
 namespace touchline::nodes {
 
 namespace {
 
-using event = actors::FixtureManagerEvent;
-
-std::string when(const Fixture& x) {
+std::string minute_date(const Fixture& x) {
   if (x.date().empty())
     return "no date";
   return x.date() + (x.time().empty() ? "" : ' ' + x.time());
 }
 
-std::string points_text(int64_t points) {
-  auto count = std::abs(points);
-  return std::to_string(count) + (count == 1 ? " point" : " points");
+std::string minute_pair(const history_fact& fact, const Fixture& x) {
+  return fact.name_of(x.home()) + " against " + fact.name_of(x.away());
 }
 
-/// Goes through the records of a season and remembers what it needs to say what changed.
-class reader {
-public:
-  explicit reader(std::deque<minute>& out, const minute_filter& wanted)
-    : out_{out},
-      wanted_{wanted} {}
-
-  void take(const Record& record) {
-    record_ = &record;
-    add_copied_reasons(record, copied_);
-    for (auto& bytes : record.event())
-      if (event x; x.ParseFromString(bytes))
-        take(x);
+std::string minute_of_match(const history_fact& fact) {
+  const auto& before = history_as<Fixture>(fact.before);
+  const auto& after = history_as<Fixture>(fact.after);
+  switch (fact.kind) {
+    case HistoryEntry::MATCH_ADDED:
+      return "was added on " + minute_date(after);
+    case HistoryEntry::PLAY_OFF_DRAWN:
+      return "is a play-off on " + minute_date(after);
+    case HistoryEntry::MATCH_POSTPONED:
+      return "was postponed from " + after.postponed_from();
+    case HistoryEntry::MATCH_ABANDONED:
+      return after.has_score() ? "was abandoned; it stands as " + score_text(after.score())
+                               : "was abandoned and is to be replayed";
+    case HistoryEntry::MATCH_VOIDED:
+      return "is not played any more";
+    case HistoryEntry::MATCH_REMOVED:
+      return "was taken off the list";
+    case HistoryEntry::RESULT_REMOVED:
+      return "has no result any more; it was " + score_text(before.score());
+    case HistoryEntry::RESULT_ENTERED:
+      return "ended " + score_text(after.score());
+    case HistoryEntry::RESULT_CORRECTED:
+      return "was corrected from " + score_text(before.score()) + " to "
+             + score_text(after.score());
+    case HistoryEntry::MATCH_REVERSED:
+      return "had its home and away teams swapped";
+    case HistoryEntry::MATCH_MOVED:
+      return "was moved from " + minute_date(before) + " to " + minute_date(after);
+    case HistoryEntry::MATCH_RELOCATED:
+      return "is played at " + venue_text(after, "the ground of the hosts");
+    case HistoryEntry::MATCH_ROUND_CHANGED:
+      return "belongs to " + after.round();
+    default:
+      return "was changed";
   }
+}
 
-private:
-  void take(const event& x) {
-    switch (x.event_case()) {
-      case event::kGenerated:
-        begin(x.generated());
-        break;
-      case event::kResult:
-        take_result(x.result());
-        break;
-      case event::kChanged:
-        for (auto& team : x.changed().joined()) {
-          names_[team.team()] = team.name();
-          write(team.name() + " joined the season.", {}, 0, {team.team()});
-        }
-        for (auto& match : x.changed().fixtures())
-          take_match(match);
-        break;
-      case event::kRuled:
-        take_rules(x.ruled(), x.reason());
-        break;
-      case event::kRulesReplaced:
-        write("The season has other rules: " + actors::changed_rules(rules_, x.rules_replaced())
-                + '.',
-              x.reason());
-        rules_ = x.rules_replaced();
-        break;
-      case event::kPlayOffRound:
-        for (auto& match : x.play_off_round().fixtures()) {
-          matches_[match.number()] = match;
-          write(pair_of(match) + " is a play-off on " + when(match) + '.', {}, match.number(),
-                {match.home(), match.away()});
-        }
-        break;
-      case event::kRequested:
-        take_request(x.requested());
-        break;
-      case event::kRelegated:
-        for (auto& team : x.relegated().teams())
-          write(name_of(team) + " was relegated.", {}, 0, {team});
-        break;
-      default:
-        if (const auto* text = text_of(x))
-          write(text, x.reason());
+std::string minute_of_request(const history_fact& fact) {
+  const auto& x = history_as<FixtureRequest>(fact.after);
+  const auto* verb = x.date().empty() ? "to change " : "to move ";
+  const auto what = (x.postponed() ? "to postpone " : verb)
+                    + minute_pair(fact, history_as<Fixture>(fact.before))
+                    + (x.date().empty() ? "" : " to " + x.date());
+  if (x.state() == OPEN)
+    return fact.name_of(x.team()) + " asks " + what + '.';
+  return "The request of " + fact.name_of(x.team()) + ' ' + what
+         + (x.state() == GRANTED ? " was granted." : " was declined.");
+}
+
+/// Empty for a fact that the minute book leaves out.
+std::string minute_text(const history_entry& entry, const history_fact& fact) {
+  if (is_match_change(fact.kind) || fact.kind == HistoryEntry::PLAY_OFF_DRAWN)
+    return minute_pair(fact, history_as<Fixture>(fact.after)) + ' ' + minute_of_match(fact) + '.';
+  const auto& team = fact.name_of(fact.team);
+  switch (fact.kind) {
+    case HistoryEntry::FIXTURES_CREATED: {
+      const auto& x = history_as<actors::FixtureManagerEvent::Generated>(fact.after);
+      return "The fixture list has " + std::to_string(x.fixtures_size()) + " matches of "
+             + std::to_string(x.teams_size()) + " teams.";
     }
-    if (x.has_renamed())
-      rename(x.renamed());
-    if (x.has_league_renamed())
-      write("The league is called " + x.league_renamed() + '.', x.reason());
-    if (!x.succeeded().empty())
-      write("The season " + x.succeeded() + " has begun.");
-  }
-
-  /// What needs no more words.
-  static const char* text_of(const event& x) {
-    if (x.has_undone())
+    case HistoryEntry::REQUEST_MADE:
+    case HistoryEntry::REQUEST_ANSWERED:
+      return minute_of_request(fact);
+    case HistoryEntry::POINTS_ADJUSTED: {
+      const int64_t points = history_as<Adjustment>(fact.after).points();
+      return std::to_string(std::abs(points)) + (std::abs(points) == 1 ? " point" : " points")
+             + (points < 0 ? " deducted from " : " given to ") + team + '.';
+    }
+    case HistoryEntry::ADJUSTMENT_REMOVED:
+    case HistoryEntry::WITHDRAWAL_CANCELLED:
+      // decision.undo has a fact of its own for this.
+      return entry.cause.message() == number_of<SeasonRestore> ? "A decision was taken back." : "";
+    case HistoryEntry::DECISION_UNDONE:
       return "A decision was taken back.";
-    if (x.completed())
+    case HistoryEntry::TEAM_ENTERED:
+      return team + " joined the season.";
+    case HistoryEntry::TEAM_WITHDRAWN:
+      return team + " left the season.";
+    case HistoryEntry::TEAMS_MERGED:
+      return team + " is " + fact.name_of(history_as<Merger>(fact.after).team()) + '.';
+    case HistoryEntry::MERGER_CANCELLED:
+      return team + " is a club of its own again.";
+    case HistoryEntry::TEAM_RELEGATED:
+      return team + " was relegated.";
+    case HistoryEntry::TEAM_RENAMED:
+      return team + " is called " + history_as<TeamRef>(fact.after).name() + '.';
+    case HistoryEntry::DIVISION_RENAMED:
+      return "The league is called " + fact.key + '.';
+    case HistoryEntry::DIVISION_SPLIT:
+      return "The league was divided by its table.";
+    case HistoryEntry::RULES_CHANGED:
+      return "The season has other rules: "
+             + actors::changed_rules(history_as<SeasonRules>(fact.before),
+                                     history_as<SeasonRules>(fact.after))
+             + '.';
+    case HistoryEntry::SEASON_ENDED_EARLY:
+      return "The season was ended.";
+    case HistoryEntry::SEASON_COMPLETED:
       return "The season is complete.";
-    if (x.reopened() || x.resumed())
+    case HistoryEntry::SEASON_RESUMED:
       return "The season goes on.";
-    if (x.removed())
+    case HistoryEntry::SEASON_END_CORRECTED:
+      return "The end of the season was put right.";
+    case HistoryEntry::SEASON_SUCCEEDED:
+      return "The season " + fact.key + " has begun.";
+    case HistoryEntry::SEASON_REMOVED:
       return "The season was removed.";
-    return x.corrected() > 0 ? "The end of the season was put right." : nullptr;
+    default:
+      return {};
   }
+}
 
-  void begin(const event::Generated& x) {
-    matches_.clear();
-    for (auto& team : x.teams())
-      names_[team.team()] = team.name();
-    for (auto& match : x.fixtures())
-      matches_[match.number()] = match;
-    rules_ = x.rules();
-    write("The fixture list has " + std::to_string(x.fixtures_size()) + " matches of "
-          + std::to_string(x.teams_size()) + " teams.");
+/// The minutes of an entry that the filter lets through.
+std::vector<minute> minutes_of(const history_entry& entry, const minute_filter& wanted) {
+  std::vector<minute> out;
+  for (const auto& fact : entry.facts) {
+    minute x{entry.position,         entry.handled_ms, entry.cause.by(), {}, fact.reason, 0, {},
+             fact.has_private_reason};
+    const auto is_request
+      = fact.kind == HistoryEntry::REQUEST_MADE || fact.kind == HistoryEntry::REQUEST_ANSWERED;
+    const auto& match = history_as<Fixture>(is_request ? fact.before : fact.after);
+    const auto& merger = history_as<Merger>(fact.after ? fact.after : fact.before);
+    x.match = match.number();
+    if (x.match > 0)
+      x.teams = {match.home(), match.away()};
+    else if (!merger.team().empty())
+      x.teams = {merger.duplicate(), merger.team()};
+    else if (!fact.team.empty())
+      x.teams = {fact.team};
+    if ((wanted.match > 0 && x.match != wanted.match)
+        || (!wanted.team.empty() && std::ranges::count(x.teams, wanted.team) == 0))
+      continue;
+    x.text = minute_text(entry, fact);
+    if (!x.text.empty())
+      out.push_back(std::move(x));
   }
-
-  void rename(const TeamRef& x) {
-    if (auto& known = names_[x.team()]; known != x.name()) {
-      write(known + " is called " + x.name() + '.', {}, 0, {x.team()});
-      known = x.name();
-    }
-  }
-
-  void take_result(const event::Result& x) {
-    auto& match = matches_[x.fixture()];
-    write(pair_of(match)
-            + (match.has_score()
-                 ? " was corrected from " + actors::score_text(match.score()) + " to "
-                 : " ended ")
-            + actors::score_text(x.score()) + '.',
-          {}, x.fixture(), {match.home(), match.away()});
-    *match.mutable_score() = x.score();
-  }
-
-  void take_match(const Fixture& now) {
-    auto before = std::exchange(matches_[now.number()], now);
-    auto about = [&](const std::string& what) {
-      write(pair_of(now) + ' ' + what + '.', now.reason(), now.number(), {now.home(), now.away()});
-    };
-    if (before.number() == 0)
-      return about("was added on " + when(now));
-    if (now.state() != before.state())
-      if (auto what = text_of_state(now); !what.empty())
-        return about(what);
-    if (before.has_score() && !now.has_score())
-      return about("has no result any more; it was " + actors::score_text(before.score()));
-    if (now.has_score() && now.score().SerializeAsString() != before.score().SerializeAsString())
-      return about((before.has_score()
-                      ? "was corrected from " + actors::score_text(before.score()) + " to "
-                      : std::string{"ended "})
-                   + actors::score_text(now.score()));
-    if (when(now) != when(before))
-      return about("was moved from " + when(before) + " to " + when(now));
-    if (now.ground() != before.ground())
-      return about("is played at "
-                   + (now.ground().empty() ? "the ground of the hosts" : now.ground()));
-    if (now.round() != before.round())
-      return about("belongs to " + now.round());
-    about("was changed");
-  }
-
-  static std::string text_of_state(const Fixture& x) {
-    switch (x.state()) {
-      case POSTPONED:
-        return "was postponed from " + x.postponed_from();
-      case ABANDONED:
-        return x.has_score() ? "was abandoned; it stands as " + actors::score_text(x.score())
-                             : "was abandoned and is to be replayed";
-      case VOID:
-        return "is not played any more";
-      case REMOVED:
-        return "was taken off the list";
-      default:
-        return {};
-    }
-  }
-
-  void take_rules(const SeasonRules& now, const std::string& reason) {
-    for (int i = rules_.adjustments_size(); i < now.adjustments_size(); ++i) {
-      const auto& x = now.adjustments(i);
-      write(points_text(x.points()) + (x.points() < 0 ? " deducted from " : " given to ")
-              + name_of(x.team()) + '.',
-            x.reason(), 0, {x.team()});
-    }
-    for (int i = rules_.withdrawn_size(); i < now.withdrawn_size(); ++i)
-      write(name_of(now.withdrawn(i).team()) + " left the season.", now.withdrawn(i).reason(), 0,
-            {now.withdrawn(i).team()});
-    for (int i = rules_.mergers_size(); i < now.mergers_size(); ++i)
-      write(name_of(now.mergers(i).duplicate()) + " is " + name_of(now.mergers(i).team()) + '.',
-            reason, 0, {now.mergers(i).duplicate(), now.mergers(i).team()});
-    for (int i = now.mergers_size(); i < rules_.mergers_size(); ++i)
-      write(name_of(rules_.mergers(i).duplicate()) + " is a club of its own again.", {}, 0,
-            {rules_.mergers(i).duplicate(), rules_.mergers(i).team()});
-    if (now.ending() != rules_.ending() && now.ending() != PLAYED_OUT)
-      write("The season was ended.", now.ending_reason());
-    if (now.groups_size() > rules_.groups_size())
-      write("The league was divided by its table.");
-    rules_ = now;
-  }
-
-  void take_request(const FixtureRequest& x) {
-    const auto& match = matches_[x.number()];
-    auto what = (x.postponed()       ? "to postpone "
-                 : !x.date().empty() ? "to move "
-                                     : "to change ")
-                + pair_of(match) + (x.date().empty() ? "" : " to " + x.date());
-    if (x.state() == OPEN)
-      return write(name_of(x.team()) + " asks " + what + '.', x.reason(), x.number(),
-                   {match.home(), match.away()}, true);
-    write("The request of " + name_of(x.team()) + ' ' + what
-            + (x.state() == GRANTED ? " was granted." : " was declined."),
-          x.answer(), x.number(), {match.home(), match.away()}, true);
-  }
-
-  std::string name_of(const std::string& team) const {
-    auto at = names_.find(team);
-    return at == names_.end() ? team : at->second;
-  }
-
-  std::string pair_of(const Fixture& x) const {
-    return name_of(x.home()) + " against " + name_of(x.away());
-  }
-
-  void write(std::string text, std::string reason = {}, uint32_t match = 0,
-             std::vector<std::string> teams = {}, bool is_private = false) {
-    if ((wanted_.match > 0 && match != wanted_.match)
-        || (!wanted_.team.empty() && std::ranges::find(teams, wanted_.team) == teams.end()))
-      return;
-    is_private = is_private || copied_.contains({match, reason});
-    out_.push_back({record_->position(), record_->handled_ms(), record_->cause().by(),
-                    std::move(text), std::move(reason), match, std::move(teams), is_private});
-    if (out_.size() > wanted_.limit)
-      out_.pop_front();
-  }
-
-  std::deque<minute>& out_;
-  const minute_filter& wanted_;
-  const Record* record_ = nullptr;
-  std::map<std::string, std::string> names_;
-  std::map<uint32_t, Fixture> matches_;
-  SeasonRules rules_;
-  copied_reasons copied_;
-};
+  return out;
+}
 
 } // namespace
 
 storage::result<std::deque<minute>> read_minutes(const storage::store& from,
                                                  const std::string& address,
                                                  const minute_filter& wanted) {
+  const auto first = address.find('/') + 1;
+  const auto last = address.rfind('/');
   std::deque<minute> out;
-  reader season{out, wanted};
-  auto done = read_whole_stream(from, address, 1, [&](uint64_t position, std::string_view bytes) {
-    if (wanted.before > 0 && position >= wanted.before)
+  // The minutes are taken as the entries go by, so the reader has to keep none.
+  const auto take = [&](const history_entry& entry) {
+    if (wanted.before > 0 && entry.position >= wanted.before)
       return false;
-    if (Record record; record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-      season.take(record);
-    return true;
-  });
+    for (auto& x : minutes_of(entry, wanted)) {
+      out.push_back(std::move(x));
+      if (out.size() > wanted.limit)
+        out.pop_front();
+    }
+    return false;
+  };
+  const auto done = read_history(from, {.season = address.substr(last + 1),
+                                        .seasons_of = {address.substr(first, last - first)},
+                                        .is_wanted = take});
   if (!done)
     return tl::unexpected{done.error()};
   return out;

@@ -1,5 +1,5 @@
-// What happened in a season, as its secretary would write it down: who, when, what and why. Made of
-// the season's records, which nobody changes afterwards.
+// The minute book of a season: a public view of its history, with one sentence for each fact. Its
+// wording is released, and stays as it is.
 #pragma once
 
 #include "messages/runtime/record.pb.h"

@@ -9,9 +9,11 @@
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/records/message_json.hpp"
-#include "server/history/league_changes.hpp"
+#include "server/history/history_reader.hpp"
 
 #include <nlohmann/json.hpp>
+
+#include <map>
 
 namespace touchline::front {
 
@@ -19,20 +21,32 @@ namespace {
 
 using nlohmann::json;
 
-json change_json(const nodes::league_change& x) {
+const char* released_kind(HistoryEntry::Kind kind) {
+  static const std::map<HistoryEntry::Kind, const char*> names{
+    {HistoryEntry::TEAM, "club"},         {HistoryEntry::SQUAD_RULES, "rules"},
+    {HistoryEntry::PLAYER, "player"},     {HistoryEntry::FINE, "fine"},
+    {HistoryEntry::TRANSFER, "transfer"}, {HistoryEntry::SPONSOR, "sponsor"},
+    {HistoryEntry::ACCOUNT, "account"},   {HistoryEntry::INVITATION, "invitation"},
+    {HistoryEntry::SITE, "site"},         {HistoryEntry::HIDDEN_PERSON, "hidden"},
+    {HistoryEntry::DESK_RULES, "desk"},   {HistoryEntry::SUSPENSION, "suspension"}};
+  return names.at(kind);
+}
+
+json change_json(const nodes::history_entry& entry) {
   const auto value
     = [](const auto& of) { return of ? json::parse(nodes::message_json(*of)) : json{}; };
-  return {{"id", x.id},
-          {"at_ms", x.handled_ms},
-          {"account", x.by.account()},
-          {"from", x.by.from()},
-          {"kind", x.kind},
-          {"team", x.team},
-          {"key", x.key},
-          {"before", value(x.before)},
-          {"after", value(x.after)},
-          {"replaced", value(x.replaced)},
-          {"latest", x.is_latest}};
+  const auto& fact = entry.facts.front();
+  return {{"id", entry.id},
+          {"at_ms", entry.handled_ms},
+          {"account", entry.cause.by().account()},
+          {"from", entry.cause.by().from()},
+          {"kind", released_kind(fact.kind)},
+          {"team", fact.team},
+          {"key", fact.key},
+          {"before", fact.kind == HistoryEntry::TRANSFER ? json{} : value(fact.before)},
+          {"after", value(fact.after)},
+          {"replaced", value(entry.replaced)},
+          {"latest", entry.is_latest}};
 }
 
 } // namespace
@@ -57,14 +71,19 @@ http_response list_changes(const http_request& request, const Grant& holder,
     before = value;
   }
   wait_for_all_records(access);
-  const auto found = nodes::read_league_changes(access.store(), league, season, before);
+  const auto found
+    = nodes::read_history(access.store(), {.season = season,
+                                           .desks_of = {league},
+                                           .tenants = {std::string{pyramid_of(league)}},
+                                           .before = before,
+                                           .limit = max_league_changes});
   if (!found)
     return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
   json out{{"changes", json::array()}, {"next", nullptr}, {"complete", found->is_complete}};
-  for (auto& x : found->changes)
+  for (auto& x : found->entries)
     out["changes"].push_back(change_json(x));
   if (found->has_more)
-    out["next"] = found->changes.back().id;
+    out["next"] = found->entries.back().id;
   return json_response(out);
 }
 

@@ -5,9 +5,13 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/front/http/http_message.hpp"
 
+#include <cstddef>
 #include <string>
 
 namespace touchline::front {
+
+/// Changes on a page.
+inline constexpr std::size_t max_league_changes = 200;
 
 /// `{"changes":[…],"next":…,"complete":…}`, the newest first; the parameter `before` is the `next`
 /// of the page before. FORBIDDEN to who does not see everything of the league. Waits for the store.

@@ -1,0 +1,105 @@
+// Makes history entries from a stream in which each event changes one thing.
+#pragma once
+
+#include "messages/runtime/codec.hpp"
+#include "server/history/history_log.hpp"
+
+#include <functional>
+#include <map>
+#include <string>
+#include <tuple>
+
+namespace touchline::nodes {
+
+/// A number that is the same for values that count as the same.
+using value_comparison = std::function<uint64_t(const history_value&)>;
+
+/// The hash of a value; 0 for none.
+uint64_t value_of(const history_value& value);
+
+/// Compares values after `tidy` has removed what does not matter.
+template <class Message, class Tidy>
+value_comparison compared_as(Tidy tidy) {
+  return [tidy](const history_value& value) {
+    return value ? content_hash(0, tidy(history_as<Message>(value))) : 0;
+  };
+}
+
+/// Says that an entry cannot be undone because something else has changed since.
+void note_overtaken(history_entry& entry, std::string obstacle);
+
+/// What an entry needs besides its fact.
+struct change_options {
+  /// The divisions that it is about; empty for the whole league.
+  std::string league = {};
+  std::string other_league = {};
+  /// What it changes, if the fact's kind, team and key do not say it.
+  std::string subject = {};
+  history_value replaced = nullptr;
+  /// False for a change that follows from another entry. It still overtakes earlier ones.
+  bool is_shown = true;
+  /// False for a kind that has no undo.
+  bool is_tracked = true;
+};
+
+class change_stream {
+public:
+  /// Kind, team and key.
+  using thing = std::tuple<HistoryEntry::Kind, std::string, std::string>;
+  using undo_maker = std::function<void(history_entry&, const history_fact&)>;
+
+  change_stream(history_log& log, std::string address, std::shared_ptr<const history_names> names)
+    : log_{log},
+      address_{std::move(address)},
+      names_{std::move(names)} {}
+
+  /// Calls `take` for each event. The `note` functions may be called from there.
+  template <class Event, class Take>
+  void read(const Take& take) {
+    log_.read<Event>(address_, [&](const Record& record, const std::vector<Event>& events) {
+      record_ = &record;
+      for (const auto& event : events) {
+        ++serial_;
+        take(event);
+      }
+    });
+  }
+
+  const Record& record() const { return *record_; }
+  bool is_from_outside() const { return record_->cause().from().empty(); }
+
+  /// An entry for the event that is being read, without facts.
+  history_entry new_entry() const {
+    return history_log::entry_for(*record_, address_, serial_, record_->handled_ms());
+  }
+
+  /// Adds an entry for a fact, unless its value has stayed the same.
+  void note(history_fact fact, const change_options& options,
+            const value_comparison& compare = value_of);
+
+  /// Adds an entry for a fact that adds to a sum, as a fine does. A later fact that subtracts the
+  /// same undoes it.
+  void note_sum(history_fact fact, const change_options& options, uint64_t added);
+
+  /// Something that has no entry here has happened to a thing.
+  void overtake(const thing& changed) { latest_[changed].clear(); }
+
+  /// Completes the stream's entries. `offer` is called for each that nothing has overtaken.
+  void finish(const undo_maker& offer);
+
+private:
+  void add(history_fact fact, const change_options& options, uint64_t before, uint64_t after);
+
+  history_log& log_;
+  std::string address_;
+  std::shared_ptr<const history_names> names_;
+  const Record* record_ = nullptr;
+  /// Events so far.
+  uint64_t serial_ = 0;
+  undo_tracker tracker_;
+  std::map<std::string, uint64_t> sums_;
+  /// The id of the last change of each thing.
+  std::map<thing, std::string> latest_;
+};
+
+} // namespace touchline::nodes

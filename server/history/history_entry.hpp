@@ -1,0 +1,94 @@
+// What was done in a league, as the history reader finds it in the stored records.
+#pragma once
+
+#include "messages/history.pb.h"
+#include "messages/runtime/record.pb.h"
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// A match, player, set of rules or whatever else a fact is about. Null for none.
+using history_value = std::shared_ptr<const google::protobuf::Message>;
+
+template <class Message>
+history_value history_copy(const Message& value) {
+  return std::make_shared<const Message>(value);
+}
+
+/// The value as the type that the fact's kind gives it; an empty message for null.
+template <class Message>
+const Message& history_as(const history_value& value) {
+  const auto* typed = dynamic_cast<const Message*>(value.get());
+  return typed ? *typed : Message::default_instance();
+}
+
+/// Teams' names by key.
+using history_names = std::map<std::string, std::string>;
+
+/// One thing as it was and as it became.
+struct history_fact {
+  HistoryEntry::Kind kind = HistoryEntry::OTHER;
+  /// Null before it was created, and after it was removed. For all kinds about one match these are
+  /// Fixtures; a request has its match in `before` and itself in `after`.
+  history_value before = nullptr;
+  history_value after = nullptr;
+  /// Key of the team that it is about, if any.
+  std::string team = {};
+  /// Which one of its kind: the key of a player or sponsor, the name of an account or a season.
+  std::string key = {};
+  std::string reason = {};
+  /// Only the two teams of the match and the league's administrators may read the reason.
+  bool has_private_reason = false;
+  /// In a season, as they were at the time.
+  std::shared_ptr<const history_names> names = nullptr;
+
+  /// A team's name, or its key if that is not known.
+  const std::string& name_of(const std::string& team_key) const {
+    if (!names)
+      return team_key;
+    const auto known = names->find(team_key);
+    return known == names->end() ? team_key : known->second;
+  }
+};
+
+/// Whether facts of this kind are the change of one match.
+inline bool is_match_change(HistoryEntry::Kind kind) {
+  return kind >= HistoryEntry::RESULT_ENTERED && kind <= HistoryEntry::MATCH_CHANGED;
+}
+
+struct undo_mark;
+
+/// What one record did to a season, or one change of anything else.
+struct history_entry {
+  /// Later entries have larger ones.
+  std::string id;
+  /// Of its record.
+  std::string address;
+  std::uint64_t position = 0;
+  std::int64_t handled_ms = 0;
+  Cause cause;
+  /// Keys of the divisions that it is about; none for the whole league.
+  std::vector<std::string> leagues;
+  std::vector<history_fact> facts;
+  /// Why, where no fact says it.
+  std::string reason;
+  /// Outside a season: nothing has happened to the same thing since.
+  bool is_latest = false;
+  /// What else the change replaced, if it is the latest: a crest, or a player before a transfer.
+  history_value replaced;
+  /// Of a corrected or removed result, its earlier scorers by match, if the query asks for them.
+  std::map<std::uint32_t, google::protobuf::RepeatedPtrField<Goal>> former_goals;
+
+  /// The rest is filled in when the query asks for undo commands.
+  HistoryEntry::State state = HistoryEntry::IRREVERSIBLE;
+  UndoCommand undo;
+  std::string obstacle;
+  std::shared_ptr<undo_mark> mark;
+};
+
+} // namespace touchline::nodes

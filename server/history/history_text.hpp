@@ -1,0 +1,15 @@
+// History entries in words.
+#pragma once
+
+#include "messages/leagues.pb.h"
+#include "server/history/history_entry.hpp"
+
+namespace touchline::nodes {
+
+/// Matches of one entry that are listed; the others are counted.
+inline constexpr int max_listed_history_matches = 12;
+
+/// An entry's kind, team, sentence, reason, details and matches.
+HistoryEntry describe_entry(const history_entry& entry, const League& league);
+
+} // namespace touchline::nodes

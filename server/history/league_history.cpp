@@ -1,0 +1,131 @@
+#include "server/history/league_history.hpp"
+
+#include "messages/match_desk.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/text.hpp"
+#include "server/history/history_reader.hpp"
+#include "server/history/history_text.hpp"
+#include "server/history/known_seasons.hpp"
+#include "server/history/undo_tracker.hpp"
+#include "touchline/entity.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// The key under which a division's season is stored: a former one, if it was a separate league
+/// then.
+std::string stored_key_of(const storage::store& from, const Division& division,
+                          const std::string& season) {
+  for (const auto& former : division.former_keys())
+    if (has_season(from, std::string{"fixture-manager/"}.append(former).append("/").append(season))
+          .value_or(false))
+      return former;
+  return division.league();
+}
+
+/// Whether an entry says something that no other one does.
+bool is_worth_listing(const history_entry& entry) {
+  if (!entry.address.starts_with("fixture-manager/"))
+    return true;
+  const auto is_asked
+    = entry.cause.from().empty() || entry.cause.message() == number_of<ResultSettle>;
+  return std::ranges::any_of(entry.facts, [is_asked](const history_fact& fact) {
+    switch (fact.kind) {
+      case HistoryEntry::FILE_IMPORTED:
+        return !fact.before;
+      case HistoryEntry::FIXTURES_CREATED:
+      case HistoryEntry::PLAY_OFF_DRAWN:
+      case HistoryEntry::DIVISION_SPLIT:
+      case HistoryEntry::SEASON_COMPLETED:
+      case HistoryEntry::TEAM_RELEGATED:
+        return true;
+      default:
+        return is_asked;
+    }
+  });
+}
+
+} // namespace
+
+tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& from,
+                                                         const League& league,
+                                                         const HistoryRequest& request) {
+  if (auto wrong = check_key("The season's key", request.season()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (request.limit() > max_league_history_entries)
+    return refuse(INVALID_ARGUMENT,
+                  "A page has at most " + std::to_string(max_league_history_entries) + " entries.");
+  history_query query{.season = request.season(),
+                      .tenants = {league.pyramid()},
+                      .pyramid = league.pyramid(),
+                      .before = request.before(),
+                      .limit = request.limit() > 0 ? request.limit() : usual_league_history_entries,
+                      .with_former_goals = true,
+                      .with_undo = true};
+  // The present key of a division by any of its keys, and the tenants that teams have left.
+  std::map<std::string, std::string> present_keys;
+  std::set<std::string> left_tenants;
+  for (const auto& division : league.divisions()) {
+    present_keys[division.league()] = division.league();
+    for (const auto& former : division.former_keys())
+      present_keys[former] = division.league();
+    const auto key = stored_key_of(from, division, request.season());
+    const std::string tenant{pyramid_of(key)};
+    query.seasons_of.push_back(key);
+    if (std::ranges::count(query.tenants, tenant) == 0)
+      query.tenants.push_back(tenant);
+    if (key != division.league() && tenant != league.pyramid())
+      left_tenants.insert(tenant);
+  }
+  query.desks_of = query.seasons_of;
+  const auto present_key = [&present_keys](const std::string& key) -> const std::string& {
+    const auto known = present_keys.find(key);
+    return known == present_keys.end() ? key : known->second;
+  };
+  const auto& only = present_key(request.league());
+  if (!only.empty() && !present_keys.contains(only))
+    return refuse(NOT_FOUND, "This league has no division \"" + excerpt(only) + "\".");
+  query.is_wanted = [&](const history_entry& entry) {
+    return is_worth_listing(entry)
+           && (only.empty() || std::ranges::count(entry.leagues, only, present_key) > 0);
+  };
+  const auto page = read_history(from, query);
+  if (!page)
+    return refuse(UNAVAILABLE, "The history cannot be read at the moment. Try again shortly.");
+  LeagueHistory out;
+  out.set_complete(page->is_complete);
+  if (page->has_more)
+    out.set_next(page->entries.back().id);
+  for (const auto& entry : page->entries) {
+    auto& x = *out.add_entries() = describe_entry(entry, league);
+    const auto* message = catalogue_data::find(entry.cause.message());
+    x.set_id(entry.id);
+    x.set_time_ms(entry.handled_ms);
+    x.set_account(entry.cause.by().account());
+    x.set_from(entry.cause.by().from());
+    x.set_message(message ? message->name : "");
+    for (const auto& key : entry.leagues)
+      x.add_leagues(present_key(key));
+    if (entry.mark && entry.mark->undoes)
+      x.set_undoes(entry.mark->undoes->id);
+    x.set_state(entry.state);
+    x.set_obstacle(entry.obstacle);
+    if (entry.state != HistoryEntry::UNDOABLE)
+      continue;
+    const auto key = entry.address.substr(entry.address.find('/') + 1);
+    if (left_tenants.contains(std::string{pyramid_of(key.substr(0, key.find('/')))})) {
+      x.set_state(HistoryEntry::CLOSED);
+      x.set_obstacle("This was done before the division became part of this league.");
+    } else {
+      *x.mutable_undo() = entry.undo;
+    }
+  }
+  return out;
+}
+
+} // namespace touchline::nodes

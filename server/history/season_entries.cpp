@@ -1,0 +1,346 @@
+// The entries of a division's season, and the commands that undo them.
+#include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/undo.hpp"
+#include "actors/stats_manager/stats_manager.pb.h"
+#include "messages/match_rules.hpp"
+#include "messages/runtime/seen_revision.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
+#include "server/history/history_log.hpp"
+#include "server/history/privacy_facts.hpp"
+#include "server/history/season_facts.hpp"
+
+#include <algorithm>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// A match without what an undo does not have to put back. A removed match is as good as none.
+uint64_t match_value(const history_value& value) {
+  auto match = history_as<Fixture>(value);
+  if (!value || match.state() == REMOVED)
+    return 0;
+  match.clear_revision();
+  match.clear_reason();
+  match.clear_listed();
+  match.clear_listed_slot();
+  match.clear_cause();
+  match.clear_cause_team();
+  return content_hash(0, match);
+}
+
+uint64_t adjustment_value(Adjustment adjustment) {
+  adjustment.clear_cause();
+  return content_hash(0, adjustment);
+}
+
+std::string adjustment_subject(const history_fact& fact) {
+  return "adjustment/"
+         + std::to_string(
+           adjustment_value(history_as<Adjustment>(fact.after ? fact.after : fact.before)));
+}
+
+/// Whether a later adjustment has cancelled this one, as the outcome of an appeal does.
+bool is_offset(const SeasonRules& rules, const Adjustment& adjustment) {
+  int unmatched = 0;
+  for (const auto& x : rules.adjustments())
+    if (adjustment_value(x) == adjustment_value(adjustment))
+      ++unmatched;
+    else if (unmatched > 0 && x.team() == adjustment.team() && x.points() == -adjustment.points())
+      --unmatched;
+  return unmatched == 0;
+}
+
+bool has_fact(const history_entry& entry, HistoryEntry::Kind kind) {
+  return std::ranges::count(entry.facts, kind, &history_fact::kind) > 0;
+}
+
+bool is_undo_message(uint32_t number) {
+  return number == number_of<SeasonRestore> || number == number_of<DecisionUndo>;
+}
+
+class season_history_reader {
+public:
+  season_history_reader(history_log& log, const std::string& division)
+    : log_{log},
+      division_{division},
+      key_{division + '/' + log.query.season},
+      address_{"fixture-manager/" + key_} {}
+
+  void read() {
+    log_.read<actors::FixtureManagerEvent>(
+      address_, [this](const Record& record, const auto& events) { take(record, events); });
+    const auto kept = log_.entries_of(address_);
+    if (log_.query.with_former_goals)
+      add_former_goals(kept);
+    if (!log_.query.with_undo)
+      return;
+    for (auto* entry : kept)
+      if (is_still_undoable(tracker_, *entry))
+        offer(*entry);
+    for (auto& [change, entry] : schedule_parts_) {
+      const auto is_untouched = tracker_.is_current(*entry.mark);
+      log_.schedule_parts[change].push_back({std::move(entry), is_untouched});
+    }
+  }
+
+private:
+  const actors::FixtureManagerState& season() const { return follower_.state(); }
+
+  std::optional<uint32_t> present_revision(uint32_t number) const {
+    if (number < 1 || number > static_cast<uint32_t>(season().fixtures_size()))
+      return std::nullopt;
+    return season().fixtures(static_cast<int>(number) - 1).revision();
+  }
+
+  void take(const Record& record, const std::vector<actors::FixtureManagerEvent>& events) {
+    std::vector<history_fact> facts;
+    std::string reason;
+    const ScheduleMark* schedule = nullptr;
+    for (const auto& event : events) {
+      if (event.has_requested())
+        add_copied_reasons(record, copied_);
+      follower_.take(event, facts);
+      reason = event.reason().empty() ? reason : event.reason();
+      schedule = event.has_schedule() ? &event.schedule() : schedule;
+    }
+    // A clock that was set back must not change the order of a season's entries.
+    order_ms_ = std::max(order_ms_, record.handled_ms());
+    if (facts.empty() && !record.cause().from().empty())
+      return;
+    for (auto& fact : facts)
+      if (is_match_change(fact.kind)
+          && copied_.contains({history_as<Fixture>(fact.after).number(), fact.reason}))
+        fact.has_private_reason = true;
+    auto entry = history_log::entry_for(record, address_, record.position(), order_ms_);
+    entry.leagues = {division_};
+    entry.facts = std::move(facts);
+    entry.reason = std::move(reason);
+    if (log_.query.with_undo)
+      track(entry, std::ranges::any_of(events, [](const auto& x) {
+              return x.has_ruled() || x.has_rules_replaced() || x.has_generated();
+            }));
+    if (log_.query.with_undo && schedule)
+      schedule_parts_.emplace_back(std::pair{schedule->change(), schedule->undone()},
+                                   std::move(entry));
+    else
+      log_.add(std::move(entry));
+  }
+
+  void track(history_entry& entry, bool has_new_rules) {
+    std::vector<touched_subject> touched;
+    for (const auto& fact : entry.facts)
+      add_touched(fact, touched);
+    // Events replace the rules as a whole, so only a comparison says whether these changed.
+    if (has_new_rules) {
+      const auto rules = content_hash(0, without_decisions(season().rules()));
+      if (const auto before = std::exchange(rules_value_, rules); before != rules)
+        touched.push_back({"rules", before, rules});
+    }
+    // Nothing that was done to an earlier list applies to a new one.
+    if (has_fact(entry, HistoryEntry::FIXTURES_CREATED)
+        || has_fact(entry, HistoryEntry::SEASON_REMOVED))
+      list_id_ = entry.id;
+    entry.mark
+      = tracker_.note(entry.id, std::move(touched), is_undo_message(entry.cause.message()));
+  }
+
+  void add_touched(const history_fact& fact, std::vector<touched_subject>& out) {
+    const auto toggled = [&](const std::string& subject, bool is_on) {
+      out.push_back({subject, is_on ? 0U : 1U, is_on ? 1U : 0U});
+    };
+    if (is_match_change(fact.kind))
+      out.push_back({"match/" + std::to_string(history_as<Fixture>(fact.after).number()),
+                     match_value(fact.before), match_value(fact.after)});
+    switch (fact.kind) {
+      case HistoryEntry::POINTS_ADJUSTED:
+      case HistoryEntry::ADJUSTMENT_REMOVED: {
+        auto subject = adjustment_subject(fact);
+        auto& count = adjustments_[subject];
+        const auto before = std::exchange(count, fact.after ? count + 1 : count - 1);
+        out.push_back({std::move(subject), before, count});
+        break;
+      }
+      case HistoryEntry::TEAM_WITHDRAWN:
+      case HistoryEntry::WITHDRAWAL_CANCELLED:
+        toggled("withdrawal/" + fact.team, fact.after != nullptr);
+        break;
+      case HistoryEntry::TEAMS_MERGED:
+      case HistoryEntry::MERGER_CANCELLED:
+        toggled("merger/" + fact.team, fact.after != nullptr);
+        break;
+      case HistoryEntry::SEASON_ENDED_EARLY:
+      case HistoryEntry::EARLY_END_CANCELLED:
+        toggled("ending", fact.kind == HistoryEntry::SEASON_ENDED_EARLY);
+        break;
+      case HistoryEntry::DIVISION_RENAMED:
+        out.push_back({"name",
+                       std::hash<std::string>{}(history_as<FixtureList>(fact.before).league_name()),
+                       std::hash<std::string>{}(fact.key)});
+        break;
+      case HistoryEntry::FILE_IMPORTED:
+      case HistoryEntry::IMPORT_UNDONE:
+        if (fact.kind == HistoryEntry::IMPORT_UNDONE || !fact.before)
+          toggled("import/" + fact.key, fact.kind == HistoryEntry::FILE_IMPORTED);
+        break;
+      default:
+        break;
+    }
+  }
+
+  /// Scorers are in the statistics' records alone.
+  void add_former_goals(const std::vector<history_entry*>& entries) {
+    const auto had_result = [](const history_fact& x) {
+      return is_match_change(x.kind) && history_as<Fixture>(x.before).has_score();
+    };
+    if (std::ranges::none_of(entries,
+                             [&](auto* x) { return std::ranges::any_of(x->facts, had_result); }))
+      return;
+    std::map<std::pair<uint32_t, uint32_t>, google::protobuf::RepeatedPtrField<Goal>> scorers;
+    log_.read<actors::StatsManagerEvent>("stats-manager/" + key_, [&](auto&, const auto& events) {
+      for (const auto& event : events)
+        if (event.has_scored())
+          scorers[{event.scored().fixture(), event.scored().revision()}] = event.scored().goals();
+        else if (event.removed())
+          scorers.clear();
+    });
+    for (auto* entry : entries)
+      for (const auto& fact : entry->facts) {
+        if (!had_result(fact))
+          continue;
+        const auto& after = history_as<Fixture>(fact.after);
+        const auto next = scorers.lower_bound({after.number(), after.revision()});
+        auto& goals = entry->former_goals[after.number()];
+        if (next != scorers.begin() && std::prev(next)->first.first == after.number())
+          goals = std::prev(next)->second;
+      }
+  }
+
+  void offer_import_undo(history_entry& entry, const history_fact& fact) const {
+    const auto& imports = season().imports();
+    if (std::ranges::count(imports, fact.key, &SeasonImport::import) == 0)
+      return;
+    entry.state = HistoryEntry::CHANGED_SINCE;
+    if (imports.rbegin()->import() != fact.key)
+      return;
+    entry.state = HistoryEntry::UNDOABLE;
+    entry.undo.set_message("season.import");
+    entry.undo.set_method("POST");
+    entry.undo.set_path("/v1/imports?undo=" + front::percent_encoded(fact.key)
+                        + "&into=" + front::percent_encoded(division_)
+                        + "&season=" + front::percent_encoded(log_.query.season));
+    entry.undo.set_confirmation("Undo everything that this file changed?");
+  }
+
+  void add_earlier_match(const history_entry& entry, const history_fact& fact,
+                         SeasonRestore& out) const {
+    auto& match = *out.add_matches();
+    auto& earlier = *match.mutable_fixture()
+      = history_as<Fixture>(fact.before ? fact.before : fact.after);
+    if (!fact.before) {
+      earlier.set_state(REMOVED);
+      earlier.clear_reason();
+    }
+    earlier.set_revision(present_revision(earlier.number()).value_or(0));
+    const auto goals = entry.former_goals.find(earlier.number());
+    // After a merger the statistics have moved the scorers to the other team themselves.
+    if (goals == entry.former_goals.end() || has_fact(entry, HistoryEntry::TEAMS_MERGED))
+      return;
+    *match.mutable_goals() = goals->second;
+    match.set_without_goals(goals->second.empty());
+  }
+
+  /// Adds the opposite of a fact. False if it has none.
+  bool add_opposite(const history_entry& entry, const history_fact& fact,
+                    SeasonRestore& out) const {
+    if (is_match_change(fact.kind)) {
+      add_earlier_match(entry, fact, out);
+      return true;
+    }
+    switch (fact.kind) {
+      case HistoryEntry::POINTS_ADJUSTED:
+        *out.mutable_adjustment() = history_as<Adjustment>(fact.after);
+        return true;
+      case HistoryEntry::TEAM_WITHDRAWN:
+        out.set_withdrawn_team(fact.team);
+        return true;
+      case HistoryEntry::TEAMS_MERGED:
+        out.set_merged_team(fact.team);
+        return true;
+      case HistoryEntry::RULES_CHANGED:
+        *out.mutable_rules() = without_decisions(history_as<SeasonRules>(fact.before));
+        return true;
+      case HistoryEntry::DIVISION_RENAMED:
+        out.set_league_name(history_as<FixtureList>(fact.before).league_name());
+        return true;
+      case HistoryEntry::SEASON_ENDED_EARLY:
+        out.set_reopen(true);
+        return true;
+      // These follow from the rest, and the season works them out again.
+      case HistoryEntry::REQUEST_ANSWERED:
+      case HistoryEntry::SEASON_COMPLETED:
+      case HistoryEntry::SEASON_RESUMED:
+      case HistoryEntry::SEASON_END_CORRECTED:
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  void offer(history_entry& entry) const {
+    const auto& cause = entry.cause;
+    if (entry.mark->touched.empty() || is_undo_message(cause.message())
+        || (!cause.from().empty() && cause.message() != number_of<ResultSettle>))
+      return;
+    if (entry.id < list_id_) {
+      entry.state = HistoryEntry::CHANGED_SINCE;
+      return;
+    }
+    if (entry.facts.front().kind == HistoryEntry::FILE_IMPORTED)
+      return offer_import_undo(entry, entry.facts.front());
+    SeasonRestore command;
+    command.set_league(division_);
+    command.set_season(log_.query.season);
+    if (!std::ranges::all_of(entry.facts, [&](auto& x) { return add_opposite(entry, x, command); }))
+      return;
+    if (command.reopen())
+      command.clear_matches();
+    if (command.decision_case() != SeasonRestore::DECISION_NOT_SET
+        || !command.league_name().empty())
+      command.set_revision(actors::rules_revision(season()));
+    if (command.has_adjustment() && is_offset(season().rules(), command.adjustment())) {
+      entry.state = HistoryEntry::CHANGED_SINCE;
+      entry.obstacle = "A later decision has reversed these points.";
+    } else if (command.matches_size() > actors::max_restored_matches) {
+      entry.state = HistoryEntry::TOO_MANY_MATCHES;
+    } else if (const auto refused = actors::check_restore(season(), command)) {
+      entry.state = refused->code == CONFLICT ? HistoryEntry::CLOSED : HistoryEntry::IRREVERSIBLE;
+      entry.obstacle = refused->text;
+    } else {
+      offer_undo(entry, command);
+    }
+  }
+
+  history_log& log_;
+  const std::string& division_;
+  const std::string key_;
+  const std::string address_;
+  season_follower follower_;
+  copied_reasons copied_;
+  int64_t order_ms_ = 0;
+  undo_tracker tracker_;
+  uint64_t rules_value_ = 0;
+  /// Of the entry that created or removed the fixture list last.
+  std::string list_id_;
+  /// How often each adjustment is in force.
+  std::map<std::string, uint64_t> adjustments_;
+  std::vector<std::pair<std::pair<uint32_t, bool>, history_entry>> schedule_parts_;
+};
+
+} // namespace
+
+void read_season_history(history_log& log, const std::string& division) {
+  season_history_reader{log, division}.read();
+}
+
+} // namespace touchline::nodes

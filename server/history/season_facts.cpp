@@ -1,0 +1,247 @@
+#include "server/history/season_facts.hpp"
+
+#include "actors/fixture_manager/fixture_manager.hpp"
+#include "messages/match_rules.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+HistoryEntry::Kind kind_of_new_state(FixtureState state) {
+  switch (state) {
+    case POSTPONED:
+      return HistoryEntry::MATCH_POSTPONED;
+    case ABANDONED:
+      return HistoryEntry::MATCH_ABANDONED;
+    case VOID:
+      return HistoryEntry::MATCH_VOIDED;
+    case REMOVED:
+      return HistoryEntry::MATCH_REMOVED;
+    default:
+      return HistoryEntry::OTHER;
+  }
+}
+
+/// The most important difference between two versions of a match.
+HistoryEntry::Kind kind_of_change(const Fixture* before, const Fixture& after) {
+  if (!before)
+    return HistoryEntry::MATCH_ADDED;
+  if (const auto kind = kind_of_new_state(after.state());
+      after.state() != before->state() && kind != HistoryEntry::OTHER)
+    return kind;
+  if (!has_same_score(*before, after)) {
+    if (!after.has_score())
+      return HistoryEntry::RESULT_REMOVED;
+    return before->has_score() ? HistoryEntry::RESULT_CORRECTED : HistoryEntry::RESULT_ENTERED;
+  }
+  if (after.home() == before->away() && after.away() == before->home())
+    return HistoryEntry::MATCH_REVERSED;
+  if (after.date() != before->date() || (!after.date().empty() && after.time() != before->time()))
+    return HistoryEntry::MATCH_MOVED;
+  if (venue_text(after) != venue_text(*before))
+    return HistoryEntry::MATCH_RELOCATED;
+  return after.round() == before->round() ? HistoryEntry::MATCH_CHANGED
+                                          : HistoryEntry::MATCH_ROUND_CHANGED;
+}
+
+/// The items of `all` that `others` does not have, or has less often.
+template <class Item>
+std::vector<const Item*> items_beyond(const google::protobuf::RepeatedPtrField<Item>& all,
+                                      const google::protobuf::RepeatedPtrField<Item>& others) {
+  const auto bytes_of = [](Item item) {
+    // A later decision may have filled in the cause of an old adjustment.
+    if constexpr (std::is_same_v<Item, Adjustment>)
+      item.clear_cause();
+    return item.SerializeAsString();
+  };
+  std::multiset<std::string> known;
+  for (const auto& item : others)
+    known.insert(bytes_of(item));
+  std::vector<const Item*> out;
+  for (const auto& item : all)
+    if (!known.extract(bytes_of(item)))
+      out.push_back(&item);
+  return out;
+}
+
+} // namespace
+
+void season_follower::take(const actors::FixtureManagerEvent& event,
+                           std::vector<history_fact>& out) {
+  out_ = &out;
+  describe(event);
+  if (!event.has_decided() && !event.has_undone() && !event.has_forgotten())
+    actors::fixture_manager::apply(state_, event);
+}
+
+void season_follower::describe(const actors::FixtureManagerEvent& event) {
+  using events = actors::FixtureManagerEvent;
+  switch (event.event_case()) {
+    case events::kGenerated:
+      learn_names(event.generated().teams());
+      add(HistoryEntry::FIXTURES_CREATED).after = history_copy(event.generated());
+      break;
+    case events::kResult:
+      if (const auto* before = match(event.result().fixture())) {
+        auto after = *before;
+        *after.mutable_score() = event.result().score();
+        after.set_revision(after.revision() + 1);
+        add_match(before->has_score() ? HistoryEntry::RESULT_CORRECTED
+                                      : HistoryEntry::RESULT_ENTERED,
+                  before, after);
+      }
+      break;
+    case events::kChanged:
+      learn_names(event.changed().joined());
+      for (const auto& team : event.changed().joined())
+        add(HistoryEntry::TEAM_ENTERED).team = team.team();
+      for (const auto& after : event.changed().fixtures()) {
+        const auto* before = match(after.number());
+        add_match(kind_of_change(before, after), before, after);
+        out_->back().reason = after.reason();
+      }
+      break;
+    case events::kPlayOffRound:
+      for (const auto& added : event.play_off_round().fixtures())
+        add_match(HistoryEntry::PLAY_OFF_DRAWN, nullptr, added);
+      break;
+    case events::kRuled:
+      add_decisions(event.ruled(), event.reason());
+      break;
+    case events::kRulesReplaced: {
+      auto& fact = add(HistoryEntry::RULES_CHANGED, event.reason());
+      fact.before = history_copy(state_.rules());
+      fact.after = history_copy(event.rules_replaced());
+      break;
+    }
+    case events::kRequested: {
+      const auto& request = event.requested();
+      auto& fact = request.state() == OPEN ? add(HistoryEntry::REQUEST_MADE, request.reason())
+                                           : add(HistoryEntry::REQUEST_ANSWERED, request.answer());
+      if (const auto* about = match(request.number()))
+        fact.before = history_copy(*about);
+      fact.after = history_copy(request);
+      fact.team = request.team();
+      fact.has_private_reason = true;
+      break;
+    }
+    case events::kRenamed:
+      if (const auto known = names_->find(event.renamed().team());
+          known == names_->end() || known->second != event.renamed().name()) {
+        auto& fact = add(HistoryEntry::TEAM_RENAMED);
+        fact.team = event.renamed().team();
+        fact.after = history_copy(event.renamed());
+        google::protobuf::RepeatedPtrField<TeamRef> renamed;
+        *renamed.Add() = event.renamed();
+        learn_names(renamed);
+      }
+      break;
+    case events::kLeagueRenamed: {
+      auto& fact = add(HistoryEntry::DIVISION_RENAMED, event.reason());
+      FixtureList named;
+      named.set_league_name(state_.league_name());
+      fact.before = history_copy(named);
+      fact.key = event.league_renamed();
+      break;
+    }
+    case events::kImported: {
+      const auto& import = event.imported();
+      auto& fact = add(import.undone() ? HistoryEntry::IMPORT_UNDONE : HistoryEntry::FILE_IMPORTED);
+      SeasonImport named;
+      named.set_import(import.import());
+      named.set_file(import.file());
+      fact.key = import.import();
+      fact.after = history_copy(named);
+      // An import is recorded when it begins, and again when it ends.
+      if (std::ranges::count(state_.imports(), import.import(), &SeasonImport::import) > 0)
+        fact.before = fact.after;
+      break;
+    }
+    default:
+      add_ends(event);
+  }
+}
+
+void season_follower::add_ends(const actors::FixtureManagerEvent& event) {
+  for (const auto& team : event.relegated().teams())
+    add(HistoryEntry::TEAM_RELEGATED).team = team;
+  if (event.has_undone())
+    add(HistoryEntry::DECISION_UNDONE, event.reason());
+  if (event.completed())
+    add(HistoryEntry::SEASON_COMPLETED, event.reason());
+  if (event.reopened() || event.resumed())
+    add(HistoryEntry::SEASON_RESUMED, event.reason());
+  if (event.removed())
+    add(HistoryEntry::SEASON_REMOVED, event.reason());
+  if (event.corrected() > 0)
+    add(HistoryEntry::SEASON_END_CORRECTED, event.reason());
+  if (!event.succeeded().empty())
+    add(HistoryEntry::SEASON_SUCCEEDED).key = event.succeeded();
+}
+
+void season_follower::add_decisions(const SeasonRules& after, const std::string& reason) {
+  const auto& before = state_.rules();
+  const auto about = [this](HistoryEntry::Kind kind, const std::string& team,
+                            const std::string& why) -> history_fact& {
+    auto& fact = add(kind, why);
+    fact.team = team;
+    return fact;
+  };
+  for (const auto* x : items_beyond(after.adjustments(), before.adjustments()))
+    about(HistoryEntry::POINTS_ADJUSTED, x->team(), x->reason()).after = history_copy(*x);
+  for (const auto* x : items_beyond(before.adjustments(), after.adjustments()))
+    about(HistoryEntry::ADJUSTMENT_REMOVED, x->team(), reason).before = history_copy(*x);
+  for (const auto* x : items_beyond(after.withdrawn(), before.withdrawn()))
+    about(HistoryEntry::TEAM_WITHDRAWN, x->team(), x->reason()).after = history_copy(*x);
+  for (const auto* x : items_beyond(before.withdrawn(), after.withdrawn()))
+    about(HistoryEntry::WITHDRAWAL_CANCELLED, x->team(), reason).before = history_copy(*x);
+  for (const auto* x : items_beyond(after.mergers(), before.mergers()))
+    about(HistoryEntry::TEAMS_MERGED, x->duplicate(), reason).after = history_copy(*x);
+  for (const auto* x : items_beyond(before.mergers(), after.mergers()))
+    about(HistoryEntry::MERGER_CANCELLED, x->duplicate(), {}).before = history_copy(*x);
+  if (after.ending() != before.ending()) {
+    auto& fact = add(after.ending() == PLAYED_OUT ? HistoryEntry::EARLY_END_CANCELLED
+                                                  : HistoryEntry::SEASON_ENDED_EARLY,
+                     after.ending_reason());
+    fact.before = history_copy(before);
+    fact.after = history_copy(after);
+  }
+  if (after.groups_size() > before.groups_size())
+    add(HistoryEntry::DIVISION_SPLIT);
+}
+
+history_fact& season_follower::add(HistoryEntry::Kind kind, std::string reason) {
+  auto& fact = out_->emplace_back();
+  fact.kind = kind;
+  fact.reason = std::move(reason);
+  fact.names = names_;
+  return fact;
+}
+
+void season_follower::add_match(HistoryEntry::Kind kind, const Fixture* before,
+                                const Fixture& after) {
+  auto& fact = add(kind);
+  if (before)
+    fact.before = history_copy(*before);
+  fact.after = history_copy(after);
+}
+
+void season_follower::learn_names(const google::protobuf::RepeatedPtrField<TeamRef>& teams) {
+  if (teams.empty())
+    return;
+  auto names = std::make_shared<history_names>(*names_);
+  for (const auto& team : teams)
+    (*names)[team.team()] = team.name();
+  names_ = std::move(names);
+}
+
+const Fixture* season_follower::match(uint32_t number) const {
+  return number >= 1 && number <= static_cast<uint32_t>(state_.fixtures_size())
+           ? &state_.fixtures(static_cast<int>(number) - 1)
+           : nullptr;
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,540 @@
+// The entries about a tenant's teams, players, money, accounts and public pages and about a
+// division's match desk, and the commands that undo them.
+#include "actors/identity/identity.hpp"
+#include "actors/match_desk/desk_reports.hpp"
+#include "actors/match_desk/match_desk.hpp"
+#include "actors/revisions.hpp"
+#include "actors/site/site.hpp"
+#include "actors/sponsor_manager/sponsor_manager.hpp"
+#include "actors/team_manager/squad.hpp"
+#include "actors/team_manager/team.hpp"
+#include "actors/team_manager/team_manager.hpp"
+#include "actors/transfer_manager/transfer_manager.hpp"
+#include "messages/pyramid.hpp"
+#include "server/history/change_stream.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// The keys of each team's players, as they are now.
+using squad_keys = std::map<std::string, std::set<std::string>>;
+
+// -- teams and their rules ------------------------------------------------------------------------
+
+LeagueRules comparable_rules(LeagueRules rules) {
+  rules.clear_revision();
+  rules.mutable_disclosure();
+  return rules;
+}
+
+void offer_team_undo(history_entry& entry, const actors::TeamManagerState& teams) {
+  const auto& fact = entry.facts.front();
+  const auto team = std::ranges::find(teams.teams(), fact.team, &actors::TeamEntry::team);
+  if (!fact.before || team == teams.teams().end())
+    return;
+  auto command = history_as<TeamUpdate>(fact.before);
+  command.set_league(team->league());
+  command.set_revision(team->revision());
+  if (std::ranges::any_of(teams.teams(), [&](const actors::TeamEntry& x) {
+        return x.name() == command.name() && x.team() != fact.team;
+      }))
+    return note_overtaken(entry, "Another team has that name now.");
+  offer_undo(entry, command);
+}
+
+/// Returns the teams' names by key.
+std::shared_ptr<const history_names> read_teams(history_log& log, const std::string& tenant) {
+  const auto names = std::make_shared<history_names>();
+  change_stream stream{log, "team-manager/" + tenant, names};
+  actors::TeamManagerState teams;
+  std::map<std::string, history_value> known;
+  stream.read<actors::TeamManagerEvent>([&](const actors::TeamManagerEvent& event) {
+    if (event.has_entered() || event.has_updated()) {
+      const auto& entry = event.has_entered() ? event.entered() : event.updated();
+      TeamUpdate team;
+      team.set_team(entry.team());
+      team.set_name(entry.name());
+      team.set_short_name(entry.short_name());
+      team.set_stadium(entry.stadium());
+      team.set_league(entry.league());
+      auto after = history_copy(team);
+      auto before = std::exchange(known[entry.team()], after);
+      (*names)[entry.team()] = entry.name();
+      stream.note({HistoryEntry::TEAM, std::move(before), std::move(after), entry.team()},
+                  {.league = entry.league(), .is_shown = stream.is_from_outside()},
+                  compared_as<TeamUpdate>([](TeamUpdate x) {
+                    x.clear_league();
+                    return x;
+                  }));
+    }
+    if (event.has_configured())
+      stream.note(
+        {HistoryEntry::SQUAD_RULES, history_copy(teams.rules()), history_copy(event.configured())},
+        {}, compared_as<LeagueRules>(comparable_rules));
+    if (!event.has_resized())
+      actors::team_manager::apply(teams, event);
+  });
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    if (fact.kind == HistoryEntry::TEAM)
+      return offer_team_undo(entry, teams);
+    LeagueConfigure command;
+    command.set_league(tenant);
+    *command.mutable_rules() = comparable_rules(history_as<LeagueRules>(fact.before));
+    command.set_revision(teams.rules().revision());
+    offer_undo(entry, command);
+  });
+  for (const auto& [team, name] : *names)
+    (*log.names)[team_id(log.query.pyramid, tenant, team)] = name;
+  return names;
+}
+
+// -- players and fines ----------------------------------------------------------------------------
+
+template <class Command>
+Command squad_command(const TeamDetails& team) {
+  Command command;
+  command.set_league(team.league());
+  command.set_team(team.team());
+  command.set_revision(actors::squad_revision(team));
+  return command;
+}
+
+void offer_player_undo(history_entry& entry, const history_fact& fact, const TeamDetails& team) {
+  const auto& before = history_as<Player>(fact.before);
+  const auto* present = actors::find_player(team, fact.key);
+  const auto* wearer = fact.before ? actors::find_shirt(team, before.shirt_number()) : nullptr;
+  if (team.relegated() || (present ? content_hash(0, *present) : 0) != value_of(fact.after))
+    return note_overtaken(entry, {});
+  if (wearer && wearer != present)
+    return note_overtaken(entry, wearer->name() + " has that shirt number now.");
+  if (!present) {
+    auto command = squad_command<PlayerAdd>(team);
+    *command.mutable_player() = before;
+    return offer_undo(entry, command);
+  }
+  if (!fact.before) {
+    auto command = squad_command<PlayerDelete>(team);
+    command.set_shirt_number(present->shirt_number());
+    return offer_undo(entry, command);
+  }
+  auto command = squad_command<PlayerUpdate>(team);
+  command.set_shirt_number(present->shirt_number());
+  command.set_without_position(before.position().empty());
+  auto& change = *command.mutable_player();
+  change.set_name(before.name());
+  change.set_position(before.position());
+  change.set_shirt_number(before.shirt_number());
+  change.set_date_of_birth(before.date_of_birth());
+  change.set_wage_minor_units(before.wage_minor_units());
+  offer_undo(entry, command);
+}
+
+void read_team(history_log& log, const std::string& address,
+               const std::shared_ptr<const history_names>& names, squad_keys& squads) {
+  change_stream stream{log, address, names};
+  actors::TeamState state;
+  const auto& team = state.details();
+  const auto note_player = [&](const Player* before, history_value after) {
+    const auto& key = before ? before->player() : history_as<Player>(after).player();
+    stream.note(
+      {HistoryEntry::PLAYER, before ? history_copy(*before) : nullptr, after, team.team(), key},
+      {.league = team.league()});
+  };
+  stream.read<actors::TeamEvent>([&](const actors::TeamEvent& event) {
+    if (event.has_fixture_changed() || event.has_season_opened())
+      return;
+    if (event.has_player_added())
+      note_player(nullptr, history_copy(event.player_added()));
+    if (const auto* before = actors::find_shirt(team, event.player_updated().shirt_number());
+        before && event.has_player_updated())
+      note_player(before, history_copy(event.player_updated().player()));
+    if (const auto* before = actors::find_shirt(team, event.player_removed());
+        before && event.has_player_removed())
+      note_player(before, nullptr);
+    if (event.transferred().has_player())
+      stream.overtake({HistoryEntry::PLAYER, team.team(), event.transferred().player().player()});
+    // Fines for cards go with their cards.
+    if (const auto& fine = event.fined(); event.has_fined() && stream.is_from_outside()) {
+      const auto amount = fine.amount().minor_units();
+      stream.note_sum({HistoryEntry::FINE, nullptr, history_copy(fine), team.team(), fine.reason(),
+                       fine.reason()},
+                      {.league = team.league(),
+                       .subject = fmt::format("fine/{}/{}/{}", std::abs(amount),
+                                              fine.amount().currency(), fine.reason())},
+                      static_cast<uint64_t>(amount));
+    }
+    actors::team::apply(state, event);
+  });
+  for (const auto& player : team.squad())
+    squads[team.team()].insert(player.player());
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    if (fact.kind == HistoryEntry::PLAYER)
+      return offer_player_undo(entry, fact, team);
+    auto command = history_as<TeamFine>(fact.after);
+    command.mutable_amount()->set_minor_units(-command.amount().minor_units());
+    command.set_revision(actors::ledger_revision(team));
+    offer_undo(entry, command);
+  });
+}
+
+// -- transfers ------------------------------------------------------------------------------------
+
+/// The same transfer the other way, on its date and for its fee.
+template <class Command>
+Command opposite_terms(const TransferDetails& done, const std::string& team, uint32_t revision) {
+  Command command;
+  command.set_league(done.league());
+  command.set_team(team);
+  command.set_date(done.date());
+  if (done.fee().minor_units() != 0)
+    *command.mutable_fee() = done.fee();
+  command.set_revision(revision);
+  return command;
+}
+
+void offer_transfer_undo(history_entry& entry, const history_fact& fact, const squad_keys& squads,
+                         uint32_t revision) {
+  const auto& done = history_as<TransferDetails>(fact.after);
+  if (const auto squad = squads.find(done.to_team());
+      !done.to_team().empty() && (squad == squads.end() || !squad->second.contains(fact.key)))
+    return note_overtaken(entry, {});
+  if (done.from_team().empty()) {
+    auto command = opposite_terms<TransferOut>(done, done.to_team(), revision);
+    command.set_player(fact.key);
+    return offer_undo(entry, command);
+  }
+  auto command = opposite_terms<TransferIn>(done, done.from_team(), revision);
+  command.set_from_team(done.to_team());
+  auto& player = *command.mutable_player()
+    = fact.before ? history_as<Player>(fact.before) : done.player();
+  player.clear_transfer();
+  // A player from outside the league always gets a new key.
+  if (done.to_team().empty())
+    player.clear_player();
+  offer_undo(entry, command);
+}
+
+void read_transfers(history_log& log, const std::string& tenant,
+                    const std::shared_ptr<const history_names>& names, const squad_keys& squads) {
+  change_stream stream{log, "transfer-manager/" + tenant, names};
+  actors::TransferManagerState state;
+  stream.read<actors::TransferManagerEvent>([&](const actors::TransferManagerEvent& event) {
+    const auto open = std::ranges::find(state.open(), event.confirmed().transfer(),
+                                        [](auto& x) { return x.details().transfer(); });
+    const auto sides = open == state.open().end() ? actors::OpenTransfer{} : *open;
+    const auto completed = state.completed();
+    actors::transfer_manager::apply(state, event);
+    if (state.completed() == completed)
+      return;
+    const auto& done = *state.closed().rbegin();
+    const auto released = sides.has_released() ? history_copy(sides.released()) : nullptr;
+    // The opposite transfer for the same fee brings the sum back to what it was.
+    const auto weight = [&done](const std::string& team) {
+      return std::hash<std::string>{}(fmt::format("{}/{}", team, done.fee().minor_units()));
+    };
+    stream.note_sum(
+      {HistoryEntry::TRANSFER, released, history_copy(done), {}, done.player().player()},
+      {.league = sides.buyer().league(),
+       .other_league = sides.seller().league(),
+       .subject = done.player().name(),
+       .replaced = released},
+      weight(done.to_team()) - weight(done.from_team()));
+  });
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    offer_transfer_undo(entry, fact, squads, actors::transfers_revision(state));
+  });
+}
+
+// -- sponsors -------------------------------------------------------------------------------------
+
+history_value terms_of_deal(const actors::SponsorManagerState& state, const std::string& sponsor) {
+  const auto kept
+    = std::ranges::find(state.deals(), sponsor, [](auto& x) { return x.details().sponsor(); });
+  if (kept == state.deals().end())
+    return nullptr;
+  const auto& deal = kept->details();
+  SponsorCreate terms;
+  terms.set_league(kept->league());
+  terms.set_sponsor(deal.sponsor());
+  terms.set_name(deal.name());
+  terms.set_team(deal.team());
+  terms.set_start(deal.start());
+  terms.set_end(deal.end());
+  *terms.mutable_amount_per_season() = deal.amount_per_season();
+  *terms.mutable_bonuses() = deal.bonuses();
+  return history_copy(terms);
+}
+
+void offer_sponsor_undo(history_entry& entry, const history_fact& fact,
+                        const actors::SponsorManagerState& state) {
+  const auto offer = [&](auto command) {
+    command.set_league(history_as<SponsorCreate>(fact.before ? fact.before : fact.after).league());
+    command.set_sponsor(fact.key);
+    command.set_revision(actors::deal_revision(state, fact.key));
+    if (const auto tried = actors::sponsor_manager::decide(state, command, {}); !tried)
+      return note_overtaken(entry, tried.error().text);
+    offer_undo(entry, command);
+  };
+  const auto& before = history_as<SponsorCreate>(fact.before);
+  if (!fact.before)
+    return offer(SponsorRemove{});
+  if (!fact.after)
+    return offer(before);
+  SponsorUpdate command;
+  command.set_name(before.name());
+  *command.mutable_amount_per_season() = before.amount_per_season();
+  *command.mutable_bonuses() = before.bonuses();
+  command.set_without_bonuses(before.bonuses().empty());
+  command.set_start(before.start());
+  command.set_end(before.end());
+  offer(command);
+}
+
+void read_sponsors(history_log& log, const std::string& tenant,
+                   const std::shared_ptr<const history_names>& names) {
+  change_stream stream{log, "sponsor-manager/" + tenant, names};
+  actors::SponsorManagerState state;
+  stream.read<actors::SponsorManagerEvent>([&](const actors::SponsorManagerEvent& event) {
+    const auto& deal = event.has_created() ? event.created().details() : event.updated();
+    const auto& sponsor = event.has_removed() ? event.removed() : deal.sponsor();
+    const auto before = terms_of_deal(state, sponsor);
+    actors::sponsor_manager::apply(state, event);
+    const auto after = terms_of_deal(state, sponsor);
+    if (before || after)
+      stream.note({HistoryEntry::SPONSOR, before, after, {}, sponsor},
+                  {.league = history_as<SponsorCreate>(after ? after : before).league()});
+  });
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    offer_sponsor_undo(entry, fact, state);
+  });
+}
+
+// -- accounts -------------------------------------------------------------------------------------
+
+/// Of an account's events only its rights leave here: never a password or a token.
+void read_account(history_log& log, const std::string& address,
+                  const std::shared_ptr<const history_names>& names) {
+  change_stream stream{log, address, names};
+  const auto account = address.substr(address.find('/') + 1);
+  actors::IdentityState state;
+  history_value rights;
+  stream.read<actors::IdentityEvent>([&](const actors::IdentityEvent& event) {
+    if (event.has_created() || event.has_changed()) {
+      auto shown = *state.mutable_rights()
+        = event.has_created() ? event.created() : event.changed();
+      shown.clear_without_mail();
+      const auto before = std::exchange(rights, history_copy(shown));
+      // Records name an account for good, so the undo of a new one suspends it.
+      shown.set_suspended(true);
+      stream.note({HistoryEntry::ACCOUNT, before, rights, {}, account},
+                  {.is_shown = stream.is_from_outside()}, [&shown](const history_value& x) {
+                    return x ? value_of(x) : content_hash(0, shown);
+                  });
+    }
+    if (event.has_invited() && stream.record().cause().message() == number_of<AccountInvite>)
+      stream.note({HistoryEntry::INVITATION, nullptr, rights, {}, account}, {.is_tracked = false});
+  });
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    const auto& before = history_as<actors::AccountRights>(fact.before);
+    AccountUpdate command;
+    command.set_account(account);
+    command.set_revision(content_revision(state.rights()));
+    if (!fact.before) {
+      command.set_suspended(true);
+      entry.undo.set_confirmation("Accounts cannot be deleted. Suspend this one?");
+      return offer_undo(entry, command);
+    }
+    command.set_name(before.name());
+    command.set_role(before.role());
+    *command.mutable_teams() = before.teams();
+    *command.mutable_sponsors() = before.sponsors();
+    command.set_suspended(before.suspended());
+    command.set_contact(before.contact());
+    command.set_mail(before.mail());
+    offer_undo(entry, command);
+  });
+}
+
+// -- public pages ---------------------------------------------------------------------------------
+
+void offer_site_undo(history_entry& entry, const history_fact& fact, const std::string& tenant,
+                     const actors::SiteState& state, const std::string* former_crest) {
+  const auto offer = [&](auto command) {
+    command.set_league(tenant);
+    command.set_revision(content_revision(state));
+    offer_undo(entry, command);
+  };
+  if (fact.kind == HistoryEntry::SITE) {
+    const auto& before = history_as<Site>(fact.before);
+    SiteUpdate command;
+    command.set_colour(before.colour());
+    command.set_second_colour(before.second_colour());
+    command.set_shown_elsewhere(before.shown_elsewhere());
+    command.set_people(before.people());
+    command.set_without_forecast(before.without_forecast());
+    if (former_crest)
+      command.set_crest(*former_crest);
+    return offer(command);
+  }
+  const auto& person = history_as<HiddenPerson>(fact.after ? fact.after : fact.before);
+  if (!fact.after) {
+    PersonHide command;
+    command.set_name(person.name());
+    command.set_team(person.team());
+    command.set_player(person.player());
+    return offer(command);
+  }
+  // Someone who was shown and hidden again has a new number.
+  for (const auto& x : state.hidden())
+    if (x.name() == person.name() && x.team() == person.team() && x.player() == person.player()) {
+      PersonShow command;
+      command.set_person(x.person());
+      return offer(command);
+    }
+}
+
+void read_site(history_log& log, const std::string& tenant,
+               const std::shared_ptr<const history_names>& names) {
+  change_stream stream{log, "site/" + tenant, names};
+  actors::SiteState state;
+  history_value former_crest;
+  // Pictures by the number that Site gives them, and their hashes.
+  std::map<uint32_t, std::string> crests;
+  std::map<uint32_t, uint32_t> crest_values;
+  const auto note_person = [&](HiddenPerson person, bool is_hidden) {
+    const auto value = history_copy(person);
+    const auto key = std::to_string(person.person());
+    person.clear_person();
+    stream.note_sum({HistoryEntry::HIDDEN_PERSON,
+                     is_hidden ? nullptr : value,
+                     is_hidden ? value : nullptr,
+                     {},
+                     key},
+                    {.subject = person.SerializeAsString()}, is_hidden ? 1 : ~uint64_t{0});
+  };
+  stream.read<actors::SiteEvent>([&](const actors::SiteEvent& event) {
+    const auto before = history_copy(state.look());
+    if (event.changed().has_crest()) {
+      Crest former;
+      former.set_image(state.crest());
+      former_crest = history_copy(former);
+    }
+    if (const auto shown = std::ranges::find(state.hidden(), event.shown(), &HiddenPerson::person);
+        shown != state.hidden().end())
+      note_person(*shown, false);
+    actors::site::apply(state, event);
+    if (event.has_hidden())
+      note_person(event.hidden(), true);
+    if (!event.changed().crest().empty() && log.query.with_undo) {
+      crests[state.look().crest()] = state.crest();
+      crest_values[state.look().crest()]
+        = static_cast<uint32_t>(std::hash<std::string>{}(state.crest()));
+      if (crests.size() > max_undo_depth)
+        crests.erase(crests.begin());
+    }
+    if (event.has_changed())
+      stream.note({HistoryEntry::SITE, before, history_copy(state.look())},
+                  {.replaced = former_crest}, compared_as<Site>([&crest_values](Site look) {
+                    look.set_crest(crest_values[look.crest()]);
+                    return look;
+                  }));
+  });
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    const auto earlier = history_as<Site>(fact.before).crest();
+    const auto has_new_crest = earlier != history_as<Site>(fact.after).crest();
+    if (has_new_crest && earlier != 0 && !crests.contains(earlier))
+      return;
+    offer_site_undo(entry, fact, tenant, state, has_new_crest ? &crests[earlier] : nullptr);
+  });
+}
+
+// -- the match desk -------------------------------------------------------------------------------
+
+/// No fine and a fine of nothing are the same.
+DeskRules comparable_desk_rules(DeskRules rules) {
+  for (auto* fine : {rules.mutable_yellow_card_fine(), rules.mutable_red_card_fine()})
+    if (fine->minor_units() == 0)
+      fine->Clear();
+  return rules;
+}
+
+uint64_t suspension_value(const history_value& value) {
+  const auto& x = history_as<Suspension>(value);
+  if (x.matches() == 0 && x.number() == 0)
+    return 0;
+  return std::hash<std::string>{}(fmt::format("{}/{}", x.matches(), x.reason()));
+}
+
+} // namespace
+
+void read_tenant_history(history_log& log, const std::string& tenant) {
+  const auto names = read_teams(log, tenant);
+  squad_keys squads;
+  for (const auto& address : log.addresses("team/" + tenant + '/'))
+    read_team(log, address, names, squads);
+  read_transfers(log, tenant, names, squads);
+  read_sponsors(log, tenant, names);
+  read_site(log, tenant, names);
+  for (const auto& address : log.addresses("identity/" + tenant + '/'))
+    read_account(log, address, names);
+  log.tenant_names[tenant] = names;
+}
+
+void read_desk_history(history_log& log, const std::string& division) {
+  change_stream stream{log, "match-desk/" + division + '/' + log.query.season,
+                       log.tenant_names[std::string{pyramid_of(division)}]};
+  actors::MatchDeskState state;
+  std::map<std::string, history_value> suspensions;
+  stream.read<actors::MatchDeskEvent>([&](const actors::MatchDeskEvent& event) {
+    if (!event.has_ruled() && !event.has_suspended())
+      return;
+    const auto rules = history_copy(actors::rules_of(state));
+    actors::match_desk::apply(state, event);
+    if (event.has_ruled())
+      return stream.note({HistoryEntry::DESK_RULES, rules, history_copy(actors::rules_of(state))},
+                         {.league = division}, compared_as<DeskRules>(comparable_desk_rules));
+    const auto& x = event.suspended();
+    const auto key = fmt::format("{}/{}/{}", x.number(), x.player(), x.name());
+    const auto after = history_copy(x);
+    stream.note({HistoryEntry::SUSPENSION, std::exchange(suspensions[x.team() + '/' + key], after),
+                 after, x.team(), key, x.reason()},
+                {.league = division}, suspension_value);
+  });
+  const auto offer = [&](history_entry& entry, auto command, uint32_t revision) {
+    command.set_league(division);
+    command.set_season(log.query.season);
+    command.set_revision(revision);
+    offer_undo(entry, command);
+  };
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    if (fact.kind == HistoryEntry::DESK_RULES) {
+      DeskUpdate command;
+      *command.mutable_rules() = comparable_desk_rules(history_as<DeskRules>(fact.before));
+      return offer(entry, command, content_revision(actors::rules_of(state)));
+    }
+    const auto& after = history_as<Suspension>(fact.after);
+    const auto& before = history_as<Suspension>(fact.before);
+    // No command returns a match to what its cards say.
+    if (!fact.before && after.number() > 0)
+      return;
+    PlayerSuspend command;
+    command.set_team(after.team());
+    command.set_player(after.player());
+    command.set_name(after.name());
+    command.set_number(after.number());
+    command.set_matches(before.matches());
+    command.set_reason(before.reason());
+    if (after.number() == 0 && before.matches() > 0)
+      entry.undo.set_confirmation("The earlier suspension will start again from today. Continue?");
+    offer(entry, command, actors::suspensions_revision(state));
+  });
+}
+
+} // namespace touchline::nodes
