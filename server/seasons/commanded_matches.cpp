@@ -7,6 +7,7 @@
 #include "messages/match_sheets.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/seasons.hpp"
+#include "messages/undo.hpp"
 #include "server/seasons/optional_reads.hpp"
 
 #include <algorithm>
@@ -113,6 +114,18 @@ maybe_changed restored_matches(league_access& access, const DecisionUndo& comman
   return one_match(command, with_number(command.number()));
 }
 
+maybe_changed restored_season(league_access& access, const SeasonRestore& command,
+                              const std::string& reply) {
+  if (command.reopen())
+    return whole_division(access, command, reply);
+  auto out = in_season_of(command);
+  for (const auto& x : command.matches()) {
+    out.matches.emplace_back().set_league(command.league());
+    *out.matches.back().mutable_after() = x.fixture();
+  }
+  return out.matches.empty() ? std::nullopt : maybe_changed{std::move(out)};
+}
+
 maybe_changed restored_meetings(league_access&, const SeasonUpdate& command,
                                 const std::string& reply) {
   auto out = in_season_of(command);
@@ -163,6 +176,7 @@ const std::map<uint32_t, match_reader>& booking_commands() {
     reader_for<ScheduleUndo, answered_matches<ScheduleUndo>>(),
     reader_for<RefereeAppoint, refereed_match>(),
     reader_for<DecisionUndo, restored_matches>(),
+    reader_for<SeasonRestore, restored_season>(),
     reader_for<SeasonReopen, whole_division<SeasonReopen>>(),
     reader_for<SeasonUpdate, restored_meetings>(),
     reader_for<TeamMove, moved_team>(),
