@@ -18,7 +18,7 @@ namespace json_schema {
 
 namespace {
 
-json minutes_schema() {
+json minutes_view_schema() {
   auto entry = object_of({{"position", number("Of the record; for `before`.")},
                           {"time_ms", number("Milliseconds since 1970.")},
                           {"by", text("The account; empty for those whom it does not concern.")},
@@ -31,7 +31,7 @@ json minutes_schema() {
 }
 
 /// A match before a decision and after it.
-json history_schema() {
+json history_view_schema() {
   json fixture{{"$ref", "#/components/schemas/Fixture"}};
   auto change = object_of(
     {{"before", {{"anyOf", json::array({fixture, {{"type", "null"}}})}}}, {"after", fixture}});
@@ -58,7 +58,7 @@ json history_schema() {
                     {"next", or_null("integer", "The parameter `before` of the next page.")}});
 }
 
-json changes_schema() {
+json changes_view_schema() {
   auto change = object_of(
     {{"id", text("Later changes have larger ones.")},
      {"at_ms", number("Milliseconds since 1970.")},
@@ -97,7 +97,7 @@ tl::expected<LeagueHistory, refusal> serve_league_history(nodes::league_access& 
   return nodes::read_league_history(access.store(), *league, request);
 }
 
-http_response serve_minutes(league_services& services, const exchange& x) {
+http_response serve_minutes_view(league_services& services, const exchange& x) {
   const auto league = x.path.field("league");
   const auto season = x.path.field("season");
   if (x.path.malformed || check_key("The league's key", league)
@@ -115,14 +115,14 @@ http_response serve_minutes(league_services& services, const exchange& x) {
   return list_minutes(x.request, league, season, *x.holder, rules, services.base.access.store());
 }
 
-http_response serve_history(league_services& services, const exchange& x) {
+http_response serve_history_view(league_services& services, const exchange& x) {
   const auto league = x.path.field("league");
   const auto season = x.path.field("season");
   wait_for_records(services.base.access, "fixture-manager/" + league + '/' + season);
   return season_history(x.request, *x.holder, league, season, services.base.access.store());
 }
 
-http_response serve_changes(league_services& services, const exchange& x) {
+http_response serve_changes_view(league_services& services, const exchange& x) {
   return list_changes(x.request, *x.holder, x.path.field("league"), x.path.field("season"),
                       services.base.access);
 }
@@ -140,7 +140,8 @@ void add_history_routes(route_list& routes, league_services& services) {
      "`league` selects one division, and `before` is the `next` of the previous page"},
     serve_league_history);
   routes.add(
-    {"GET", season_path("minutes"), "minutes.get", permission::reader, from_store(serve_minutes),
+    {"GET", season_path("minutes"), "minutes.get", permission::reader,
+     from_store(serve_minutes_view),
      route_description{
        .summary = "What happened in a season: when, what and why, and to administrators who",
        .parameters = {league_in_path,
@@ -149,26 +150,28 @@ void add_history_routes(route_list& routes, league_services& services) {
                       {"team", "query", "Only about this team"},
                       {"before", "query", "Only before this position", "integer"},
                       {"limit", "query", "How many at most, 1 to 1000", "integer"}},
-       .response = {"Minutes", json_schema::minutes_schema()}}});
+       .response = {"Minutes", json_schema::minutes_view_schema()}}});
   routes.add(
-    {"GET", season_path("history"), "history.get", permission::signed_in, from_store(serve_history),
+    {"GET", season_path("history"), "history.get", permission::signed_in,
+     from_store(serve_history_view),
      route_description{
        .summary = "Who decided what about the season, when and why, the newest first",
        .parameters = {league_in_path,
                       season_in_path,
                       {"before", "query", "What the page before ended with: `next`", "integer"},
                       {"limit", "query", "How many at most, 1 to 200", "integer"}},
-       .response = {"History", json_schema::history_schema()},
+       .response = {"History", json_schema::history_view_schema()},
        .messages = {Fixture::descriptor(), Adjustment::descriptor(), Withdrawal::descriptor(),
                     Goal::descriptor()}}});
   routes.add(
-    {"GET", season_path("changes"), "changes.get", permission::signed_in, from_store(serve_changes),
+    {"GET", season_path("changes"), "changes.get", permission::signed_in,
+     from_store(serve_changes_view),
      route_description{
        .summary = "Who changed clubs, players, money, accounts and settings, the newest first",
        .parameters = {league_in_path,
                       season_in_path,
                       {"before", "query", "What the page before ended with: `next`"}},
-       .response = {"LeagueChanges", json_schema::changes_schema()}}});
+       .response = {"LeagueChanges", json_schema::changes_view_schema()}}});
 }
 
 } // namespace touchline::front
