@@ -119,4 +119,12 @@ void club_manager::apply(state& present, const event& change) {
     clubs::apply(*present.mutable_clubs(), present.removed_revision(), change));
 }
 
+decided<event> club_manager::decide(const state& present, const ClubSurvey& message,
+                                    const header&) {
+  PyramidReport report;
+  report.set_pyramid(message.pyramid());
+  *report.mutable_clubs()->mutable_clubs() = present.clubs();
+  return decision<event>{}.send(std::move(report));
+}
+
 } // namespace touchline::actors

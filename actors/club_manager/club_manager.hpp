@@ -3,6 +3,7 @@
 
 #include "actors/club_manager/club_manager.pb.h"
 #include "messages/clubs.hpp"
+#include "messages/divisions.hpp"
 #include "messages/joining.hpp"
 #include "touchline/entity.hpp"
 
@@ -17,7 +18,8 @@ struct club_manager {
   static constexpr std::string_view kind = "club-manager";
   using state = ClubManagerState;
   using event = ClubManagerEvent;
-  using messages = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList, InfoTeamCarried>;
+  using messages
+    = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList, InfoTeamCarried, ClubSurvey>;
 
   /// Refuses a key or a name that another club has. Its teams leave their old clubs.
   static decided<event> decide(const state&, const ClubCreate&, const header&);
@@ -31,6 +33,9 @@ struct club_manager {
 
   /// A team of a joined division keeps its club under its new key.
   static decided<event> decide(const state&, const InfoTeamCarried&, const header&);
+
+  /// Reports the clubs to their league.
+  static decided<event> decide(const state&, const ClubSurvey&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -1,6 +1,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
@@ -421,7 +422,7 @@ decided<event> fixture_manager::decide(const state& now, const SponsorDistribute
     fact.set_closed(true);
     result.record(std::move(fact));
   }
-  if (!now.rules().pyramid().empty())
+  if (!relegates_by_itself(now))
     return result;
   const auto down = going_down(now, message);
   for (auto& team : now.went_down())

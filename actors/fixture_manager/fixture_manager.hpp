@@ -4,6 +4,7 @@
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "messages/calendars.hpp"
+#include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
 #include "messages/match_desk.hpp"
@@ -21,15 +22,14 @@ struct fixture_manager {
   static constexpr std::string_view kind = "fixture-manager";
   using state = FixtureManagerState;
   using event = FixtureManagerEvent;
-  using messages
-    = message_list<FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove,
-                   FixturesChange, ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer,
-                   ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust, TeamWithdraw,
-                   TeamMerge, DecisionUndo, SeasonRestore, SeasonClose, SeasonReopen, SeasonUpdate,
-                   SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle,
-                   InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
-                   SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow,
-                   ResultSettle, FairPlayUpdate>;
+  using messages = message_list<
+    FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove, FixturesChange,
+    ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer, ResultCreate, ResultCorrect,
+    ResultWithdraw, TableAdjust, TeamWithdraw, TeamMerge, DecisionUndo, SeasonRestore, SeasonClose,
+    SeasonReopen, SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed,
+    SeasonSettle, InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
+    SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle,
+    FairPlayUpdate, SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck, SeasonMoveTeam>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -118,9 +118,8 @@ struct fixture_manager {
   static decided<event> decide(const state&, const FixtureRequestCreate&, const header&);
   static decided<event> decide(const state&, const FixtureRequestAnswer&, const header&);
 
-  /// Makes the next season of a league that belongs to no pyramid: with those who stay, and with
-  /// the teams that change places with the lower leagues that the message names. The leagues ask
-  /// one another from the highest down; the last one makes the seasons of all, or nobody does.
+  /// Asks the league to start the next season, and answers when it has. While an upgrade is
+  /// unfinished, the divisions that the message names ask one another from the highest down.
   static decided<event> decide(const state&, const SeasonNext&, const header&);
   static decided<event> decide(const state&, const SeasonFollow&, const header&);
   static decided<event> decide(const state&, const SeasonFollowed&, const header&);
@@ -162,6 +161,19 @@ struct fixture_manager {
 
   /// Takes the disciplinary points from the match desk, as long as the table may still change.
   static decided<event> decide(const state&, const FairPlayUpdate&, const header&);
+
+  /// Takes over its division's name, time zone, promotion and relegation, as far as they fit.
+  static decided<event> decide(const state&, const SeasonConfigure&, const header&);
+
+  /// Reports its outcome to the league. A complete season then cannot change until it is released.
+  static decided<event> decide(const state&, const SeasonHold&, const header&);
+  static decided<event> decide(const state&, const SeasonRelease&, const header&);
+
+  /// Has the team manager and the table confirm that they know its latest changes.
+  static decided<event> decide(const state&, const SeasonCheck&, const header&);
+
+  /// Takes a team out of the list, or gives it matches without dates. A refusal is reported.
+  static decided<event> decide(const state&, const SeasonMoveTeam&, const header&);
 
   /// Tells the match desk what a decision changes, if there is one that follows the season.
   static void add_consequences(const state& before, decision<event>& made);

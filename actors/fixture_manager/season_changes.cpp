@@ -1,5 +1,6 @@
 // A season as a whole: its name and rules, a club that it has twice, going on with it after its
 // end, and removing it.
+#include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/meetings.hpp"
@@ -62,6 +63,8 @@ tl::expected<SeasonRules, refusal> new_rules(const state& now, const SeasonUpdat
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!message.has_rules())
     return rules;
+  if (auto fixed = check_division_rules(now, rules))
+    return tl::unexpected{*fixed};
   if (rules.rule_set().empty())
     rules.set_rule_set(before.rule_set());
   if (rules.start_year() == 0)
@@ -269,6 +272,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRemove& mes
   if (!now.rules().pyramid().empty())
     return refuse(CONFLICT,
                   "The pyramid " + now.rules().pyramid() + " plays this season; it stays.");
+  if (auto held = check_not_held(now))
+    return tl::unexpected{*held};
   auto results = std::ranges::count_if(now.fixtures(), &Fixture::has_score);
   if (results > 0 && !message.with_results())
     return refuse(CONFLICT, "The season " + now.season() + " of " + now.league_name() + " has "
@@ -313,7 +318,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
   if (!now.next_season().empty())
     return refuse(CONFLICT, "The season " + now.next_season() + " has begun; " + now.season()
                               + " stays as it ended.");
-  if (auto stands = now.rules().pyramid().empty() ? std::nullopt : check_decidable(now))
+  if (auto stands = now.rules().pyramid().empty() ? check_not_held(now) : check_decidable(now))
     return tl::unexpected{*stands};
   if (has_play_offs(now))
     return refuse(CONFLICT, "The play-offs were played; results are put right with result.correct, "

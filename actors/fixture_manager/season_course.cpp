@@ -1,5 +1,6 @@
 #include "actors/fixture_manager/season_course.hpp"
 
+#include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
@@ -129,6 +130,8 @@ std::optional<refusal> check_running(const state& now) {
 std::optional<refusal> check_decidable(const state& now) {
   if (!now.completed())
     return check_running(now);
+  if (auto held = check_not_held(now))
+    return held;
   // It moves its teams as soon as all of its leagues are over.
   if (!now.rules().pyramid().empty() && (now.settled() || !now.decidable()))
     return refusal{CONFLICT, "The pyramid " + now.rules().pyramid() + " has the final table of "
@@ -562,6 +565,9 @@ void apply_fact(state& now, const event& fact) {
       break;
     case event::kResumed:
       apply_resumption(now);
+      break;
+    case event::kDivision:
+      apply_division(fact.division(), now);
       break;
     case event::kSettled:
       now.set_settled(true);

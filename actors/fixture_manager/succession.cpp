@@ -1,23 +1,25 @@
-// The next season, made of the last one: of one league, or of several whose teams change places.
+// A season's part in a rollover: it reports its outcome, and learns what follows it. The league
+// plans and carries out the rollover (actors/pyramid/).
 #include "actors/calendar.hpp"
+#include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/pyramid/rollover_input.hpp"
+#include "actors/pyramid/rollover_messages.hpp"
 #include "actors/season_rules.hpp"
-#include "league/season_label.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
-#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/teams.hpp"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <map>
 #include <numeric>
 #include <optional>
 #include <set>
 #include <tuple>
-#include <vector>
 
 namespace touchline::actors {
 
@@ -25,14 +27,8 @@ namespace {
 
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
-using outcomes = google::protobuf::RepeatedPtrField<SeasonOutcome>;
-using keys = google::protobuf::RepeatedPtrField<std::string>;
 
-bool contains(const keys& list, const std::string& key) {
-  return std::ranges::find(list, key) != list.end();
-}
-
-// -- what one league brings -----------------------------------------------------------------------
+// -- the outcome ----------------------------------------------------------------------------------
 
 /// First and last day that the fixture list had, wherever its matches were moved since. When most
 /// of them had the same weekday, those on it: the next season keeps to it.
@@ -41,9 +37,9 @@ std::pair<std::string, std::string> days_of(const state& now) {
   std::array<std::set<std::string>, 7> by_weekday;
   std::array<int, 7> matches{};
   for (auto& x : now.fixtures()) {
-    auto text = x.listed().empty() ? x.date() : x.listed().substr(0, x.listed().find('|'));
+    auto text = x.has_listed_slot() ? x.listed_slot().date() : x.date();
     auto day = parse_date(text);
-    if (x.play_off() || x.state() == REMOVED || !day)
+    if (!is_league_match(x) || x.state() == REMOVED || !day)
       continue;
     auto weekday = std::chrono::weekday{std::chrono::sys_days{*day}}.c_encoding();
     all.insert(text);
@@ -57,47 +53,79 @@ std::pair<std::string, std::string> days_of(const state& now) {
                      : std::pair{*all.begin(), *all.rbegin()};
 }
 
-/// The rules without what was decided for one season.
+/// The rules without anything that applies to one season only.
 SeasonRules lasting_rules(const state& now) {
-  auto rules = now.rules();
+  auto rules = without_decisions(now.rules());
   rules.clear_deductions();
-  rules.clear_adjustments();
   rules.clear_expelled();
-  rules.clear_withdrawn();
-  rules.clear_mergers();
   rules.clear_deciders();
-  rules.clear_ending();
-  rules.clear_ending_reason();
   rules.clear_points_per_game();
   rules.clear_start_year();
-  // Those of the new season are others, and it is not divided yet.
   rules.clear_groups();
+  if (rules.has_split()) {
+    rules.mutable_split()->clear_start();
+    rules.mutable_split()->clear_closed();
+  }
   return rules;
 }
 
-/// The teams that have left the season in its course stay away, unless the message says otherwise.
-SeasonOutcome outcome_for_next(const state& now) {
-  const auto outcome = outcome_of(now);
-  SeasonOutcome result;
-  result.set_league(now.league());
-  result.set_league_name(now.league_name());
-  for (auto& x : now.teams()) {
-    auto merged = std::ranges::find(now.rules().mergers(), x.team(), &Merger::duplicate)
-                  != now.rules().mergers().end();
-    if (merged)
+/// Leaves out duplicates that were merged, and teams that are in another division's list by now.
+void add_outcome_teams(const state& now, DivisionOutcome& outcome) {
+  const auto& rules = now.rules();
+  for (const auto& x : now.teams()) {
+    if (std::ranges::count(rules.mergers(), x.team(), &Merger::duplicate) > 0
+        || std::ranges::count(rules.moved(), x.team()) > 0)
       continue;
-    auto& team = *result.add_teams();
+    auto& team = *outcome.mutable_summary()->add_teams();
     team.set_team(x.team());
     team.set_name(x.name());
-    if (is_expelled(now.rules(), x.team()))
-      result.add_left(x.team());
+    if (is_expelled(rules, x.team()))
+      outcome.mutable_summary()->add_left(x.team());
+    else if (std::ranges::count(rules.withdrawn(), x.team(), &Withdrawal::team) > 0)
+      outcome.add_withdrawn(x.team());
   }
-  *result.mutable_promoted() = outcome.promoted();
-  *result.mutable_relegated() = outcome.relegated();
-  *result.mutable_rules() = lasting_rules(now);
-  std::tie(*result.mutable_start(), *result.mutable_end()) = days_of(now);
-  return result;
 }
+
+void add_ranking(const state& now, const InfoSeasonCompleted& end, DivisionOutcome& outcome) {
+  std::map<std::pair<int, uint32_t>, uint32_t> first_with_place;
+  for (const auto& row : end.table()) {
+    outcome.add_ranking(row.team());
+    const auto position = static_cast<uint32_t>(outcome.ranking_size());
+    const std::pair place{group_of(now.rules(), row.team()), row.place()};
+    outcome.add_places(first_with_place.emplace(place, position).first->second);
+  }
+}
+
+// -- what follows ---------------------------------------------------------------------------------
+
+event succeeded_by(const std::string& season) {
+  event fact;
+  fact.set_succeeded(season);
+  return fact;
+}
+
+event hold_changed(bool held) {
+  event fact;
+  fact.mutable_division()->set_held(held);
+  return fact;
+}
+
+/// The rollover has moved the teams, so nobody is relegated again when the sponsors pay.
+void record_next_season(const state& now, const std::string& next, decision<event>& result) {
+  if (!now.closed()) {
+    event down;
+    *down.mutable_relegated()->mutable_teams() = outcome_of(now).relegated();
+    down.mutable_relegated()->set_as_of(now.corrections());
+    result.record(std::move(down));
+    event closed;
+    closed.set_closed(true);
+    result.record(std::move(closed));
+  }
+  if (now.next_season() != next)
+    result.record(succeeded_by(next));
+}
+
+// -- season.next ----------------------------------------------------------------------------------
 
 /// Why no season can follow this one, if so.
 std::optional<refusal> check_over(const state& now, const std::string& league,
@@ -119,164 +147,23 @@ std::optional<refusal> check_over(const state& now, const std::string& league,
   return std::nullopt;
 }
 
-// -- the seasons of all of them -------------------------------------------------------------------
-
-/// The same weekday a year later.
-std::string year_after(const std::string& date) {
-  auto day = parse_date(date);
-  if (!day)
-    return {};
-  constexpr std::chrono::days year{364};
-  constexpr std::chrono::days week{7};
-  constexpr std::chrono::days half_a_week{4};
-  const std::chrono::sys_days from{*day};
-  std::chrono::year_month_day same{day->year() + std::chrono::years{1}, day->month(), day->day()};
-  // 29 February has no next year's.
-  if (!same.ok())
-    same = same.year() / same.month() / std::chrono::last;
-  auto next = from + year;
-  if (std::chrono::sys_days{same} - next >= half_a_week)
-    next += week;
-  return static_cast<int>(std::chrono::year_month_day{next}.year()) > max_year ? std::string{}
-                                                                               : to_text(next);
-}
-
-tl::expected<std::string, refusal> key_of_next(const SeasonNext& message) {
-  if (!message.next_season().empty()) {
-    if (message.next_season() == message.season())
-      return refuse(INVALID_ARGUMENT, "The next season needs a key of its own.");
-    return message.next_season();
+std::optional<std::string> check_lower(const SeasonNext& message) {
+  std::set<std::string> named{message.league()};
+  for (auto& x : message.lower()) {
+    if (auto wrong = check_key("The league's key", x))
+      return wrong;
+    if (pyramid_of(x) != pyramid_of(message.league()))
+      return "Teams change places within a pyramid: " + x + " belongs to another one than "
+             + message.league() + ".";
+    if (!named.insert(x).second)
+      return "The league " + x + " is named twice.";
   }
-  auto label = league::parse_season_label(message.season());
-  if (!label)
-    return refuse(INVALID_ARGUMENT, "Nobody can tell what comes after the season \""
-                                      + excerpt(message.season())
-                                      + "\"; say it, as in next_season=2027-28.");
-  auto spans_years = label->text.find('-') != std::string::npos;
-  auto first = label->start_year + 1;
-  return league::label_of_years(first, spans_years ? first + 1 : first).text;
-}
-
-/// A team that does not stay in its league. Leagues are counted from 0.
-struct move {
-  TeamRef team;
-  size_t from = 0;
-  /// Nothing when it plays in none of them any more.
-  std::optional<size_t> to;
-};
-
-struct next_seasons {
-  std::vector<FixtureListGenerate> lists;
-  std::vector<move> moves;
-};
-
-/// Where a team of league `from` plays next; nothing when it leaves all of them.
-std::optional<size_t> next_league(const SeasonNext& message, const outcomes& all, size_t from,
-                                  const std::string& team) {
-  const auto& own = all[static_cast<int>(from)];
-  if (contains(message.stay(), team))
-    return from;
-  if (contains(message.leave(), team) || contains(own.left(), team))
-    return std::nullopt;
-  if (contains(own.promoted(), team))
-    return from > 0 ? std::optional{from - 1} : std::nullopt;
-  if (contains(own.relegated(), team))
-    return from + 1 < static_cast<size_t>(all.size()) ? std::optional{from + 1} : std::nullopt;
-  return from;
-}
-
-std::optional<std::string> check_named(const SeasonNext& message, const outcomes& all) {
-  std::set<std::string> known;
-  for (auto& league : all)
-    for (auto& x : league.teams())
-      known.insert(x.team());
-  for (const auto* list : {&message.leave(), &message.stay()})
-    for (auto& team : *list)
-      if (!known.contains(team))
-        return "No team \"" + excerpt(team) + "\" plays in these leagues.";
   return std::nullopt;
 }
 
-/// Checked as the new seasons will check them, so that all of them begin, or none.
-tl::expected<next_seasons, refusal> seasons_after(const SeasonNext& message, const outcomes& all,
-                                                  const header& head) {
-  if (auto wrong = check_named(message, all))
-    return refuse(NOT_FOUND, *wrong);
-  auto key = key_of_next(message);
-  if (!key)
-    return tl::unexpected{key.error()};
-  next_seasons result;
-  for (auto& league : all) {
-    auto& list = result.lists.emplace_back();
-    list.set_league(league.league());
-    list.set_season(*key);
-    list.set_league_name(league.league_name());
-    list.set_start(message.start().empty() ? year_after(league.start()) : message.start());
-    list.set_end(message.end().empty() ? year_after(league.end()) : message.end());
-    *list.mutable_rules() = league.rules();
-    if (auto day = parse_date(list.start())) {
-      list.mutable_rules()->set_start_year(static_cast<int>(day->year()));
-      list.set_seed(message.seed() != 0 ? message.seed()
-                                        : static_cast<uint64_t>(static_cast<int>(day->year())));
-    }
-  }
-  for (size_t i = 0; i < result.lists.size(); ++i)
-    for (auto& x : all[static_cast<int>(i)].teams()) {
-      auto next = next_league(message, all, i, x.team());
-      if (next)
-        *result.lists[*next].add_teams() = x;
-      if (next != i)
-        result.moves.push_back({x, i, next});
-    }
-  for (auto& x : message.join())
-    *result.lists.back().add_teams() = x;
-  for (auto& list : result.lists)
-    if (auto possible = fixture_manager::decide(state{}, list, head); !possible)
-      return refuse(possible.error().code, list.league_name() + ": " + possible.error().text);
-  return result;
-}
-
-std::string text_of(const next_seasons& made) {
-  std::string result = "The season " + made.lists.front().season() + " has begun:";
-  for (auto& x : made.lists)
-    result += (&x == &made.lists.front() ? " " : ", ") + x.league_name() + " with "
-              + std::to_string(x.teams_size()) + " teams";
-  result += '.';
-  std::string gone;
-  for (auto& x : made.moves)
-    if (!x.to)
-      gone += (gone.empty() ? "" : ", ") + x.team.name();
-  return gone.empty() ? result : result + " Not in it any more: " + gone + '.';
-}
-
-/// TeamRelegate or TeamPromote.
-template <class Message>
-Message message_of(const move& x, const outcomes& all, const std::string& season) {
-  Message result;
-  result.set_league(all[static_cast<int>(x.from)].league());
-  result.set_season(season);
-  result.set_team(x.team.team());
-  if (x.to)
-    result.set_to_league(all[static_cast<int>(*x.to)].league());
-  result.set_may_be_unknown(true);
-  return result;
-}
-
-/// Sends everything that begins the new seasons.
-Changes begin(const next_seasons& made, const outcomes& all, const std::string& season,
-              decision<event>& result) {
-  for (auto& x : made.moves)
-    if (!x.to || *x.to > x.from)
-      result.send(message_of<TeamRelegate>(x, all, season));
-    else
-      result.send(message_of<TeamPromote>(x, all, season));
-  for (auto& x : made.lists)
-    result.send(x);
-  Changes reply;
-  reply.set_changed(static_cast<uint32_t>(made.lists.size()));
-  reply.set_text(text_of(made));
-  return reply;
-}
+// While an upgrade is unfinished the league cannot carry out season.next, because a node of 0.2 may
+// lead it. The seasons then pass their outcomes down with season.follow, and the last one carries
+// out the same plan.
 
 SeasonFollowed answer_to(const SeasonFollow& message) {
   SeasonFollowed result;
@@ -293,46 +180,103 @@ decided<event> answer_refusal(const SeasonFollow& message, const refusal& why) {
   return decision<event>{}.send(std::move(reply));
 }
 
-/// Asks the next league below who changes places.
-SeasonFollow question_to(const std::string& league, SeasonFollow question) {
-  question.set_league(league);
-  return question;
-}
-
-event succeeded_by(const std::string& season) {
-  event fact;
-  fact.set_succeeded(season);
-  return fact;
-}
-
-/// The next season has moved the teams: nobody is relegated again when the money is paid.
-void record_relegation(const state& now, decision<event>& result) {
-  if (now.closed())
-    return;
-  event down;
-  *down.mutable_relegated()->mutable_teams() = outcome_of(now).relegated();
-  down.mutable_relegated()->set_as_of(now.corrections());
-  result.record(std::move(down));
-  event closed;
-  closed.set_closed(true);
-  result.record(std::move(closed));
-}
-
-std::optional<std::string> check_lower(const SeasonNext& message) {
-  std::set<std::string> named{message.league()};
-  for (auto& x : message.lower()) {
-    if (auto wrong = check_key("The league's key", x))
-      return wrong;
-    if (pyramid_of(x) != pyramid_of(message.league()))
-      return "Teams change places within a pyramid: " + x + " belongs to another one than "
-             + message.league() + ".";
-    if (!named.insert(x).second)
-      return "The league " + x + " is named twice.";
+/// Sends the messages that start the next seasons, and returns the answer to season.next.
+tl::expected<SeasonFollowed, refusal> roll_over_in_chain(const SeasonFollow& chain,
+                                                         const header& head,
+                                                         decision<event>& result) {
+  const auto& request = chain.request();
+  League league;
+  league.set_pyramid(std::string{pyramid_of(request.league())});
+  LeagueFacts facts;
+  for (const auto& summary : chain.above()) {
+    auto& outcome = *facts.add_outcomes();
+    *outcome.mutable_summary() = summary;
+    outcome.set_season(request.season());
+    outcome.set_complete(true);
   }
-  return std::nullopt;
+  const auto input = input_for_next(league, facts, request);
+  const auto plan = input.and_then(plan_rollover);
+  if (!plan)
+    return tl::unexpected{plan.error()};
+  if (auto blocked = check_plan(*plan))
+    return tl::unexpected{*blocked};
+  auto lists = fixture_lists(*input, *plan, confirmation_of(request), head);
+  if (!lists)
+    return tl::unexpected{lists.error()};
+  for (const auto& move : registration_moves(*input, *plan))
+    send_move(move, request.season(), {}, result);
+  for (auto& list : *lists)
+    result.send(std::move(list));
+  auto answer = answer_to(chain);
+  *answer.mutable_changes() = rollover_summary(*plan);
+  answer.set_next_season(plan->next_season());
+  return answer;
+}
+
+/// Adds a season's outcome to the chain. Returns false when no lower division is left to ask.
+bool extend_chain(const state& now, SeasonFollow& chain) {
+  *chain.add_above() = division_outcome(now, now.league(), now.season()).summary();
+  const auto next = chain.above_size() - 1;
+  if (next >= chain.request().lower_size())
+    return false;
+  chain.set_league(chain.request().lower(next));
+  return true;
 }
 
 } // namespace
+
+DivisionOutcome division_outcome(const state& now, const std::string& league,
+                                 const std::string& season) {
+  DivisionOutcome outcome;
+  outcome.set_season(season);
+  auto& summary = *outcome.mutable_summary();
+  summary.set_league(league);
+  if (now.fixtures().empty())
+    return outcome;
+  const auto end = outcome_of(now);
+  summary.set_league_name(now.league_name());
+  *summary.mutable_promoted() = end.promoted();
+  *summary.mutable_relegated() = end.relegated();
+  *summary.mutable_rules() = lasting_rules(now);
+  std::tie(*summary.mutable_start(), *summary.mutable_end()) = days_of(now);
+  add_outcome_teams(now, outcome);
+  if (now.rules().ending() != WITHOUT_RESULT)
+    add_ranking(now, end, outcome);
+  outcome.set_complete(now.completed());
+  outcome.set_missing_results(now.needed() - std::min(now.needed(), now.results()));
+  outcome.set_next_season(now.next_season());
+  return outcome;
+}
+
+decided<event> fixture_manager::decide(const state& now, const SeasonHold& message, const header&) {
+  SponsorSettle settle;
+  settle.set_league(message.league());
+  settle.mutable_report()->set_pyramid(message.pyramid());
+  *settle.mutable_report()->mutable_outcome()
+    = division_outcome(now, message.league(), message.season());
+  decision<event> result;
+  if (now.completed() && now.next_season().empty())
+    result.record(hold_changed(true));
+  return std::move(result.send(std::move(settle)));
+}
+
+decided<event> fixture_manager::decide(const state& now, const SeasonRelease& message,
+                                       const header&) {
+  decision<event> result;
+  if (now.division().held())
+    result.record(hold_changed(false));
+  if (message.next_season().empty())
+    return result;
+  if (!now.fixtures().empty()) {
+    event fact;
+    *fact.mutable_division()->mutable_handed_over() = message.succession();
+    result.record(std::move(fact));
+    record_next_season(now, message.next_season(), result);
+  }
+  PyramidReport done;
+  done.set_pyramid(message.pyramid());
+  return std::move(result.send(std::move(done)));
+}
 
 decided<event> fixture_manager::decide(const state& now, const SeasonNext& message,
                                        const header& head) {
@@ -341,20 +285,24 @@ decided<event> fixture_manager::decide(const state& now, const SeasonNext& messa
   if (auto wrong = check_lower(message))
     return refuse(INVALID_ARGUMENT, *wrong);
   decision<event> result;
-  SeasonFollow question;
-  *question.add_above() = outcome_for_next(now);
-  if (!message.lower().empty()) {
-    question.set_season(message.season());
-    question.set_command(head.id);
-    *question.mutable_request() = message;
-    return std::move(result.send(question_to(message.lower(0), std::move(question))).defer());
+  if (head.allows(3)) {
+    RolloverStart start;
+    start.set_league(now.league());
+    *start.mutable_request() = message;
+    start.set_command(head.id);
+    return std::move(result.send(std::move(start)).defer());
   }
-  auto made = seasons_after(message, question.above(), head);
-  if (!made)
-    return tl::unexpected{made.error()};
-  result.answer_with(begin(*made, question.above(), message.season(), result));
-  record_relegation(now, result);
-  return std::move(result.record(succeeded_by(made->lists.front().season())));
+  SeasonFollow chain;
+  chain.set_season(now.season());
+  chain.set_command(head.id);
+  *chain.mutable_request() = message;
+  if (extend_chain(now, chain))
+    return std::move(result.send(std::move(chain)).defer());
+  const auto answer = roll_over_in_chain(chain, head, result);
+  if (!answer)
+    return tl::unexpected{answer.error()};
+  record_next_season(now, answer->next_season(), result);
+  return std::move(result.answer_with(answer->changes()));
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonFollow& message,
@@ -362,19 +310,14 @@ decided<event> fixture_manager::decide(const state& now, const SeasonFollow& mes
   if (auto wrong = check_over(now, message.league(), message.season()))
     return answer_refusal(message, *wrong);
   decision<event> result;
-  auto question = message;
-  *question.add_above() = outcome_for_next(now);
-  if (auto next = question.above_size() - 1; next < message.request().lower_size())
-    return std::move(result.send(question_to(message.request().lower(next), std::move(question))));
-  auto made = seasons_after(message.request(), question.above(), head);
-  if (!made)
-    return answer_refusal(message, made.error());
-  auto reply = answer_to(message);
-  *reply.mutable_changes() = begin(*made, question.above(), message.season(), result);
-  reply.set_next_season(made->lists.front().season());
-  result.send(std::move(reply));
-  record_relegation(now, result);
-  return std::move(result.record(succeeded_by(made->lists.front().season())));
+  auto chain = message;
+  if (extend_chain(now, chain))
+    return std::move(result.send(std::move(chain)));
+  auto answer = roll_over_in_chain(chain, head, result);
+  if (!answer)
+    return answer_refusal(message, answer.error());
+  record_next_season(now, answer->next_season(), result);
+  return std::move(result.send(std::move(*answer)));
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonFollowed& message,
@@ -384,8 +327,9 @@ decided<event> fixture_manager::decide(const state& now, const SeasonFollowed& m
     return std::move(result.refuse_later(message.command(), static_cast<ErrorCode>(message.code()),
                                          message.text()));
   result.answer_later(message.command(), message.changes());
-  record_relegation(now, result);
-  return std::move(result.record(succeeded_by(message.next_season())));
+  if (!now.fixtures().empty())
+    record_next_season(now, message.next_season(), result);
+  return result;
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonSettle& message,

@@ -1,6 +1,7 @@
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/revisions.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
@@ -486,6 +487,9 @@ std::vector<int64_t> shares_by_position(int64_t amount, int teams) {
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorCreate& message,
                                        const header&) {
+  if (auto stale = check_seen_revision(message, deal_revision(now, message.sponsor()),
+                                       "The deal with this sponsor"))
+    return tl::unexpected{*stale};
   event fact;
   auto& deal = *fact.mutable_created();
   deal.set_league(message.league());
@@ -512,6 +516,9 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorCreate& me
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& message,
                                        const header&) {
+  if (auto stale = check_seen_revision(message, deal_revision(now, message.sponsor()),
+                                       "The deal with this sponsor"))
+    return tl::unexpected{*stale};
   auto known = find_known(now, message);
   if (!known)
     return tl::unexpected{known.error()};
@@ -539,6 +546,9 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& me
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorRemove& message,
                                        const header&) {
+  if (auto stale = check_seen_revision(message, deal_revision(now, message.sponsor()),
+                                       "The deal with this sponsor"))
+    return tl::unexpected{*stale};
   auto known = find_known(now, message);
   if (!known)
     return tl::unexpected{known.error()};
@@ -668,6 +678,15 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorList& mess
     if (!deal.details().team().empty() || deal.league() == message.league())
       *reply.add_sponsors() = deal.details();
   return decision<event>{}.answer_with(reply);
+}
+
+decided<event> sponsor_manager::decide(const state&, const SponsorSettle& message, const header&) {
+  if (message.queued())
+    return decision<event>{}.send(message.report());
+  // The season's info.seasoncompleted came before, but its sponsor.distribute may still be waiting.
+  auto again = message;
+  again.set_queued(true);
+  return decision<event>{}.send(std::move(again));
 }
 
 void sponsor_manager::apply(state& now, const event& fact) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/sponsor_manager/sponsor_manager.pb.h"
+#include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/joining.hpp"
 #include "messages/sponsors.hpp"
@@ -40,9 +41,10 @@ struct sponsor_manager {
   static constexpr std::string_view kind = "sponsor-manager";
   using state = SponsorManagerState;
   using event = SponsorManagerEvent;
-  using messages = message_list<SponsorCreate, SponsorUpdate, SponsorRemove, SponsorPropose,
-                                SponsorAccept, SponsorDistribute, InfoSeasonCompleted,
-                                InfoSeasonChanged, SponsorList, InfoTeamCarried, SponsorAdopt>;
+  using messages
+    = message_list<SponsorCreate, SponsorUpdate, SponsorRemove, SponsorPropose, SponsorAccept,
+                   SponsorDistribute, InfoSeasonCompleted, InfoSeasonChanged, SponsorList,
+                   InfoTeamCarried, SponsorAdopt, SponsorSettle>;
 
   /// Adds a deal with a league or a team. Refuses bad names and amounts, bonuses whose positions
   /// overlap or are not 1 to 64, a start after the end, keys that are taken in the pyramid, and a
@@ -87,6 +89,9 @@ struct sponsor_manager {
 
   /// Adds such a deal, unless it has arrived before. Refuses a 201st sponsor.
   static decided<event> decide(const state&, const SponsorAdopt&, const header&);
+
+  /// Passes a season's outcome on to its league, after the season's payments have been sent.
+  static decided<event> decide(const state&, const SponsorSettle&, const header&);
 
   static void apply(state&, const event&);
 };

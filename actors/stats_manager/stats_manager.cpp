@@ -422,6 +422,12 @@ decided<event> stats_manager::decide(const state& now, const GoalList& message, 
   return decision<event>{}.answer_with(reply);
 }
 
+decided<event> stats_manager::decide(const state&, const LeagueTableCheck& message, const header&) {
+  PyramidReport done;
+  done.set_pyramid(message.pyramid());
+  return decision<event>{}.send(std::move(done));
+}
+
 void stats_manager::apply(state& now, const event& fact) {
   switch (fact.event_case()) {
     case event::kEntered: {

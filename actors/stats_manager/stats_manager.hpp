@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/stats_manager/stats_manager.pb.h"
+#include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/forecasts.hpp"
 #include "messages/site.hpp"
@@ -31,10 +32,11 @@ struct stats_manager {
   static constexpr std::string_view kind = "stats-manager";
   using state = StatsManagerState;
   using event = StatsManagerEvent;
-  using messages = message_list<InfoFixtureListGenerated, InfoFixtureCompleted, InfoFixtureChanged,
-                                InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
-                                InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet,
-                                StatsGet, GoalList, ForecastGet, ForecastQualityGet>;
+  using messages
+    = message_list<InfoFixtureListGenerated, InfoFixtureCompleted, InfoFixtureChanged,
+                   InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
+                   InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet, StatsGet,
+                   GoalList, ForecastGet, ForecastQualityGet, LeagueTableCheck>;
 
   /// A team has its fixtures: gives it a row.
   static decided<event> decide(const state&, const InfoFixtureListGenerated&, const header&);
@@ -72,6 +74,9 @@ struct stats_manager {
   /// Whether the season has such a forecast. It is made beside the actors, by server/forecasts/.
   static decided<event> decide(const state&, const ForecastGet&, const header&);
   static decided<event> decide(const state&, const ForecastQualityGet&, const header&);
+
+  /// Confirms to a league that the season's earlier messages have been handled.
+  static decided<event> decide(const state&, const LeagueTableCheck&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -219,6 +219,10 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
     return x.number() == fixture.number() && x.revision() > fixture.revision();
   };
   decision<event> result;
+  // Its new division uses the same numbers for other matches.
+  if (fixture.cause() == TEAM_MOVED && fixture.state() == VOID
+      && details.league() != message.league())
+    return result;
   if (details.season() != message.season() || std::ranges::any_of(details.fixtures(), is_known))
     return result;
   event fact;

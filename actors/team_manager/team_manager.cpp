@@ -1,6 +1,7 @@
 #include "actors/team_manager/team_manager.hpp"
 
 #include "actors/revisions.hpp"
+#include "actors/team_manager/divisions.hpp"
 #include "actors/team_manager/league_reservations.hpp"
 #include "league/team_names.hpp"
 #include "messages/field_mask.hpp"
@@ -383,6 +384,7 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
     fact.mutable_season_opened()->set_season(message.season());
     if (!before.empty() && head.allows(2))
       result.send(succeeded_by(message.league(), before, message.season()));
+    configure_new_season(now, message.league(), message.season(), result);
     result.record(std::move(fact));
   }
   if (auto entry = listed_team(now, message)) {
@@ -583,6 +585,9 @@ void team_manager::apply(state& now, const event& fact) {
       now.mutable_earlier_seasons()->erase(league);
       break;
     }
+    case event::kDivisionConfigured:
+      store_division(fact.division_configured(), now);
+      break;
     case event::kReserved:
       store_reservation(fact.reserved(), now);
       break;

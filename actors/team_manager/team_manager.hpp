@@ -4,6 +4,7 @@
 
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_manager.pb.h"
+#include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
 #include "messages/joining.hpp"
@@ -32,7 +33,7 @@ struct team_manager {
                    LeagueUpdate, LeagueGet, PlayerAdd, PlayerUpdate, PlayerDelete, SquadChanged,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
-                   CarriedTeamList>;
+                   CarriedTeamList, TeamSurvey, DivisionConfigure>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -102,6 +103,12 @@ struct team_manager {
   static decided<event> decide(const state&, const TeamAdopt&, const header&);
 
   static decided<event> decide(const state&, const CarriedTeamList&, const header&);
+
+  /// Reports the teams and divisions to a league.
+  static decided<event> decide(const state&, const TeamSurvey&, const header&);
+
+  /// Keeps a division's terms, and passes them on to its present season and to each later one.
+  static decided<event> decide(const state&, const DivisionConfigure&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -1,6 +1,7 @@
 #include "server/history/audit.hpp"
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/pyramid/pyramid.pb.h"
 #include "actors/sponsor_manager/sponsor_manager.pb.h"
 #include "actors/team_manager/ledger.hpp"
 #include "actors/team_manager/team.hpp"

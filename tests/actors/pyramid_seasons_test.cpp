@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/fixture_manager/fixture_manager.hpp"
-#include "actors/fixture_manager/pyramid.hpp"
+#include "actors/pyramid/pyramid.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 #include "actors/stats_manager/stats_manager.hpp"
 #include "league/counter_draw.hpp"

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/fixture_manager/fixture_manager.hpp"
-#include "actors/fixture_manager/pyramid.hpp"
+#include "actors/pyramid/pyramid.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/seasons.hpp"
 #include "messages/sponsors.hpp"

@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/pyramid/pyramid.pb.h"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/fixtures.hpp"
 #include "messages/seasons.hpp"

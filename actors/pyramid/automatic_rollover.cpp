@@ -1,6 +1,9 @@
-#include "actors/fixture_manager/pyramid.hpp"
-
+// Leagues that pyramid.create made, which start each season when all divisions have completed the
+// last one.
 #include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/league_description.hpp"
+#include "actors/pyramid/pyramid.hpp"
+#include "actors/pyramid/rollover_messages.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/values.hpp"
 
@@ -22,7 +25,7 @@ bool contains(const keys& list, const std::string& key) {
   return std::ranges::find(list, key) != list.end();
 }
 
-const std::string& league_of(const state& now, uint32_t tier) {
+const std::string& league_of_tier(const state& now, uint32_t tier) {
   return now.created().tiers(static_cast<int>(tier)).league();
 }
 
@@ -79,7 +82,7 @@ void ask_to_settle(const state& now, int tier, decision<event>& result) {
   if (now.tiers(tier).settled())
     return;
   SeasonSettle question;
-  question.set_league(league_of(now, static_cast<uint32_t>(tier)));
+  question.set_league(league_of_tier(now, static_cast<uint32_t>(tier)));
   question.set_season(season_of(now));
   question.set_pyramid(now.created().pyramid());
   result.send(std::move(question));
@@ -96,16 +99,38 @@ event tier_completed(int tier, const SponsorDistribute& message) {
   return fact;
 }
 
-void add_moves(const keys& movers, const keys& final_order, uint32_t from, uint32_t to,
-               moves& out) {
-  for (auto& team : movers) {
-    auto& move = *out.Add();
-    auto place = std::ranges::find(final_order, team) - final_order.begin();
-    move.set_team(team);
-    move.set_from(from);
-    move.set_to(to);
-    move.set_position(static_cast<uint32_t>(place) + 1);
+/// The plan for a season whose divisions are all complete. It has one entry for each tier.
+RolloverPlan automatic_plan(const state& now) {
+  rollover_input input;
+  input.league = league_of(now, now.created().pyramid());
+  input.request.set_season(season_of(now));
+  input.request.set_next_season(key_of_season(now.created(), now.year() + 1));
+  for (int i = 0; i < now.tiers_size(); ++i) {
+    const auto& tier = now.tiers(i);
+    DivisionOutcome outcome;
+    *outcome.mutable_summary()->mutable_teams() = tier.teams();
+    *outcome.mutable_summary()->mutable_promoted() = tier.promoted();
+    *outcome.mutable_summary()->mutable_relegated() = tier.relegated();
+    *outcome.mutable_ranking() = tier.final_order();
+    outcome.set_complete(true);
+    input.divisions.push_back({input.league.divisions(i), true, std::move(outcome)});
   }
+  // Without placements, and with a valid key of the next season, nothing is refused.
+  return plan_rollover(input).value_or(RolloverPlan{});
+}
+
+void add_moves(const RolloverPlan& plan, const std::string& league, MoveKind kind, uint32_t from,
+               moves& out) {
+  for (int to = 0; to < plan.divisions_size(); ++to)
+    for (const auto& team : plan.divisions(to).teams()) {
+      if (team.move() != kind || team.from_league() != league)
+        continue;
+      auto& move = *out.Add();
+      move.set_team(team.team());
+      move.set_from(from);
+      move.set_to(static_cast<uint32_t>(to));
+      move.set_position(team.position());
+    }
 }
 
 /// The season as it is remembered, and who moves, from the highest tier down.
@@ -113,39 +138,25 @@ event season_completed(const state& now) {
   event fact;
   auto& completed = *fact.mutable_season_completed();
   completed.mutable_season()->set_season(season_of(now));
+  const auto plan = automatic_plan(now);
   for (uint32_t i = 0; i < static_cast<uint32_t>(now.tiers_size()); ++i) {
     const auto& tier = now.tiers(static_cast<int>(i));
     auto& kept = *completed.mutable_season()->add_tiers();
-    kept.set_league(league_of(now, i));
+    kept.set_league(league_of_tier(now, i));
     kept.set_champion(tier.final_order(0));
     *kept.mutable_promoted() = tier.promoted();
     *kept.mutable_relegated() = tier.relegated();
-    auto& out = *completed.mutable_moves();
-    add_moves(tier.promoted(), tier.final_order(), i, i - 1, out);
-    add_moves(tier.relegated(), tier.final_order(), i, i + 1, out);
+    for (const auto kind : {PROMOTED, RELEGATED})
+      add_moves(plan, kept.league(), kind, i, *completed.mutable_moves());
   }
   return fact;
 }
 
-/// TeamRelegate or TeamPromote.
-template <class Message>
-Message move_message(const state& now, const state::Move& move) {
-  Message result;
-  result.set_league(league_of(now, move.from()));
-  result.set_season(season_of(now));
-  result.set_team(move.team());
-  result.set_position(move.position());
-  result.set_to_league(league_of(now, move.to()));
-  result.set_pyramid(now.created().pyramid());
-  return result;
-}
-
 void send_moves(const state& now, decision<event>& result) {
-  for (auto& move : now.moves())
-    if (move.to() > move.from())
-      result.send(move_message<TeamRelegate>(now, move));
-    else
-      result.send(move_message<TeamPromote>(now, move));
+  for (const auto& move : now.moves())
+    send_move({move.team(), league_of_tier(now, move.from()), league_of_tier(now, move.to()),
+               move.position(), move.to() > move.from()},
+              season_of(now), now.created().pyramid(), result);
 }
 
 // -- the next season ------------------------------------------------------------------------------
@@ -172,28 +183,17 @@ void take_names(const moves& all, tiers& in) {
     }
 }
 
-/// Adds the teams with these keys, in the order of the keys.
-void add_teams(const keys& movers, const state::Tier& from, state::Tier& to) {
-  for (auto& key : movers)
-    for (auto& team : from.teams())
-      if (team.team() == key)
-        *to.add_teams() = team;
-}
-
-/// Who plays where next: in each tier those who stay, in the order of the old list; then those who
-/// came down, best first; then those who came up.
 tiers next_tiers(const state& now) {
+  std::map<std::string, const TeamRef*> known;
+  for (const auto& tier : now.tiers())
+    for (const auto& team : tier.teams())
+      known[team.team()] = &team;
   tiers result;
-  for (int i = 0; i < now.tiers_size(); ++i) {
-    const auto& old = now.tiers(i);
+  const auto plan = automatic_plan(now);
+  for (const auto& entry : plan.divisions()) {
     auto& tier = *result.Add();
-    for (auto& team : old.teams())
-      if (!contains(old.promoted(), team.team()) && !contains(old.relegated(), team.team()))
-        *tier.add_teams() = team;
-    if (i > 0)
-      add_teams(now.tiers(i - 1).relegated(), now.tiers(i - 1), tier);
-    if (i + 1 < now.tiers_size())
-      add_teams(now.tiers(i + 1).promoted(), now.tiers(i + 1), tier);
+    for (const auto& team : entry.teams())
+      *tier.add_teams() = *known.at(team.team());
   }
   take_names(now.moves(), result);
   return result;
@@ -241,7 +241,7 @@ template <class Info>
 decided<event> confirm(const state& now, const Info& message) {
   auto is_confirmed = [&](auto& x) {
     return !x.confirmed() && x.team() == message.team()
-           && league_of(now, x.to()) == message.to_league();
+           && league_of_tier(now, x.to()) == message.to_league();
   };
   decision<event> result;
   if (std::ranges::none_of(now.moves(), is_confirmed) || message.season() != season_of(now))
@@ -257,39 +257,6 @@ decided<event> confirm(const state& now, const Info& message) {
   return result;
 }
 
-void remember(const PyramidSeason& season, state& now) {
-  *now.add_seasons() = season;
-  if (now.seasons_size() > max_kept_seasons)
-    now.mutable_seasons()->DeleteSubrange(0, now.seasons_size() - max_kept_seasons);
-  now.set_completed_seasons(now.completed_seasons() + 1);
-}
-
-void apply_creation(const PyramidCreate& plan, state& now) {
-  *now.mutable_created() = plan;
-  now.set_year(plan.first_year());
-  for (auto& tier : plan.tiers())
-    *now.add_tiers()->mutable_teams() = tier.teams();
-}
-
-void apply_completion(const event::TierCompleted& completed, state::Tier& tier) {
-  tier.set_completed(true);
-  tier.set_correction(completed.correction());
-  *tier.mutable_final_order() = completed.final_order();
-  *tier.mutable_promoted() = completed.promoted();
-  *tier.mutable_relegated() = completed.relegated();
-}
-
-void apply_settlement(const event::TierSettled& fact, state::Tier& tier) {
-  if (fact.open()) {
-    // What was said of earlier ends comes late.
-    tier.set_completed(false);
-    tier.set_correction(fact.correction() - std::min(fact.correction(), 1U));
-    return;
-  }
-  tier.set_settled(true);
-  tier.set_settled_as_of(fact.correction());
-}
-
 } // namespace
 
 decided<event> pyramid::decide(const state& now, const PyramidCreate& message, const header& head) {
@@ -300,6 +267,9 @@ decided<event> pyramid::decide(const state& now, const PyramidCreate& message, c
     return refuse(CONFLICT, "The pyramid " + message.pyramid()
                               + " exists already, with other leagues, teams or rules.");
   }
+  if (now.has_league() || now.has_task())
+    return refuse(CONFLICT, "A league with the key \"" + message.pyramid()
+                              + "\" already exists. Choose another key.");
   if (auto wrong = check_pyramid(message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!head.allows(2) && message.rule_set() == "standard")
@@ -387,40 +357,6 @@ decided<event> pyramid::decide(const state& now, const InfoTeamRelegated& messag
 
 decided<event> pyramid::decide(const state& now, const InfoTeamPromoted& message, const header&) {
   return confirm(now, message);
-}
-
-void pyramid::apply(state& now, const event& fact) {
-  switch (fact.event_case()) {
-    case event::kCreated:
-      apply_creation(fact.created(), now);
-      break;
-    case event::kTierCompleted:
-      apply_completion(fact.tier_completed(),
-                       *now.mutable_tiers(static_cast<int>(fact.tier_completed().tier())));
-      break;
-    case event::kTierSettled:
-      apply_settlement(fact.tier_settled(),
-                       *now.mutable_tiers(static_cast<int>(fact.tier_settled().tier())));
-      break;
-    case event::kSeasonCompleted:
-      remember(fact.season_completed().season(), now);
-      *now.mutable_moves() = fact.season_completed().moves();
-      break;
-    case event::kConfirmed:
-      for (auto& move : *now.mutable_moves())
-        if (move.team() == fact.confirmed().team()) {
-          move.set_confirmed(true);
-          move.set_name(fact.confirmed().name());
-        }
-      break;
-    case event::kSeasonOpened:
-      now.set_year(fact.season_opened().year());
-      *now.mutable_tiers() = fact.season_opened().tiers();
-      now.clear_moves();
-      break;
-    case event::EVENT_NOT_SET:
-      break;
-  }
 }
 
 } // namespace touchline::actors

@@ -1,0 +1,221 @@
+#include "actors/pyramid/league_description.hpp"
+
+#include "actors/fixture_manager/division.hpp"
+#include "actors/fixture_manager/play_offs.hpp"
+#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/season_rules.hpp"
+#include "league/fixture_list.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/mail_address.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+namespace touchline::actors {
+
+namespace {
+
+/// The N of "PYRAMID.N"; 0 for a key without one, or with one that is too large.
+uint32_t number_in_key(std::string_view key) {
+  const auto digits = key.substr(std::min(pyramid_of(key).size() + 1, key.size()));
+  uint32_t number = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), number);
+  return number;
+}
+
+void add_ladder(const PyramidCreate& created, League& league) {
+  for (int i = 0; i < created.tiers_size(); ++i) {
+    const auto& tier = created.tiers(i);
+    auto& division = *league.add_divisions();
+    division.set_league(tier.league());
+    division.set_name(tier.name());
+    division.set_tier(static_cast<uint32_t>(i) + 1);
+    if (going_up(created, i) == 0)
+      continue;
+    auto& path = *division.mutable_promotion();
+    path.set_league(created.tiers(i - 1).league());
+    path.set_up(tier.promoted());
+    path.set_play_offs(tier.play_offs());
+    path.set_down(going_up(created, i));
+  }
+}
+
+std::optional<std::string> check_league_settings(const LeagueSettings& settings) {
+  if (auto wrong = check_time_zone(settings.time_zone()))
+    return wrong;
+  if (!settings.sender_name().empty())
+    if (auto wrong = check_name("The sender's name", settings.sender_name()))
+      return wrong;
+  return settings.sender_address().empty() ? std::nullopt
+                                           : check_mail_address(settings.sender_address());
+}
+
+std::optional<std::string> check_division_values(const Division& division) {
+  if (auto wrong = check_name("A division's name", division.name()))
+    return wrong;
+  if (auto wrong = check_key("The key of " + division.name(), division.league()))
+    return wrong;
+  if (division.tier() < 1 || division.tier() > max_division_tier)
+    return "The tier of " + division.name() + " must be from 1 to "
+           + std::to_string(max_division_tier) + '.';
+  return division.age_group().empty()
+           ? std::nullopt
+           : check_name("The age group of " + division.name(), division.age_group());
+}
+
+/// Every path leads to a smaller tier, so there can be no cycle.
+std::optional<std::string> check_promotion_path(const League& league, const Division& division) {
+  const auto& path = division.promotion();
+  const auto* upper = find_division(league, path.league());
+  if (!upper)
+    return "Promotion from " + division.name() + " leads to \"" + excerpt(path.league())
+           + "\", which is not one of the league's divisions. Choose a division above it.";
+  if (upper->tier() >= division.tier())
+    return "Promotion from " + division.name() + " must lead to a higher tier, and " + upper->name()
+           + " is not above it.";
+  if (upper->age_group() != division.age_group())
+    return division.name() + " and " + upper->name()
+           + " are in different age groups, so teams cannot be promoted between them.";
+  if (!is_play_off_size(path.play_offs()))
+    return "The play-offs of " + division.name() + " must have 0, 2, 4 or 8 teams, not "
+           + std::to_string(path.play_offs()) + '.';
+  if (path.up() > league::max_teams || path.down() > league::max_teams)
+    return "At most " + std::to_string(league::max_teams) + " teams can move between "
+           + division.name() + " and " + upper->name() + '.';
+  return std::nullopt;
+}
+
+} // namespace
+
+League league_of(const PyramidState& state, const std::string& pyramid) {
+  auto league = state.league();
+  league.set_pyramid(pyramid);
+  if (!state.has_created())
+    return league;
+  league.set_automatic_rollover(true);
+  if (!league.has_settings()) {
+    league.mutable_settings()->set_name(state.created().name());
+    league.mutable_settings()->set_uses_wages(true);
+    league.mutable_settings()->set_uses_transfers(true);
+  }
+  league.clear_divisions();
+  add_ladder(state.created(), league);
+  return league;
+}
+
+const Division* find_division(const League& league, const std::string& key) {
+  const auto at = std::ranges::find(league.divisions(), key, &Division::league);
+  return at == league.divisions().end() ? nullptr : &*at;
+}
+
+bool lists_key(const League& league, const std::string& key) {
+  return std::ranges::any_of(league.divisions(), [&key](const Division& x) {
+    return x.league() == key || std::ranges::count(x.former_keys(), key) > 0;
+  });
+}
+
+bool is_joined(const League& league, const Division& division) {
+  return pyramid_of(division.league()) != league.pyramid();
+}
+
+std::vector<std::string> joined_pyramids(const League& league) {
+  std::set<std::string> all;
+  for (const auto& division : league.divisions())
+    if (is_joined(league, division))
+      all.emplace(pyramid_of(division.league()));
+  return {all.begin(), all.end()};
+}
+
+DivisionTerms terms_of(const League& league, const Division& division) {
+  DivisionTerms terms;
+  terms.set_described(true);
+  terms.set_name(division.name());
+  terms.set_time_zone(league.settings().time_zone());
+  terms.set_promoted(division.promotion().up());
+  terms.set_play_offs(division.promotion().play_offs());
+  for (const auto& lower : league.divisions())
+    if (lower.promotion().league() == division.league())
+      terms.set_relegated(terms.relegated() + lower.promotion().down());
+  return terms;
+}
+
+division_keys::division_keys(const League& league, const TeamDirectory& known)
+  : pyramid_{league.pyramid()} {
+  for (const auto& x : league.divisions())
+    skip(x.league());
+  for (const auto& x : known.divisions())
+    skip(x.league());
+  for (const auto& x : known.teams())
+    skip(x.league());
+}
+
+std::string division_keys::next() {
+  return pyramid_ + '.' + std::to_string(++last_);
+}
+
+void division_keys::skip(const std::string& key) {
+  if (pyramid_of(key) == pyramid_)
+    last_ = std::max<uint64_t>(last_, number_in_key(key));
+}
+
+std::optional<std::string> check_league(const League& league) {
+  // An old league that lists no divisions is named after its highest one.
+  if (!league.settings().name().empty() || !league.divisions().empty())
+    if (auto wrong = check_name("The league's name", league.settings().name()))
+      return wrong;
+  if (auto wrong = check_league_settings(league.settings()))
+    return wrong;
+  if (league.divisions_size() > max_divisions)
+    return "A league has at most " + std::to_string(max_divisions) + " divisions.";
+  std::set<std::string> keys;
+  std::set<std::pair<std::string, std::string>> names;
+  for (const auto& x : league.divisions())
+    keys.insert(x.former_keys().begin(), x.former_keys().end());
+  for (const auto& x : league.divisions()) {
+    if (auto wrong = check_division_values(x))
+      return wrong;
+    if (!keys.insert(x.league()).second)
+      return "The key of " + x.name() + " belongs to another division. List each division once.";
+    if (!names.emplace(x.age_group(), x.name()).second)
+      return "Two divisions are called " + x.name() + ". Give each a name of its own.";
+  }
+  for (const auto& x : league.divisions())
+    if (auto wrong = x.has_promotion() ? check_promotion_path(league, x) : std::nullopt)
+      return wrong;
+  return std::nullopt;
+}
+
+uint32_t tier_in_key(const std::string& key) {
+  return std::max(number_in_key(key), 1U);
+}
+
+void add_undescribed(League& league, std::vector<undescribed_division> divisions) {
+  std::ranges::stable_sort(divisions, {}, [](const auto& x) { return tier_in_key(x.league); });
+  const undescribed_division* upper = nullptr;
+  for (const auto& x : divisions) {
+    auto& division = *league.add_divisions();
+    division.set_league(x.league);
+    division.set_name(x.name);
+    division.set_tier(tier_in_key(x.league));
+    if (upper && tier_in_key(upper->league) + 1 == division.tier()
+        && (x.rules.promoted() > 0 || x.rules.play_offs() > 0 || upper->rules.relegated() > 0)) {
+      auto& path = *division.mutable_promotion();
+      path.set_league(upper->league);
+      path.set_up(x.rules.promoted() * parallel_tables(x.rules));
+      path.set_play_offs(x.rules.play_offs());
+      path.set_down(upper->rules.relegated() * parallel_tables(upper->rules));
+    }
+    upper = &x;
+  }
+  if (divisions.empty())
+    return;
+  auto& settings = *league.mutable_settings();
+  if (settings.name().empty())
+    settings.set_name(divisions.front().name);
+  if (settings.time_zone().empty())
+    settings.set_time_zone(divisions.front().rules.time_zone());
+}
+
+} // namespace touchline::actors

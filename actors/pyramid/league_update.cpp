@@ -1,0 +1,234 @@
+// Changing and reading a league's settings and divisions, and joining another league.
+#include "actors/pyramid/league_description.hpp"
+#include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/league_task.hpp"
+#include "actors/pyramid/pyramid.hpp"
+#include "messages/field_mask.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/seen_revision.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace touchline::actors {
+
+namespace {
+
+bool is_same_message(const google::protobuf::Message& a, const google::protobuf::Message& b) {
+  return a.SerializeAsString() == b.SerializeAsString();
+}
+
+/// The league as a message asks for it. `known` is its own directory.
+tl::expected<League, refusal> updated_league(const League& before, const PyramidUpdate& message,
+                                             const TeamDirectory& known) {
+  auto league = before;
+  if (message.has_settings()) {
+    auto settings = with_masked(before.settings(), message.settings(), message.mask());
+    if (!settings)
+      return tl::unexpected{settings.error()};
+    *league.mutable_settings() = std::move(*settings);
+  }
+  if (!message.divisions().empty()) {
+    // Keys of dropped divisions and keys that the message chooses are both taken.
+    league.mutable_divisions()->MergeFrom(message.divisions());
+    division_keys keys{league, known};
+    *league.mutable_divisions() = message.divisions();
+    for (auto& division : *league.mutable_divisions()) {
+      division.clear_former_keys();
+      if (const auto* old = find_division(before, division.league()))
+        *division.mutable_former_keys() = old->former_keys();
+      if (division.league().empty())
+        division.set_league(keys.next());
+      if (division.tier() == 0)
+        division.set_tier(1);
+      if (division.promotion().ByteSizeLong() == 0)
+        division.clear_promotion();
+    }
+  }
+  if (before.automatic_rollover()
+      && !std::ranges::equal(league.divisions(), before.divisions(), is_same_message))
+    return refuse(CONFLICT, before.settings().name()
+                              + " starts each season automatically, so its divisions cannot be "
+                                "changed.");
+  if (auto wrong = check_league(league))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  return league;
+}
+
+refusal league_exists(const std::string& pyramid) {
+  return {ALREADY_EXISTS,
+          "A league with the key \"" + pyramid + "\" already exists. Choose another key."};
+}
+
+/// Revision 0 is also that of an old league that was never described. A sender who knows that
+/// league lists one of its divisions; one who lists none means to create another league.
+bool would_take_over(const PyramidUpdate& message, const TeamDirectory& known) {
+  const auto is_listed = [&message](const TeamDirectory::Seasons& x) {
+    return std::ranges::count(message.divisions(), x.league(), &Division::league) > 0;
+  };
+  return message.has_revision() && message.revision() == 0 && !message.divisions().empty()
+         && !known.divisions().empty() && std::ranges::none_of(known.divisions(), is_listed);
+}
+
+/// A joined division may be dropped: it becomes a separate league again, with its teams.
+std::optional<refusal> check_dropped_divisions(const League& before, const League& after,
+                                               const TeamDirectory& known) {
+  for (const auto& division : before.divisions()) {
+    if (find_division(after, division.league()))
+      continue;
+    const auto plays_there = [&division](const TeamDirectory::Team& x) {
+      return !x.former() && x.league() == division.league();
+    };
+    if (std::ranges::any_of(known.teams(), plays_there))
+      return refusal{CONFLICT, division.name()
+                                 + " still has teams. Move them to other divisions, now or when "
+                                   "you start the next season, and then remove it."};
+    if (!division.former_keys().empty())
+      return refusal{CONFLICT, division.name()
+                                 + " holds the history of a league that has joined, so it cannot "
+                                   "be removed. A division without teams gets no new season."};
+  }
+  return std::nullopt;
+}
+
+DivisionTerms terms_under_key(const League& league, const std::string& key) {
+  if (const auto* division = find_division(league, key))
+    return terms_of(league, *division);
+  DivisionTerms terms;
+  if (pyramid_of(key) == league.pyramid())
+    terms.set_time_zone(league.settings().time_zone());
+  return terms;
+}
+
+void configure_changed_divisions(const League& before, const TeamDirectory& known,
+                                 league_task& work) {
+  std::set<std::string> keys;
+  for (const auto* league : {&before, &work.league()})
+    for (const auto& x : league->divisions())
+      keys.insert(x.league());
+  for (const auto& x : known.divisions())
+    keys.insert(x.league());
+  for (const auto& key : keys) {
+    DivisionConfigure message;
+    message.set_league(key);
+    message.set_pyramid(before.pyramid());
+    *message.mutable_terms() = terms_under_key(work.league(), key);
+    if (!is_same_message(message.terms(), terms_under_key(before, key)))
+      work.ask(std::move(message));
+  }
+}
+
+std::optional<refusal> check_can_join(const PyramidState& state, const PyramidJoin& message) {
+  const auto league = league_of(state, message.pyramid());
+  if (auto wrong = check_can_start(state, message.pyramid()))
+    return wrong;
+  if (auto wrong = check_can_start({}, message.joined_to()))
+    return wrong;
+  if (message.joined_to() == message.pyramid())
+    return refusal{INVALID_ARGUMENT, "A league cannot join itself."};
+  if (league.automatic_rollover())
+    return refusal{CONFLICT, league.settings().name()
+                               + " starts each season automatically, so it cannot join another "
+                                 "league."};
+  const auto has_joined
+    = [&league](const Division& x) { return is_joined(league, x) || !x.former_keys().empty(); };
+  if (std::ranges::any_of(league.divisions(), has_joined))
+    return refusal{CONFLICT, "Other leagues have joined " + league.settings().name()
+                               + ", so it cannot join one itself. Let the other league join it "
+                                 "instead."};
+  return std::nullopt;
+}
+
+} // namespace
+
+void continue_update(league_task& work) {
+  if (work.task().step().stage() == PyramidTask::FINISHING)
+    return work.finish(work.league());
+  const auto before = work.league();
+  const auto known = directory_of(work.task().facts(), before.pyramid());
+  if (would_take_over(work.task().update(), known))
+    return work.fail(league_exists(before.pyramid()));
+  auto league = updated_league(before, work.task().update(), known);
+  if (!league)
+    return work.fail(league.error());
+  if (auto wrong = check_dropped_divisions(before, *league, known))
+    return work.fail(*wrong);
+  if (!is_same_message(*league, before))
+    work.describe(std::move(*league));
+  configure_changed_divisions(before, known, work);
+  work.enter(PyramidTask::FINISHING);
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const PyramidUpdate& message,
+                                      const header& head) {
+  if (auto wrong = check_can_start(now, message.pyramid()))
+    return tl::unexpected{*wrong};
+  const auto league = league_of(now, message.pyramid());
+  if (message.has_revision() && message.revision() == 0 && league.has_settings()
+      && league.revision() > 0)
+    return tl::unexpected{league_exists(message.pyramid())};
+  if (auto wrong = check_seen_revision(message, league.revision(), "The league"))
+    return tl::unexpected{*wrong};
+  if (auto checked = updated_league(league, message, {}); !checked)
+    return tl::unexpected{checked.error()};
+  PyramidTask task;
+  *task.mutable_update() = message;
+  return start_task(now, message.pyramid(), std::move(task), head);
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const PyramidDescribe& message,
+                                      const header&) {
+  return decision<event>{}.answer_with(league_of(now, message.pyramid()));
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const PyramidJoin& message, const header&) {
+  auto league = league_of(now, message.pyramid());
+  decision<event> result;
+  if (league.joined_to() == message.joined_to())
+    return std::move(result.answer_with(league));
+  if (auto wrong = message.joined_to().empty() ? std::nullopt : check_can_join(now, message))
+    return tl::unexpected{*wrong};
+  league.set_joined_to(message.joined_to());
+  league.set_revision(league.revision() + 1);
+  // Its own description applies again.
+  if (message.joined_to().empty())
+    for (const auto& division : league.divisions()) {
+      DivisionConfigure own;
+      own.set_league(division.league());
+      *own.mutable_terms() = terms_of(league, division);
+      result.send(std::move(own));
+    }
+  event described;
+  *described.mutable_described() = league;
+  return std::move(result.answer_with(league).record(std::move(described)));
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const PyramidSurvey& message,
+                                      const header&) {
+  if (now.league().joined_to() != message.pyramid()) {
+    PyramidReport nothing;
+    nothing.set_pyramid(message.pyramid());
+    return decision<event>{}.send(std::move(nothing));
+  }
+  TeamSurvey survey;
+  survey.set_league(message.league());
+  survey.set_pyramid(message.pyramid());
+  return decision<event>{}.send(std::move(survey));
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const ScheduleDivisions& message,
+                                      const header&) {
+  ScheduleDivisionsListed answer;
+  answer.set_pyramid(message.pyramid());
+  answer.set_season(message.season());
+  answer.set_operation(message.operation());
+  const auto league = league_of(now, message.pyramid());
+  for (const auto& division : league.divisions()) {
+    answer.add_leagues(division.league());
+    answer.mutable_leagues()->MergeFrom(division.former_keys());
+  }
+  return decision<event>{}.send(std::move(answer));
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,159 @@
+#include "actors/pyramid/rollover_messages.hpp"
+
+#include "actors/calendar.hpp"
+#include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/next_teams.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+
+namespace touchline::actors {
+
+namespace {
+
+/// The same weekday a year later; empty if there is no such date.
+std::string year_after(const std::string& date) {
+  const auto day = parse_date(date);
+  if (!day)
+    return {};
+  constexpr std::chrono::days year{364};
+  constexpr std::chrono::days week{7};
+  constexpr std::chrono::days half_a_week{4};
+  std::chrono::year_month_day same{day->year() + std::chrono::years{1}, day->month(), day->day()};
+  // 29 February.
+  if (!same.ok())
+    same = same.year() / same.month() / std::chrono::last;
+  auto next = std::chrono::sys_days{*day} + year;
+  if (std::chrono::sys_days{same} - next >= half_a_week)
+    next += week;
+  return static_cast<int>(std::chrono::year_month_day{next}.year()) > max_year ? std::string{}
+                                                                               : to_text(next);
+}
+
+uint32_t tier_in_input(const rollover_input& input, const std::string& key) {
+  const auto at = std::ranges::find(input.divisions, key,
+                                    [](const rollover_division& x) { return x.division.league(); });
+  return at == input.divisions.end() ? 0 : at->division.tier();
+}
+
+std::optional<refusal> check_given_lists(const RolloverPlan& plan,
+                                         const RolloverConfirm& confirmation) {
+  std::set<std::string> seen;
+  for (const auto& given : confirmation.fixtures()) {
+    const auto entry
+      = std::ranges::find(plan.divisions(), given.league(), &RolloverPlan::Entry::league);
+    if (entry == plan.divisions().end() || (entry->teams().empty() && !given.fixtures().empty()))
+      return refusal{INVALID_ARGUMENT, "There are fixtures for \"" + excerpt(given.league())
+                                         + "\", which is not one of next season's divisions."};
+    if (!seen.insert(given.league()).second)
+      return refusal{INVALID_ARGUMENT, "There are two fixture lists for " + entry->name() + '.'};
+  }
+  return std::nullopt;
+}
+
+FixtureListGenerate list_for(const RolloverPlan::Entry& entry, const SeasonOutcome& model,
+                             const RolloverConfirm& confirmation) {
+  FixtureListGenerate list;
+  list.set_league(entry.league());
+  list.set_league_name(entry.name());
+  for (const auto& x : entry.teams()) {
+    auto& team = *list.add_teams();
+    team.set_team(x.team());
+    team.set_name(x.name());
+  }
+  *list.mutable_rules() = entry.rules();
+  const auto& drafts = confirmation.fixtures();
+  const auto given = std::ranges::find(drafts, entry.league(), &DivisionFixtures::league);
+  if (given != drafts.end() && !given->fixtures().empty()) {
+    *list.mutable_fixtures() = given->fixtures();
+    return list;
+  }
+  list.set_start(confirmation.start().empty() ? year_after(model.start()) : confirmation.start());
+  list.set_end(confirmation.end().empty() ? year_after(model.end()) : confirmation.end());
+  if (const auto day = parse_date(list.start())) {
+    const auto year = static_cast<int>(day->year());
+    list.mutable_rules()->set_start_year(year);
+    list.set_seed(confirmation.seed() != 0 ? confirmation.seed() : static_cast<uint64_t>(year));
+  }
+  return list;
+}
+
+} // namespace
+
+std::vector<registration_move> registration_moves(const rollover_input& input,
+                                                  const RolloverPlan& plan) {
+  const auto& pyramid = input.league.pyramid();
+  const auto& directory = directory_of(input.facts, pyramid);
+  std::vector<registration_move> moves;
+  // A team that was typed into two divisions has one registration.
+  std::set<std::string> playing;
+  for (const auto& entry : plan.divisions())
+    for (const auto& team : entry.teams()) {
+      const auto is_new = team.from_league().empty();
+      if ((!is_new && pyramid_of(team.from_league()) != pyramid)
+          || !playing.insert(team.team()).second)
+        continue;
+      // An undescribed division has relegated its last teams out of the league already, and a
+      // removed season leaves teams where its rollover put them.
+      const auto* known = find_registered(directory, team.team());
+      const auto& from = known ? known->league() : team.from_league();
+      if (!from.empty() && (from != entry.league() || (known && known->former())))
+        moves.push_back({team.team(), from, entry.league(), team.position(),
+                         tier_in_input(input, entry.from_league()) > tier_in_input(input, from)});
+    }
+  for (const auto& team : plan.leaving()) {
+    if (pyramid_of(team.from_league()) == pyramid && playing.contains(team.from_team()))
+      continue;
+    const auto* known
+      = find_registered(directory_of(input.facts, team.from_league()), team.from_team());
+    moves.push_back(
+      {team.from_team(), known ? known->league() : team.from_league(), {}, team.position(), true});
+  }
+  return moves;
+}
+
+tl::expected<std::vector<FixtureListGenerate>, refusal> fixture_lists(
+  const rollover_input& input, const RolloverPlan& plan, const RolloverConfirm& confirmation,
+  const header& head) {
+  if (auto wrong = check_given_lists(plan, confirmation))
+    return tl::unexpected{*wrong};
+  std::vector<FixtureListGenerate> lists;
+  for (size_t i = 0; i < input.divisions.size(); ++i) {
+    const auto& entry = plan.divisions(static_cast<int>(i));
+    if (entry.teams().empty())
+      continue;
+    auto list = list_for(entry, model_for(input, i).outcome.summary(), confirmation);
+    list.set_season(plan.next_season());
+    if (const auto possible = fixture_manager::decide({}, list, head); !possible)
+      return refuse(possible.error().code,
+                    std::string{entry.name()}.append(": ").append(possible.error().text));
+    lists.push_back(std::move(list));
+  }
+  return lists;
+}
+
+Changes rollover_summary(const RolloverPlan& plan) {
+  Changes reply;
+  auto& text = *reply.mutable_text();
+  text = "The season " + plan.next_season() + " has begun:";
+  for (const auto& x : plan.divisions()) {
+    if (x.teams().empty())
+      continue;
+    text.append(reply.changed() == 0 ? " " : ", ").append(x.name()).append(" with ");
+    text.append(std::to_string(x.teams_size())).append(" teams");
+    reply.set_changed(reply.changed() + 1);
+  }
+  text += '.';
+  std::vector<std::string> gone;
+  for (const auto& x : plan.leaving())
+    gone.push_back(x.name());
+  if (!gone.empty())
+    text += ' ' + names_in_words(gone) + " have left the league.";
+  return reply;
+}
+
+} // namespace touchline::actors

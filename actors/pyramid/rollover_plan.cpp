@@ -1,0 +1,382 @@
+#include "actors/pyramid/rollover_plan.hpp"
+
+#include "actors/pyramid/league_description.hpp"
+#include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/next_teams.hpp"
+#include "league/fixture_list.hpp"
+#include "league/season_label.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <set>
+#include <tuple>
+
+namespace touchline::actors {
+
+namespace {
+
+/// Names that one sentence lists.
+constexpr size_t max_names_in_words = 6;
+
+bool has_played(const rollover_division& x) {
+  return !x.outcome.summary().teams().empty();
+}
+
+tl::expected<std::string, refusal> key_of_next_season(const RolloverRequest& request) {
+  if (request.next_season().empty()) {
+    const auto label = league::parse_season_label(request.season());
+    if (!label)
+      return refuse(INVALID_ARGUMENT, "The season after \"" + excerpt(request.season())
+                                        + "\" needs a name. Give it as next_season, such as "
+                                          "2027-28.");
+    const auto spans_years = label->text.find('-') != std::string::npos;
+    const auto first = label->start_year + 1;
+    return league::label_of_years(first, spans_years ? first + 1 : first).text;
+  }
+  if (request.next_season() == request.season())
+    return refuse(INVALID_ARGUMENT, "The next season needs a key of its own.");
+  if (auto wrong = check_key("The next season's key", request.next_season()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  return request.next_season();
+}
+
+void add_divisions(rollover_draft& draft) {
+  const auto& league = draft.input.league;
+  division_keys keys{league, directory_of(draft.input.facts, league.pyramid())};
+  for (const auto& x : draft.input.divisions) {
+    auto& entry = *draft.plan.add_divisions();
+    entry.set_league(is_joined(league, x.division) ? keys.next() : x.division.league());
+    entry.set_from_league(x.division.league());
+    entry.set_name(x.division.name());
+  }
+}
+
+// -- teams ----------------------------------------------------------------------------------------
+
+next_team& add_staying(rollover_draft& draft, size_t division, const std::string& key,
+                       const std::string& name) {
+  const auto& league = draft.input.divisions[division].division.league();
+  auto& team = draft.teams.emplace_back();
+  team.planned.set_team(key);
+  team.planned.set_name(name);
+  team.planned.set_from_league(league);
+  team.planned.set_from_team(key);
+  team.from = team.to = division;
+  team.club = find_club_of(draft.input.facts, team_id(draft.input.league.pyramid(), league, key));
+  return team;
+}
+
+void add_listed_teams(rollover_draft& draft, size_t division) {
+  const auto& outcome = draft.input.divisions[division].outcome;
+  for (const auto& x : outcome.summary().teams()) {
+    auto& team = add_staying(draft, division, x.team(), x.name());
+    const auto& table = outcome.ranking();
+    if (const auto at = std::ranges::find(table, x.team()); at != table.end())
+      team.planned.set_position(static_cast<uint32_t>(at - table.begin()) + 1);
+    team.has_withdrawn = std::ranges::count(outcome.summary().left(), x.team()) > 0
+                         || std::ranges::count(outcome.withdrawn(), x.team()) > 0;
+    if (team.has_withdrawn) {
+      team.to.reset();
+      team.planned.set_move(LEAVES);
+    }
+  }
+}
+
+/// The teams that are registered in a division and are not in the draft under that key.
+std::vector<const TeamDirectory::Team*> unlisted_teams(const rollover_draft& draft,
+                                                       size_t division) {
+  const auto& league = draft.input.divisions[division].division.league();
+  const auto is_own = pyramid_of(league) == draft.input.league.pyramid();
+  std::set<std::string_view> listed;
+  for (const auto& x : draft.teams) {
+    if (pyramid_of(x.planned.from_league()) == pyramid_of(league))
+      listed.insert(x.planned.from_team());
+    if (is_own && !x.from)
+      listed.insert(x.planned.team());
+  }
+  std::vector<const TeamDirectory::Team*> unlisted;
+  for (const auto& x : directory_of(draft.input.facts, league).teams())
+    if (!x.former() && x.league() == league && !listed.contains(x.team()))
+      unlisted.push_back(&x);
+  return unlisted;
+}
+
+void add_teams(rollover_draft& draft) {
+  const auto& divisions = draft.input.divisions;
+  for (size_t i = 0; i < divisions.size(); ++i)
+    add_listed_teams(draft, i);
+  for (size_t i = 0; i < divisions.size(); ++i)
+    if (!has_played(divisions[i]))
+      for (const auto* x : unlisted_teams(draft, i))
+        add_staying(draft, i, x->team(), x->name());
+}
+
+/// A division may be named by its present key or its next one; an empty key is none.
+tl::expected<std::optional<size_t>, refusal> destination_of(const RolloverPlan& plan,
+                                                            const std::string& key) {
+  if (key.empty())
+    return std::nullopt;
+  for (int i = 0; i < plan.divisions_size(); ++i)
+    if (plan.divisions(i).league() == key || plan.divisions(i).from_league() == key)
+      return static_cast<size_t>(i);
+  return refuse(NOT_FOUND, "The league has no division \"" + excerpt(key) + "\".");
+}
+
+std::optional<std::string> check_placement(const Placement& placement) {
+  const auto is_new = placement.from_league().empty();
+  if (is_new || !placement.name().empty())
+    if (auto wrong = check_name("A team's name", placement.name()))
+      return wrong;
+  if (is_new && placement.to_league().empty())
+    return "Choose a division for " + placement.name() + '.';
+  return is_new && !placement.team().empty() ? check_key("A team's key", placement.team())
+                                             : std::nullopt;
+}
+
+std::optional<refusal> add_placement(rollover_draft& draft, const Placement& placement) {
+  if (auto wrong = check_placement(placement))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  const auto to = destination_of(draft.plan, placement.to_league());
+  if (!to)
+    return to.error();
+  if (placement.from_league().empty()) {
+    auto& team = draft.teams.emplace_back();
+    team.planned.set_name(placement.name());
+    team.planned.set_move(JOINS);
+    team.placement = &placement;
+    team.to = *to;
+    return std::nullopt;
+  }
+  const auto team = std::ranges::find_if(draft.teams, [&placement](const next_team& x) {
+    return x.planned.from_league() == placement.from_league()
+           && x.planned.from_team() == placement.team();
+  });
+  if (team == draft.teams.end())
+    return refusal{NOT_FOUND, "No team \"" + excerpt(placement.team()) + "\" plays in \""
+                                + excerpt(placement.from_league()) + "\"."};
+  if (team->placement)
+    return refusal{INVALID_ARGUMENT, team->planned.name() + " are placed twice."};
+  team->placement = &placement;
+  team->to = *to;
+  team->planned.set_move(!team->to ? LEAVES : team->to == team->from ? STAYS : MOVED);
+  return std::nullopt;
+}
+
+void sort_teams(rollover_draft& draft) {
+  const auto rank = [](const next_team& x) {
+    const auto kind = x.planned.move();
+    const auto group = kind == RELEGATED ? int{PROMOTED} : kind == PROMOTED ? int{RELEGATED} : kind;
+    return std::tuple{group, x.from.value_or(0), x.order};
+  };
+  std::ranges::stable_sort(draft.teams, {}, rank);
+  for (const auto& x : draft.teams)
+    *(x.to ? draft.plan.mutable_divisions(static_cast<int>(*x.to))->add_teams()
+           : draft.plan.add_leaving())
+      = x.planned;
+}
+
+// -- rules ----------------------------------------------------------------------------------------
+
+/// The last part of a split takes up a change in the number of teams; if it cannot, there is no
+/// split.
+void fit_split(SeasonRules& rules, int teams) {
+  if (rules.split().sizes().empty())
+    return;
+  auto& sizes = *rules.mutable_split()->mutable_sizes();
+  const auto last = teams - std::accumulate(sizes.begin(), sizes.end() - 1, int64_t{0});
+  if (last < static_cast<int64_t>(league::min_league_teams))
+    return rules.clear_split();
+  sizes[sizes.size() - 1] = static_cast<uint32_t>(last);
+}
+
+void add_rules(rollover_draft& draft, size_t division) {
+  const auto& own = draft.input.divisions[division];
+  auto& entry = *draft.plan.mutable_divisions(static_cast<int>(division));
+  auto& rules = *entry.mutable_rules();
+  rules = model_for(draft.input, division).outcome.summary().rules();
+  if (!has_played(own))
+    rules.set_tier(own.division.tier());
+  fit_split(rules, entry.teams_size());
+  if (const auto& zone = draft.input.league.settings().time_zone(); !zone.empty())
+    rules.set_time_zone(zone);
+  if (!own.is_described)
+    return;
+  const auto terms = terms_of(draft.input.league, own.division);
+  rules.set_promoted(terms.promoted());
+  rules.set_play_offs(terms.play_offs());
+  rules.set_relegated(terms.relegated());
+}
+
+// -- issues ---------------------------------------------------------------------------------------
+
+void check_season_is_over(rollover_draft& draft, size_t division) {
+  const auto& own = draft.input.divisions[division];
+  const auto& outcome = own.outcome;
+  const auto& name = draft.name_of(division);
+  const auto& known = seasons_in(draft.input.facts, own.division.league());
+  const auto& next = draft.plan.next_season();
+  if (!outcome.next_season().empty() || known.season() == next || known.earlier_season() == next)
+    return draft.add_issue(ALREADY_STARTED, division, true,
+                           "The season "
+                             + (outcome.next_season().empty() ? next : outcome.next_season())
+                             + " of " + name + " has already started.");
+  if (!has_played(own) || outcome.complete())
+    return;
+  const auto missing = outcome.missing_results();
+  draft.add_issue(SEASON_NOT_OVER, division, true,
+                  "The season " + outcome.season() + " of " + name + " is not over: "
+                    + (missing == 0   ? "its play-offs are not finished"
+                       : missing == 1 ? "1 result is missing"
+                                      : std::to_string(missing) + " results are missing")
+                    + ". Enter the remaining results, or end the season early.");
+}
+
+void check_division_size(rollover_draft& draft, size_t division) {
+  const auto& entry = draft.plan.divisions(static_cast<int>(division));
+  const auto& rules = entry.rules();
+  const auto teams = static_cast<uint64_t>(entry.teams_size());
+  const auto has
+    = entry.name() + " would have " + std::to_string(teams) + (teams == 1 ? " team" : " teams");
+  const auto goes_up = uint64_t{rules.promoted()} + rules.play_offs();
+  const auto is_empty = [](const RolloverPlan::Entry& x) { return x.teams().empty(); };
+  if (teams == 0)
+    draft.add_issue(TOO_FEW_TEAMS, division, std::ranges::all_of(draft.plan.divisions(), is_empty),
+                    entry.name() + " has no teams, so it gets no season.");
+  else if (teams < league::min_league_teams)
+    draft.add_issue(TOO_FEW_TEAMS, division, true,
+                    has + ". Add another, or move that one to another division.");
+  else if (teams > league::max_teams)
+    draft.add_issue(TOO_MANY_TEAMS, division, true,
+                    has + ". A division has at most " + std::to_string(league::max_teams) + '.');
+  else if (goes_up > 0 && goes_up + rules.relegated() > teams)
+    draft.add_issue(TOO_FEW_TEAMS, division, true,
+                    has + ", too few for " + std::to_string(rules.promoted()) + " to go up, "
+                      + std::to_string(rules.play_offs()) + " to play off and "
+                      + std::to_string(rules.relegated())
+                      + " to go down. Add teams, or change promotion and relegation.");
+}
+
+void check_duplicates(rollover_draft& draft, size_t division) {
+  std::set<std::string> keys;
+  std::set<std::string> names;
+  // By the club's key, so that the issues are in the same order everywhere.
+  std::map<std::string, std::vector<const next_team*>> clubs;
+  for (const auto& x : draft.teams) {
+    if (x.to != division)
+      continue;
+    // `name_teams` has checked new teams.
+    if (x.from && (!keys.insert(x.planned.team()).second || !names.insert(x.planned.name()).second))
+      draft.add_issue(NAME_TAKEN, division, true,
+                      x.planned.name() + " would be in " + draft.name_of(division)
+                        + " twice. Let one of the two leave, or choose another division.");
+    if (x.club)
+      clubs[x.club->club()].push_back(&x);
+  }
+  for (const auto& [key, teams] : clubs) {
+    std::vector<std::string> mates;
+    for (const auto* x : teams)
+      mates.push_back(x->planned.name());
+    if (mates.size() > 1)
+      draft.add_issue(CLUB_TWICE_IN_DIVISION, division, true,
+                      names_in_words(mates)
+                        .append(" would play in ")
+                        .append(draft.name_of(division))
+                        .append(" together, but this league keeps a club's teams in separate "
+                                "divisions. Move one of them."));
+  }
+}
+
+void check_unlisted(rollover_draft& draft, size_t division) {
+  std::vector<std::string> names;
+  for (const auto* x : unlisted_teams(draft, division))
+    names.push_back(x->name());
+  if (!names.empty())
+    draft.add_issue(TEAM_NOT_INCLUDED, division, false,
+                    names_in_words(names) + " are registered in " + draft.name_of(division)
+                      + " but did not play this season. To include a team, add it by name.");
+}
+
+} // namespace
+
+const rollover_division& model_for(const rollover_input& input, size_t division) {
+  const auto& own = input.divisions[division];
+  const auto fit = [&own](const rollover_division& x) {
+    return std::tuple{has_played(x), &x == &own, x.division.age_group() == own.division.age_group(),
+                      x.division.tier()};
+  };
+  return *std::ranges::max_element(input.divisions, {}, fit);
+}
+
+std::string names_in_words(const std::vector<std::string>& names) {
+  std::string text;
+  const auto shown = names.size() > max_names_in_words ? max_names_in_words - 1 : names.size();
+  for (size_t i = 0; i < shown; ++i)
+    text.append(i == 0 ? "" : i + 1 == names.size() ? " and " : ", ").append(names[i]);
+  if (shown < names.size())
+    text.append(" and ").append(std::to_string(names.size() - shown)).append(" more");
+  return text;
+}
+
+tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input) {
+  if (std::ranges::none_of(input.divisions, has_played))
+    return refuse(NOT_FOUND, "The league has no season " + excerpt(input.request.season()) + '.');
+  if (input.request.placements_size() > max_placements)
+    return refuse(INVALID_ARGUMENT,
+                  "A rollover has at most " + std::to_string(max_placements) + " placements.");
+  auto next_season = key_of_next_season(input.request);
+  if (!next_season)
+    return tl::unexpected{next_season.error()};
+  rollover_draft draft{input, {}, {}};
+  draft.plan.set_next_season(std::move(*next_season));
+  add_divisions(draft);
+  add_teams(draft);
+  for (const auto& placement : input.request.placements())
+    if (auto wrong = add_placement(draft, placement))
+      return tl::unexpected{*wrong};
+  for (size_t i = 0; i < input.divisions.size(); ++i)
+    check_season_is_over(draft, i);
+  move_by_tables(draft);
+  name_teams(draft);
+  sort_teams(draft);
+  for (size_t i = 0; i < input.divisions.size(); ++i)
+    for (const auto step : {add_rules, check_division_size, check_duplicates, check_unlisted})
+      step(draft, i);
+  auto decisions = draft.plan;
+  decisions.clear_issues();
+  draft.plan.set_fingerprint(std::to_string(content_hash(0, decisions)));
+  return std::move(draft.plan);
+}
+
+std::optional<refusal> check_plan(const RolloverPlan& plan) {
+  const auto issue = std::ranges::find_if(plan.issues(), &RolloverIssue::blocks);
+  if (issue == plan.issues().end())
+    return std::nullopt;
+  const auto kind = issue->kind();
+  const auto is_conflict = kind == SEASON_NOT_OVER || kind == CLUB_TWICE_IN_DIVISION;
+  return refusal{kind == ALREADY_STARTED ? ALREADY_EXISTS
+                 : is_conflict           ? CONFLICT
+                                         : INVALID_ARGUMENT,
+                 issue->text()};
+}
+
+League with_next_keys(League league, const RolloverPlan& plan) {
+  for (const auto& entry : plan.divisions()) {
+    if (entry.league() == entry.from_league())
+      continue;
+    for (auto& division : *league.mutable_divisions()) {
+      if (division.promotion().league() == entry.from_league())
+        division.mutable_promotion()->set_league(entry.league());
+      if (division.league() == entry.from_league()) {
+        division.add_former_keys(entry.from_league());
+        division.set_league(entry.league());
+      }
+    }
+  }
+  return league;
+}
+
+} // namespace touchline::actors

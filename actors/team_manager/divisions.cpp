@@ -1,0 +1,96 @@
+#include "actors/team_manager/divisions.hpp"
+
+#include "actors/team_manager/team_manager.hpp"
+#include "messages/pyramid.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace touchline::actors {
+
+namespace {
+
+std::string season_in(const google::protobuf::Map<std::string, std::string>& seasons,
+                      const std::string& division) {
+  const auto at = seasons.find(division);
+  return at == seasons.end() ? std::string{} : at->second;
+}
+
+/// An earlier season may have been imported after the one that is being played.
+std::string newest_season(const TeamManagerState& state, const std::string& division) {
+  return std::max(season_in(state.seasons(), division),
+                  season_in(state.earlier_seasons(), division));
+}
+
+SeasonConfigure terms_for_season(const DivisionConfigure& division, const std::string& season) {
+  SeasonConfigure message;
+  message.set_league(division.league());
+  message.set_season(season);
+  *message.mutable_terms() = division.terms();
+  message.set_pyramid(division.pyramid());
+  return message;
+}
+
+} // namespace
+
+TeamDirectory team_directory(const TeamManagerState& state, const std::string& pyramid) {
+  TeamDirectory directory;
+  directory.set_pyramid(pyramid);
+  for (const auto& x : state.teams()) {
+    auto& team = *directory.add_teams();
+    team.set_team(x.team());
+    team.set_name(x.name());
+    team.set_league(x.league());
+    team.set_former(x.relegated());
+  }
+  // A Protobuf map has a different order in every process.
+  const std::map<std::string, std::string> seasons{state.seasons().begin(), state.seasons().end()};
+  for (const auto& [key, season] : seasons) {
+    auto& division = *directory.add_divisions();
+    division.set_league(key);
+    division.set_season(season);
+    division.set_earlier_season(season_in(state.earlier_seasons(), key));
+  }
+  return directory;
+}
+
+void configure_new_season(const TeamManagerState& state, const std::string& division,
+                          const std::string& season, decision<TeamManagerEvent>& result) {
+  const auto known = std::ranges::find(state.divisions(), division, &DivisionConfigure::league);
+  if (known != state.divisions().end() && season >= newest_season(state, division))
+    result.send(terms_for_season(*known, season));
+}
+
+void store_division(const DivisionConfigure& configured, TeamManagerState& state) {
+  auto& all = *state.mutable_divisions();
+  const auto known = std::ranges::find(all, configured.league(), &DivisionConfigure::league);
+  if (known != all.end())
+    all.erase(known);
+  if (configured.terms().ByteSizeLong() > 0)
+    *all.Add() = configured;
+}
+
+decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamSurvey& message,
+                                               const header&) {
+  PyramidReport report;
+  report.set_pyramid(message.pyramid());
+  if (!message.only_confirm())
+    *report.mutable_directory() = team_directory(now, std::string{pyramid_of(message.league())});
+  return decision<event>{}.send(std::move(report));
+}
+
+decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionConfigure& message,
+                                               const header&) {
+  decision<event> result;
+  event stored;
+  *stored.mutable_division_configured() = message;
+  stored.mutable_division_configured()->clear_pyramid();
+  result.record(std::move(stored));
+  if (const auto season = newest_season(now, message.league()); !season.empty())
+    return std::move(result.send(terms_for_season(message, season)));
+  PyramidReport done;
+  done.set_pyramid(message.pyramid());
+  return std::move(result.send(std::move(done)));
+}
+
+} // namespace touchline::actors

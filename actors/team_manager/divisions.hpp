@@ -1,0 +1,23 @@
+// What the team manager does for a league's divisions. It knows which season each of them plays, so
+// their terms reach the seasons through it.
+#pragma once
+
+#include "actors/team_manager/team_manager.pb.h"
+#include "messages/divisions.hpp"
+#include "touchline/entity.hpp"
+
+#include <string>
+
+namespace touchline::actors {
+
+/// The teams and divisions of the league `pyramid`.
+TeamDirectory team_directory(const TeamManagerState& state, const std::string& pyramid);
+
+/// Gives a new season its division's terms, if it has any.
+void configure_new_season(const TeamManagerState& state, const std::string& division,
+                          const std::string& season, decision<TeamManagerEvent>& result);
+
+/// Applies the event of division.configure.
+void store_division(const DivisionConfigure& configured, TeamManagerState& state);
+
+} // namespace touchline::actors
