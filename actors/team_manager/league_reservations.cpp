@@ -1,5 +1,6 @@
 #include "actors/team_manager/league_reservations.hpp"
 
+#include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -40,7 +41,10 @@ std::optional<refusal> check_key_is_free(const TeamManagerState& pyramid,
   const auto is_held = held != pyramid.reservations().end() && !has_expired(*held, time_ms);
   if (is_held && held->attempt() == message.attempt())
     return std::nullopt;
-  if (pyramid.seasons().contains(league) || has_other_teams(pyramid, message))
+  // A key without a division's number names the whole league.
+  const bool has_season = league == pyramid_of(league) ? !pyramid.seasons().empty()
+                                                       : pyramid.seasons().contains(league);
+  if (has_season || has_other_teams(pyramid, message))
     return refusal{ALREADY_EXISTS,
                    "A league with the key \"" + league + "\" already exists. Choose another key."};
   if (is_held)

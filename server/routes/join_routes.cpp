@@ -1,7 +1,261 @@
+// Routes that join a separate league to another as its divisions, and separate it again.
 #include "server/routes/route_groups.hpp"
+
+#include "messages/joining.hpp"
+#include "messages/leagues.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/text.hpp"
+#include "messages/teams.hpp"
+#include "nodes/front/api/message_body.hpp"
+#include "server/seasons/league_season.hpp"
+#include "server/seasons/optional_reads.hpp"
+#include "touchline/entity.hpp"
+
+#include <algorithm>
+#include <set>
 
 namespace touchline::front {
 
-void add_join_routes(route_list&, league_services&) {}
+namespace {
+
+using league_outcome = tl::expected<League, refusal>;
+
+std::string display_name_of(const League& league) {
+  if (!league.settings().name().empty())
+    return league.settings().name();
+  return league.divisions().empty() ? league.pyramid() : league.divisions(0).name();
+}
+
+/// Joins and separates leagues for one caller. Blocks.
+class league_joiner {
+public:
+  league_joiner(gateway& services, const exchange& x)
+    : services_{services},
+      caller_{*x.holder},
+      client_{services.client_for(x.sender())} {}
+
+  league_outcome join(const std::string& pyramid, const JoinRequest& request) {
+    if (auto why = check_key("The key of the joining league", request.joining()))
+      return refuse(INVALID_ARGUMENT, *why);
+    const std::string key{pyramid_of(request.joining())};
+    if (!administers(key, request.token()))
+      return refuse(FORBIDDEN, "Only someone who administers both leagues can join them. Sign in "
+                               "as an administrator of the other league too.");
+    auto host = read_administered(pyramid);
+    auto joining = host ? read_existing(key) : host;
+    if (!joining)
+      return joining;
+    if (auto why = check_joinable(*host, *joining, key))
+      return tl::unexpected{*why};
+    auto update = update_of(*host);
+    if (auto why = add_divisions(*joining, request, update))
+      return tl::unexpected{*why};
+    // The league agrees first: a division that is only listed gives nobody any rights.
+    auto joined = send(update);
+    if (!joined)
+      return joined;
+    if (auto marked = set_joined_to(key, host->pyramid()); !marked) {
+      auto restore = update_of(*host);
+      restore.set_revision(joined->revision());
+      // The first refusal is the one to report. If this fails too, the league can be separated.
+      static_cast<void>(send(restore));
+      return marked;
+    }
+    return joined;
+  }
+
+  league_outcome separate(const std::string& pyramid, const std::string& key) {
+    // A league can always withdraw itself, even after the other one has stopped listing it.
+    auto host = pyramid == key ? read_existing(pyramid) : read_administered(pyramid);
+    if (!host)
+      return host;
+    const auto is_leaving = [&key](const std::string& x) { return pyramid_of(x) == key; };
+    for (const auto& division : host->divisions())
+      if (std::ranges::any_of(division.former_keys(), is_leaving))
+        return refuse(CONFLICT, division.name()
+                                  + " can no longer be separated: its teams moved into the league "
+                                    "when the next season started.");
+    auto update = update_of(*host);
+    auto& divisions = *update.mutable_divisions();
+    divisions.erase(std::remove_if(divisions.begin(), divisions.end(),
+                                   [&](const Division& x) { return is_leaving(x.league()); }),
+                    divisions.end());
+    for (auto& division : divisions)
+      if (is_leaving(division.promotion().league()))
+        division.clear_promotion();
+    nodes::optional_reads reads{services_.access};
+    const bool is_listed = divisions.size() < host->divisions_size();
+    const bool is_marked
+      = reads.of_league<League, PyramidDescribe>(key).joined_to() == host->pyramid();
+    if (const auto& failure = reads.failure())
+      return tl::unexpected{*failure};
+    if (key == host->pyramid() || (!is_listed && !is_marked))
+      return refuse(NOT_FOUND, "No such league has joined " + display_name_of(*host) + '.');
+    auto separated = is_listed ? send(update) : host;
+    if (auto unmarked = separated && is_marked ? set_joined_to(key, {}) : separated; !unmarked)
+      return unmarked;
+    return separated;
+  }
+
+private:
+  /// Whether the caller, or the holder of a second token, administers a league.
+  bool administers(const std::string& pyramid, const std::string& token) {
+    if (sees_all(caller_, pyramid))
+      return true;
+    nodes::authentication tokens{*client_, services_.key, services_.time};
+    const auto other = tokens.authenticate(token);
+    return other && sees_all(*other, pyramid);
+  }
+
+  league_outcome read_existing(const std::string& pyramid) {
+    auto league = nodes::read_league(services_.access, pyramid);
+    if (league && league->divisions().empty())
+      return refuse(NOT_FOUND, "There is no league \"" + excerpt(pyramid) + "\".");
+    return league;
+  }
+
+  league_outcome read_administered(const std::string& pyramid) {
+    auto league = read_existing(pyramid);
+    if (league && !sees_all(caller_, league->pyramid()))
+      return refuse(FORBIDDEN, "Only the league's administrators can do this.");
+    return league;
+  }
+
+  /// The seasons that a league's divisions are playing, or played last.
+  std::set<std::string> current_seasons(const League& league) {
+    nodes::optional_reads reads{services_.access};
+    std::set<std::string> out;
+    for (const auto& division : league.divisions()) {
+      TeamList question;
+      question.set_league(division.league());
+      out.insert(reads.read<Teams>(question).season());
+    }
+    out.erase("");
+    return out;
+  }
+
+  std::optional<refusal> check_joinable(const League& host, const League& joining,
+                                        const std::string& key) {
+    if (joining.pyramid() == host.pyramid() || joining.pyramid() != key)
+      return refusal{CONFLICT, "That league is already part of " + display_name_of(joining) + '.'};
+    if (std::ranges::any_of(joining.divisions(),
+                            [&key](const Division& x) { return pyramid_of(x.league()) != key; }))
+      return refusal{CONFLICT, "Other leagues have joined " + display_name_of(joining)
+                                 + ". Separate them first, or join this league to that one."};
+    const auto ours = current_seasons(host);
+    const auto theirs = current_seasons(joining);
+    if (!ours.empty() && !theirs.empty() && !ours.contains(*theirs.rbegin()))
+      return refusal{CONFLICT, display_name_of(joining) + " is in the season " + *theirs.rbegin()
+                                 + " and " + display_name_of(host) + " in " + *ours.rbegin()
+                                 + ". Join them when both are in the same season."};
+    return std::nullopt;
+  }
+
+  /// A command that describes a league as it is, unless it has changed meanwhile.
+  static PyramidUpdate update_of(const League& league) {
+    PyramidUpdate out;
+    out.set_pyramid(league.pyramid());
+    out.set_revision(league.revision());
+    *out.mutable_divisions() = league.divisions();
+    if (league.revision() == 0) {
+      *out.mutable_settings() = league.settings();
+      out.mutable_settings()->set_name(display_name_of(league));
+    }
+    return out;
+  }
+
+  static std::optional<refusal> add_divisions(const League& joining, const JoinRequest& request,
+                                              PyramidUpdate& update) {
+    for (const auto& given : request.divisions())
+      if (std::ranges::count(joining.divisions(), given.league(), &Division::league) == 0)
+        return refusal{INVALID_ARGUMENT, display_name_of(joining) + " has no division \""
+                                           + excerpt(given.league()) + "\"."};
+    auto& all = *update.mutable_divisions();
+    const auto lowest = std::ranges::max(all, {}, &Division::tier).tier();
+    for (auto division : joining.divisions()) {
+      division.set_tier(lowest + division.tier());
+      if (const auto given
+          = std::ranges::find(request.divisions(), division.league(), &Division::league);
+          given != request.divisions().end()) {
+        const auto usual = std::exchange(division, *given);
+        if (division.name().empty())
+          division.set_name(usual.name());
+        if (division.tier() == 0)
+          division.set_tier(usual.tier());
+      }
+      all.Add(std::move(division));
+    }
+    return std::nullopt;
+  }
+
+  league_outcome set_joined_to(const std::string& key, const std::string& host) {
+    PyramidJoin command;
+    command.set_pyramid(key);
+    command.set_joined_to(host);
+    return send(command);
+  }
+
+  template <class Command>
+  league_outcome send(const Command& command) {
+    constexpr size_t id_bytes = 16;
+    const auto reply = client_->ask(nodes::random_hex(id_bytes), command);
+    if (!reply.ok())
+      return refuse(reply.code, reply.text);
+    League league;
+    if (!league.ParseFromString(reply.body))
+      return refuse(DAMAGED, "The league's answer cannot be read.");
+    return league;
+  }
+
+  gateway& services_;
+  const Grant& caller_;
+  std::unique_ptr<actors::client> client_;
+};
+
+league_outcome run_join_request(gateway& services, const exchange& x, const JoinRequest& request) {
+  const auto pyramid = x.path.field("pyramid");
+  league_joiner joiner{services, x};
+  if (x.request.method == "POST")
+    return joiner.join(pyramid, request);
+  const auto key = x.path.field("joined");
+  if (auto why = check_key("The key of the joined league", key))
+    return refuse(INVALID_ARGUMENT, *why);
+  return joiner.separate(pyramid, std::string{pyramid_of(key)});
+}
+
+http_response serve_joined_leagues(league_services& services, const exchange& x) {
+  if (!sees_all(*x.holder, x.path.field("pyramid")))
+    return response_of(wrong(FORBIDDEN, "Only the league's administrators can do this."));
+  JoinRequest request;
+  if (x.request.method == "POST")
+    if (auto read = read_fields(path_match{}, x.request, true, request); !read)
+      return response_of(read.error());
+  const auto league = run_join_request(services.base, x, request);
+  services.joined.forget();
+  return league ? read_response({answer_json(*league), "application/json"}, x.request, false)
+                : response_of(problem_of(league.error()));
+}
+
+} // namespace
+
+void add_join_routes(route_list& routes, league_services& services) {
+  constexpr route_parameter pyramid_in_path{"pyramid", "path", "The league's key"};
+  const auto serve
+    = on_worker(services.league_reader, std::bind_front(serve_joined_leagues, std::ref(services)));
+  routes.add({"POST", "/v1/pyramids/{pyramid}/joined-leagues", "league.join", permission::signed_in,
+              serve,
+              route_description{.summary = "Join a separate league to this one as its divisions",
+                                .parameters = {pyramid_in_path},
+                                .request = {"JoinRequest"},
+                                .response = {"League"},
+                                .messages = {JoinRequest::descriptor(), League::descriptor()}}});
+  routes.add({"DELETE", "/v1/pyramids/{pyramid}/joined-leagues/{joined}", "league.separate",
+              permission::signed_in, serve,
+              route_description{
+                .summary = "Make a joined league separate again, before the next rollover",
+                .parameters = {pyramid_in_path, {"joined", "path", "The joined league's key"}},
+                .response = {"League"},
+                .messages = {League::descriptor()}}});
+}
 
 } // namespace touchline::front

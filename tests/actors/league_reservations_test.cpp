@@ -75,6 +75,7 @@ BOOST_AUTO_TEST_CASE(a_league_with_a_season_is_taken_until_the_season_is_removed
   pyramid.time_ms = reservation_ms;
   BOOST_TEST(pyramid.reserve("second") == "already-exists");
   BOOST_TEST(pyramid.reserve("third") == "already-exists");
+  BOOST_TEST(pyramid.reserve("third", "en") == "already-exists", "the key of the whole league");
 }
 
 BOOST_AUTO_TEST_CASE(teams_without_a_season_keep_the_key_for_their_own_league) {
