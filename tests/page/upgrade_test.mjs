@@ -21,10 +21,11 @@ const request = (method, target, body) =>
     body: body && JSON.stringify(body)
   });
 
-const teamsOf = async league =>
-  (await (await request('GET', `/v1/leagues/${league}/teams`)).json()).teams
-    .map(x => x.name)
-    .sort();
+const teamsOf = league =>
+  eventually(async () => {
+    const { teams } = await (await request('GET', `/v1/leagues/${league}/teams`)).json();
+    return teams?.length > 1 && teams.map(x => x.name).sort();
+  }, 'its teams');
 
 const canReserve = async key =>
   (await request('POST', `/v1/leagues/${key}/reservation`, { attempt: 'test' })).ok;
@@ -46,10 +47,14 @@ async function draftLeague(name, clubs) {
   return page;
 }
 
-/** Returns the league's key. */
-async function acceptDraft(page) {
-  await page.click('text=Accept, and begin the season');
-  await page.waitForURL('**/accounts');
+/** Returns the key of the league's division. */
+async function acceptDraft(page, { isUpgrading = false } = {}) {
+  await page.click('button:text("Create league")');
+  if (isUpgrading) {
+    await page.waitForSelector('text=only the teams and fixtures were saved');
+    await page.click('text=Open fixtures');
+  }
+  await page.waitForURL('**/schedule');
   return /league\/([^/]+)/u.exec(page.url())[1];
 }
 
@@ -73,16 +78,16 @@ after(async () => {
 
 test('before the upgrade is finished, "New league" works and leaves other leagues alone', async () => {
   assert.equal(await canReserve('early'), false);
-  assert.equal(await acceptDraft(drafts[0]), 'valley');
-  assert.equal(await acceptDraft(drafts[1]), 'valley-2');
-  assert.deepEqual(await teamsOf('valley'), ['Ash', 'Bay']);
-  assert.deepEqual(await teamsOf('valley-2'), ['Elm', 'Fir']);
+  assert.equal(await acceptDraft(drafts[0], { isUpgrading: true }), 'valley.1');
+  assert.equal(await acceptDraft(drafts[1], { isUpgrading: true }), 'valley-2.1');
+  assert.deepEqual(await teamsOf('valley.1'), ['Ash', 'Bay']);
+  assert.deepEqual(await teamsOf('valley-2.1'), ['Elm', 'Fir']);
 });
 
 test('afterwards, the keys of leagues that were created without a reservation are taken', async () => {
   await eventually(() => cluster.run('', 'upgrade', 'finish').catch(() => ''), 'upgrade finish');
   await eventually(() => canReserve('late'), 'reservations');
-  assert.equal(await canReserve('valley'), false);
-  assert.equal(await acceptDraft(drafts[2]), 'valley-3');
-  assert.deepEqual(await teamsOf('valley'), ['Ash', 'Bay']);
+  assert.equal(await canReserve('valley.1'), false);
+  assert.equal(await acceptDraft(drafts[2]), 'valley-3.1');
+  assert.deepEqual(await teamsOf('valley.1'), ['Ash', 'Bay']);
 });

@@ -1,3 +1,280 @@
-import { heading } from '../components/pieces.js';
+// Start next season: the teams of every division, the dates, a draft of the fixtures, and one
+// confirmation for the whole league.
+import { a, Component, details, div, el, p, summary } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { instead, notice } from '../components/pieces.js';
+import { refreshLeagueList } from '../league_data.js';
+import { note } from '../office/audience.js';
+import { ask, send } from '../office/outbox.js';
+import { mayDiscard, unsaved } from '../office/unsaved.js';
+import { go, toLeague } from '../route.js';
+import { calendarFields } from './calendar_form.js';
+import { DraftSummary } from './draft_summary.js';
+import { action, Form, problem, textField } from './forms.js';
+import { readLeagueSeason, seasonPath } from './league_season.js';
+import { laterSeason } from './league_teams.js';
+import {
+  draftNextSeason,
+  fitted,
+  plannedTeams,
+  playing,
+  proposedCalendar
+} from './rollover_calendar.js';
+import { RolloverTeams } from './rollover_teams.js';
+import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
+import { buttons, Editing, inTurn, page, refused, showFromTop } from './setup_pieces.js';
+import { texts as calendarTexts } from './texts/calendar.js';
+import { texts } from './texts/rollover.js';
+import { texts as setupTexts } from './texts/setup.js';
 
-export const RolloverPage = () => heading('Rollover');
+/** Properties: `where`; `season`, a LeagueSeason that is over; `confirming(isConfirming)`. */
+class Rollover extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = {
+      step: 0,
+      request: { next_season: '', placements: [] },
+      plan: /** @type {any} */ (null),
+      /** The fields of the calendar that the secretary has changed. */
+      dates: {},
+      draft: /** @type {any} */ (null),
+      busy: '',
+      wrong: '',
+      isDone: false
+    };
+  }
+
+  componentDidMount() {
+    this.show({});
+  }
+
+  /** Previews a changed request, and keeps it if the server accepts it. */
+  async preview(change) {
+    const request = { ...this.state.request, ...change };
+    const path = seasonPath(this.props.where) + '/rollover/preview';
+    const outcome = await ask({ method: 'POST', path, body: request });
+    if (outcome.ok) this.setState({ request, plan: outcome.body, draft: null, wrong: '' });
+    return outcome;
+  }
+
+  async show(change) {
+    const outcome = await this.preview(change);
+    if (!outcome.ok) this.setState({ wrong: outcome.body.detail });
+  }
+
+  goTo(step, more = {}) {
+    this.setState({ step, wrong: '', ...more }, showFromTop);
+  }
+
+  proposal() {
+    const next = { ...this.props.where, season: this.state.plan.next_season };
+    return read(seasonPath(next) + '/calendar/proposal');
+  }
+
+  calendar() {
+    const { plan, dates } = this.state;
+    const { data } = this.proposal();
+    return data && { ...proposedCalendar(this.props.season, data, plan), ...dates };
+  }
+
+  draft() {
+    return draftNextSeason(this.props.season.league.pyramid, this.state.plan, this.calendar());
+  }
+
+  async draftAgain() {
+    this.setState({ busy: 'draft', wrong: '' });
+    const outcome = await this.draft();
+    this.setState({
+      busy: '',
+      ...(outcome.ok ? { draft: outcome.body } : { wrong: outcome.body.detail })
+    });
+  }
+
+  async confirm() {
+    const { where, confirming } = this.props;
+    const { request, plan, draft } = this.state;
+    const { next_season, fingerprint } = plan;
+    const label = texts.title;
+    const calendar = fitted(this.calendar(), plan);
+    const fixtures = draft.lists.map(x => ({ league: x.league, fixtures: x.fixtures }));
+    this.setState({ busy: 'confirm', wrong: '' });
+    confirming(true);
+    const outcome = await inTurn([
+      // Somebody else may have started the season meanwhile, and its calendar must then stay.
+      async () => {
+        const path = seasonPath(where) + '/rollover/preview';
+        const now = await ask({ method: 'POST', path, body: request });
+        const isSame = now.body.fingerprint === fingerprint && !now.body.issues.some(x => x.blocks);
+        if (now.ok && !isSame) this.goTo(0, { plan: now.body, draft: null });
+        return !now.ok || isSame ? now : refused(texts.planChanged);
+      },
+      () => {
+        const path = seasonPath({ ...where, season: next_season }) + '/calendar';
+        return send({ method: 'PUT', path, body: { calendar }, label });
+      },
+      () => {
+        const body = { ...request, next_season, fingerprint, fixtures };
+        const path = seasonPath(where) + '/rollover';
+        return send({ method: 'POST', path, body, label });
+      }
+    ]);
+    refreshLeagueList();
+    if (!outcome.ok) {
+      confirming(false);
+      return this.setState({ busy: '', wrong: outcome.body.detail });
+    }
+    const next = { league: playing(plan)[0].league, season: next_season };
+    return this.setState({ isDone: true }, () => this.isGone || go(toLeague(next, 'schedule')));
+  }
+
+  componentWillUnmount() {
+    this.isGone = true;
+  }
+
+  seasonName() {
+    const { plan, wrong } = this.state;
+    const draw = (values, change) =>
+      el(
+        Form,
+        { save: () => this.preview(values), submit: texts.useName },
+        textField({
+          label: texts.seasonName,
+          name: 'next_season',
+          required: true,
+          autocapitalize: 'none',
+          value: values.next_season,
+          change: next_season => change({ next_season: next_season.replace('/', '-').trim() }),
+          note: note(texts.seasonNameHelp)
+        })
+      );
+    return details(
+      { class: 'card', open: Boolean(wrong && !plan) || undefined },
+      summary({}, plan ? texts.seasonIs(plan.next_season) : texts.seasonName),
+      el(Editing, {
+        initial: { next_season: plan?.next_season ?? '' },
+        draw,
+        key: plan?.next_season
+      })
+    );
+  }
+
+  teamsStep() {
+    const { plan, request, wrong } = this.state;
+    if (!plan)
+      return wrong
+        ? [
+            notice(
+              'bad',
+              texts.noPreview,
+              wrong,
+              action(texts.retry, () => this.show({}))
+            ),
+            this.seasonName()
+          ]
+        : instead({}, texts.theSeason);
+    const blocking = plan.issues.filter(x => x.blocks);
+    const proceed = () => mayDiscard(document.querySelector('.rollover-teams')) && this.goTo(1);
+    return [
+      problem(wrong),
+      p({ class: 'quiet setup-lead' }, texts.teamsHelp),
+      el(RolloverTeams, {
+        season: this.props.season,
+        plan,
+        placements: request.placements,
+        place: placements => this.preview({ placements })
+      }),
+      this.seasonName(),
+      blocking.length > 0 &&
+        p({ class: 'bad-words setup-lead' }, blocking.map(x => x.text).join(' ')),
+      buttons(
+        action(texts.toDates, proceed, 'main', { disabled: blocking.length > 0 }),
+        request.placements.length > 0 && action(texts.reset, () => this.show({ placements: [] }))
+      )
+    ];
+  }
+
+  datesStep() {
+    const { plan, dates } = this.state;
+    const calendar = this.calendar();
+    if (!calendar) return instead(this.proposal(), calendarTexts.theCalendar);
+    return div(
+      { class: 'card stack' },
+      p({ class: 'quiet' }, texts.datesHelp),
+      el(
+        Form,
+        {
+          save: () => this.draft(),
+          done: draft => this.goTo(2, { draft }),
+          submit: setupTexts.draft.make
+        },
+        calendarFields({
+          calendar,
+          teams: plannedTeams(plan),
+          divisions: playing(plan),
+          change: fields => this.setState({ dates: { ...dates, ...fields } })
+        })
+      ),
+      buttons(action(setupTexts.draft.back, () => this.goTo(0)))
+    );
+  }
+
+  fixturesStep() {
+    const { plan, draft, busy, wrong } = this.state;
+    const disabled = { disabled: Boolean(busy) };
+    const words = setupTexts.draft;
+    const start = busy === 'confirm' ? texts.confirming : texts.confirm(plan.next_season);
+    return el(
+      DraftSummary,
+      { draft, divisions: plan.divisions },
+      p({ class: 'quiet' }, texts.cannotBeUndone),
+      problem(wrong),
+      buttons(
+        action(start, () => this.confirm(), 'main', disabled),
+        action(
+          busy === 'draft' ? words.making : words.again,
+          () => this.draftAgain(),
+          '',
+          disabled
+        ),
+        action(words.back, () => this.goTo(1), '', disabled)
+      )
+    );
+  }
+
+  render(_, { step, request, dates, isDone }) {
+    const hasChanges = step > 1 || request.placements.length > 0 || Object.keys(dates).length > 0;
+    return div(
+      unsaved(hasChanges && !isDone),
+      p({ class: 'summary-line setup-lead' }, texts.step(step + 1, texts.steps[step])),
+      div({ key: step }, [this.teamsStep, this.datesStep, this.fixturesStep][step].call(this))
+    );
+  }
+}
+
+export class RolloverPage extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { isConfirming: false };
+  }
+
+  content() {
+    const { where } = this.props;
+    const source = readLeagueSeason(where);
+    const season = source.data;
+    if (!season) return instead(source, texts.theSeason);
+    const later = !this.state.isConfirming && laterSeason(season);
+    if (later)
+      return notice(
+        'sign',
+        texts.started(later.season),
+        texts.startedHelp,
+        a({ class: 'button main', href: toLeague(later, 'schedule') }, texts.open(later.season))
+      );
+    if (unfinishedDivisions(season).length > 0) return el(SeasonEnding, { where, season });
+    return el(Rollover, { where, season, confirming: x => this.setState({ isConfirming: x }) });
+  }
+
+  render() {
+    return page(texts.title, this.content());
+  }
+}

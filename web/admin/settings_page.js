@@ -1,3 +1,64 @@
-import { heading } from '../components/pieces.js';
+// Settings: the way to everything that is set once or twice a season. Rare actions come last.
+import { a, el, li, p, span, strong, ul } from '../components/elements.js';
+import { card, instead, notice } from '../components/pieces.js';
+import { to, toLeague } from '../route.js';
+import { DetailsForm, DivisionsForm } from './league_forms.js';
+import { readLeagueSeason } from './league_season.js';
+import { OtherActions } from './other_actions.js';
+import { PublicSwitch } from './public_switch.js';
+import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
+import { page } from './setup_pieces.js';
+import { texts as rolloverTexts } from './texts/rollover.js';
+import { texts } from './texts/settings.js';
 
-export const SettingsPage = () => heading('Settings');
+const EndSeason = ({ where, season }) =>
+  unfinishedDivisions(season).length > 0
+    ? el(SeasonEnding, { where, season })
+    : notice(
+        'sign',
+        rolloverTexts.over,
+        rolloverTexts.overHelp,
+        a({ class: 'button main', href: toLeague(where, 'rollover') }, rolloverTexts.title)
+      );
+
+/** By the name after "settings" in the address. */
+const subPages = { details: DetailsForm, divisions: DivisionsForm, end: EndSeason };
+
+function showImport(event) {
+  event.preventDefault();
+  const chooser = /** @type {HTMLElement | null} */ (document.querySelector('.drop input'));
+  chooser?.focus({ preventScroll: true });
+  chooser?.closest('.drop')?.scrollIntoView({ block: 'center' });
+}
+
+function links(where, ...names) {
+  const target = name => {
+    if (name === 'new') return { href: to('office', 'new') };
+    if (name === 'import') return { href: toLeague(where, 'settings'), onClick: showImport };
+    return { href: name in subPages ? toLeague(where, 'settings', name) : toLeague(where, name) };
+  };
+  const link = name => {
+    const [title, help] = texts.links[name];
+    return li({ key: name }, a(target(name), strong({}, title), span({ class: 'quiet' }, help)));
+  };
+  return ul({ class: 'setup-list setup-links' }, ...names.map(link));
+}
+
+export function SettingsPage({ where }) {
+  const source = readLeagueSeason(where);
+  const [name = ''] = where.rest;
+  if (Object.hasOwn(subPages, name))
+    return page(
+      texts.links[name][0],
+      instead(source, texts.theSettings) ??
+        el(subPages[name], { where, season: source.data, key: name }),
+      p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))
+    );
+  return page(
+    texts.title,
+    el(PublicSwitch, { where }),
+    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new')),
+    card(texts.season, links(where, 'calendar', 'rules', 'import', 'history', 'end', 'rollover')),
+    el(OtherActions, { where })
+  );
+}

@@ -1,3 +1,231 @@
-import { heading } from '../components/pieces.js';
+// New league: a few questions, a draft of all divisions' fixtures, and then the league is stored.
+import { a, button, Component, el, form, p } from '../components/elements.js';
+import { holder } from '../components/account.js';
+import { read } from '../components/data.js';
+import { instead, notice } from '../components/pieces.js';
+import { pyramidOf, refreshLeagueList } from '../league_data.js';
+import { isOfficial, me } from '../office/catalogue.js';
+import { ImportBox } from '../office/import_box.js';
+import { drawKey } from '../office/outbox.js';
+import { texts as officeTexts } from '../office/texts.js';
+import { unsaved } from '../office/unsaved.js';
+import { go, toLeague } from '../route.js';
+import { DraftSummary, requestDraft } from './draft_summary.js';
+import { action, problem } from './forms.js';
+import { buttons, page, showFromTop } from './setup_pieces.js';
+import { keyed, noAnswers, planOf } from './setup_plan.js';
+import { setupQuestions } from './setup_questions.js';
+import { likelyKey, ownPyramid, storeLeague } from './setup_store.js';
+import { texts } from './texts/setup.js';
 
-export const SetupPage = () => heading('Setup');
+const storageKey = () => `touchline.set-up.${holder()?.account}`;
+
+/** `drafted` has a ScheduleDraft and the defaults that were shown; `progress` is that of storing. */
+const fresh = () => ({ answers: noAnswers, drafted: null, progress: { attempt: drawKey() } });
+
+function restored() {
+  try {
+    return JSON.parse(sessionStorage.getItem(storageKey()) ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
+/** @returns {boolean} Whether the browser has kept it. */
+function remember(work) {
+  try {
+    if (work) sessionStorage.setItem(storageKey(), JSON.stringify(work));
+    else sessionStorage.removeItem(storageKey());
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+class Setup extends Component {
+  constructor(properties) {
+    super(properties);
+    this.work = restored() ?? fresh();
+    this.isKept = true;
+    this.state = { busy: '', wrong: '', created: null };
+  }
+
+  /** The work survives a reload, and a visit to another page. */
+  keep(change, then) {
+    this.work = { ...this.work, ...change };
+    this.isKept = remember(this.work);
+    this.setState({}, then);
+  }
+
+  answer(change) {
+    // Under another name it is another league than the one an interrupted attempt has reserved.
+    const progress = 'name' in change ? fresh().progress : this.work.progress;
+    this.keep({ answers: { ...this.work.answers, ...change }, progress });
+    this.setState({ wrong: '' });
+  }
+
+  async draft() {
+    const plan = planOf(this.work.answers);
+    if (plan.problems.length) return this.setState({ wrong: plan.problems.join(' ') });
+    this.setState({ busy: 'draft', wrong: '' });
+    const { pyramid, season, divisions, grounds, calendar } = keyed(plan, likelyKey(plan.name));
+    const { answers } = this.work;
+    const outcome = await requestDraft(pyramid, season, {
+      new_league: true,
+      divisions: divisions.map(({ league, name }, i) => ({
+        league,
+        name,
+        teams: plan.members[i],
+        meetings: plan.meetings
+      })),
+      grounds,
+      calendar
+    });
+    this.setState({ busy: '', wrong: outcome.ok ? '' : outcome.body.detail });
+    if (!outcome.ok || answers !== this.work.answers) return undefined;
+    const lists = divisions.map(x => outcome.body.lists.find(y => y.league === x.league));
+    const drafted = {
+      draft: { ...outcome.body, lists },
+      divisions,
+      shown: { calendar: plan.calendar, isPublic: plan.isPublic }
+    };
+    return this.keep({ drafted }, showFromTop);
+  }
+
+  async create() {
+    const { answers, drafted, progress } = this.work;
+    this.setState({ busy: 'create', wrong: '' });
+    const plan = { ...planOf(answers), ...drafted.shown };
+    const outcome = await storeLeague(plan, drafted.draft.lists, { ...progress }, x =>
+      this.keep({ progress: x })
+    );
+    if (!outcome.ok) return this.setState({ busy: '', wrong: outcome.body.detail });
+    remember(null);
+    refreshLeagueList();
+    return this.setState({ created: outcome.body }, () => {
+      if (!outcome.body.isUpgrading && !this.isGone) go(toLeague(outcome.body, 'schedule'));
+    });
+  }
+
+  componentWillUnmount() {
+    this.isGone = true;
+  }
+
+  questions() {
+    const { answers } = this.work;
+    const { busy, wrong } = this.state;
+    const onSubmit = event => {
+      event.preventDefault();
+      this.draft();
+    };
+    return page(
+      texts.title,
+      form(
+        { class: 'stack', onSubmit, ...unsaved(!this.isKept) },
+        ...setupQuestions(answers, planOf(answers), change => this.answer(change)),
+        problem(wrong),
+        button(
+          { type: 'submit', class: 'button main', disabled: Boolean(busy) },
+          busy ? texts.draft.making : texts.draft.make
+        )
+      ),
+      el(ImportBox, {})
+    );
+  }
+
+  review() {
+    const { drafted, progress } = this.work;
+    const { busy, wrong } = this.state;
+    const disabled = { disabled: Boolean(busy) };
+    const isBegun = progress.hasFixtures && !busy;
+    const create = isBegun ? texts.resume : texts.create;
+    const leave = change => {
+      this.setState({ wrong: '' });
+      this.keep(change, showFromTop);
+    };
+    return page(
+      texts.draft.title,
+      el(
+        DraftSummary,
+        drafted,
+        p(
+          { class: 'quiet', ...unsaved(!this.isKept) },
+          isBegun ? texts.interrupted : texts.draft.notSaved
+        ),
+        problem(wrong),
+        buttons(
+          action(
+            busy === 'create' ? texts.creating : create,
+            () => this.create(),
+            'main',
+            disabled
+          ),
+          isBegun
+            ? action(texts.startAgain, () => confirm(texts.abandon) && leave(fresh()))
+            : [
+                action(
+                  busy === 'draft' ? texts.draft.making : texts.draft.again,
+                  () => this.draft(),
+                  '',
+                  disabled
+                ),
+                action(texts.draft.back, () => leave({ drafted: null }), '', disabled)
+              ]
+        )
+      )
+    );
+  }
+
+  render({ existing }, { created, busy }) {
+    if (created)
+      return page(
+        texts.title,
+        notice(
+          'sign',
+          texts.created,
+          created.isUpgrading && texts.partlySaved,
+          a({ class: 'button main', href: toLeague(created, 'schedule') }, texts.openFixtures)
+        )
+      );
+    if (existing && !this.work.progress.hasFixtures && !busy) return ownLeague(existing);
+    return this.work.drafted ? this.review() : this.questions();
+  }
+}
+
+/** An account that belongs to a league cannot create a second one. */
+function ownLeague({ league, seasons, pyramid_name: name }) {
+  const divisions = toLeague({ league, season: seasons.at(-1) }, 'settings', 'divisions');
+  return page(
+    texts.title,
+    notice(
+      'sign',
+      texts.ownLeague(name || league),
+      texts.ownLeagueHelp,
+      a({ class: 'button main', href: divisions }, texts.addDivision)
+    ),
+    el(ImportBox, {})
+  );
+}
+
+export function SetupPage() {
+  const account = holder()?.account;
+  if (account && !me())
+    return page(
+      texts.title,
+      instead(read('/v1/accounts/' + encodeURIComponent(account)), texts.yourAccount)
+    );
+  if (!isOfficial(me()))
+    return page(
+      texts.title,
+      notice(
+        'sign',
+        texts.signIn,
+        texts.forAdministrators,
+        a({ class: 'button', href: '#/account' }, officeTexts.signIn)
+      )
+    );
+  const existing = read('/v1/leagues').data?.leagues.find(
+    x => x.seasons.length > 0 && pyramidOf(x.league) === ownPyramid()
+  );
+  return el(Setup, { existing, key: account });
+}

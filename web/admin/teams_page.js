@@ -1,3 +1,210 @@
-import { heading } from '../components/pieces.js';
+// Teams and clubs: a league's teams by division, its clubs and its grounds. One form is open at a time.
+import {
+  a,
+  Component,
+  div,
+  el,
+  h2,
+  li,
+  nav,
+  p,
+  section,
+  span,
+  ul
+} from '../components/elements.js';
+import { navLink } from '../components/address.js';
+import { instead } from '../components/pieces.js';
+import { send } from '../office/outbox.js';
+import { mayDiscard } from '../office/unsaved.js';
+import { toLeague } from '../route.js';
+import { ClubForm, GroundForm } from './club_ground_forms.js';
+import { DivisionDraftForm } from './division_draft.js';
+import { action, confirmation, problem } from './forms.js';
+import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { laterSeason, teamsOf } from './league_teams.js';
+import {
+  buttons,
+  clashesWithRemedy,
+  findDatesLink,
+  item,
+  page,
+  showFromTop
+} from './setup_pieces.js';
+import { MoveForm, moveOf, NewTeamsForm, TeamForm } from './team_forms.js';
+import { listed } from './texts/setup.js';
+import { texts } from './texts/teams.js';
 
-export const TeamsPage = () => heading('Teams');
+const noClub = { name: '', teams: [], revision: 0 };
+const noGround = { ...noClub, ground_id: '', address: '', pitches: [], closed: [] };
+const byName = (x, y) => x.name.localeCompare(y.name);
+
+const namesOf = (ids, teams) =>
+  listed(teams.filter(x => ids.includes(x.id)).map(x => x.name)) || texts.noTeamsInGroup;
+
+class Tab extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { form: '', saved: '', next: null, wrong: '' };
+  }
+
+  /** @returns {import('./team_forms.js').Context} */
+  formContext() {
+    return {
+      where: this.props.where,
+      season: this.props.season,
+      teams: this.props.teams,
+      open: form => mayDiscard(document) && this.setState({ form, saved: '', wrong: '' }),
+      close: () => this.setState({ form: '' }),
+      done: (saved, next) => this.setState({ form: '', saved, next, wrong: '' }, showFromTop)
+    };
+  }
+
+  /** The form of this name, while it is open. */
+  form(name, component, properties) {
+    return (
+      this.state.form === name &&
+      div({ class: 'setup-editor' }, el(component, { ...this.formContext(), ...properties }))
+    );
+  }
+
+  opener(name, words, label = words) {
+    return (
+      this.state.form !== name &&
+      action(words, () => this.formContext().open(name), 'small', { 'aria-label': label })
+    );
+  }
+
+  editButton(name, of) {
+    return this.opener(name, texts.edit, texts.editLabel(of));
+  }
+
+  moved(text) {
+    this.formContext().done(text, findDatesLink(this.props.where));
+  }
+
+  async addMatches(team) {
+    const outcome = await send(moveOf(this.props.where, team, team.division.where.league));
+    if (outcome.ok) this.moved(outcome.body.text);
+    else this.setState({ saved: '', wrong: outcome.body.detail }, showFromTop);
+  }
+
+  team(team, isPast) {
+    const lacksMatches = team.division.fixtures.length > 0 && !team.isListed;
+    const details = [team.ground?.name, lacksMatches && texts.withoutMatches];
+    return li(
+      { key: team.id },
+      item(
+        team.name,
+        details.filter(Boolean).join(' · '),
+        team.isWithdrawn && span({ class: 'tag' }, texts.withdrawn),
+        lacksMatches && action(texts.addMatches, () => this.addMatches(team), 'small main'),
+        !isPast && this.editButton(`team ${team.id}`, team.name)
+      ),
+      this.form(`team ${team.id}`, TeamForm, { team }),
+      this.form(`move ${team.id}`, MoveForm, { team, moved: text => this.moved(text) })
+    );
+  }
+
+  teams() {
+    const { season, teams } = this.props;
+    const later = laterSeason(season);
+    const card = division => {
+      const { league } = division.where;
+      const own = teams.filter(x => x.division.where.league === league);
+      const needsDraft = own.length > 1 && !division.fixtures.length;
+      return section(
+        { class: 'card', key: league, 'aria-label': division.name },
+        h2({}, division.name),
+        own.length
+          ? ul({ class: 'setup-list' }, ...own.map(x => this.team(x, later)))
+          : p({ class: 'quiet setup-lead' }, texts.noTeams),
+        !later &&
+          buttons(
+            this.opener(`add ${league}`, texts.addTeams, texts.addTeamsTo(division.name)),
+            needsDraft && this.opener(`draft ${league}`, texts.draftFor(division.name))
+          ),
+        this.form(`add ${league}`, NewTeamsForm, { division }),
+        this.form(`draft ${league}`, DivisionDraftForm, { division })
+      );
+    };
+    return [
+      later &&
+        p(
+          { class: 'hint' },
+          texts.pastSeason,
+          a({ href: toLeague(later, 'teams') }, texts.openNewest(later.season))
+        ),
+      ...divisionsOf(season).map(card)
+    ];
+  }
+
+  clubs() {
+    const { season, teams } = this.props;
+    const alone = teams.filter(x => !x.club).map(x => x.name);
+    const row = club =>
+      li(
+        { key: club.club },
+        item(
+          club.name,
+          namesOf(club.teams, teams),
+          this.editButton(`club ${club.club}`, club.name)
+        ),
+        this.form(`club ${club.club}`, ClubForm, { club })
+      );
+    return div(
+      { class: 'card stack' },
+      p({ class: 'quiet' }, texts.clubsHelp),
+      buttons(this.opener('new', texts.addClub)),
+      this.form('new', ClubForm, { club: noClub }),
+      ul({ class: 'setup-list' }, ...[...season.clubs].sort(byName).map(row)),
+      alone.length > 0 && p({ class: 'quiet' }, texts.withoutClub(alone))
+    );
+  }
+
+  grounds() {
+    const { season, teams } = this.props;
+    const row = ground => {
+      const details = [
+        namesOf(ground.teams, teams),
+        texts.pitches(ground.pitches.length || 1),
+        ground.address,
+        ground.closed.length > 0 && texts.closures(ground.closed.length)
+      ];
+      const name = `ground ${ground.ground_id}`;
+      return li(
+        { key: name },
+        item(ground.name, details.filter(Boolean).join(' · '), this.editButton(name, ground.name)),
+        this.form(name, GroundForm, { ground })
+      );
+    };
+    return div(
+      { class: 'card stack' },
+      p({ class: 'quiet' }, texts.groundsHelp),
+      buttons(this.opener('new', texts.addGround)),
+      this.form('new', GroundForm, { ground: noGround }),
+      ul({ class: 'setup-list' }, ...[...season.grounds].sort(byName).map(row))
+    );
+  }
+
+  render({ where, season, tab }, { saved, next, wrong }) {
+    return [
+      confirmation(saved, next),
+      problem(wrong),
+      clashesWithRemedy(where, season.clashes),
+      this[tab]()
+    ];
+  }
+}
+
+export function TeamsPage({ where }) {
+  const source = readLeagueSeason(where);
+  const tab = Object.hasOwn(texts.tabs, where.rest[0] ?? '') ? where.rest[0] : 'teams';
+  const link = ([name, words]) =>
+    navLink(toLeague(where, 'teams', ...(name === 'teams' ? [] : [name])), name === tab, words);
+  return page(
+    texts.title,
+    nav({ class: 'tabs', 'aria-label': texts.title }, ...Object.entries(texts.tabs).map(link)),
+    instead(source, texts.theTeams) ??
+      el(Tab, { where, season: source.data, teams: teamsOf(source.data), tab, key: tab })
+  );
+}

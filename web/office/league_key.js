@@ -1,15 +1,13 @@
 // The key of a new league. The list of leagues only suggests one; the server decides who gets it.
+import { texts } from '../admin/texts/setup.js';
 import { read } from '../components/data.js';
+import { pyramidOf } from '../league_data.js';
 import { leagueOf, me, pyramidOfAccount } from './catalogue.js';
 import { ask, send } from './outbox.js';
-import { texts } from './texts.js';
 
-/** Keys that are tried before the user is asked for another name. */
-const mostAttempts = 50;
-
-/** The keys of the leagues that this page knows. */
+/** The keys of the divisions that this page knows, and of their leagues. */
 export const listedKeys = () =>
-  new Set((read('/v1/leagues').data?.leagues ?? []).map(x => x.league));
+  new Set((read('/v1/leagues').data?.leagues ?? []).flatMap(x => [x.league, pyramidOf(x.league)]));
 
 /**
  * The first key for a new league that does not seem to be taken. The administrator of a pyramid
@@ -21,7 +19,7 @@ export function suggestKey(wanted, refused = []) {
   const taken = new Set([...listedKeys(), ...refused]);
   const pyramid = pyramidOfAccount(me()?.account ?? '');
   const first = pyramid || wanted;
-  if (!taken.has(first) && !(pyramid && taken.has(`${pyramid}.1`))) return first;
+  if (!taken.has(first)) return first;
   for (let i = pyramid ? 1 : 2; ; ++i) {
     const key = pyramid ? `${pyramid}.${i}` : `${wanted}-${i}`;
     if (!taken.has(key)) return key;
@@ -45,7 +43,7 @@ export async function reserveKey(key, { attempt, names }) {
     method: 'POST',
     path: path + 'reservation',
     body: { attempt, names },
-    label: texts.newLeague.title
+    label: texts.title
   });
   if (outcome.body.code !== 'unsupported') return outcome;
   // A cluster takes no reservations until its upgrade is finished. Asking is the next best thing.
@@ -54,24 +52,4 @@ export async function reserveKey(key, { attempt, names }) {
   return found.body.season
     ? { ok: false, status: 409, body: { code: 'already-exists' } }
     : { ...found, ok: true };
-}
-
-/**
- * Reserves the first key that is free.
- * @param {string} wanted
- * @param {NewLeague} league
- * @param {string} [earlier] What an interrupted attempt reserved.
- * @returns {Promise<{key?: string, wrong?: string}>}
- */
-export async function reserveFreeKey(wanted, league, earlier) {
-  /** @type {string[]} */
-  const refused = [];
-  for (let key = earlier || suggestKey(wanted); refused.length < mostAttempts; ) {
-    const outcome = await reserveKey(key, league);
-    if (outcome.ok) return { key };
-    if (outcome.body.code !== 'already-exists') return { wrong: outcome.body.detail };
-    refused.push(key);
-    key = suggestKey(wanted, refused);
-  }
-  return { wrong: texts.newLeague.nameTaken };
 }

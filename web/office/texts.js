@@ -86,7 +86,6 @@ export const texts = {
     people:
       'Names and contact details are not published. The club and the league’s administrators see them.',
     chosenReason: 'The reason that you choose is published on the league’s pages.',
-    draftOnly: 'Not published. It is only used to draft the fixture list.',
     pasted: 'The matches and results found here are published. The text itself is not stored.',
     /** More exact words, by visibility and then by "message.field" or "field". */
     fields: {
@@ -112,6 +111,7 @@ export const texts = {
   back: {
     settings: 'Back to Settings',
     table: 'Back to the table',
+    club: 'Back to my club',
     squad: 'Back to the squad',
     offers: 'To transfers and offers',
     people: 'Back to People',
@@ -246,92 +246,6 @@ export const texts = {
     notHereHelp: 'Your club does not play here. Choose another league or season above.'
   },
 
-  newLeague: {
-    title: 'New league',
-    next: 'Next season',
-    notOver: season =>
-      `The season ${season} still has open matches. Enter their results first, or end it in the office.`,
-    lastSeason: 'the last season',
-    signIn: 'Sign in first',
-    forOfficials: 'Leagues are made by administrators.',
-    name: 'What is the league called?',
-    nameExample: 'Sunday League North',
-    clubs: 'Which clubs play?',
-    clubsExample: 'Ash Rovers\nElm Town\nOak United\n…',
-    club: 'club',
-    oneALine: 'One a line, or pasted from anywhere.',
-    first: 'First match day',
-    kickOff: 'Kick-off',
-    meetings: 'How often does everybody meet everybody?',
-    howOften: ['Once', 'Twice, home and away', 'Three times', 'Four times'],
-    pause: 'Winter break',
-    hasPause: 'No matches for some weeks',
-    from: 'From',
-    to: 'Until',
-    summary: (count, first, last) => `${many(count, 'match day')}: ${first} to ${last}.`,
-    twice: names => `${list(names)} ${names.length === 1 ? 'is' : 'are'} there twice.`,
-    howMany: count => `A league has 2 to 64 clubs; these are ${count}.`,
-    nameTaken: 'Too many leagues have this name. Choose another one.',
-    seasonExists: season =>
-      `The league already has a season ${season}. Open that season, or choose a later first match day.`,
-    makeDraft: 'Draft the fixture list',
-    draft: 'Draft of the fixture list',
-    look: 'Nobody sees it yet. Change a day, turn a match round, or draw again.',
-    accept: 'Accept, and begin the season',
-    again: 'Draw again',
-    change: 'Back to the questions',
-    dayOf: round => `Day of ${round}`,
-    turn: (home, away) => `${away} at home instead of ${home}`,
-    isElsewhere: name => `${name} could not be added: another club has a name like it.`
-  },
-
-  wishes: {
-    title: 'Days, grounds and other wishes',
-    days: 'Match days',
-    weekdays: ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'],
-    until: 'Last match day',
-    untilHelp: 'The matches are spread until then. Empty: week after week.',
-    add: 'A wish for the list',
-    take: 'Add this wish',
-    clear: 'Clear these fields',
-    without: wish => `Without the wish "${wish}"`,
-    all: 'The whole league',
-    kinds: {
-      closed: 'No match on some days',
-      notAtHome: 'Not at home on some days',
-      ground: 'Two clubs share a ground',
-      inTurn: 'Two clubs are never at home together',
-      match: 'A match on a day of its own',
-      homeDay: 'A club has its own weekday at home',
-      kickOff: 'Another kick-off on some days',
-      own: 'In your own words'
-    },
-    fields: {
-      clubOrAll: 'Who',
-      club: 'Club',
-      other: 'And',
-      home: 'At home',
-      away: 'Away',
-      date: 'Day',
-      last: 'Until (optional)',
-      weekday: 'Weekday',
-      time: 'Kick-off',
-      ground: 'The ground',
-      text: 'Wish'
-    },
-    examples: {
-      ground: 'Recreation Ground',
-      text: 'No matches between 19 December and 2 January'
-    },
-    allMet: 'Every wish is met.',
-    unmet: 'Not all of it could be had',
-    impossible: 'This list cannot be played as it is',
-    oneMustGive: 'These contradict each other. Change one of them, and draw again.',
-    unmetHelp: 'It is the list that breaks the least. Change a wish, or a match by hand.',
-    andMore: count => `and ${many(count, 'more match', 'more matches')}`,
-    instead: wishes => `Would give way for it: ${list(wishes.map(x => `"${x}"`))}.`
-  },
-
   importing: {
     title: 'Or bring a season file',
     help: 'Drop it here, as a spreadsheet or another program has it. You see what it would change before it does.',
@@ -390,38 +304,7 @@ export const texts = {
     line: (club, link) => `${club}: ${link}`
   },
 
-  accounts: {
-    title: 'People and rights',
-    theAccounts: 'the accounts',
-    another: 'Another account',
-    ofLeague: 'Of this league',
-    ofAll: 'Of all leagues',
-    active: 'active',
-    invited: 'invited',
-    suspended: 'suspended',
-    lostPassword: 'Password lost',
-    newLink: 'New link',
-    handOn: 'Hand on',
-    handOnHelp: name =>
-      `${name} gets no more access. The next one gets a link and a password of his own; the club and its history stay.`,
-    nextHolder: 'Who is it now?',
-    rights: 'Rights',
-    suspend: 'Suspend',
-    restore: 'Let in again',
-    unlock: 'Forget wrong passwords',
-    inviting: name => `Invitation of ${name}`,
-    links: count => many(count, 'link') + ' to send',
-    sendThem: 'Each link is for one club and works once.',
-    copyAll: 'Copy all',
-    asText: 'All in one text',
-    without: count => `${many(count, 'club')} whose secretary is not in yet`,
-    whoIs: 'Who speaks for each? The name can wait; the link is for the club.',
-    secretary: 'Its secretary',
-    reach: 'Phone or mail',
-    inviteAll: count => (count === 1 ? 'Make its link' : `Make ${count} links`),
-    notAll: count => `Only the first ${count} accounts are shown.`,
-    whoMay: 'Who may do what'
-  },
+  accounts: { invited: 'invited' },
 
   roles: {
     OPERATOR: 'Administrator of everything',

@@ -1,0 +1,178 @@
+// The forms of Settings that change the league itself: its details and its divisions.
+import { a, Component, div, el, fieldset, h2, legend } from '../components/elements.js';
+import { refreshLeagueList } from '../league_data.js';
+import { note } from '../office/audience.js';
+import { send } from '../office/outbox.js';
+import { toLeague } from '../route.js';
+import { action, checkField, confirmation, Form, selectField, textField } from './forms.js';
+import { teamsOf } from './league_teams.js';
+import { longestName } from './pasted_teams.js';
+import { consistent, pathProblems } from './promotion.js';
+import { promotionFields } from './promotion_form.js';
+import { buttons, publishedName, refused, replaced, showFromTop, without } from './setup_pieces.js';
+import { timeZone } from './setup_store.js';
+import { ageGroupOf } from './team_names.js';
+import { texts } from './texts/settings.js';
+
+/** Properties: `where` and `season`, the LeagueSeason. The state has the League as it is edited. */
+class LeagueForm extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { league: properties.season.league, saved: '', next: null };
+  }
+
+  edit(change) {
+    this.setState(x => ({ league: { ...x.league, ...change }, saved: '' }));
+  }
+
+  /** @param {object} change Fields of a pyramid.update. */
+  update(change) {
+    const { pyramid, revision, settings, divisions } = this.state.league;
+    // The first change describes a league that was made before leagues had divisions.
+    const described = revision ? {} : { settings, divisions };
+    return send({
+      method: 'PATCH',
+      path: `/v1/pyramids/${encodeURIComponent(pyramid)}`,
+      body: { ...described, ...change, revision },
+      label: texts.title
+    });
+  }
+
+  finish(league, saved, next = null) {
+    refreshLeagueList();
+    this.setState({ league, saved, next }, showFromTop);
+  }
+}
+
+function timeZones(present) {
+  const zones = new Set([present, timeZone(), 'UTC', ...Intl.supportedValuesOf('timeZone')]);
+  return [...zones].sort().map(x => [x, x.replaceAll('_', ' ') || texts.noTimeZone]);
+}
+
+export class DetailsForm extends LeagueForm {
+  render(_, { league, saved }) {
+    const settings = league.settings ?? {};
+    const field = (name, label) => ({
+      label,
+      name,
+      value: settings[name] ?? '',
+      change: value => this.edit({ settings: { ...settings, [name]: value } })
+    });
+    const fields = [
+      textField({
+        ...field('name', texts.name),
+        required: true,
+        maxlength: 100,
+        note: publishedName()
+      }),
+      selectField({
+        ...field('time_zone', texts.timeZone),
+        options: timeZones(settings.time_zone ?? ''),
+        note: texts.timeZoneHelp
+      }),
+      textField({
+        ...field('sender_name', texts.senderName),
+        maxlength: longestName,
+        note: note(texts.senderNameHelp)
+      }),
+      textField({
+        ...field('sender_address', texts.senderAddress),
+        type: 'email',
+        note: note(texts.senderAddressHelp)
+      }),
+      checkField(field('separate_club_teams', texts.separateClubTeams)),
+      checkField(field('uses_wages', texts.usesWages)),
+      checkField(field('uses_transfers', texts.usesTransfers))
+    ];
+    const form = { save: () => this.update({ settings }), done: x => this.finish(x, texts.saved) };
+    return [confirmation(saved), div({ class: 'card' }, el(Form, form, ...fields))];
+  }
+}
+
+export class DivisionsForm extends LeagueForm {
+  fields(division, i, size) {
+    const { divisions } = this.state.league;
+    const set = all => this.edit({ divisions: consistent(all) });
+    const change = fields => set(replaced(divisions, i, { ...division, ...fields }));
+    const byButton = all => event => {
+      event.currentTarget.dispatchEvent(new Event('input', { bubbles: true }));
+      set(all);
+    };
+    const swapped = replaced(replaced(divisions, i - 1, division), i, divisions[i - 1]);
+    return fieldset(
+      { class: 'group', key: division.league },
+      legend({}, division.name),
+      textField({
+        label: texts.divisionName,
+        name: `name-${division.league}`,
+        required: true,
+        maxlength: 100,
+        value: division.name,
+        change: name => change({ name }),
+        note: publishedName()
+      }),
+      promotionFields(division, divisions, change),
+      buttons(
+        i > 0 && action(texts.moveUp, byButton(swapped), 'small'),
+        size === 0 &&
+          divisions.length > 1 &&
+          action(texts.removeDivision, byButton(without(divisions, i)), 'small bad-words')
+      )
+    );
+  }
+
+  /** A new division goes below the last one of its age group; an open-age one feeds it. */
+  add() {
+    const { divisions } = this.state.league;
+    const name = this.state.newName.trim();
+    const age_group = ageGroupOf(name);
+    const upper = divisions.filter(x => x.age_group === age_group).at(-1);
+    const promotion = upper && !age_group ? { league: upper.league, up: 2, down: 2 } : undefined;
+    const added = { name, age_group, tier: (upper?.tier ?? 0) + 1, promotion };
+    return this.update({ divisions: [...divisions, added] });
+  }
+
+  render({ where, season }, { league, saved, next, newName = '' }) {
+    const teams = teamsOf(season);
+    const sizeOf = division =>
+      teams.filter(x => x.division.where.league === division.league).length;
+    const { divisions } = league;
+    const save = async () => {
+      const problems = pathProblems(divisions, sizeOf);
+      return problems.length ? refused(problems.join(' ')) : this.update({ divisions });
+    };
+    const added = answer => {
+      const link = a({ class: 'button main', href: toLeague(where, 'teams') }, texts.addTeams);
+      this.setState({ newName: '' });
+      this.finish(answer, texts.added(newName.trim()), link);
+    };
+    return [
+      confirmation(saved, next),
+      div(
+        { class: 'card' },
+        el(
+          Form,
+          { save, done: x => this.finish(x, texts.divisionsSaved) },
+          ...divisions.map((x, i) => this.fields(x, i, sizeOf(x)))
+        )
+      ),
+      div(
+        { class: 'card' },
+        h2({}, texts.addDivision),
+        el(
+          Form,
+          { save: () => this.add(), done: added, submit: texts.add },
+          textField({
+            label: texts.divisionName,
+            name: 'new-division',
+            required: true,
+            maxlength: longestName,
+            value: newName,
+            change: x => this.setState({ newName: x }),
+            note: publishedName()
+          })
+        )
+      )
+    ];
+  }
+}

@@ -1,0 +1,48 @@
+// Ends the season in all divisions that still have matches to play.
+import { a, div, el, h2, li, p, ul } from '../components/elements.js';
+import { isOpen } from '../match_rules.js';
+import { send } from '../office/outbox.js';
+import { leaguePath, toLeague } from '../route.js';
+import { Form, selectField, textField } from './forms.js';
+import { divisionsOf } from './league_season.js';
+import { Editing, inTurn, publishedText } from './setup_pieces.js';
+import { texts } from './texts/rollover.js';
+
+/** The divisions of a LeagueSeason that have the season and have not completed it. */
+export const unfinishedDivisions = season =>
+  divisionsOf(season).filter(x => x.fixtures.length > 0 && !x.entry.list.complete);
+
+/** @param {{where: any, season: any}} properties */
+export function SeasonEnding({ where, season }) {
+  const open = unfinishedDivisions(season);
+  const end = (division, body) =>
+    send({ method: 'POST', path: leaguePath(division.where) + 'end', body, label: division.name });
+  const draw = (values, change) =>
+    el(
+      Form,
+      { save: () => inTurn(open.map(x => () => end(x, values))), submit: texts.end(open.length) },
+      selectField({
+        label: texts.how,
+        name: 'how',
+        value: values.how,
+        options: Object.entries(texts.endings),
+        change: how => change({ how }),
+        note: texts.endingHelp
+      }),
+      textField({
+        label: texts.reason,
+        name: 'reason',
+        maxlength: 200,
+        value: values.reason,
+        change: reason => change({ reason }),
+        note: publishedText()
+      })
+    );
+  return div(
+    { class: 'card stack' },
+    h2({}, texts.unfinished),
+    ul({}, ...open.map(x => li({}, texts.openMatches(x.name, x.fixtures.filter(isOpen).length)))),
+    p({}, a({ href: toLeague(where, 'weekend') }, texts.enterResults), texts.orEndNow),
+    el(Editing, { initial: { how: 'AS_IT_STANDS', reason: '' }, draw })
+  );
+}

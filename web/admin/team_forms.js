@@ -1,0 +1,180 @@
+// The forms about one team: its name and ground, a move to another division, and new teams.
+import { a, Component, div, el, p } from '../components/elements.js';
+import { ask, send } from '../office/outbox.js';
+import { toLeague } from '../route.js';
+import { action, Form, selectField, textField } from './forms.js';
+import { divisionsOf, seasonPath } from './league_season.js';
+import { longestName, readTeams } from './pasted_teams.js';
+import { buttons, Editing, inTurn, publishedName, publishedText, refused } from './setup_pieces.js';
+import { addTeams, Newcomers, setHomeGround, updateTeam } from './team_commands.js';
+import { teamsField } from './teams_field.js';
+import { texts as setupTexts } from './texts/setup.js';
+import { texts } from './texts/teams.js';
+import { Warnings } from './warnings.js';
+
+/**
+ * @typedef {object} Context What every form of Teams and clubs gets.
+ * @property {any} where
+ * @property {any} season The LeagueSeason.
+ * @property {import('./league_teams.js').LeagueTeam[]} teams
+ * @property {(form: string) => void} open Shows another form; '' closes this one.
+ * @property {() => void} close Closes it without asking.
+ * @property {(text: string, next?: any) => void} done Closes it, and confirms with a next step.
+ */
+
+/** No ground has this id. */
+const newGround = ' new';
+
+/** @param {Context & {team: import('./league_teams.js').LeagueTeam}} properties */
+export function TeamForm({ where, season, team, open, close, done }) {
+  const present = team.ground?.ground_id ?? '';
+  const save = ({ name, ground, groundName }) =>
+    inTurn([
+      async () => (name.trim() === team.name ? undefined : updateTeam(team, { name: name.trim() })),
+      async () => {
+        if (ground === present) return undefined;
+        const chosen = season.grounds.find(x => x.ground_id === ground);
+        return setHomeGround(
+          where,
+          team,
+          ground === newGround ? { name: groundName.trim() } : chosen
+        );
+      }
+    ]);
+  const draw = (values, change) =>
+    el(
+      Form,
+      {
+        save: () => save(values),
+        cancel: close,
+        done: () =>
+          done(
+            values.name.trim() === team.name
+              ? texts.saved(team.name)
+              : texts.renamed(team.name, values.name.trim())
+          )
+      },
+      textField({
+        label: texts.teamName,
+        name: 'name',
+        required: true,
+        maxlength: Math.max(longestName, team.name.length),
+        value: values.name,
+        change: name => change({ name }),
+        note: publishedName()
+      }),
+      selectField({
+        label: texts.homeGround,
+        name: 'ground',
+        value: values.ground,
+        options: [
+          ['', texts.noGround],
+          ...season.grounds.map(x => [x.ground_id, x.name]),
+          [newGround, texts.newGround]
+        ],
+        change: ground => change({ ground })
+      }),
+      values.ground === newGround &&
+        textField({
+          label: setupTexts.groups.groundName,
+          name: 'ground-name',
+          required: true,
+          maxlength: 100,
+          value: values.groundName,
+          change: groundName => change({ groundName }),
+          note: publishedText()
+        })
+    );
+  const link = (words, ...names) =>
+    a({ class: 'button small', href: toLeague(team.division.where, ...names) }, words);
+  return div(
+    { class: 'stack' },
+    el(Editing, { initial: { name: team.name, ground: present, groundName: '' }, draw }),
+    buttons(
+      link(texts.squad, 'people', 'squads', team.team),
+      season.divisions.length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
+      team.isListed &&
+        !team.isWithdrawn &&
+        link(texts.withdraw, 'do', 'team.withdraw', `team=${team.team}`)
+    )
+  );
+}
+
+/** The team.move that takes a team to a division; within its own division, it gets its matches. */
+export const moveOf = (where, team, to_league, more = {}) => ({
+  method: 'POST',
+  path: seasonPath(where) + '/team-moves',
+  body: { team: team.team, from_league: team.division.where.league, to_league, ...more },
+  label: team.name
+});
+
+/** Properties: those of Context, `team`, and `moved(text)`, which confirms the move. */
+export class MoveForm extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { to: this.others()[0]?.where.league ?? '', reason: '', preview: null };
+  }
+
+  others() {
+    const { season, team } = this.props;
+    return divisionsOf(season).filter(x => x.where.league !== team.division.where.league);
+  }
+
+  render({ where, team, close, moved }, { to, reason, preview }) {
+    const move = () => moveOf(where, team, to, { reason, preview: !preview });
+    return el(
+      Form,
+      {
+        save: () => (preview ? send(move()) : ask(move())),
+        done: answer => (preview ? moved(answer.text) : this.setState({ preview: answer })),
+        submit: preview ? texts.confirmMove : texts.previewMove,
+        cancel: close
+      },
+      selectField({
+        label: texts.moveTo,
+        name: 'division',
+        value: to,
+        options: this.others().map(x => [x.where.league, x.name]),
+        change: league => this.setState({ to: league, preview: null })
+      }),
+      textField({
+        label: texts.reason,
+        name: 'reason',
+        maxlength: 200,
+        value: reason,
+        change: text => this.setState({ reason: text }),
+        note: publishedText()
+      }),
+      preview && p({ class: 'hint move-preview', role: 'status' }, preview.text),
+      el(Warnings, { clashes: preview?.warnings })
+    );
+  }
+}
+
+/** @param {Context & {division: import('./league_season.js').DivisionView}} properties */
+export function NewTeamsForm({ where, season, teams, division, close, done }) {
+  const draw = (pasted, change) => {
+    const reading = readTeams(pasted.text, pasted.corrections, { isAddition: true });
+    const added = reading.divisions.flatMap(x => x.teams);
+    const newcomers = new Newcomers(where, season, teams);
+    const shares = added.flatMap(x => {
+      const ground = !x.ground && newcomers.groundOf(x);
+      return ground ? [p({ class: 'quiet' }, texts.sharesGround(x.name, ground.name))] : [];
+    });
+    return el(
+      Form,
+      {
+        save: async () =>
+          reading.problems.length
+            ? refused(reading.problems.join(' '))
+            : addTeams(where, season, division, teams, added),
+        done: () => done(texts.added(added.map(x => x.name))),
+        submit: texts.addTeams,
+        cancel: close
+      },
+      teamsField({ label: texts.newTeams, help: texts.newTeamsHelp, pasted, reading, change }),
+      shares
+    );
+  };
+  return el(Editing, { initial: { text: '', corrections: {} }, draw });
+}

@@ -1,0 +1,63 @@
+// Texts of Start next season, and of ending a season.
+import { many } from './shared.js';
+
+export const texts = {
+  title: 'Start next season',
+  theSeason: 'the season',
+  started: season => `The season ${season} has already started`,
+  startedHelp: 'Open it to see its fixtures, or to start the season after it.',
+  open: season => `Open ${season}`,
+
+  unfinished: 'The season is not over',
+  orEndNow: ', or end these divisions now.',
+  openMatches: (division, count) => `${division}: ${many(count, 'match', 'matches')} to play`,
+  enterResults: 'Enter the missing results',
+  how: 'Decide the final tables',
+  endings: { AS_IT_STANDS: 'As they stand', ON_POINTS_PER_GAME: 'On points per game' },
+  endingHelp:
+    'Unplayed matches become void. You can reopen a division until the next season starts.',
+  reason: 'Reason (optional)',
+  end: count => `End ${many(count, 'division')}`,
+  over: 'The season is over',
+  overHelp: 'All divisions have their final tables.',
+
+  step: (number, name) => `Step ${number} of 3: ${name}`,
+  steps: ['Teams', 'Dates', 'Fixtures'],
+  teamsHelp: 'These are next season’s divisions. Squads, grounds and accounts follow each team.',
+  seasonName: 'Name of the next season',
+  seasonNameHelp: 'Published in the league’s addresses. For example, 2027-28.',
+  useName: 'Use this name',
+  seasonIs: season => `The next season is called ${season}`,
+  noPreview: 'The next season cannot be previewed',
+  planChanged: 'The league has changed since you saw the preview. Check the teams again.',
+  cannotBeUndone: 'Nothing is saved until you confirm. Last season’s tables are then final.',
+  division: (name, count) => `${name}: ${many(count, 'team')}`,
+  moves: {
+    PROMOTED: 'Promoted',
+    RELEGATED: 'Relegated',
+    MOVED: 'Moved',
+    JOINS: 'New',
+    LEAVES: 'Leaves'
+  },
+  finished: (position, division) => `${position} in ${division}`,
+  change: 'Change',
+  changeLabel: name => `Change ${name}`,
+  playsIn: name => `Next season ${name} will play in`,
+  leaves: 'No division (leaves the league)',
+  rename: 'Name next season',
+  apply: 'Apply',
+  leaving: 'Leaving the league',
+  addTeam: 'Add a new team',
+  addTeamTo: division => `Add a new team to ${division}`,
+  newTeam: 'Team name',
+  add: 'Add team',
+  reset: 'Undo my changes',
+  blocked: 'Resolve this first',
+  check: 'Check before you continue',
+  openTable: 'Open the table',
+  retry: 'Try again',
+  toDates: 'Continue to dates',
+  datesHelp: 'These dates are based on last season’s. Check the breaks and the scheduling rules.',
+  confirm: season => `Start ${season}`,
+  confirming: 'Starting…'
+};

@@ -1,0 +1,46 @@
+// Texts of Settings.
+
+export const texts = {
+  title: 'Settings',
+  theSettings: 'the settings',
+  back: 'Back to Settings',
+  season: 'This season',
+  league: 'League',
+  links: {
+    calendar: ['Calendar', 'Match days, breaks and scheduling rules'],
+    rules: ['Rules', 'Points, tie-breaks and how often teams meet'],
+    history: ['History', 'Who changed what, with undo'],
+    end: ['End season', 'End all divisions before their last match'],
+    rollover: ['Start next season', 'Promotion, relegation and new fixtures'],
+    details: ['League details', 'Name, time zone, email sender, wages and transfers'],
+    divisions: ['Divisions', 'Names, age groups, promotion and relegation'],
+    site: ['Public pages', 'Colours, crest and players’ names'],
+    import: ['Import', 'Fixtures and results from a file or a message'],
+    join: ['Join another league', 'Bring separate leagues together as divisions'],
+    new: ['New league', 'Set up a separate league']
+  },
+
+  name: 'League name',
+  timeZone: 'Time zone',
+  noTimeZone: 'Not set',
+  timeZoneHelp: 'Kick-off times are in this time zone.',
+  senderName: 'Sender’s name in emails (optional)',
+  senderNameHelp:
+    'Everyone who gets the league’s emails sees this. The default is the league’s name.',
+  senderAddress: 'Sender’s address (optional)',
+  senderAddressHelp:
+    'Everyone who gets the league’s emails sees this. The default is the server’s.',
+  separateClubTeams: 'Keep a club’s teams in different divisions',
+  usesWages: 'Players are paid wages',
+  usesTransfers: 'Clubs transfer players',
+  saved: 'Settings saved.',
+
+  divisionName: 'Division name',
+  moveUp: 'Show earlier',
+  removeDivision: 'Remove division',
+  divisionsSaved: 'Divisions saved.',
+  addDivision: 'Add a division',
+  add: 'Add division',
+  added: name => `${name} added. Add its teams now, or fill it when you start the next season.`,
+  addTeams: 'Add teams'
+};

@@ -1,0 +1,62 @@
+// Texts of Teams and clubs.
+import { listed } from './setup.js';
+import { many } from './shared.js';
+
+export const texts = {
+  title: 'Teams and clubs',
+  theTeams: 'the teams',
+  tabs: { teams: 'Teams', clubs: 'Clubs', grounds: 'Grounds' },
+  pastSeason: 'This is a past season. ',
+  openNewest: season => `Change teams in ${season}`,
+  edit: 'Edit',
+  editLabel: name => `Edit ${name}`,
+  saved: name => `${name} saved.`,
+  removed: name => `${name} removed.`,
+  findDates: 'Find new dates',
+
+  teamName: 'Team name',
+  renamed: (before, after) => `${before} is now ${after}. Earlier seasons keep the old name.`,
+  homeGround: 'Home ground',
+  noGround: 'No ground',
+  newGround: 'New ground…',
+  squad: 'Squad',
+  withdraw: 'Withdraw from season',
+  withdrawn: 'Withdrawn',
+  withoutMatches: 'No matches yet',
+  noTeams: 'This division has no teams yet.',
+  addTeams: 'Add teams',
+  addTeamsTo: division => `Add teams to ${division}`,
+  newTeams: 'New teams',
+  newTeamsHelp: 'One team on each line. You can put a ground after a team.',
+  exists: name => `The league already has a team called ${name}. Choose another name.`,
+  added: names => `${listed(names)} added.`,
+  sharesGround: (team, ground) => `${team} will play at ${ground}.`,
+  addMatches: 'Add its matches',
+  draftFor: division => `Draft fixtures for ${division}`,
+  acceptFixtures: 'Accept fixtures',
+  fixturesSaved: division => `The fixtures of ${division} are saved.`,
+
+  move: 'Move to another division',
+  moveTo: 'New division',
+  reason: 'Reason (optional)',
+  previewMove: 'Preview move',
+  confirmMove: 'Move team',
+
+  teams: 'Teams',
+  noTeamsInGroup: 'No teams',
+  addClub: 'Add a club',
+  clubsHelp: 'A club groups its teams, so that one official can manage them all.',
+  withoutClub: names => `Not in a club: ${listed(names)}.`,
+  removeClub: 'Remove club',
+  askRemoveClub: name => `Remove ${name}? Its teams stay in the league.`,
+
+  addGround: 'Add a ground',
+  groundsHelp: 'Add the grounds that teams share, and their matches will be kept apart.',
+  address: 'Address (optional)',
+  closed: 'Closed dates',
+  addClosed: 'Add closed dates',
+  pitches: count => many(count, 'pitch', 'pitches'),
+  closures: count => `closed ${many(count, 'time')}`,
+  removeGround: 'Remove ground',
+  askRemoveGround: name => `Remove ${name}? Its teams will have no home ground.`
+};
