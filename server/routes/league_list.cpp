@@ -5,12 +5,31 @@
 #include "nodes/front/client/written_records.hpp"
 #include "server/history/known_seasons.hpp"
 
+#include <nlohmann/json.hpp>
+
 namespace touchline::front {
+
+namespace {
 
 using nlohmann::json;
 
-storage::result<league_list::listing> league_list::read() const {
+json entry_of(const listed_division& x) {
+  const auto& former = x.division.former_keys();
+  return {{"league", x.key},
+          {"seasons", x.seasons},
+          {"name", x.division.name()},
+          {"tier", x.division.tier()},
+          {"age_group", x.division.age_group()},
+          {"former_keys", std::vector<std::string>{former.begin(), former.end()}},
+          {"pyramid", x.pyramid},
+          {"pyramid_name", x.pyramid_name}};
+}
+
+} // namespace
+
+storage::result<league_list::listing> league_list::read() {
   wait_for_records_of_kind(league_, "fixture-manager");
+  wait_for_records_of_kind(league_, "pyramid");
   const auto& store = league_.store();
   const std::string kind = "fixture-manager/";
   listing out;
@@ -34,8 +53,10 @@ storage::result<league_list::listing> league_list::read() const {
       out.is_truncated = true;
     if (is_full)
       break;
-    out.leagues.push_back({{"league", league}, {"seasons", *seasons}});
+    out.leagues.push_back({league, std::move(*seasons), {}, {}, {}});
   }
+  if (auto named = names_.describe(store, out.leagues); !named)
+    return tl::unexpected{named.error()};
   return out;
 }
 
@@ -55,9 +76,17 @@ tl::expected<std::string, problem> league_list::get(
     begun_ = now;
   }
   auto leagues = json::array();
-  for (auto& x : known_.leagues)
-    if (is_shown(std::string{pyramid_of(x["league"].get<std::string>())}))
-      leagues.push_back(x);
+  for (const auto& x : known_.leagues) {
+    const std::string tenant{pyramid_of(x.key)};
+    if (!is_shown(tenant))
+      continue;
+    leagues.push_back(entry_of(x));
+    // It has joined a league that this reader may not know about.
+    if (x.pyramid != tenant && !is_shown(x.pyramid)) {
+      leagues.back()["pyramid"] = tenant;
+      leagues.back()["pyramid_name"] = x.division.name();
+    }
+  }
   json answer{{"leagues", std::move(leagues)}};
   if (known_.is_truncated)
     answer["truncated"] = true;
@@ -66,9 +95,9 @@ tl::expected<std::string, problem> league_list::get(
 
 std::optional<league_list::league_season> league_list::first(
   const std::function<bool(const std::string&)>& is_shown) const {
-  for (auto& x : known_.leagues)
-    if (auto league = x["league"].get<std::string>(); is_shown(std::string{pyramid_of(league)}))
-      return league_season{league, x["seasons"].back().get<std::string>()};
+  for (const auto& x : known_.leagues)
+    if (is_shown(std::string{pyramid_of(x.key)}))
+      return league_season{x.key, x.seasons.back()};
   return std::nullopt;
 }
 

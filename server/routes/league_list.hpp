@@ -3,8 +3,8 @@
 
 #include "nodes/access/league_access.hpp"
 #include "nodes/front/http/problem.hpp"
+#include "server/routes/listed_names.hpp"
 
-#include <nlohmann/json.hpp>
 #include <tl/expected.hpp>
 
 #include <chrono>
@@ -12,6 +12,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace touchline::front {
 
@@ -27,9 +28,10 @@ public:
     : league_{league},
       limit_{limit} {}
 
-  /// `{"leagues":[{"league":…,"seasons":[…]}]}`, both by name: the newest season is the last. Only
-  /// leagues of pyramids that `is_shown`. A list that was begun after a request came is good for
-  /// it. `"truncated":true` is added when a limit has cut the list short.
+  /// `{"leagues":[{"league":…,"seasons":[…],"name":…,"pyramid":…}]}`: leagues by key, their
+  /// divisions in the league's order, and the newest season last. Only divisions of pyramids that
+  /// `is_shown`. A list that was begun after a request came is good for it. `"truncated":true` is
+  /// added when a limit has cut the list short.
   tl::expected<std::string, problem> get(
     std::chrono::steady_clock::time_point asked,
     const std::function<bool(const std::string& pyramid)>& is_shown);
@@ -45,13 +47,14 @@ public:
 
 private:
   struct listing {
-    nlohmann::json leagues = nlohmann::json::array();
+    std::vector<listed_division> leagues;
     bool is_truncated = false;
   };
-  storage::result<listing> read() const;
+  storage::result<listing> read();
 
   nodes::league_access& league_;
   std::size_t limit_;
+  listed_names names_;
   listing known_;
   std::chrono::steady_clock::time_point begun_;
 };

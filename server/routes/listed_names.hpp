@@ -1,0 +1,58 @@
+// The names, tiers and order of the divisions in /v1/leagues.
+#pragma once
+
+#include "messages/leagues.hpp"
+#include "storage/store.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace touchline::front {
+
+/// The name of an undescribed division is in its newest season, which is costly to read. One list
+/// reads so many seasons for the first time, and so many that have changed. Until a later list
+/// reads them, the others have their key, or their earlier name.
+inline constexpr std::size_t max_new_names_per_list = 256;
+inline constexpr std::size_t max_changed_names_per_list = 64;
+
+struct listed_division {
+  std::string key;
+  /// The newest last.
+  std::vector<std::string> seasons;
+  /// Under a former key, the division that it has become, without former keys.
+  Division division;
+  /// The league that it belongs to now.
+  std::string pyramid;
+  std::string pyramid_name;
+};
+
+/// Reads an entity only when it has new records. Not thread safe; waits for the store.
+class listed_names {
+public:
+  /// Completes divisions of which key and seasons are known, and sorts them.
+  storage::result<void> describe(const storage::store& from, std::vector<listed_division>& all);
+
+private:
+  template <class Value>
+  struct cached {
+    std::string address;
+    uint64_t position = 0;
+    Value value;
+  };
+
+  storage::result<void> read_leagues(const storage::store& from);
+  std::string name_of(const storage::store& from, const listed_division& division);
+  const League& league_with(const std::string& division) const;
+
+  /// By the league's key, and by the division's.
+  std::map<std::string, cached<League>, std::less<>> leagues_;
+  std::map<std::string, cached<std::string>> names_;
+  /// Seasons that the present list has read.
+  std::size_t new_names_ = 0;
+  std::size_t changed_names_ = 0;
+};
+
+} // namespace touchline::front
