@@ -1,5 +1,5 @@
-// The adapter for divisions that pyramid.update has not described: those of older releases, and
-// those that an import or fixturelist.generate made. Only here does a key stand for a tier.
+// Finds the divisions that pyramid.update has not described: those of older releases, and those
+// that an import or fixturelist.generate made.
 #pragma once
 
 #include "messages/leagues.hpp"
