@@ -52,6 +52,7 @@ import {
 } from './route.js';
 import { navLink } from './components/address.js';
 import { TablePage } from './table_page.js';
+import { tiedWith } from './table_positions.js';
 import { translations } from './texts/translations.js';
 import { today, withoutSeason } from './words.js';
 
@@ -244,8 +245,9 @@ function listen(where) {
     Object.assign(aloud, { key, results: now.results, at: Date.now(), words: '' });
   } else if (now.results !== aloud.results && Date.now() - aloud.at > quietMs) {
     const first = now.rows[0];
+    const leaders = tiedWith(now, first).map(x => x.name);
     const count = Math.max(1, now.results - aloud.results);
-    aloud.words = texts.frame.news(count, first.name, first.points);
+    aloud.words = texts.frame.news(count, leaders.join(', '), first.points);
     Object.assign(aloud, { results: now.results, at: Date.now() });
   }
 }

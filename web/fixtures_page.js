@@ -16,9 +16,10 @@ import {
 } from './components/elements.js';
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
+import { divisionHeading } from './division_heading.js';
 import { readGrounds, venueText } from './grounds.js';
 import { byDay, matchLine, roundsOf } from './match_list.js';
-import { empty, heading, icon, instead } from './components/pieces.js';
+import { empty, icon, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
 import { go, leaguePath, toLeague } from './route.js';
@@ -142,9 +143,9 @@ export function FixturesPage({ where }) {
   const words = texts.fixtures;
   const source = read(leaguePath(where) + 'fixtures');
   const missing = instead(source, words.theFixtures, 10);
-  if (missing) return div({}, heading(words.title), missing);
+  if (missing) return div({}, divisionHeading(where, words.title), missing);
   if (!source.data.fixtures.length)
-    return div({}, heading(words.title), empty(words.none, words.noneHelp));
+    return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp));
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
   const groundOf = readGrounds(where);
   const view = viewOf(where, source.data);
@@ -157,7 +158,8 @@ export function FixturesPage({ where }) {
   const chosen = view.choices[view.at]?.words;
   return div(
     {},
-    heading(
+    divisionHeading(
+      where,
       words.title,
       progress(played, view.fixtures.length, words.played(played, view.fixtures.length)),
       el(PageTools, {})

@@ -9,6 +9,7 @@ import { crest, formMarks } from './league_pieces.js';
 import { empty, heading, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
+import { positionOf, tiedWith } from './table_positions.js';
 import { day } from './words.js';
 
 const MatchAdmin = adminPart('MatchAdmin', true);
@@ -43,13 +44,13 @@ const playersOf = (where, team, lineUps) =>
       .map((x, i) => li({ key: i }, a({ href: toLeague(where, 'player', team, x.name) }, x.name)))
   );
 
-function Side({ where, team, names, rows, forms }) {
-  const row = rows.find(x => x.team === team);
+function Side({ where, team, names, table, forms }) {
+  const row = table?.rows.find(x => x.team === team);
   return a(
     { href: toLeague(where, 'team', team) },
     crest(team, names.get(team) ?? team, 56),
     span({}, names.get(team) ?? team),
-    row && span({ class: 'quiet' }, texts.match.place(row.place || row.position, row.points)),
+    row && span({ class: 'quiet' }, texts.match.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
     forms.has(team) && formMarks(forms.get(team))
   );
 }
@@ -62,7 +63,7 @@ export function MatchPage({ where }) {
   const { fixtures, teams } = source.data;
   const match = fixtures.find(x => String(x.number) === where.rest[0]);
   if (!match) return div({}, heading(words.title), empty(words.none, words.noneHelp));
-  const rows = read(leaguePath(where) + 'table').data?.rows ?? [];
+  const table = read(leaguePath(where) + 'table').data;
   const stats = read(leaguePath(where) + 'stats').data;
   const known = match.score && read(`${leaguePath(where)}goals?number=${match.number}`).data;
   const goals = known?.matches[0]?.goals ?? [];
@@ -76,7 +77,7 @@ export function MatchPage({ where }) {
       x => x !== match && [x.home, x.away].sort().join() === [match.home, match.away].sort().join()
     )
     .sort(byDay);
-  const side = team => el(Side, { where, team, names, rows, forms });
+  const side = team => el(Side, { where, team, names, table, forms });
   const { home, away } = match.score ?? {};
   const ground = readGrounds(where)(match);
   const venue = [venueText(match, ground), ground?.address].filter(Boolean).join(', ');

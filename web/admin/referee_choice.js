@@ -8,6 +8,7 @@ import { latest, send } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';
 import { leaguePath, toLeague } from '../route.js';
 import { selectField } from './forms.js';
+import { isUnclaimed } from './invitations.js';
 import { refereeOf, titleOf } from './league_matches.js';
 import { texts } from './texts/matches.js';
 
@@ -17,7 +18,7 @@ const isRefereeAccount = x => x.role === 'VIEWER';
 /** Anyone with an account may referee; referees come first. */
 const candidatesOf = where =>
   (accountsOf(pyramidOf(where.league)).data?.accounts ?? [])
-    .filter(x => !x.suspended)
+    .filter(x => !x.suspended && !/-link-\d+$/u.test(x.account) && !isUnclaimed(x))
     .sort(
       (x, y) =>
         Number(isRefereeAccount(y)) - Number(isRefereeAccount(x)) || x.name.localeCompare(y.name)
@@ -70,6 +71,6 @@ export function RefereeChoice({ item, done }) {
       }
     }),
     !accounts.some(isRefereeAccount) &&
-      a({ class: 'more', href: toLeague(where, 'people') }, texts.referee.add)
+      a({ class: 'more', href: toLeague(where, 'people', 'referees') }, texts.referee.add)
   );
 }

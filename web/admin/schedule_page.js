@@ -265,7 +265,9 @@ export class SchedulePage extends Component {
     const divisions = divisionsOf(season);
     const all = matchesOf(divisions);
     const calendar = a({ class: 'button', href: toLeague(where, 'calendar') }, words.calendar);
-    if (!all.length) return div({}, heading(words.title), empty(words.none, words.noneHelp, calendar));
+    const teams = a({ class: 'button main', href: toLeague(where, 'teams') }, texts.toTeams);
+    if (!all.length)
+      return div({}, heading(words.title), empty(texts.noFixtures, texts.noFixturesHelp, teams));
     const chosen = all.filter(x => selected.has(x.key) && isOpen(x.match));
     return (
       (form && this.formPage(season, divisions, chosen)) ||

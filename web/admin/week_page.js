@@ -27,6 +27,7 @@ import { LastChange } from '../office/last_change.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { currentWeek, dayOf, isDue, today, weeksOf } from '../office/weeks.js';
 import { leaguePath, replace, toLeague } from '../route.js';
+import { positionText } from '../table_positions.js';
 import { day } from '../words.js';
 import { ChangeForm } from './change_form.js';
 import { action } from './forms.js';
@@ -67,7 +68,7 @@ function SmallTable({ division }) {
         ...known.rows.map(x =>
           tr(
             { key: x.team },
-            td({ class: 'n' }, x.place || x.position),
+            td({ class: 'n' }, positionText(known, x)),
             th({ scope: 'row' }, crest(x.team, x.name, 18), ' ', x.name),
             td({ class: 'n' }, x.played),
             td({ class: 'n points' }, x.points)
@@ -188,7 +189,7 @@ class Matchday extends Component {
         .map(division =>
           div(
             { key: division.where.league },
-            divisions.length > 1 && h3({ class: 'division-name' }, division.name),
+            divisions.length > 1 && h3({ class: 'division-bar' }, division.name),
             ul({}, ...items.filter(x => x.division === division).map(row))
           )
         )
@@ -232,7 +233,7 @@ export function WeekPage({ where }) {
     return div(
       {},
       heading(words.title),
-      empty(words.none, words.noneHelp, link(words.toFixtures, toLeague(where, 'schedule'), 'main'))
+      empty(texts.noFixtures, texts.noFixturesHelp, link(texts.toTeams, toLeague(where, 'teams'), 'main'))
     );
   const now = currentWeek(weeks);
   const chosen = weeks.findIndex(x => x.monday === where.rest[0]);

@@ -19,6 +19,7 @@ import {
   strong,
   ul
 } from '../components/elements.js';
+import { SquadEditor } from '../admin/squad_editor.js';
 import { read } from '../components/data.js';
 import { readGrounds, venueText } from '../grounds.js';
 import { isOpen, isSameScore, isVoid, scoreText } from '../match_rules.js';
@@ -29,7 +30,7 @@ import { navLink } from '../components/address.js';
 import { day, dayOfSeason } from '../words.js';
 import { audienceNote } from './audience.js';
 import { CalendarLink } from './calendar_link.js';
-import { accountsOf, may, me, ownTeams, pyramidOf } from './catalogue.js';
+import { accountsOf, may, me, ownTeam, ownTeams, pyramidOf, usesTransfers } from './catalogue.js';
 import {
   aboutReport,
   aboutRequest,
@@ -347,10 +348,11 @@ function People({ where, team }) {
   );
 }
 
+/** Each is a part of the club's or the team's page, with its icon. */
 const links = [
-  ['squad', 'squad', ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6']],
-  ['transfers', 'transfers', ['M4 8h14', 'M14 4l4 4-4 4', 'M20 16H6', 'M10 12l-4 4 4 4']],
-  ['results', 'results', ['M5 5h14v15H5z', 'M8 12l3 3 5-6']]
+  ['squad', 'club', ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6']],
+  ['transfers', 'team', ['M4 8h14', 'M14 4l4 4-4 4', 'M20 16H6', 'M10 12l-4 4 4 4']],
+  ['results', 'team', ['M5 5h14v15H5z', 'M8 12l3 3 5-6']]
 ];
 
 const byDay = (x, y) =>
@@ -365,7 +367,7 @@ export function ClubPage({ where }) {
   if (!own) return div({ class: 'middle' }, heading(texts.club.title), instead({}, texts.match.theMatches, 6));
   const first = own.find(x => x.where.league === where.league) ?? own[0];
   const shown = where.rest[0] ? { where, team: where.rest[0] } : first;
-  const team = shown?.team ?? me()?.teams[0] ?? '';
+  const team = shown?.team ?? ownTeam(me(), where.league);
   return el(TeamMatches, { where: shown?.where ?? where, team, own, key: team });
 }
 
@@ -382,6 +384,13 @@ function TeamMatches({ where, team, own }) {
     );
   if (!names.has(team))
     return div({}, heading(texts.club.title), empty(texts.club.notHere, texts.club.notHereHelp));
+  if (where.rest?.[1] === 'squad')
+    return div(
+      { class: 'middle' },
+      heading(`${names.get(team)}: ${texts.club.squad}`),
+      el(SquadEditor, { where, team }),
+      p({}, a({ class: 'more', href: toLeague(where, 'club', team) }, texts.back.club))
+    );
   const fixtures = source.data.fixtures.map(x => expected(where, x));
   const matches = fixtures
     .filter(x => (x.home === team || x.away === team) && !isVoid(x))
@@ -392,6 +401,7 @@ function TeamMatches({ where, team, own }) {
   const disputed = matches.filter(x => x.score && said.has(x.number));
   const coming = matches.filter(x => isOpen(x) && !due.includes(x));
   const common = { where, names, team, rules: source.data.rules };
+  const tiles = links.filter(([part]) => part !== 'transfers' || usesTransfers(where));
   const lately = matches.filter(x => x.score && !disputed.includes(x)).at(-1);
   return div(
     { class: 'middle club' },
@@ -431,11 +441,11 @@ function TeamMatches({ where, team, own }) {
     lately && el(LastResult, { key: lately.number, ...common, match: lately }),
     div(
       { class: 'office-tiles' },
-      ...links.map(([part, words_, drawing]) =>
+      ...tiles.map(([part, page, drawing]) =>
         a(
-          { class: 'office-tile', key: part, href: toLeague(where, 'team', team, part) },
+          { class: 'office-tile', key: part, href: toLeague(where, page, team, part) },
           icon(...drawing),
-          span({}, strong({}, texts.club[words_]))
+          span({}, strong({}, texts.club[part]))
         )
       )
     ),

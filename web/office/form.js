@@ -16,7 +16,7 @@ import {
   textarea
 } from '../components/elements.js';
 import { audienceNote } from './audience.js';
-import { addressed, me, sendsMail, squadOf } from './catalogue.js';
+import { addressed, me, sendsMail, squadOf, usesWages } from './catalogue.js';
 import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from './form_hints.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
@@ -169,6 +169,11 @@ export class CatalogueForm extends Component {
     return hintsOf(operation).fromSquad ? squadOf(context, said.buys ? said.with : said.team) : [];
   }
 
+  asksWages() {
+    const { preset, context } = this.props;
+    return usesWages(context, squadOf(context, preset?.team ?? this.state.values.team));
+  }
+
   /** @param {string[] | null} path */
   valueAt(path) {
     return path?.reduce((at, name) => at?.[name], this.state.values);
@@ -243,6 +248,7 @@ export class CatalogueForm extends Component {
     const { problem } = this.state;
     const name = path.join('.');
     if (!isAsked(operation, path)) return null;
+    if (field.name === 'wage_minor_units' && !this.asksWages()) return null;
     if (field.name === 'mail' && !sendsMail()) return null;
     const words = nameOfField(field.name, operation.name, path[0]);
     const wrong = problem?.field && name.endsWith(problem.field);

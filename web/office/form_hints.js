@@ -29,7 +29,7 @@ const forPrograms = words(`
   without_windows without_bonuses without_goals`);
 
 const newKey = name => keyOf(name ?? '') || drawKey().slice(0, 8);
-const newPlayer = 'player.name player.shirt_number player.position';
+const newPlayer = 'player.name';
 
 /** A score for a match in the future is usually a slip. A walkover may be decided in advance. */
 function futureResult({ number, date, score }, { matches }) {

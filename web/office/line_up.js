@@ -13,7 +13,7 @@ import {
   ul
 } from '../components/elements.js';
 import { leaguePath } from '../route.js';
-import { dayOfSeason, shortName } from '../words.js';
+import { dayOfSeason } from '../words.js';
 import { squadOf } from './catalogue.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
@@ -74,7 +74,7 @@ export class LineUpCard extends Component {
       { class: 'card', ...unsaved(chosen && !isSending) },
       h2(
         {},
-        `${texts.lineUp.title}: ${shortName(names.get(match.home))} – ${shortName(names.get(match.away))}`,
+        `${texts.lineUp.title}: ${names.get(match.home)} – ${names.get(match.away)}`,
         match.date && `, ${dayOfSeason(match.date)}`
       ),
       squad.length === 0 && p({ class: 'quiet' }, texts.lineUp.noSquad),

@@ -17,7 +17,6 @@ import {
 } from '../components/elements.js';
 import { icon } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
-import { shortName } from '../words.js';
 import { audienceNote } from './audience.js';
 import { squadOf } from './catalogue.js';
 import { send } from './outbox.js';
@@ -128,7 +127,7 @@ export class ReportForm extends Component {
                   { key: i },
                   span(
                     { class: 'grow' },
-                    `${x.name} (${shortName(names.get(x.team))}): ${texts.referee.kinds[x.kind]}`
+                    `${x.name} (${names.get(x.team)}): ${texts.referee.kinds[x.kind]}`
                   ),
                   button(
                     {
@@ -148,7 +147,7 @@ export class ReportForm extends Component {
               'side',
               side,
               ...['home', 'away'].map(x =>
-                option({ value: x, key: x }, shortName(names.get(match[x])))
+                option({ value: x, key: x }, names.get(match[x]))
               )
             ),
             choose(

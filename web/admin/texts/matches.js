@@ -7,6 +7,9 @@ const matches = count => many(count, 'match', 'matches');
 export const texts = {
   division: 'Division',
   theMatches: 'the matches',
+  noFixtures: 'No fixtures yet',
+  noFixturesHelp: 'Add each division’s teams, then draft its fixtures on the same page.',
+  toTeams: 'Go to Teams and clubs',
   noDate: 'No date',
   decider: 'Decider',
   playOff: 'Play-off',
@@ -18,9 +21,6 @@ export const texts = {
 
   week: {
     title: 'This week',
-    none: 'No fixtures yet',
-    noneHelp: 'Create the fixtures, and each week’s matches will appear here.',
-    toFixtures: 'Go to Fixtures',
     before: 'Previous week',
     after: 'Next week',
     current: 'Current week',
@@ -176,8 +176,6 @@ export const texts = {
     title: 'Fixtures',
     calendar: 'Calendar',
     publicList: 'Public list',
-    none: 'No fixtures yet',
-    noneHelp: 'Set the season’s dates in the calendar, then create the fixtures there.',
     noneShown: 'No matches',
     noneShownHelp: 'No match fits these filters.',
     allDivisions: 'All divisions',
