@@ -56,6 +56,13 @@ enum class import_code : std::uint8_t {
 /// The stable text form of a code, such as `duplicate_fixture`.
 std::string_view to_string(import_code code) noexcept;
 
+/// What the caller must say before a file can be read.
+enum class import_question : std::uint8_t {
+  none,
+  day_order, ///< whether the day or the month comes first
+  columns,   ///< which columns hold the teams
+};
+
 /// Why a file was refused.
 struct import_error {
   import_code code = import_code::not_json;
@@ -65,6 +72,8 @@ struct import_error {
   std::size_t line = 0; ///< the line in the file, from 1; 0 if unknown
   std::string place{};  ///< of a match: "match 3 (line 40)", "row 12"; empty if it is about none
   std::string reason{}; ///< the message without the place
+  import_question question = import_question::none;
+  std::vector<std::string> headings{}; ///< to choose from, for a question about columns
 };
 
 /// Goals of the two teams.

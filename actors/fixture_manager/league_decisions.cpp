@@ -86,6 +86,9 @@ decided<event> fixture_manager::decide(const state& now, const TableAdjust& mess
     return refuse(INVALID_ARGUMENT, "An adjustment takes or gives 1 to "
                                       + std::to_string(league::max_deduction)
                                       + " points; points=-3 takes three.");
+  if (!AdjustmentCause_IsValid(message.cause()))
+    return refuse(INVALID_ARGUMENT,
+                  "The cause of an adjustment is LEAGUE_DECISION or SPLIT_HALVING.");
   if (now.rules().adjustments_size() >= max_adjustments)
     return refuse(INVALID_ARGUMENT,
                   "A season has at most " + std::to_string(max_adjustments) + " adjustments.");
@@ -93,6 +96,7 @@ decided<event> fixture_manager::decide(const state& now, const TableAdjust& mess
   auto& entry = *rules.add_adjustments();
   entry.set_team(message.team());
   entry.set_points(message.points());
+  entry.set_cause(message.cause());
   entry.set_date(message.date());
   entry.set_reason(message.reason());
   decision<event> result;

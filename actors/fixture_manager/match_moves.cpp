@@ -80,7 +80,11 @@ std::optional<std::string> check_venue(const MatchSlot& slot) {
                                    std::pair{"The pitch's name", &slot.pitch()}})
     if (auto wrong = text->empty() ? std::nullopt : check_name(what, *text))
       return wrong;
-  return slot.ground_id().empty() ? std::nullopt : check_key("The ground's id", slot.ground_id());
+  if (slot.ground_id().empty())
+    return std::nullopt;
+  if (slot.ground().empty())
+    return "Give the ground's name in `ground` together with `ground_id`.";
+  return check_key("The ground's id", slot.ground_id());
 }
 
 std::optional<std::string> check_slot(const FixtureManagerState& now, const MatchSlot& slot) {

@@ -48,19 +48,6 @@ std::string numbers_of(const std::vector<const Fixture*>& all) {
 
 } // namespace
 
-refusal changed_meanwhile(const Fixture& now) {
-  return {CONFLICT, now.home() + " against " + now.away()
-                      + " was changed by somebody else meanwhile; look at it again."};
-}
-
-bool is_annulled(const state& now, const Fixture& x) {
-  return is_struck(now.rules(), x);
-}
-
-std::string place_in_list(const Fixture& x) {
-  return x.date() + '|' + x.time() + '|' + x.round() + '|' + x.ground();
-}
-
 tl::expected<const Fixture*, refusal> fixture_of_any_state(const state& now, uint32_t number) {
   if (number < 1 || number > static_cast<uint32_t>(now.fixtures_size()))
     return refuse(NOT_FOUND, "The season " + now.season() + " has no fixture number "

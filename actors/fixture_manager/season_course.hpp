@@ -29,12 +29,6 @@ inline constexpr int max_imports = 8;
 /// Changes the state of a season by a fact.
 void apply_fact(FixtureManagerState& now, const FixtureManagerEvent& fact);
 
-/// Whether a match counts for nobody because one of its teams has left.
-bool is_annulled(const FixtureManagerState& now, const Fixture& x);
-
-/// Where and when a fixture list has a match.
-std::string place_in_list(const Fixture& x);
-
 /// Refuses a message about a season that has no fixture list.
 std::optional<refusal> check_season_exists(const FixtureManagerState& now,
                                            const std::string& league, const std::string& season);
@@ -51,17 +45,6 @@ tl::expected<const Fixture*, refusal> find_fixture(const FixtureManagerState& no
 /// The fixture with a number, also one that was taken off the list.
 tl::expected<const Fixture*, refusal> fixture_of_any_state(const FixtureManagerState& now,
                                                            uint32_t number);
-
-/// Why a fixture is not changed by somebody who saw an earlier revision of it.
-refusal changed_meanwhile(const Fixture& now);
-
-/// The same if it is so. `Message` is one that may say a revision.
-template <class Message>
-std::optional<refusal> check_seen(const Fixture& now, const Message& message) {
-  return message.has_revision() && message.revision() != now.revision()
-           ? std::optional{changed_meanwhile(now)}
-           : std::nullopt;
-}
 
 /// Refuses a message whose sender saw another revision of a match than the present one.
 template <class Message>

@@ -74,6 +74,10 @@ std::optional<refusal> check_command(const entity_kinds& kinds, const header& he
 
 namespace {
 
+/// The body of the refusal. Its code is the released CONFLICT, which other refusals have too.
+constexpr std::string_view foreign_id_mark = "foreign-command-id";
+
+/// Version 0.2 has only this ending to tell the refusal by, as a node and as a front.
 constexpr std::string_view of_another = "\" was used by another account for a command of its own.";
 
 } // namespace
@@ -88,12 +92,17 @@ std::optional<refusal> check_suspension(const router& routes, uint32_t number) {
   return refusal{UNAVAILABLE, std::move(why)};
 }
 
-refusal id_of_another_account(const std::string& id) {
-  return {CONFLICT, "The command id \"" + id + std::string{of_another}};
+answer id_of_another_account(const std::string& id, uint64_t position) {
+  return {{},
+          CONFLICT,
+          "The command id \"" + id + std::string{of_another},
+          std::string{foreign_id_mark},
+          position};
 }
 
 bool is_id_of_another_account(const answer& reply) {
-  return reply.code == CONFLICT && reply.text.ends_with(of_another);
+  return reply.code == CONFLICT
+         && (reply.body == foreign_id_mark || reply.text.ends_with(of_another));
 }
 
 } // namespace touchline::actors

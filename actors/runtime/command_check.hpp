@@ -25,7 +25,7 @@ std::optional<refusal> check_suspension(const router& routes, uint32_t number);
 
 /// Refuses an id that another account has used for a command of its own. Whoever keeps ids apart
 /// for accounts sends the command again under an id that is the account's.
-refusal id_of_another_account(const std::string& id);
+answer id_of_another_account(const std::string& id, uint64_t position);
 
 /// Whether an answer is that refusal.
 bool is_id_of_another_account(const answer& reply);

@@ -340,12 +340,12 @@ bool entity_actor::is_known_command(const header& head, uint32_t number,
     return false;
   auto& first = **found;
   if (!head.by.account.empty() && first.account != head.by.account && keeps_accounts_apart()) {
-    respond(outcome_kind::answered, refused(id_of_another_account(head.id), first.position));
+    respond(outcome_kind::answered, id_of_another_account(head.id, first.position));
     return true;
   }
   if (first.hash != content_hash(number, body)) {
     if (!first.account.empty() && !head.by.account.empty() && first.account != head.by.account) {
-      respond(outcome_kind::answered, refused(id_of_another_account(head.id), first.position));
+      respond(outcome_kind::answered, id_of_another_account(head.id, first.position));
       return true;
     }
     respond(outcome_kind::answered,

@@ -206,9 +206,10 @@ private:
       table.rows.push_back(std::move(row));
     }
     auto source = read_match_table(table, choice_);
-    if (!source)
-      return tl::unexpected{import_error{import_code::in_doubt,
-                                         std::string{file_} + ": " + source.error() + ".", 0, 0}};
+    if (!source) {
+      source.error().message = std::string{file_} + ": " + source.error().message + ".";
+      return source;
+    }
     source->format = "JSON";
     return std::move(*source);
   }
@@ -220,10 +221,10 @@ private:
     return field != nullptr && field->type == kind::text ? field->text : std::string{};
   }
 
-  static int number_of(const located_json& value, std::string_view name) {
+  static int number_of(const located_json& value, std::string_view name, int most = max_goals) {
     const auto* field = value.find(name);
     return field != nullptr && field->type == kind::whole
-             ? static_cast<int>(std::clamp<std::int64_t>(field->number, -1, max_goals + 1))
+             ? static_cast<int>(std::clamp<std::int64_t>(field->number, -1, most + 1))
              : 0;
   }
 
@@ -262,8 +263,9 @@ private:
     match.time = text_of(item, "time");
     match.ground = text_of(item, "ground");
     match.reason = text_of(item, "reason");
-    const auto* play_off = item.find("play_off");
-    match.is_play_off = play_off != nullptr && play_off->truth;
+    // Neither counts in the table.
+    for (const auto* flag : {item.find("play_off"), item.find("decider")})
+      match.is_play_off = match.is_play_off || (flag != nullptr && flag->truth);
     auto date = text_of(item, "date");
     if (date.empty())
       date = text_of(item, "postponed_from");
@@ -283,7 +285,8 @@ private:
 
   static void read_own_score(const located_json& value, season_match& into) {
     into.full_time = score{number_of(value, "home"), number_of(value, "away")};
-    const score penalties{number_of(value, "shootout_home"), number_of(value, "shootout_away")};
+    const score penalties{number_of(value, "shootout_home", max_shoot_out_goals),
+                          number_of(value, "shootout_away", max_shoot_out_goals)};
     if (penalties != score{})
       into.shoot_out = penalties;
     const auto awarded = text_of(value, "award");

@@ -26,10 +26,10 @@ public:
     : table_{table},
       choice_{choice} {}
 
-  tl::expected<season_source, std::string> read() {
+  tl::expected<season_source, import_error> read() {
     if (table_.rows.size() > max_table_rows)
-      return tl::unexpected{"there are more than " + std::to_string(max_table_rows)
-                            + " rows; bring one season at a time"};
+      return tl::unexpected{doubt("there are more than " + std::to_string(max_table_rows)
+                                  + " rows; bring one season at a time")};
     find_first_year();
     if (auto wrong = find_headings())
       return tl::unexpected{*wrong};
@@ -42,7 +42,7 @@ public:
                       : guess_day_column(headings_, body(), first_year_, columns_))
       source_.notes.push_back(std::move(*told));
     if (auto wrong = find_day_order())
-      return tl::unexpected{*wrong};
+      return tl::unexpected{doubt(std::move(*wrong), import_question::day_order)};
     find_score_column();
     if (auto told = guess_score_columns(headings_, body(), columns_))
       source_.notes.push_back(std::move(*told));
@@ -54,6 +54,10 @@ public:
   }
 
 private:
+  static import_error doubt(std::string text, import_question question = import_question::none) {
+    return {import_code::in_doubt, std::move(text), 0, 0, {}, {}, question};
+  }
+
   // ---- Headings ----
 
   static bool is_complete(const column_places& columns) {
@@ -61,13 +65,13 @@ private:
            || (columns.contains(column::home) && columns.contains(column::away));
   }
 
-  std::optional<std::string> find_headings() {
+  std::optional<import_error> find_headings() {
     std::size_t best = 0;
     const auto last = std::min(table_.rows.size(), max_heading_rows);
     for (std::size_t i = 0; i < last; ++i) {
       auto columns = find_columns(table_.rows[i]);
       if (auto wrong = add_chosen(table_.rows[i], columns); wrong && i + 1 == last && best == 0)
-        return wrong;
+        return doubt(std::move(*wrong));
       if (is_complete(columns) && columns.size() > best) {
         best = columns.size();
         columns_ = std::move(columns);
@@ -84,25 +88,29 @@ private:
         "The file has no headings; the first team of a row is read as the hosts.");
       return std::nullopt;
     }
-    return "no row names the columns of the two teams; call them home and away, or say how the "
-           "file calls them"
-           + heard_headings();
+    return ask_for_columns();
   }
 
-  // What the widest of the first rows has, for a sentence.
-  std::string heard_headings() const {
+  // Offers the headings of the widest of the first rows.
+  import_error ask_for_columns() const {
+    auto out = doubt("no row names the columns of the two teams; call them home and away, or say "
+                     "how the file calls them",
+                     import_question::columns);
     const table_row* widest = nullptr;
     for (std::size_t i = 0; i < std::min(table_.rows.size(), max_heading_rows); ++i)
       if (widest == nullptr || table_.rows[i].cells.size() > widest->cells.size())
         widest = &table_.rows[i];
     if (widest == nullptr)
-      return "";
+      return out;
     constexpr std::size_t most = 12;
     std::string list;
     for (std::size_t i = 0; i < std::min(widest->cells.size(), most); ++i)
-      if (!widest->at(i).empty())
+      if (!widest->at(i).empty()) {
         list += (list.empty() ? "" : ", ") + in_quotes(widest->at(i));
-    return "; row " + std::to_string(widest->number) + " has " + list;
+        out.headings.emplace_back(widest->at(i));
+      }
+    out.message += "; row " + std::to_string(widest->number) + " has " + list;
+    return out;
   }
 
   // Columns that the caller has named.
@@ -585,8 +593,8 @@ private:
 
 } // namespace
 
-tl::expected<season_source, std::string> read_match_table(const text_table& table,
-                                                          const reading_choice& choice) {
+tl::expected<season_source, import_error> read_match_table(const text_table& table,
+                                                           const reading_choice& choice) {
   return table_reader{table, choice}.read();
 }
 

@@ -192,7 +192,7 @@ private:
   tl::expected<season_source, import_error> read_tables(const std::vector<text_table>& sheets,
                                                         const char* format) const {
     std::optional<season_source> best;
-    std::string why = "the file is empty";
+    import_error why{import_code::in_doubt, "the file is empty"};
     for (const auto& sheet : sheets) {
       const auto rows = choice_.columns.empty() ? as_match_rows(sheet) : std::nullopt;
       auto source = read_match_table(rows ? *rows : sheet, choice_);
@@ -203,8 +203,10 @@ private:
         best = std::move(*source);
       }
     }
-    if (!best)
-      return fail(import_code::in_doubt, why);
+    if (!best) {
+      why.message = file_.base + ": " + why.message + ".";
+      return tl::unexpected{std::move(why)};
+    }
     best->format = format;
     return std::move(*best);
   }

@@ -154,13 +154,19 @@ private:
     for (std::size_t i = 0; i < teams_.size(); ++i) {
       if (is_settled_[i])
         continue;
+      team_choice choice{{}, teams_[i].name, {}};
       std::string similar;
       for (std::size_t known = 0; known < league_.size(); ++known)
-        if (!is_taken_[known] && resembles(teams_[i], league_[known]))
+        if (!is_taken_[known] && resembles(teams_[i], league_[known])) {
           similar += (similar.empty() ? "" : " or ") + in_quotes(league_[known].name);
-      if (!similar.empty())
-        found_.questions.push_back("Is " + in_quotes(teams_[i].name) + " the team " + similar
-                                   + " of the league, or a new one?");
+          choice.similar.push_back(league_[known].name);
+        }
+      if (similar.empty())
+        continue;
+      choice.question = "Is " + in_quotes(teams_[i].name) + " the team " + similar
+                        + " of the league, or a new one?";
+      found_.questions.push_back(choice.question);
+      found_.choices.push_back(std::move(choice));
     }
   }
 

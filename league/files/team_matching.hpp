@@ -33,12 +33,21 @@ struct season_pairings {
   std::vector<dated_pairing> of_league;
 };
 
+/// A name in a file that may be one of the league's teams, or a new team.
+struct team_choice {
+  std::string question;
+  std::string name;
+  std::vector<std::string> similar;
+};
+
 /// What the teams of a file are in a league.
 struct team_matches {
   /// For each team of the file its place in the league's list; nothing for a new team.
   std::vector<std::optional<std::size_t>> teams;
   /// Where nobody can tell: one sentence each, with the names between which somebody has to choose.
   std::vector<std::string> questions;
+  /// Those of the questions that ask for a choice, for a program that offers it.
+  std::vector<team_choice> choices;
 };
 
 /// Finds each team by its key, by a name that it has or had, or by a name that is certainly

@@ -1,6 +1,6 @@
 #include "server/exports/league_icalendar.hpp"
 
-#include "actors/season_rules.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/values.hpp"
 #include "server/exports/league_rows.hpp"
 #include "server/history/kick_off.hpp"
@@ -55,7 +55,7 @@ std::string begin_of(const Fixture& x, const std::string& time_zone) {
 /// Where a match is: at the ground that it was given, or at that of its hosts.
 std::string place_of(const Fixture& x, const std::map<std::string, std::string>& grounds) {
   auto own = grounds.find(x.home());
-  return x.ground().empty() && own != grounds.end() ? own->second : x.ground();
+  return venue_text(x, own == grounds.end() ? std::string_view{} : own->second);
 }
 
 std::string event_of(const FixtureList& list, const Fixture& x,
@@ -67,11 +67,13 @@ std::string event_of(const FixtureList& list, const Fixture& x,
   };
   auto summary = name(x.home()) + " – " + name(x.away());
   if (x.has_score())
-    summary += ' ' + actors::score_text(x.score());
-  const auto is_off = x.state() == POSTPONED || x.state() == VOID;
+    summary += ' ' + score_text(x.score());
+  const auto is_off = x.state() == POSTPONED || is_void(x);
   if (is_off || x.state() == ABANDONED)
     summary += x.state() == VOID ? " (not played)" : " (" + fixture_state_name(x.state()) + ')';
   auto about = list.league_name().empty() ? list.league() : list.league_name();
+  if (x.decider())
+    about += " (a decider, which does not count in the table)";
   const auto place = place_of(x, grounds);
   // A match without a time takes up nobody's whole day, and one that is off no time at all.
   const auto is_free = is_off || x.time().empty();

@@ -1,8 +1,8 @@
 #include "server/exports/league_rows.hpp"
 
-#include "actors/season_rules.hpp"
 #include "league/files/point_decisions.hpp"
 #include "league/match_reader.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/values.hpp"
 
 #include <google/protobuf/util/json_util.h>
@@ -20,9 +20,7 @@ std::string award_name(Award award) {
 
 /// The results of a team that has left count for nothing, whoever adds them up.
 std::string state_of(const FixtureList& list, const Fixture& x) {
-  const auto is_struck
-    = actors::is_expelled(list.rules(), x.home()) || actors::is_expelled(list.rules(), x.away());
-  return fixture_state_name(is_struck ? VOID : x.state());
+  return fixture_state_name(is_struck(list.rules(), x) ? VOID : x.state());
 }
 
 std::vector<league::sheet_column> table_columns() {
@@ -120,7 +118,7 @@ std::vector<std::vector<std::string>> fixture_rows(const FixtureList& list, bool
       continue;
     const auto& score = x.score();
     auto goals = [&x](uint32_t number) { return x.has_score() ? std::to_string(number) : ""; };
-    const bool shootout = score.shootout_home() > 0 || score.shootout_away() > 0;
+    const bool shootout = has_shoot_out(score);
     auto penalties
       = [shootout](uint32_t number) { return shootout ? std::to_string(number) : std::string{}; };
     rows.push_back({std::to_string(x.number()),
@@ -136,7 +134,7 @@ std::vector<std::vector<std::string>> fixture_rows(const FixtureList& list, bool
                     award_name(score.award()),
                     penalties(score.shootout_home()),
                     penalties(score.shootout_away()),
-                    x.play_off() ? "true" : "false",
+                    is_league_match(x) ? "false" : "true",
                     state_of(list, x),
                     x.ground(),
                     x.reason(),
@@ -145,6 +143,19 @@ std::vector<std::vector<std::string>> fixture_rows(const FixtureList& list, bool
                     rows.empty() ? rules_cell(list) : ""});
   }
   return rows;
+}
+
+/// Adds a last column if any row has a value for it, so that other seasons keep their layout.
+template <class Cell>
+void add_optional_column(sheet& to, const FixtureList& list, bool played_only,
+                         league::sheet_column column, Cell cell_of) {
+  if (std::ranges::all_of(list.fixtures(), [&](auto& x) { return cell_of(x).empty(); }))
+    return;
+  to.columns.push_back(std::move(column));
+  auto row = to.rows.begin();
+  for (const auto& x : list.fixtures())
+    if (!played_only || x.has_score())
+      (row++)->push_back(cell_of(x));
 }
 
 } // namespace
@@ -171,7 +182,13 @@ sheet table_sheet(const LeagueTable& table) {
 }
 
 sheet fixture_sheet(const FixtureList& list, bool played_only) {
-  return {fixture_columns(), fixture_rows(list, played_only)};
+  constexpr int width = 12;
+  sheet out{fixture_columns(), fixture_rows(list, played_only)};
+  add_optional_column(out, list, played_only, {"pitch", league::cell_kind::text, width},
+                      [](const Fixture& x) { return x.pitch(); });
+  add_optional_column(out, list, played_only, {"decider", league::cell_kind::text, width},
+                      [](const Fixture& x) { return std::string{x.decider() ? "true" : ""}; });
+  return out;
 }
 
 std::map<std::string, std::string> team_names_of(const FixtureList& list) {

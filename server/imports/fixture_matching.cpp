@@ -2,7 +2,6 @@
 
 #include "actors/calendar.hpp"
 #include "actors/season_rules.hpp"
-#include "server/imports/import_rules.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -23,7 +22,7 @@ constexpr int64_t same_weekend = 3;
 int64_t days_apart(const season_match& match, const Fixture& x) {
   auto least = std::numeric_limits<int64_t>::max();
   const auto day = actors::parse_date(match.date.to_string());
-  for (auto& text : {x.date(), x.postponed_from(), x.listed().substr(0, x.listed().find('|'))})
+  for (auto& text : {x.date(), x.postponed_from(), x.listed_slot().date()})
     if (const auto other = actors::parse_date(text); day && other)
       least = std::min<int64_t>(
         least, std::abs((std::chrono::sys_days{*day} - std::chrono::sys_days{*other}).count()));
@@ -37,7 +36,7 @@ public:
       fixtures_{fixtures},
       found_(file.matches.size()) {
     for (size_t i = 0; i < fixtures.size(); ++i)
-      if (const auto& x = fixtures[i]; !x.play_off() && x.state() != REMOVED) {
+      if (const auto& x = fixtures[i]; is_league_match(x) && x.state() != REMOVED) {
         free_[{x.home(), x.away()}].push_back(i);
         ++met_[std::minmax(x.home(), x.away())];
       }
@@ -56,11 +55,15 @@ public:
       return match.date ? days_apart(match, x) == 0 : x.date().empty();
     });
     take(hosts::other,
+         [](auto& match, auto& x) { return x.reversed() && days_apart(match, x) == 0; });
+    take(hosts::other,
          [](auto& match, auto& x) { return x.has_score() && x.date() == match.date.to_string(); });
-    take(hosts::same, [](auto& match, auto& x) {
+    const auto is_near = [](const season_match& match, const Fixture& x) {
       return days_apart(match, x) <= same_weekend
              || (match.round_number && match.round == x.round());
-    });
+    };
+    take(hosts::same, is_near);
+    take(hosts::other, [&](auto& match, auto& x) { return x.reversed() && is_near(match, x); });
     // A file that spans the day of a played match, and does not have it there, has it elsewhere.
     take(hosts::same, [this](auto& match, auto& x) {
       return match.counts() && x.has_score() && x.date() >= first_day_ && x.date() <= last_day_;
@@ -69,8 +72,9 @@ public:
     take(hosts::other, [&](auto& match, auto& x) {
       return !x.has_score() && (days_apart(match, x) == 0 || (is_divided && x.revision() == 0));
     });
+    take(hosts::other, [](auto&, auto& x) { return x.reversed() && !x.has_score(); });
     // While the two have meetings left, a match on another day is one of those.
-    const auto meetings = meetings_of(rules);
+    const auto meetings = usual_meetings(rules);
     take(hosts::same, [&](auto&, auto& x) {
       return meetings <= 2 || met_[std::minmax(x.home(), x.away())] >= meetings;
     });
@@ -125,7 +129,7 @@ std::vector<std::string> missing_matches(std::span<const Fixture> fixtures,
     return {};
   std::map<team_pair, uint32_t> hosted;
   for (auto& x : fixtures)
-    if (!x.play_off() && x.state() != REMOVED)
+    if (is_league_match(x) && x.state() != REMOVED)
       ++hosted[{x.home(), x.away()}];
   std::vector<std::string> out;
   constexpr size_t few = 5;
@@ -136,7 +140,7 @@ std::vector<std::string> missing_matches(std::span<const Fixture> fixtures,
         continue;
       auto& here = hosted[{home.team(), away.team()}];
       const auto there = hosted[{away.team(), home.team()}];
-      for (; here + there < meetings_of(rules) && 2 * here < meetings_of(rules); ++here) {
+      for (; here + there < usual_meetings(rules) && 2 * here < usual_meetings(rules); ++here) {
         out.push_back(home.name() + " – " + away.name());
         if (out.size() > few || out.size() * few > fixtures.size())
           return {};

@@ -2,12 +2,14 @@
 #pragma once
 
 #include "league/files/season_reader.hpp"
+#include "league/files/team_matching.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/seasons.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
+#include "messages/undo.hpp"
 #include "messages/values.hpp"
 
 #include <map>
@@ -71,6 +73,8 @@ struct update_report {
   std::vector<std::string> notes;
   /// What only the caller can say. Nothing is done as long as there is a question.
   std::vector<std::string> questions;
+  /// Those of the questions that a choice between teams answers.
+  std::vector<league::team_choice> team_questions;
   uint32_t known_results = 0; ///< that the league has as the file does
 };
 
@@ -97,8 +101,9 @@ struct season_update {
   std::optional<SeasonClose> end;
   std::vector<ResultWithdraw> withdrawn;
   std::vector<FixtureRemove> removed;
-  /// Only of an import that is taken back: matches that it removed, and the season that it made.
-  std::vector<DecisionUndo> restored;
+  /// Only when an import is undone: one command for each of its matches, or the removal of the
+  /// season that it created.
+  std::vector<SeasonRestore> restored;
   std::optional<SeasonRemove> removal;
   /// The file has matches that the league draws by itself once all this is done: those after a
   /// split, which the report has with the number 0, or play-offs. Another plan takes them.

@@ -1,5 +1,6 @@
 #include "server/imports/import_rules.hpp"
 
+#include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
 #include "server/history/kick_off.hpp"
 
@@ -46,10 +47,6 @@ void take_keys(const league::season_file& file, FixtureList& list) {
 
 } // namespace
 
-uint32_t meetings_of(const SeasonRules& rules) {
-  return rules.meetings() == 0 ? 2 : rules.meetings();
-}
-
 SeasonRules with_season(SeasonRules written, const SeasonRules& season) {
   if (written.rule_set().empty())
     written.set_rule_set(season.rule_set());
@@ -94,6 +91,7 @@ tl::expected<FixtureList, std::string> read_exported(const league::season_file& 
   rules.clear_pyramid();
   rules.clear_simulation_model();
   rules.clear_mergers();
+  actors::read_old_fields(rules);
   // Last year's sheet, filled in anew.
   if (rules.start_year() != 0 && file.start_year > rules.start_year()) {
     rules = without_decisions(rules);
@@ -123,7 +121,7 @@ void rewind_decisions(const SeasonRules& exported, league::season_file& file) {
       x.status = league::match_status::none;
     const auto part = actors::group_of(exported, home);
     if (exported.has_split() && part >= 0 && part == actors::group_of(exported, away)
-        && ++met[std::minmax(x.home, x.away)] > meetings_of(exported))
+        && ++met[std::minmax(x.home, x.away)] > usual_meetings(exported))
       x.split_part = static_cast<size_t>(part) + 1;
   }
 }

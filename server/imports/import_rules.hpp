@@ -12,9 +12,6 @@
 
 namespace touchline::nodes {
 
-/// How often every two teams meet, before a split.
-uint32_t meetings_of(const SeasonRules& rules);
-
 /// Rules that are written out, with what only the season itself can say.
 SeasonRules with_season(SeasonRules written, const SeasonRules& season);
 

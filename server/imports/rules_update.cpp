@@ -1,5 +1,6 @@
 #include "server/imports/rules_update.hpp"
 
+#include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
 #include "league/fixture_list.hpp"
 #include "server/imports/import_rules.hpp"
@@ -69,7 +70,7 @@ private:
     exported_ = list->rules();
     rewind_decisions(*exported_, file_);
     if (choice_.reading.meetings == 0)
-      file_.meetings = meetings_of(*exported_);
+      file_.meetings = usual_meetings(*exported_);
     if (known_.list)
       return;
     auto own = without_decisions(*exported_);
@@ -114,8 +115,12 @@ private:
     std::set<std::pair<league::team_index, league::team_index>> pairs;
     for (auto& x : file_.matches)
       pairs.insert(std::minmax(x.home, x.away));
-    const auto shows_more = meetings > meetings_of(rules_) && pairs.size() < file_.matches.size();
-    if (meetings == meetings_of(rules_) || rules_.has_split()
+    // A file that still lists the surplus matches does not undo the decision to void them.
+    const auto was_reduced
+      = std::ranges::count(season_.fixtures(), FEWER_MEETINGS, &Fixture::cause) > 0;
+    const auto shows_more
+      = !was_reduced && meetings > usual_meetings(rules_) && pairs.size() < file_.matches.size();
+    if (meetings == usual_meetings(rules_) || rules_.has_split()
         || (!shows_more && choice_.reading.meetings == 0 && parts_.empty()))
       return;
     rules_.set_meetings(meetings);
@@ -164,7 +169,7 @@ private:
     if (is_halved && season_.teams_size() <= static_cast<int>(league::max_teams))
       later_points_ = halved_points(file_, at_split);
     else if (!exported_
-             && std::ranges::count(rules_.adjustments(), halving_reason, &Adjustment::reason) == 0)
+             && std::ranges::count(rules_.adjustments(), SPLIT_HALVING, &Adjustment::cause) == 0)
       note("The file does not say whether points are halved at the split; all of them go on. If "
            "the league halves them, the table and its champion may be wrong: import the file with "
            "points_halved, a parameter over HTTP and a field of split in a file of --rules.");
@@ -228,17 +233,19 @@ private:
         entry.set_points(x.points);
         entry.set_date(x.date);
         entry.set_reason(x.reason);
+        // A spreadsheet has only the reason.
+        actors::read_old_fields(entry);
       }
     std::set<std::string> halved;
     for (auto& x : all) {
-      if (x.reason() == halving_reason)
+      if (x.cause() == SPLIT_HALVING)
         halved.insert(x.team());
       (halved.contains(x.team()) ? later_points_ : points_).push_back(x);
     }
   }
 
   bool has_points(const Adjustment& x) const {
-    return (x.reason() == halving_reason && rules_.split().points_halved())
+    return (x.cause() == SPLIT_HALVING && rules_.split().points_halved())
            || std::ranges::any_of(
              rules_.adjustments(),
              [&x](auto& y) { return x.SerializeAsString() == y.SerializeAsString(); })
@@ -260,6 +267,7 @@ private:
       message.set_points(x.points());
       message.set_date(x.date());
       message.set_reason(x.reason());
+      message.set_cause(x.cause());
       const league::point_decision told{x.team(), x.points(), x.date(), x.reason()};
       note("Points of " + name_of(x.team()) + ": " + league::point_text({&told, 1}) + '.');
     }

@@ -135,12 +135,17 @@ void season_importer::send_match(season_update& plan, Message message, const std
   uint32_t number = 0;
   if constexpr (requires { message.number(); })
     number = message.number();
+  constexpr auto is_restore = std::is_same_v<Message, SeasonRestore>;
+  if constexpr (is_restore)
+    number = message.matches(0).fixture().number();
   // The previous release knows a match by its teams.
   if constexpr (std::is_same_v<Message, ResultCreate> || std::is_same_v<Message, ResultCorrect>)
     if (is_upgrading_ && !message.home().empty())
       message.clear_number();
   client_.post(scope_, std::move(message), [this, &plan, label, number](const answer& reply) {
-    if (reply.code == UNAVAILABLE || reply.code == OVERLOADED)
+    // An import must not be forgotten while an unfinished upgrade keeps its matches as they are.
+    if (reply.code == UNAVAILABLE || reply.code == OVERLOADED
+        || (is_restore && reply.code == UNSUPPORTED))
       client_.fail({reply.code, reply.text});
     else if (!reply.ok())
       tell_refusal(number, label, reply.text, plan);
@@ -456,12 +461,10 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
   if (plan.removal) {
     send_match(plan, *plan.removal, "the season");
   } else {
-    send_each(plan, plan.withdrawn);
-    send_each(plan, plan.restored);
-    send_each(plan, plan.moves);
-    send_each(plan, plan.corrections);
-    send_each(plan, plan.results);
-    send_each(plan, plan.removed);
+    for (const auto& x : plan.restored)
+      send_match(plan, x, "match " + std::to_string(x.matches(0).fixture().number()));
+    if (auto done = client_.finish(); !done)
+      return tl::unexpected{done.error()};
     // A team with a match that stays is still in the table.
     if (!plan.report.left_out.empty())
       plan.report.notes.clear();

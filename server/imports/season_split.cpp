@@ -1,5 +1,6 @@
 #include "server/imports/season_split.hpp"
 
+#include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
 
 #include <algorithm>
@@ -93,13 +94,14 @@ std::vector<Adjustment> halved_points(const league::season_file& file, const Fix
   for (auto& row : table_at_split(file, season)) {
     const auto& team = season.teams(row.team).team();
     const auto is_halving
-      = [&team](auto& x) { return x.team() == team && x.reason() == halving_reason; };
+      = [&team](auto& x) { return x.team() == team && x.cause() == SPLIT_HALVING; };
     if (row.points <= 0 || std::ranges::any_of(season.rules().adjustments(), is_halving))
       continue;
     auto& x = out.emplace_back();
     x.set_team(team);
     x.set_points(row.points / 2 - row.points);
-    x.set_reason(halving_reason);
+    x.set_cause(SPLIT_HALVING);
+    x.set_reason(std::string{actors::old_halving_reason});
   }
   return out;
 }
@@ -112,7 +114,7 @@ std::vector<const Fixture*> drawn_in_vain(const league::season_file& file,
   std::vector<const Fixture*> out;
   meeting_counts met;
   for (auto& x : fixtures)
-    if (!x.play_off() && x.state() != REMOVED
+    if (is_league_match(x) && x.state() != REMOVED
         && ++met[std::minmax(x.home(), x.away())] > file.meetings && x.revision() == 0
         && (parts[x.home()] == 0 || parts[x.home()] != parts[x.away()]))
       out.push_back(&x);

@@ -14,10 +14,6 @@
 
 namespace touchline::nodes {
 
-/// The reason that the fixture manager gives for points that it takes at a split.
-inline constexpr const char* halving_reason
-  = "half of the points go on after the league was divided";
-
 /// The part of each team that plays after the split, by its key; empty when there is no split.
 std::map<std::string, size_t> split_parts(const league::season_file& file);
 

@@ -1,4 +1,4 @@
-// Takes an import back. Declared in season_update.hpp.
+// Plans the undo of an import as season.restore commands. Declared in season_update.hpp.
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/season_rules.hpp"
 #include "server/imports/import_rules.hpp"
@@ -85,66 +85,58 @@ private:
       *said.mutable_score() = x.score();
   }
 
-  void withdraw(const Fixture& x) {
-    out_.withdrawn.emplace_back().set_number(x.number());
-    out_.report.results.push_back({x.number(), name_of(x), actors::score_text(x.score()), ""});
+  /// Adds the command that makes `x` what `earlier` is.
+  void put_back(const Fixture& x, Fixture earlier) {
+    earlier.set_home(x.home());
+    earlier.set_away(x.away());
+    earlier.set_revision(x.revision());
+    *out_.restored.emplace_back().add_matches()->mutable_fixture() = std::move(earlier);
   }
 
-  void restore(const Fixture& before) {
-    const auto& x = now(before.number());
-    if (was_entered(season_, import_, x) && !actors::has_same_score(x, before)) {
-      out_.report.kept.push_back({x.number(), name_of(x), actors::score_text(x.score()), ""});
-      return;
-    }
-    forget(before);
-    const auto is_off = x.state() == ABANDONED || x.state() == VOID;
-    if (x.state() == REMOVED) {
-      if (!was_exchanged(x))
-        return;
-      out_.restored.emplace_back().set_number(x.number());
-      out_.report.moved.push_back({x.number(), name_of(x), "removed", before.date()});
-    }
-    if ((x.has_score() || is_off) && !before.has_score()) {
-      withdraw(x);
-    } else if (!x.has_score() && before.has_score()) {
-      if (is_off)
-        out_.withdrawn.emplace_back().set_number(x.number());
-      auto& message = out_.results.emplace_back();
-      message.set_number(x.number());
-      *message.mutable_score() = before.score();
-      out_.report.corrected.push_back(
-        {x.number(), name_of(x), "no result", actors::score_text(before.score())});
-    } else if (x.has_score()
-               && x.score().SerializeAsString() != before.score().SerializeAsString()) {
-      auto& message = out_.corrections.emplace_back();
-      message.set_number(x.number());
-      *message.mutable_score() = before.score();
-      out_.report.corrected.push_back({x.number(), name_of(x), actors::score_text(x.score()),
-                                       actors::score_text(before.score())});
-    }
+  void report_result(const Fixture& x, const Fixture& before) {
+    const auto score = x.has_score() ? score_text(x.score()) : "no result";
+    if (!before.has_score() && (x.has_score() || x.state() == ABANDONED || x.state() == VOID))
+      out_.report.results.push_back({x.number(), name_of(x), score_text(x.score()), ""});
+    else if (!has_same_score(x, before))
+      out_.report.corrected.push_back({x.number(), name_of(x), score, score_text(before.score())});
+  }
+
+  /// Also notes the earlier date as the file's, so that a file that has another one moves it again.
+  void report_date(const Fixture& x, const Fixture& before) {
+    auto& said = *out_.said.mutable_said()->rbegin();
     if (before.state() == POSTPONED && x.state() != POSTPONED) {
-      auto& off = out_.moves.emplace_back();
-      off.set_number(x.number());
-      off.set_postponed(true);
-      out_.said.mutable_said()->rbegin()->set_state(POSTPONED);
+      said.set_state(POSTPONED);
       out_.report.moved.push_back({x.number(), name_of(x), x.date(), "postponed"});
     }
     if (before.date().empty()
         || (x.date() == before.date() && x.time() == before.time()
             && x.ground() == before.ground()))
       return;
-    auto& message = out_.moves.emplace_back();
-    message.set_number(x.number());
-    message.set_date(before.date());
-    message.set_time(before.time());
-    message.set_ground(before.ground());
-    // A file that has it elsewhere says something new then.
-    auto& said = *out_.said.mutable_said()->rbegin();
     said.set_date(before.date());
     said.set_time(before.time());
     said.set_ground(before.ground());
     out_.report.moved.push_back(
       {x.number(), name_of(x), x.date() + ' ' + x.time(), before.date() + ' ' + before.time()});
+  }
+
+  void restore(const Fixture& before) {
+    const auto& x = now(before.number());
+    if (was_entered(season_, import_, x) && !has_same_score(x, before)) {
+      out_.report.kept.push_back({x.number(), name_of(x), score_text(x.score()), ""});
+      return;
+    }
+    forget(before);
+    if (x.state() == REMOVED) {
+      if (!was_exchanged(x))
+        return;
+      returning_.insert({x.home(), x.away()});
+      out_.report.moved.push_back({x.number(), name_of(x), "removed", before.date()});
+    }
+    report_result(x, before);
+    report_date(x, before);
+    if (!has_same_score(x, before) || x.state() != before.state()
+        || slot_of(x).SerializeAsString() != slot_of(before).SerializeAsString())
+      put_back(x, before);
   }
 
   void remove(uint32_t number) {
@@ -153,9 +145,12 @@ private:
       return;
     forget({});
     out_.said.mutable_said()->rbegin()->set_number(number);
-    if (x.has_score() || x.state() == ABANDONED || x.state() == VOID)
-      withdraw(x);
-    out_.removed.emplace_back().set_number(number);
+    auto gone = x;
+    gone.clear_score();
+    gone.clear_former_score();
+    gone.set_state(REMOVED);
+    report_result(x, gone);
+    put_back(x, std::move(gone));
     out_.report.called_off.push_back({number, name_of(x), x.date(), ""});
   }
 
@@ -163,11 +158,9 @@ private:
   /// that has nothing but what the import made goes as a whole.
   void remove_teams(const FixtureList& list) {
     std::set<std::string> going;
-    std::set<std::string> staying;
+    auto staying = returning_;
     for (auto& x : list.fixtures())
       (is_added(x.number()) ? going : staying).insert({x.home(), x.away()});
-    for (auto& x : out_.restored)
-      staying.insert({now(x.number()).home(), now(x.number()).away()});
     if (staying.empty() && is_added(1)) {
       out_.removal.emplace().set_with_results(true);
       out_.report.notes.emplace_back("The season came with this import, and is removed.");
@@ -187,6 +180,8 @@ private:
   const Imports& season_;
   const SeasonImport& import_;
   season_update out_;
+  /// Teams of the matches that the import removed and that come back.
+  std::set<std::string> returning_;
 };
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "server/imports/season_update.hpp"
 
+#include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
 #include "league/files/team_matching.hpp"
 #include "league/match_reader.hpp"
@@ -32,26 +33,14 @@ struct place {
   friend bool operator==(const place&, const place&) = default;
 };
 
-/// As the fixture manager writes it down when a match was moved by hand.
-place read_place(std::string_view text) {
-  place out;
-  for (auto* part : {&out.date, &out.time, &out.round}) {
-    auto end = std::min(text.find('|'), text.size());
-    *part = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  out.ground = text;
-  return out;
-}
-
 /// Where a match is played as far as the league knows.
 place present_place(const Fixture& x) {
   return {x.date(), x.time(), x.round(), x.ground()};
 }
 
 place listed_place(const Fixture& x) {
-  if (!x.listed().empty())
-    return read_place(x.listed());
+  if (const auto& slot = x.listed_slot(); x.has_listed_slot())
+    return {slot.date(), slot.time(), slot.round(), slot.ground()};
   return {x.date().empty() ? x.postponed_from() : x.date(), x.time(), x.round(), x.ground()};
 }
 
@@ -84,6 +73,20 @@ std::string text_of(const place& x) {
   if (!x.time.empty())
     text += ' ' + x.time;
   return x.ground.empty() ? text : text + ", " + x.ground;
+}
+
+/// The same match seen from the other side. Its ground is that of the former home team.
+void swap_sides(season_match& match) {
+  std::swap(match.home, match.away);
+  std::swap(match.home_goals, match.away_goals);
+  match.ground.clear();
+  if (match.awarded_level() || match.awarded_to == league::award::away)
+    match.awarded_to = league::award::home;
+  else if (match.awarded_to == league::award::home)
+    match.awarded_to = league::award::away;
+  for (auto* score : {&match.half_time, &match.full_time, &match.extra_time, &match.shoot_out})
+    if (*score)
+      std::swap((*score)->home, (*score)->away);
 }
 
 class update_planner {
@@ -153,7 +156,8 @@ private:
       for (auto& x : matches.questions)
         out_.report.notes.push_back(x + " It is taken for a new one.");
     else
-      out_.report.questions = std::move(matches.questions);
+      std::tie(out_.report.questions, out_.report.team_questions)
+        = std::pair{std::move(matches.questions), std::move(matches.choices)};
     std::set<std::string> members;
     if (known_.list)
       for (auto& x : known_.list->teams())
@@ -296,7 +300,7 @@ private:
   void read_fixtures() {
     if (known_.imports)
       for (auto& x : known_.imports->fixtures())
-        fixtures_.push_back(x);
+        actors::read_old_fields(fixtures_.emplace_back(x));
     if (known_.imports)
       for (auto& x : known_.imports->said())
         said_[x.number()] = x;
@@ -312,7 +316,7 @@ private:
       return;
     std::map<std::pair<std::string, std::string>, std::vector<const Fixture*>> hosted;
     for (const auto& x : fixtures_)
-      if (!x.play_off() && x.state() != REMOVED)
+      if (is_league_match(x) && x.state() != REMOVED)
         hosted[{x.home(), x.away()}].push_back(&x);
     std::erase_if(file_.matches, [&](const season_match& match) {
       if (match.date || !match.counts())
@@ -334,6 +338,14 @@ private:
   void find_matches() {
     for (auto at : match_fixtures(file_, fixtures_, season_.rules()))
       fixture_of_.push_back(at ? &fixtures_[*at] : nullptr);
+    // The league's reversal stands against a file that still has the match as it was listed.
+    for (size_t i = 0; i < file_.matches.size(); ++i)
+      if (auto& match = file_.matches[i]; is_exchanged(i) && fixture_of_[i]->reversed()) {
+        const auto listed = name_of(match);
+        swap_sides(match);
+        out_.report.notes.push_back(listed + " has been reversed, and is read as " + name_of(match)
+                                    + '.');
+      }
   }
 
   std::pair<std::string, std::string> teams_of(const season_match& x) const {
@@ -382,7 +394,7 @@ private:
            && fixture_of_[index]->home() != file_.teams[file_.matches[index].home].key;
   }
 
-  /// No message gives a match other hosts: a new one takes its place.
+  /// A file that gives a match another home team replaces it with a new match.
   void exchange(size_t index, bool is_held) {
     const auto& match = file_.matches[index];
     auto& known = *std::exchange(fixture_of_[index], nullptr);
@@ -435,7 +447,7 @@ private:
     auto moved = known;
     set_place(moved, target);
     // A list moves only what is where the last list had it.
-    if (known.listed().empty() && known.state() == SCHEDULED)
+    if (!known.has_listed_slot() && known.state() == SCHEDULED)
       listed_[known.number()] = std::move(moved);
     else
       move_alone(moved);
@@ -455,6 +467,10 @@ private:
     x.set_date(at.date);
     x.set_time(at.time);
     x.set_round(at.round);
+    if (at.ground != x.ground()) {
+      x.clear_ground_id();
+      x.clear_pitch();
+    }
     x.set_ground(at.ground);
   }
 
@@ -472,8 +488,9 @@ private:
   bool takes(std::map<std::pair<std::string, std::string>, uint32_t>& met, uint32_t meetings,
              const Fixture& x) const {
     constexpr uint32_t most = 4;
-    auto& at_home = met[{x.home(), x.away()}];
-    const auto all = at_home + met[{x.away(), x.home()}];
+    const auto [home, away] = listed_teams(x);
+    auto& at_home = met[{home, away}];
+    const auto all = at_home + met[{away, home}];
     if ((meetings <= 2 && at_home > 0) || all >= (meetings == 1 ? 1 : most) || x.date().empty()
         || listed_place(x).date.empty() || is_over() || is_divided()) {
       // A later meeting would be taken for this one.
@@ -493,7 +510,7 @@ private:
     *list.mutable_rules() = without_decisions(season_.rules());
     *list.mutable_teams() = season_.teams();
     std::map<std::pair<std::string, std::string>, uint32_t> met;
-    const auto meetings = meetings_of(list.rules());
+    const auto meetings = usual_meetings(list.rules());
     std::set<std::pair<std::string, std::string>> moved;
     for (auto& [number, x] : listed_)
       moved.insert({x.home(), x.away()});
@@ -506,7 +523,7 @@ private:
     for (size_t i = 0; i < known_count_; ++i) {
       const auto& known = fixtures_[i];
       // Teams join with a list, which needs a match even if none of theirs has a day.
-      if (known.play_off() || (joining_.empty() && !moved.contains({known.home(), known.away()})))
+      if (!is_league_match(known) || (joining_.empty() && !moved.contains(listed_teams(known))))
         continue;
       auto at = listed_.find(known.number());
       if (!takes(met, meetings, known)) {
@@ -515,9 +532,12 @@ private:
         continue;
       }
       Fixture x;
-      x.set_home(known.home());
-      x.set_away(known.away());
-      set_place(x, at == listed_.end() ? listed_place(known) : listed_place(at->second));
+      std::tie(*x.mutable_home(), *x.mutable_away()) = listed_teams(known);
+      const auto& placed = at == listed_.end() ? known : at->second;
+      set_place(x, listed_place(placed));
+      const auto slot = placed.has_listed_slot() ? placed.listed_slot() : slot_of(placed);
+      x.set_ground_id(slot.ground_id());
+      x.set_pitch(slot.pitch());
       put(std::move(x));
     }
     std::vector<Fixture*> alone;
@@ -583,7 +603,7 @@ private:
       set_place(said, {at->second.date, at->second.time, {}, at->second.ground});
     const auto before = said_.find(fixture.number());
     if (match.counts()) {
-      auto result = to_result(file_, match);
+      auto result = to_result(file_, match, actors::has_league_shoot_outs(season_.rules()));
       result.set_number(fixture.number());
       if (match.stands)
         result.set_abandoned(STANDS);
@@ -730,14 +750,15 @@ private:
     }
   }
 
-  /// Play-offs that the league has as well get their results; the league itself decides who plays
-  /// in them.
+  /// Play-offs and deciders that the league has as well get their results; the league itself
+  /// decides who plays in them.
   void plan_play_offs() {
     for (auto& match : file_.play_offs) {
       if (match.home >= file_.teams.size() || match.away >= file_.teams.size() || !match.counts())
         continue;
       auto at = std::ranges::find_if(fixtures_, [&](auto& x) {
-        return x.play_off() && x.home() == file_.teams[match.home].key
+        return !is_league_match(x) && x.state() != REMOVED
+               && x.home() == file_.teams[match.home].key
                && x.away() == file_.teams[match.away].key;
       });
       if (at == fixtures_.end() && season_.rules().play_offs() > 0)

@@ -88,6 +88,10 @@ nlohmann::json update_json(const season_update& update) {
   auto left_out = nlohmann::json::array();
   for (auto& fault : x.left_out)
     left_out.push_back({{"place", fault.place}, {"reason", fault.reason}});
+  auto team_questions = nlohmann::json::array();
+  for (const auto& choice : x.team_questions)
+    team_questions.push_back(
+      {{"question", choice.question}, {"name", choice.name}, {"similar", choice.similar}});
   return {{"league", update.league},
           {"season", update.season},
           {"league_name", update.league_name},
@@ -101,7 +105,8 @@ nlohmann::json update_json(const season_update& update) {
           {"kept", json_of(x.kept)},
           {"left_out", std::move(left_out)},
           {"notes", x.notes},
-          {"questions", x.questions}};
+          {"questions", x.questions},
+          {"team_questions", std::move(team_questions)}};
 }
 
 } // namespace touchline::nodes

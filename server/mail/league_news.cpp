@@ -1,7 +1,10 @@
 #include "server/mail/league_news.hpp"
 
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/teams.hpp"
+
+#include <algorithm>
 
 namespace touchline::mail {
 
@@ -9,7 +12,8 @@ template <class Reply, class Message>
 asked<Reply> league_news::ask(const Message& message) {
   const auto x = client_.ask("mail/read", message);
   Reply out;
-  if (x.code == NOT_FOUND)
+  // A node of the previous version knows neither leagues nor grounds.
+  if (x.code == NOT_FOUND || x.code == UNSUPPORTED)
     return std::nullopt;
   if (!x.ok() || !out.ParseFromString(x.body))
     return tl::unexpected{"The league does not answer: " + x.text};
@@ -46,15 +50,67 @@ asked<LeagueTable> league_news::table(const season_key& season) {
   return out;
 }
 
-/// A league is called as its pyramid, or has a tier behind that.
+tl::expected<League, std::string> league_news::league(const std::string& pyramid) {
+  if (auto known = leagues_.find(pyramid); known != leagues_.end())
+    return known->second;
+  PyramidDescribe describe;
+  describe.set_pyramid(pyramid);
+  auto found = ask<League>(describe);
+  if (found && *found && !(*found)->joined_to().empty()) {
+    describe.set_pyramid((*found)->joined_to());
+    found = ask<League>(describe);
+  }
+  if (!found)
+    return tl::unexpected{found.error()};
+  auto& out = leagues_[pyramid] = found->value_or(League{});
+  out.set_pyramid(describe.pyramid());
+  return out;
+}
+
+tl::expected<std::string, std::string> league_news::venue(const std::string& division,
+                                                          const Fixture& match) {
+  if (!match.ground().empty())
+    return venue_text(match);
+  const auto whole = league(std::string{pyramid_of(division)});
+  if (!whole)
+    return tl::unexpected{whole.error()};
+  if (!grounds_.contains(whole->pyramid())) {
+    GroundList list;
+    list.set_pyramid(whole->pyramid());
+    auto found = ask<Grounds>(list);
+    if (!found)
+      return tl::unexpected{found.error()};
+    grounds_.emplace(whole->pyramid(), found->value_or(Grounds{}));
+  }
+  const auto home = team_id(whole->pyramid(), division, match.home());
+  for (const auto& ground : grounds_[whole->pyramid()].grounds())
+    if (match.ground_id().empty() ? std::ranges::count(ground.teams(), home) > 0
+                                  : ground.ground_id() == match.ground_id())
+      return venue_text(match, ground.name());
+  return venue_text(match);
+}
+
+/// A joined division is left to the tenant whose key it still has, and whose accounts its clubs
+/// use.
 tl::expected<std::vector<league_news::season_key>, std::string> league_news::seasons_of(
   const std::string& pyramid) {
   if (auto known = seasons_.find(pyramid); known != seasons_.end())
     return known->second;
+  const auto whole = league(pyramid);
+  if (!whole)
+    return tl::unexpected{whole.error()};
+  std::vector<std::string> keys;
+  for (const auto& division : whole->divisions())
+    if (pyramid_of(division.league()) == pyramid)
+      keys.push_back(division.league());
+  // The keys that divisions have in a league that was never described.
+  constexpr int last_undescribed = 12;
+  for (int serial = 0; whole->divisions().empty() && serial <= last_undescribed; ++serial)
+    keys.push_back(serial == 0 ? pyramid : pyramid + '.' + std::to_string(serial));
   std::vector<season_key> out;
-  for (int tier = 0; tier <= actors::max_tiers; ++tier) {
+  for (const auto& key : keys) {
     TeamList list;
-    list.set_league(tier == 0 ? pyramid : pyramid + '.' + std::to_string(tier));
+    list.set_league(key);
     auto teams = ask<Teams>(list);
     if (!teams)
       return tl::unexpected{teams.error()};
@@ -66,6 +122,8 @@ tl::expected<std::vector<league_news::season_key>, std::string> league_news::sea
 }
 
 std::string league_news::time_zone_of(const std::string& pyramid) {
+  if (const auto whole = league(pyramid); whole && !whole->settings().time_zone().empty())
+    return whole->settings().time_zone();
   const auto seasons = seasons_of(pyramid);
   if (!seasons || seasons->empty())
     return {};

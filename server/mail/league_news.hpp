@@ -3,6 +3,8 @@
 
 #include "actors/runtime/client.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/grounds.hpp"
+#include "messages/leagues.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/tables.hpp"
 
@@ -33,10 +35,16 @@ public:
   asked<FixtureList> fixtures(const season_key& season);
   asked<LeagueTable> table(const season_key& season);
 
-  /// The seasons that the leagues of a pyramid play now, from the highest league down.
+  /// The league that a tenant belongs to now. It has no divisions if it was never described.
+  tl::expected<League, std::string> league(const std::string& pyramid);
+
+  /// Where a match is played, with its pitch; empty if that is not known.
+  tl::expected<std::string, std::string> venue(const std::string& division, const Fixture& match);
+
+  /// The seasons that the divisions of a tenant play now, in the league's order.
   tl::expected<std::vector<season_key>, std::string> seasons_of(const std::string& pyramid);
 
-  /// The time zone of the highest of them; empty when it has none.
+  /// The league's time zone, else that of its first division; empty when neither has one.
   std::string time_zone_of(const std::string& pyramid);
 
 private:
@@ -47,6 +55,8 @@ private:
   std::map<season_key, std::optional<FixtureList>> fixtures_;
   std::map<season_key, std::optional<LeagueTable>> tables_;
   std::map<std::string, std::vector<season_key>> seasons_;
+  std::map<std::string, League> leagues_;
+  std::map<std::string, Grounds> grounds_;
 };
 
 } // namespace touchline::mail

@@ -88,13 +88,14 @@ std::string html_text(const letter& x) {
          + end_of_line;
 }
 
-std::vector<std::string> headers_of(const letter& x, const std::string& from_name,
-                                    const std::string& from_address) {
-  std::vector<std::string> out{"Date: " + x.date, address_line("From", from_name, from_address),
+std::vector<std::string> headers_of(const letter& x) {
+  std::vector<std::string> out{"Date: " + x.date, address_line("From", x.from_name, x.from_address),
                                address_line("To", x.to_name, x.to_address),
                                header_line("Subject", x.subject), "Message-ID: <" + x.id + ">",
                                // RFC 3834: nobody who is away answers it.
                                "Auto-Submitted: auto-generated"};
+  if (!x.reply_to.empty())
+    out.push_back(address_line("Reply-To", x.from_name, x.reply_to));
   // RFC 8058: a mail program turns it off by itself.
   if (!x.turn_off.empty())
     out.insert(out.end(), {"List-Unsubscribe: <" + x.turn_off + ">",

@@ -15,6 +15,10 @@ struct letter_part {
 
 /// One letter to one person. All texts are what people typed: the forms make them harmless.
 struct letter {
+  std::string from_name;
+  std::string from_address;
+  /// Empty when replies go to `from_address`.
+  std::string reply_to;
   std::string to_name;
   std::string to_address;
   std::string subject;
@@ -33,7 +37,6 @@ std::string plain_text(const letter& x);
 std::string html_text(const letter& x);
 
 /// The headers that say what a letter is, one text each, without its type.
-std::vector<std::string> headers_of(const letter& x, const std::string& from_name,
-                                    const std::string& from_address);
+std::vector<std::string> headers_of(const letter& x);
 
 } // namespace touchline::mail

@@ -2,9 +2,10 @@
 
 #include "actors/calendar.hpp"
 #include "actors/league_accounts/account_mail.hpp"
-#include "actors/season_rules.hpp"
+#include "messages/match_rules.hpp"
 #include "nodes/security/authentication.hpp"
 #include "server/mail/header_text.hpp"
+#include "server/mail/league_sender.hpp"
 #include "server/mail/subscription_key.hpp"
 #include "server/seasons/table_format.hpp"
 
@@ -35,21 +36,21 @@ std::string day_text(const Fixture& match) {
   return match.time().empty() ? out : out + ", " + match.time();
 }
 
-std::string name_of(const FixtureList& list, const std::string& team) {
-  auto at = std::ranges::find(list.teams(), team, &TeamRef::team);
-  return at == list.teams().end() || at->name().empty() ? team : at->name();
-}
-
 std::string match_text(const FixtureList& list, const Fixture& match) {
-  return name_of(list, match.home()) + " – " + name_of(list, match.away());
+  return team_name_in(list.teams(), match.home()) + " – " + team_name_in(list.teams(), match.away())
+         + (match.decider() ? " (decider)" : "");
 }
 
 std::string in_brackets(const std::string& reason) {
   return reason.empty() ? reason : " (" + reason + ')';
 }
 
+std::string slot_text(const Fixture& match, const std::string& venue) {
+  return venue.empty() ? day_text(match) : day_text(match) + ", " + venue;
+}
+
 /// What has become of a match that is not played as it was planned.
-std::string change_text(const Fixture& match) {
+std::string change_text(const Fixture& match, const std::string& venue) {
   switch (match.state()) {
     case POSTPONED:
       return "postponed, without a new date yet";
@@ -59,16 +60,17 @@ std::string change_text(const Fixture& match) {
     case REMOVED:
       return "not played";
     default:
-      return "now " + day_text(match) + (match.ground().empty() ? "" : ", " + match.ground());
+      return (match.reversed() ? "home and away reversed, now " : "now ") + slot_text(match, venue);
   }
 }
 
 std::vector<std::string> table_lines(const LeagueTable& table) {
   std::vector<std::string> out;
   for (auto& row : table.rows())
-    out.push_back(nodes::place_text(row) + ". " + row.name() + ", " + std::to_string(row.points())
-                  + (row.points() == 1 ? " point" : " points") + " from "
-                  + std::to_string(row.played()) + (row.played() == 1 ? " match" : " matches"));
+    out.push_back(nodes::place_text(table, row) + ". " + row.name() + ", "
+                  + std::to_string(row.points()) + (row.points() == 1 ? " point" : " points")
+                  + " from " + std::to_string(row.played())
+                  + (row.played() == 1 ? " match" : " matches"));
   return out;
 }
 
@@ -108,9 +110,10 @@ std::string letter_writer::page_of(const league_news::season_key& season, const 
   return settings_.address + "/#/league/" + season.first + '/' + season.second + '/' + page;
 }
 
-letter letter_writer::begin(const std::string& pyramid, const MailLetter& what,
-                            const AccountDetails& to, int64_t now_ms) {
+letter letter_writer::begin(const std::string& pyramid, const LeagueSettings& league,
+                            const MailLetter& what, const AccountDetails& to, int64_t now_ms) {
   letter out;
+  set_sender(out, league, settings_);
   out.to_name = to.name();
   out.to_address = to.mail();
   // Whoever sends it again gives it the same one.
@@ -118,7 +121,7 @@ letter letter_writer::begin(const std::string& pyramid, const MailLetter& what,
            + settings_.from.substr(settings_.from.rfind('@'));
   out.date = date_text(now_ms, news_.time_zone_of(pyramid));
   out.parts.push_back({"Hello " + to.name() + ','});
-  out.why = "You get this from " + settings_.name + " because the account " + to.account()
+  out.why = "You get this from " + out.from_name + " because the account " + to.account()
             + " has this address.";
   if (!actors::can_unsubscribe(what.kind()))
     return out;
@@ -138,7 +141,10 @@ letter_writer::written letter_writer::write(const std::string& pyramid, const Ma
           && std::ranges::find((*to)->without_mail(), static_cast<int>(what.kind()))
                != (*to)->without_mail().end()))
     return std::nullopt;
-  auto out = begin(pyramid, what, **to, now_ms);
+  const auto league = news_.league(pyramid);
+  if (!league)
+    return tl::unexpected{league.error()};
+  auto out = begin(pyramid, league->settings(), what, **to, now_ms);
   switch (what.kind()) {
     case INVITATIONS:
     case LOST_PASSWORDS:
@@ -162,7 +168,7 @@ letter_writer::written letter_writer::write_code(letter out, const MailLetter& w
     // A later one has a letter of its own.
     if (to.invitation() != what.invitation())
       return std::nullopt;
-    out.subject = "Your account at " + settings_.name;
+    out.subject = "Your account at " + out.from_name;
     out.parts.push_back(
       {"There is an account for you, " + to.account() + ". Here you choose a password and begin:",
        {},
@@ -190,8 +196,11 @@ letter_writer::written letter_writer::write_moved(letter out, const MailLetter& 
       return tl::unexpected{list.error()};
     if (!*list)
       continue;
+    const auto venue = news_.venue(x.league(), x.fixture());
+    if (!venue)
+      return tl::unexpected{venue.error()};
     matches.push_back(match_text(**list, x.fixture()));
-    changes.lines.push_back(matches.back() + ": " + change_text(x.fixture())
+    changes.lines.push_back(matches.back() + ": " + change_text(x.fixture(), *venue)
                             + in_brackets(x.fixture().reason()));
     changes.link = page_of(season_of(x), "fixtures");
   }
@@ -251,12 +260,15 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
       const auto& date = listed_date(*x);
       if (date < what.from() || date >= what.to())
         continue;
-      const auto outcome = actors::outcome_text(*x, (*list)->rules(), ":");
+      const auto outcome = outcome_text(*x, (*list)->rules(), ":");
       auto& lines = date < today ? played.lines : next.lines;
+      const auto venue = news_.venue(season.first, *x);
+      if (!venue)
+        return tl::unexpected{venue.error()};
       if (!outcome.empty())
         lines.push_back(match_text(**list, *x) + ' ' + outcome);
       else if (date >= today)
-        lines.push_back(match_text(**list, *x) + ", " + day_text(*x));
+        lines.push_back(match_text(**list, *x) + ", " + slot_text(*x, *venue));
     }
     if (played.lines.empty() && next.lines.empty())
       continue;
@@ -274,7 +286,7 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
   }
   if (!has_news)
     return std::nullopt;
-  out.subject = "The week at " + settings_.name;
+  out.subject = "The week at " + out.from_name;
   return out;
 }
 
@@ -288,10 +300,11 @@ tl::expected<std::vector<LeagueMatch>, std::string> letter_writer::missing_resul
     const auto list = news_.fixtures(season);
     if (!list)
       return tl::unexpected{list.error()};
-    if (!*list || (*list)->complete())
+    if (!*list)
       continue;
     for (auto& x : (*list)->fixtures())
-      if (is_scheduled(x) && x.date() >= look.from() && x.date() < look.to()) {
+      if (is_scheduled(x) && (!(*list)->complete() || x.decider()) && x.date() >= look.from()
+          && x.date() < look.to()) {
         auto& match = out.emplace_back();
         match.set_league(season.first);
         match.set_season(season.second);

@@ -38,8 +38,8 @@ public:
 private:
   using written = tl::expected<std::optional<letter>, std::string>;
 
-  letter begin(const std::string& pyramid, const MailLetter& what, const AccountDetails& to,
-               int64_t now_ms);
+  letter begin(const std::string& pyramid, const LeagueSettings& league, const MailLetter& what,
+               const AccountDetails& to, int64_t now_ms);
   written write_code(letter out, const MailLetter& what, const AccountDetails& to, int64_t now_ms);
   written write_moved(letter out, const MailLetter& what);
   written write_missing(letter out, const MailLetter& what);

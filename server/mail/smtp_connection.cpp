@@ -99,7 +99,7 @@ public:
     const header_list receivers{curl_slist_append(nullptr, to.c_str()), curl_slist_free_all};
     header_list headers{curl_slist_append(nullptr, "Content-Type: multipart/alternative"),
                         curl_slist_free_all};
-    for (auto& line : headers_of(x, settings_.name, settings_.from))
+    for (auto& line : headers_of(x))
       curl_slist_append(headers.get(), line.c_str());
     const mime body{curl_mime_init(curl_.get()), curl_mime_free};
     // The last form is the best one (RFC 2046, 5.1.4).

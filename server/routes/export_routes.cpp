@@ -1,6 +1,8 @@
 // Routes that serve tables and fixtures in other forms than JSON messages.
 #include "server/routes/route_groups.hpp"
 
+#include "messages/grounds.hpp"
+#include "messages/leagues.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
@@ -37,6 +39,27 @@ namespace {
 /// The form in which a request wants its answer.
 using rendering_choice = std::function<tl::expected<rendering, problem>(exchange&)>;
 
+/// Replaces the stadiums of teams by their home grounds, where the league has stored them.
+void add_home_grounds(actors::client& client, const std::string& division,
+                      std::map<std::string, std::string>& by_team) {
+  PyramidDescribe describe;
+  describe.set_pyramid(std::string{pyramid_of(division)});
+  const auto described = client.ask("ground/league", describe);
+  League league;
+  const auto is_joined
+    = described.ok() && league.ParseFromString(described.body) && !league.joined_to().empty();
+  GroundList list;
+  list.set_pyramid(is_joined ? league.joined_to() : describe.pyramid());
+  const auto listed = client.ask("ground/list", list);
+  Grounds grounds;
+  if (!listed.ok() || !grounds.ParseFromString(listed.body))
+    return;
+  for (auto& [team, name] : by_team)
+    for (const auto& ground : grounds.grounds())
+      if (std::ranges::count(ground.teams(), team_id(list.pyramid(), division, team)) > 0)
+        name = ground.name();
+}
+
 /// Waits for the teams. One that does not answer has no ground for now.
 std::map<std::string, std::string> grounds_of(league_services& services, const FixtureList& list,
                                               const std::string& team) {
@@ -55,6 +78,7 @@ std::map<std::string, std::string> grounds_of(league_services& services, const F
     });
   }
   client->finish();
+  add_home_grounds(*client, list.league(), out);
   const auto rules = services.shown.known(std::string{pyramid_of(list.league())});
   for (auto& [host, ground] : out)
     ground = rules.knows_struck ? without_struck(ground, rules.people) : std::string{};

@@ -107,6 +107,8 @@ constexpr written_text league_texts[] = {
   {"proposal", "Id of the offer."},
   {"pyramid", "Key of a pyramid, as en."},
   {"questions", "What the import must know first."},
+  {"similar", "The teams of the league that the name may refer to."},
+  {"team_questions", "The questions that the parameter `team` answers."},
   {"reason", "Why, for people."},
   {"relegated", "Keys of teams that go down, or how many do."},
   {"remove", "Names that it has no longer."},

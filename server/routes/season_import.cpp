@@ -21,9 +21,9 @@ using nlohmann::json;
 
 constexpr unsigned unsupported_media_type = 415;
 
-tl::unexpected<problem> wrong_import(std::string detail, std::string field = {},
-                                     unsigned status = 0) {
-  problem out;
+tl::unexpected<import_problem> wrong_import(std::string detail, std::string field = {},
+                                            unsigned status = 0) {
+  import_problem out;
   out.status = status;
   out.detail = std::move(detail);
   out.field = std::move(field);
@@ -36,8 +36,8 @@ constexpr std::array parameter_names{"file",          "name",        "rules",   
                                      "points_halved", "undo"};
 
 /// NAME=VALUE; the last equals sign counts, as a name may have one.
-tl::expected<std::pair<std::string, std::string>, problem> read_pair(const std::string& name,
-                                                                     const std::string& text) {
+tl::expected<std::pair<std::string, std::string>, import_problem> read_pair(
+  const std::string& name, const std::string& text) {
   const auto equals = text.rfind('=');
   if (equals == 0 || equals == std::string::npos)
     return wrong_import("The parameter " + name + " is two names with = between them, as in "
@@ -47,14 +47,14 @@ tl::expected<std::pair<std::string, std::string>, problem> read_pair(const std::
   return std::pair{text.substr(0, equals), text.substr(equals + 1)};
 }
 
-tl::expected<bool, problem> read_truth(const std::string& name, const std::string& text) {
+tl::expected<bool, import_problem> read_truth(const std::string& name, const std::string& text) {
   if (text != "true" && text != "false")
     return wrong_import("The parameter " + name + " is true or false.", name);
   return text == "true";
 }
 
-tl::expected<void, problem> read_choice(const std::string& name, const std::string& value,
-                                        posted_file& into) {
+tl::expected<void, import_problem> read_choice(const std::string& name, const std::string& value,
+                                               posted_file& into) {
   auto& choice = into.choice;
   for (auto [known, text] :
        {std::pair{"file", &into.name}, std::pair{"name", &choice.reading.name},
@@ -104,7 +104,7 @@ std::string list_of_parameters() {
   return list;
 }
 
-tl::expected<posted_file, problem> read_parameters(const http_request& request) {
+tl::expected<posted_file, import_problem> read_parameters(const http_request& request) {
   auto parameters = query_parameters(request.query);
   constexpr unsigned bad_request_status = 400;
   if (!parameters)
@@ -128,7 +128,8 @@ std::string path_of(const nodes::season_update& update) {
          + percent_encoded(update.season);
 }
 
-tl::expected<posted_file, problem> read_undo(const http_request& request, posted_file asked) {
+tl::expected<posted_file, import_problem> read_undo(const http_request& request,
+                                                    posted_file asked) {
   const auto& choice = asked.choice;
   if (!request.body.empty() || asked.is_preview || check_key("", choice.league)
       || check_key("", choice.season))
@@ -164,7 +165,19 @@ json json_of(const nodes::season_update& update, const league::season_file& seas
 
 } // namespace
 
-tl::expected<posted_file, problem> read_import(const http_request& request) {
+http_response response_of(const import_problem& what) {
+  auto out = response_of(static_cast<const problem&>(what));
+  if (what.question == league::import_question::none)
+    return out;
+  auto body = json::parse(out.body);
+  body["question"]
+    = {{"parameter", what.question == league::import_question::day_order ? "dates" : "column"},
+       {"headings", what.headings}};
+  out.body = body.dump(-1, ' ', false, json::error_handler_t::replace);
+  return out;
+}
+
+tl::expected<posted_file, import_problem> read_import(const http_request& request) {
   auto file = read_parameters(request);
   if (!file)
     return file;
@@ -183,9 +196,12 @@ tl::expected<posted_file, problem> read_import(const http_request& request) {
     request.body, file->name.empty() ? std::string{"The body"} : file->name, file->choice.reading);
   if (!contents) {
     const auto& why = contents.error();
-    return wrong_import(why.message, why.match > 0
-                                       ? "matches[" + std::to_string(why.match - 1) + ']'
-                                       : std::string{});
+    auto refused
+      = wrong_import(why.message, why.match > 0 ? "matches[" + std::to_string(why.match - 1) + ']'
+                                                : std::string{});
+    refused.value().question = why.question;
+    refused.value().headings = why.headings;
+    return refused;
   }
   if (auto why = nodes::check_single_target(*contents, file->choice.league))
     return wrong_import(*why, "into");

@@ -26,10 +26,19 @@ struct posted_file {
   std::vector<nodes::import_target> targets;
 };
 
+/// Why a file cannot be read, and what the caller can say so that it can.
+struct import_problem : problem {
+  league::import_question question = league::import_question::none;
+  std::vector<std::string> headings = {};
+};
+
+/// The problem as a response. `question.parameter` names the parameter that answers its question.
+http_response response_of(const import_problem& what);
+
 /// Reads the file of a request, whatever format it has. The parameter `file` is the name that it
 /// would have ("2022-23/en.1.json"): it tells what the file does not. The problem names the match
 /// or the parameter that is wrong.
-tl::expected<posted_file, problem> read_import(const http_request& request);
+tl::expected<posted_file, import_problem> read_import(const http_request& request);
 
 /// Says to the league what is new in the file, and waits until all of it came to rest. Sent again
 /// it goes on where it was. A preview changes nothing. `by` is who imports it.

@@ -47,6 +47,12 @@ void read_sender(settings_section& from, mail_settings& out) {
   out.name = from.text_or("name", out.name);
   if (check_name("", out.name))
     from.refuse("name", "must be what the sender is called, at most 100 characters");
+  for (const auto& domain : from.texts_or("sender-domains", {})) {
+    const auto address = tidy_mail_address("league@" + domain);
+    if (check_mail_address(address))
+      from.refuse("sender-domains", "must list domains, as in [\"example.org\"]");
+    out.sender_domains.push_back(address.substr(address.find('@') + 1));
+  }
   out.address = from.text("address");
   while (out.address.ends_with('/'))
     out.address.pop_back();

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace touchline::nodes {
 
@@ -32,6 +33,9 @@ struct mail_settings {
   /// The address that letters come from, and the name beside it.
   std::string from;
   std::string name = "Touchline";
+  /// Domains that have authorised this server, in lower case. A league may send from an address in
+  /// one of them.
+  std::vector<std::string> sender_domains;
   /// Where people reach a front: https://league.example.org, without a slash at its end.
   std::string address;
   /// How long a server may take for a letter.

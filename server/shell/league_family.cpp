@@ -147,7 +147,7 @@ result show_table(session& with, const invocation& how) {
   for (auto& x : table->rows()) {
     auto difference = int64_t{x.goals_for()} - x.goals_against();
     out.table->rows.push_back(
-      {nodes::place_text(x), x.name(), std::to_string(x.played()), std::to_string(x.won()),
+      {nodes::place_text(*table, x), x.name(), std::to_string(x.played()), std::to_string(x.won()),
        std::to_string(x.drawn()), std::to_string(x.lost()), std::to_string(x.goals_for()),
        std::to_string(x.goals_against()), (difference > 0 ? "+" : "") + std::to_string(difference),
        std::to_string(x.points())});
@@ -169,8 +169,8 @@ result show_table(session& with, const invocation& how) {
 
 /// What stands between the two teams of a match.
 std::string middle_of(const Fixture& x, const SeasonRules& rules) {
-  const auto outcome = actors::outcome_text(x, rules, " - ");
-  return outcome.empty() ? "-" : outcome;
+  const auto outcome = outcome_text(x, rules, " - ");
+  return (outcome.empty() ? "-" : outcome) + (x.decider() ? " (decider)" : "");
 }
 
 /// The matches of a season, those that were played (results) or all (fixtures).
@@ -200,18 +200,18 @@ result show_matches(session& with, const invocation& how, bool only_played) {
   auto has_grounds = false;
   for (auto& x : list->fixtures()) {
     if ((only_played && !x.has_score()) || (!team.empty() && x.home() != team && x.away() != team)
-        || (how.has("--open") && (x.has_score() || x.state() == VOID)))
+        || (how.has("--open") && !is_open(x)))
       continue;
     out.data.push_back(nodes::to_json(x));
     std::vector<std::string> row{
       std::to_string(x.number()),  x.date(),       x.round(), names[x.home()],
       middle_of(x, list->rules()), names[x.away()]};
     auto& cell = cells.rows.emplace_back(row);
-    cell.insert(cell.end(), {x.time(), x.ground()});
+    cell.insert(cell.end(), {x.time(), venue_text(x)});
     if (!x.time().empty())
       row[1] += ' ' + x.time();
-    row.push_back(x.ground());
-    has_grounds = has_grounds || !x.ground().empty();
+    row.push_back(venue_text(x));
+    has_grounds = has_grounds || !row.back().empty();
     out.table->rows.push_back(std::move(row));
   }
   if (has_grounds)

@@ -2,6 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/calendars.hpp"
+#include "messages/grounds.hpp"
+#include "messages/leagues.hpp"
 #include "messages/mail.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "server/mail/mail_sender.hpp"
@@ -77,6 +80,7 @@ struct sunday_league {
     settings.port = static_cast<uint16_t>(server.port());
     settings.encryption = nodes::mail_encryption::none;
     settings.from = "office@league.test";
+    settings.sender_domains = {"sunday.test"};
     settings.address = "https://league.test";
     settings.letters_per_minute = 6'000;
     sender = std::make_unique<mail::mail_sender>(
@@ -203,6 +207,48 @@ BOOST_AUTO_TEST_CASE(the_weekly_email_names_walkovers_and_postponed_matches) {
   BOOST_TEST(has(week.substr(0, next), "Ash – Birch 0:0 (away walkover)"), week);
   BOOST_TEST(has(week.substr(0, next), "Cedar – Elm postponed"), week);
   BOOST_TEST(has(week.substr(next), "Birch – Cedar postponed"), week);
+}
+
+BOOST_AUTO_TEST_CASE(a_league_is_the_sender_of_its_emails_and_they_name_the_pitch) {
+  mail_server server;
+  sunday_league x{server};
+  PyramidUpdate league;
+  league.set_pyramid("sunday");
+  league.mutable_settings()->set_name("Müller, Sons & \"Friends\" League");
+  league.mutable_settings()->set_sender_address("secretary@elsewhere.test");
+  league.add_divisions()->set_league("sunday");
+  league.mutable_divisions(0)->set_name("Sunday League");
+  league.mutable_divisions(0)->set_tier(1);
+  x.send(league);
+  x.give_address("ash");
+  auto headers = server.letters(1).back()["headers"];
+  BOOST_TEST(has(headers["from"], "Müller, Sons"), headers.dump());
+  BOOST_TEST(has(headers["from"], "<office@league.test>"), headers.dump());
+  BOOST_TEST(has(headers["reply-to"], "<secretary@elsewhere.test>"), headers.dump());
+
+  league.mutable_settings()->set_sender_name("Fixtures Secretary");
+  league.mutable_settings()->set_sender_address("fixtures@sunday.test");
+  x.send(league);
+  GroundCreate ground;
+  ground.set_pyramid("sunday");
+  ground.set_name("Ash Park");
+  ground.add_teams("ash");
+  x.send(ground);
+  FixturesChange reversal;
+  reversal.set_league("sunday");
+  reversal.set_season("2026-27");
+  auto& change = *reversal.add_matches();
+  change.set_number(4);
+  change.set_reverse(true);
+  change.set_pitch("Pitch 2");
+  x.send(reversal);
+  const auto email = server.letters(2).back();
+  BOOST_TEST(email["headers"]["from"] == "Fixtures Secretary <fixtures@sunday.test>");
+  BOOST_TEST(!email["headers"].contains("reply-to"));
+  BOOST_TEST(has(email["text"], "Ash – Elm: home and away reversed, now Saturday 19 December 2026, "
+                                "15:00, Ash Park, Pitch 2"),
+             email["text"]);
+  BOOST_TEST(!has(email["text"], "not played"), email["text"]);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

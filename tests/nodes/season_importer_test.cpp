@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/season_rules.hpp"
+#include "messages/calendars.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "server/exports/league_csv.hpp"
 #include "server/exports/league_icalendar.hpp"
@@ -658,4 +659,88 @@ BOOST_AUTO_TEST_CASE(results_without_days_go_to_the_matches_that_the_league_has)
   BOOST_TEST(league.matches()
              == "ash 2-1 bay 2026-09-05; bay 0-0 cob 2026-09-12; cob v ash 2026-09-19; ");
   BOOST_TEST(league.import(results).is_empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_reversal_survives_the_same_file_and_takes_its_results_the_other_way_round) {
+  for (const bool with_return_match : {false, true}) {
+    importing_league league;
+    const std::string list = "date,home,away,score,ground\n2026-09-05,Ash,Bay,,Ash Park\n"
+                             "2026-09-12,Bay,Ash,,Bay Road\n";
+    league.import(list);
+    FixturesChange reversal;
+    auto& change = *reversal.add_matches();
+    change.set_number(1);
+    change.set_reverse(true);
+    change.set_with_return_match(with_return_match);
+    league.send("reverse", reversal);
+    const std::string second
+      = with_return_match ? "ash v bay 2026-09-12; " : "bay v ash 2026-09-12; ";
+    BOOST_TEST(league.matches() == "bay v ash 2026-09-05; " + second);
+    const auto again = league.import(list);
+    BOOST_TEST(again.is_empty());
+    BOOST_TEST(has_note(again, "Ash – Bay has been reversed"));
+    league.import("date,home,away,score,ground\n2026-09-05,Ash,Bay,2-1,Ash Park\n"
+                  "2026-09-12,Bay,Ash,,Bay Road\n");
+    BOOST_TEST(league.matches() == "bay 1-2 ash 2026-09-05; " + second);
+    BOOST_TEST(league.fixtures().fixtures(0).ground() == "");
+    BOOST_TEST(league.table() == "Ash 3, Bay 0");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_file_does_not_bring_back_meetings_that_the_league_dropped) {
+  importing_league league;
+  const auto list = head
+                    + "2026-09-05,Ash,Bay,1,0\n2026-09-12,Bay,Cob,,\n2026-09-19,Cob,Ash,,\n"
+                      "2026-09-26,Bay,Ash,2,0\n2026-10-03,Cob,Bay,,\n2026-10-10,Ash,Cob,,\n";
+  league.import(list);
+  SeasonUpdate once;
+  once.mutable_rules()->set_meetings(1);
+  once.add_mask("meetings");
+  league.send("once", once);
+  BOOST_TEST(league.table() == "Ash 3, Cob 0, Bay 0");
+  league.import(list);
+  BOOST_TEST(league.fixtures().rules().meetings() == 1U);
+  BOOST_TEST(league.table() == "Ash 3, Cob 0, Bay 0");
+  once.mutable_rules()->set_meetings(2);
+  league.send("twice", once);
+  BOOST_TEST(league.table() == "Bay 3, Ash 3, Cob 0");
+}
+
+BOOST_AUTO_TEST_CASE(exports_name_pitches_and_deciders_and_a_decider_does_not_return_as_a_match) {
+  importing_league league;
+  league.import(head + "2026-09-05,Ash,Bay,1,0\n2026-09-12,Bay,Ash,1,0\n");
+  FixtureAdd decider;
+  decider.set_home("ash");
+  decider.set_away("bay");
+  decider.set_date("2026-09-19");
+  decider.set_ground("Town Park");
+  decider.set_pitch("Pitch 2");
+  decider.set_decider(true);
+  league.send("decider", decider);
+  const auto list = league.fixtures();
+  const auto calendar = front::season_calendar(list, "ash", 0).value();
+  BOOST_TEST(calendar.find("LOCATION:Town Park\\, Pitch 2") != std::string::npos, calendar);
+  BOOST_TEST(calendar.find("a decider") != std::string::npos, calendar);
+  const auto csv = front::fixtures_csv(list, false, {});
+  BOOST_TEST(csv.find("season_rules,pitch,decider") != std::string::npos, csv);
+  BOOST_TEST(csv.find("Pitch 2,true") != std::string::npos, csv);
+  BOOST_TEST(league.import(csv).is_empty());
+  importing_league copy;
+  copy.import(csv);
+  BOOST_TEST(copy.matches() == "ash 1-0 bay 2026-09-05; bay 1-0 ash 2026-09-12; ");
+}
+
+BOOST_AUTO_TEST_CASE(what_an_import_must_know_is_said_as_data) {
+  const auto question_of = [](const std::string& text) {
+    league::reading_choice choice;
+    choice.name = "Park League 2026/27";
+    const auto file = league::read_seasons(text, "park.csv", choice);
+    BOOST_TEST_REQUIRE(!file.has_value());
+    return file.error();
+  };
+  BOOST_TEST((question_of("date,home,away\n05/09/2026,Ash,Bay\n").question
+              == league::import_question::day_order));
+  const auto columns = question_of("Wer,Wen,Was\nAsh,Bay,x\n");
+  BOOST_TEST((columns.question == league::import_question::columns));
+  BOOST_TEST(columns.headings == (std::vector<std::string>{"Wer", "Wen", "Was"}));
 }

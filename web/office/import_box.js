@@ -66,19 +66,6 @@ const changes = plan =>
       )
     );
 
-// The league asks in sentences: these are the ones that can be answered here.
-const asksForDates = sentence => sentence.includes('the day or the month stands first');
-
-/** The name in the file, and the clubs that it may be; none of another question. */
-function namesIn(question) {
-  const found = /^Is .(.+?). the team .(.+). of the league, or a new one/u.exec(question);
-  return found ? [found[1], ...found[2].split(/["'] or ["']/u)] : [];
-}
-
-/** The headings of a file whose columns of the teams are not known. */
-const headingsIn = sentence =>
-  /how the file calls them; row \d+ has '(.+)'/u.exec(sentence)?.[1].split("', '") ?? [];
-
 /** The seasons that a file has. */
 const seasonsIn = plan => (plan.seasons.length ? plan.seasons : [plan]);
 
@@ -87,11 +74,12 @@ const dragEvents = ['dragover', 'dragleave', 'drop'];
 export class ImportBox extends Component {
   constructor(properties) {
     super(properties);
-    /** @type {{over: boolean, busy: boolean, wrong: string, file: File | null, plan: any, corrections: boolean}} */
+    /** @type {{over: boolean, busy: boolean, wrong: string, asked: any, file: File | null, plan: any, corrections: boolean}} */
     this.state = {
       over: false,
       busy: false,
       wrong: '',
+      asked: null,
       file: null,
       plan: null,
       corrections: false
@@ -193,7 +181,8 @@ export class ImportBox extends Component {
   }
 
   question(sentence) {
-    const [name, ...similar] = namesIn(sentence);
+    const { team_questions: choices = [] } = this.state.plan;
+    const { name, similar } = choices.find(x => x.question === sentence) ?? {};
     if (!name) return p({ class: 'bad-words', key: sentence }, sentence);
     const clubs = [...similar, ''];
     return label(
@@ -283,17 +272,17 @@ export class ImportBox extends Component {
       body: file
     });
     const body = await reply.json();
-    if (!reply.ok) throw new Error(body.detail);
+    if (!reply.ok) throw Object.assign(new Error(body.detail), { asked: body.question });
     return body;
   }
 
   async take(file, isPreview) {
     if (!file) return;
     if (file.size > mostBytes) {
-      this.setState({ wrong: texts.importing.tooLarge });
+      this.setState({ wrong: texts.importing.tooLarge, asked: null });
       return;
     }
-    this.setState({ busy: true, wrong: '', file });
+    this.setState({ busy: true, wrong: '', asked: null, file });
     try {
       if (!isPreview && !(await this.reserve())) {
         this.setState({ busy: false });
@@ -304,6 +293,7 @@ export class ImportBox extends Component {
     } catch (/** @type {any} */ why) {
       this.setState({
         busy: false,
+        asked: why.asked,
         wrong: why instanceof TypeError ? texts.importing.notReached : why.message
       });
     }
@@ -361,7 +351,7 @@ export class ImportBox extends Component {
     );
   }
 
-  render({ where }, { over, busy, wrong, plan }) {
+  render({ where }, { over, busy, wrong, asked, plan }) {
     return div(
       { class: 'card drop' + (over ? ' over' : '') },
       h2({}, texts.importing.title),
@@ -380,10 +370,10 @@ export class ImportBox extends Component {
         })
       ),
       where && this.pasteForm(),
-      headingsIn(wrong).length
-        ? this.columns(headingsIn(wrong))
+      asked?.parameter === 'column' && asked.headings.length
+        ? this.columns(asked.headings)
         : wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
-      asksForDates(wrong) &&
+      asked?.parameter === 'dates' &&
         div(
           { class: 'task-choices' },
           ...Object.entries(texts.importing.dates).map(([key, text]) =>

@@ -1,0 +1,111 @@
+// season.update with another number of meetings.
+#define BOOST_TEST_DYN_LINK
+#include <boost/test/unit_test.hpp>
+
+#include "tests/matches/two_divisions.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <map>
+#include <string>
+
+using namespace touchline;
+using namespace touchline::testing;
+
+namespace {
+
+Changes meet(two_divisions& league, uint32_t times, bool preview = false) {
+  SeasonUpdate update;
+  update.mutable_rules()->set_meetings(times);
+  update.add_mask("meetings");
+  update.set_preview(preview);
+  return league.to_division(update).body<Changes>();
+}
+
+/// The largest difference between a team's home and away matches.
+int imbalance(const actors::FixtureManagerState& season) {
+  std::map<std::string, int> lead;
+  for (const auto& x : season.fixtures())
+    if (!is_void(x)) {
+      ++lead[x.home()];
+      --lead[x.away()];
+    }
+  int most = 0;
+  for (const auto& [team, difference] : lead)
+    most = std::max(most, std::abs(difference));
+  return most;
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(fewer_meetings_void_the_later_ones_after_a_preview) {
+  two_divisions league{10};
+  league.play(1, 2, 0);
+  // A first meeting that was moved to the end is still the first.
+  league.ask<FixtureUpdate>("number: 2 date: '2027-06-06'").body<Fixture>();
+  const auto before = league.everything();
+  const auto preview = meet(league, 1, true);
+  BOOST_TEST(league.everything() == before);
+  BOOST_TEST(preview.matches_size() == 45);
+  BOOST_TEST(shown(meet(league, 1)) == shown(preview));
+  const auto& season = league.divisions["town.1"];
+  for (const auto& x : season.fixtures())
+    BOOST_TEST((x.cause() == FEWER_MEETINGS) == (x.number() > 45));
+  BOOST_TEST(season.needed() == 45U);
+  BOOST_TEST(imbalance(season) == 1);
+  BOOST_TEST(league.ask<DecisionUndo>("").code == OK);
+  BOOST_TEST(league.everything() == before);
+}
+
+BOOST_AUTO_TEST_CASE(a_surplus_result_stops_counting_and_returns_with_more_meetings) {
+  two_divisions league;
+  const auto& season = league.divisions["town.1"];
+  // Both meetings of one pair, and only the second meeting of another.
+  for (const uint32_t number : {1U, 7U, 8U})
+    league.play(number, number, 0);
+  league.ask<ResultCreate>("number: 9 abandoned: TO_BE_REPLAYED score {home: 1}");
+  const auto before = league.everything();
+  const auto answer = meet(league, 1);
+  BOOST_TEST(answer.text().find("Results that no longer count: 1.") != std::string::npos);
+  BOOST_TEST(season.results() == 2U);
+  BOOST_TEST(season.needed() == 6U);
+  BOOST_TEST(std::ranges::count(league.notices, true, &InfoFixtureChanged::result_withdrawn) == 1);
+  BOOST_TEST(meet(league, 2).matches_size() == 6);
+  BOOST_TEST(league.everything() == before);
+}
+
+BOOST_AUTO_TEST_CASE(every_number_of_meetings_stays_balanced) {
+  for (const int teams : {5, 6}) {
+    two_divisions league{teams, 4};
+    const auto& season = league.divisions["town.1"];
+    for (const uint32_t times : {3U, 1U, 2U, 4U, 2U}) {
+      meet(league, times);
+      BOOST_TEST(season.needed() == times * static_cast<uint32_t>(teams * (teams - 1) / 2));
+      BOOST_TEST(imbalance(season) == (teams % 2 == 0 ? static_cast<int>(times % 2) : 0));
+    }
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_team_that_is_at_home_in_every_first_meeting_keeps_some_away_matches) {
+  two_divisions league{6};
+  FixturesChange lopsided;
+  for (const auto& x : league.divisions["town.1"].fixtures())
+    if (x.number() <= 15 && x.home() > x.away()) {
+      auto& change = *lopsided.add_matches();
+      change.set_number(x.number());
+      change.set_reverse(true);
+      change.set_with_return_match(true);
+    }
+  league.to_division(lopsided).body();
+  meet(league, 1);
+  BOOST_TEST(imbalance(league.divisions["town.1"]) == 1);
+}
+
+BOOST_AUTO_TEST_CASE(the_preview_says_when_nothing_would_be_left_to_play) {
+  two_divisions league{2};
+  league.play(1, 1, 0);
+  BOOST_TEST(meet(league, 1, true).text().ends_with("so the season is complete."));
+  BOOST_TEST(!league.divisions["town.1"].completed());
+  meet(league, 1);
+  BOOST_TEST(league.divisions["town.1"].completed());
+}
