@@ -27,6 +27,12 @@ const rights = rowsOf(`
   account.unlock       pyramid  -        -         -        all
   account.update       pyramid  -        -         -        all
   alias.list           all      all      all       all      all
+  calendar.get         all      all      all       all      all
+  calendar.set         pyramid  -        -         -        all
+  club.create          pyramid  -        -         -        all
+  club.list            all      all      all       all      all
+  club.remove          pyramid  -        -         -        all
+  club.update          pyramid  -        -         -        all
   crest.get            all      all      all       all      all
   decision.undo        pyramid  -        -         -        all
   desk.get             pyramid  teams    -         -        all
@@ -39,10 +45,15 @@ const rights = rowsOf(`
   fixture.update       pyramid  -        -         -        all
   fixturelist.generate pyramid  -        -         -        all
   fixturelist.get      all      all      all       all      all
+  fixtures.change      pyramid  -        -         -        all
   forecast.get         all      all      all       all      all
   forecast.quality     all      all      all       all      all
   goal.list            all      all      all       all      all
   ground.close         pyramid  teams    -         -        all
+  ground.create        pyramid  -        -         -        all
+  ground.list          all      all      all       all      all
+  ground.remove        pyramid  -        -         -        all
+  ground.update        pyramid  -        -         -        all
   import.list          pyramid  -        -         -        all
   import.record        pyramid  -        -         -        all
   league.configure     pyramid  -        -         -        all
@@ -64,7 +75,9 @@ const rights = rowsOf(`
   player.suspend       pyramid  -        -         -        all
   player.update        pyramid  teams    -         -        all
   pyramid.create       pyramid  -        -         -        all
+  pyramid.describe     all      all      all       all      all
   pyramid.get          all      all      all       all      all
+  pyramid.update       pyramid  -        -         -        all
   referee.answer       pyramid  account  account   account  all
   referee.appoint      pyramid  -        -         -        all
   referee.get          pyramid  account  account   account  all
@@ -73,10 +86,14 @@ const rights = rowsOf(`
   result.create        pyramid  -        -         -        all
   result.report        pyramid  teams    -         -        all
   result.withdraw      pyramid  -        -         -        all
+  rollover.confirm     pyramid  -        -         -        all
+  schedule.change      pyramid  -        -         -        all
+  schedule.undo        pyramid  -        -         -        all
   season.close         pyramid  -        -         -        all
   season.next          pyramid  -        -         -        all
   season.remove        pyramid  -        -         -        all
   season.reopen        pyramid  -        -         -        all
+  season.restore       pyramid  -        -         -        all
   season.update        pyramid  -        -         -        all
   site.get             all      all      all       all      all
   site.update          pyramid  -        -         -        all
@@ -89,11 +106,13 @@ const rights = rowsOf(`
   stats.get            all      all      all       all      all
   table.adjust         pyramid  -        -         -        all
   team.alias           pyramid  -        -         -        all
+  team.carried         pyramid  -        -         -        all
   team.create          pyramid  -        -         -        all
   team.fine            pyramid  -        -         -        all
   team.get             all      all      all       all      all
   team.list            all      all      all       all      all
   team.merge           pyramid  -        -         -        all
+  team.move            pyramid  -        -         -        all
   team.update          pyramid  teams    -         -        all
   team.withdraw        pyramid  -        -         -        all
   text.strike          pyramid  -        -         -        all
@@ -117,6 +136,8 @@ const mailRights = rowsOf(`
 /** What is no message of the catalogue. "none" is for administrators who belong to no pyramid. */
 const ownRights = rowsOf(`
   account.list         all      all      -         -        all
+  account.rights       account  account  account   account  account
+  calendar.propose     pyramid  -        -         -        all
   cluster.actors       none     -        -         -        all
   cluster.dead-letters none     -        -         -        all
   cluster.flows        none     -        -         -        all
@@ -131,13 +152,20 @@ const ownRights = rowsOf(`
   flow.get             all      all      all       all      all
   changes.get          pyramid  -        -         -        all
   history.get          pyramid  -        -         -        all
+  league.history       pyramid  -        -         -        all
+  league.join          none     -        -         -        all
   league.list          all      all      all       all      all
+  league.separate      none     -        -         -        all
+  leagueseason.get     pyramid  -        -         -        all
   link.create          league   league   league    league   league
   link.list            league   league   league    league   league
   link.revoke          all      all      all       all      all
   minutes.get          all      all      all       all      all
   positions.get        all      all      all       all      all
   results.csv          all      all      all       all      all
+  rollover.preview     pyramid  -        -         -        all
+  schedule.draft       pyramid  -        -         -        all
+  schedule.rearrange   pyramid  -        -         -        all
   season.ics           all      all      all       all      all
   season.import        pyramid  -        -         -        all
   table.csv            all      all      all       all      all
@@ -276,6 +304,19 @@ function bodyOf(name, scope, n) {
     'account.invite': {},
     'account.setpassword': { password, new_password: password },
     'account.update': { name: `Name ${n}` },
+    'calendar.set': {
+      calendar: { start: '2022-08-06', end: '2023-05-28', days: [{ weekday: 6 }] }
+    },
+    'club.create': { club: `club-${n}`, name: `Club ${n}` },
+    'club.update': { name: `Club ${n}` },
+    'fixtures.change': { matches: [{ number: 1, time: `15:${10 + (n % 50)}` }] },
+    'ground.create': { name: `Ground ${n}` },
+    'ground.update': { ground: { address: `${n} Mill Lane` } },
+    'league.join': { league: 'nowhere' },
+    'pyramid.update': { settings: { name: `Name ${n}` } },
+    'schedule.change': {
+      divisions: [{ league: scope.league, matches: [{ number: 1, time: `16:${10 + (n % 50)}` }] }]
+    },
     'decision.undo': { number: match?.number },
     'desk.update': {
       rules: {
@@ -382,7 +423,11 @@ async function send(operation, scope, token) {
     proposal: 'nothing',
     person: 999999,
     id: 'nothing',
-    link: 'nothing'
+    link: 'nothing',
+    club: 'oak',
+    ground_id: 'park',
+    change: 999999,
+    joined: 'nowhere'
   };
   const target = operation.path.replace(/{(\w+)}/g, (_, name) => encodeURIComponent(values[name]));
   const queries = {
@@ -465,6 +510,8 @@ before(
     operations = operationsOf(document);
     await makeLeague('en.1', ['a1', 'a2', 'a3', 'a4'], ['acme', 'beta']);
     await makeLeague('fr.1', ['f1', 'f2', 'f3', 'f4'], ['gallia']);
+    await asBoss('POST', '/v1/pyramids/en/clubs', { name: 'Oak' });
+    await asBoss('POST', '/v1/pyramids/en/grounds', { name: 'Park' });
     for (const account of ['en/somebody', 'fr/somebody', 'loner'])
       await asBoss('POST', '/v1/accounts', { account, name: 'Somebody', role: 'VIEWER' });
     for (const caller of callers) {
@@ -576,6 +623,10 @@ test('every role is refused the rest, and nothing changes', { timeout: 120000 },
 
 // -- what is not ----------------------------------------------------------------------------------
 
+/** These need a second division or league, or a change to undo. Their own tests provide them. */
+const needsMore = operation =>
+  /\/(joined-leagues|rollover|team-moves|restorations|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
+
 test('every role may do what is for it', { timeout: 120000 }, async () => {
   const cases = [...everyCase()].filter(x => isAllowed(x.operation.name, x.caller, x.scope));
   assert.ok(cases.length > 400, `${cases.length}`);
@@ -607,6 +658,9 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
     'season.next',
     'pyramid.create',
     'pyramid.get',
+    'pyramid.update',
+    'club.remove',
+    'ground.remove',
     'account.setpassword'
   ];
   const place = x => last.indexOf(x.operation.name);
@@ -618,7 +672,7 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
     // that is there twice, no season that is over, no request of another club, no match to referee, no
     // crest and nobody who is hidden.
     const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|match-reports|merges|next|referee\/answer)$/.test(x.operation.path);
-    if (x.caller.role === 'operator' && x.what === 'own' && !isNothing)
+    if (x.caller.role === 'operator' && x.what === 'own' && !isNothing && !needsMore(x.operation))
       assert.ok(status < 300, title);
   }
 });
