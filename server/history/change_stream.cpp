@@ -13,6 +13,13 @@ void note_overtaken(history_entry& entry, std::string obstacle) {
   entry.obstacle = std::move(obstacle);
 }
 
+history_entry change_stream::new_entry() const {
+  auto entry = history_log::entry_for(*record_, address_, serial_, record_->handled_ms());
+  if (command_ != 0)
+    entry.cause.set_message(command_);
+  return entry;
+}
+
 void change_stream::note(history_fact fact, const change_options& options,
                          const value_comparison& compare) {
   if (fact.before && fact.after

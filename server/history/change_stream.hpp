@@ -69,9 +69,10 @@ public:
   bool is_from_outside() const { return record_->cause().from().empty(); }
 
   /// An entry for the event that is being read, without facts.
-  history_entry new_entry() const {
-    return history_log::entry_for(*record_, address_, serial_, record_->handled_ms());
-  }
+  history_entry new_entry() const;
+
+  /// The message that the next entries name in place of their record's cause; 0 for that cause.
+  void set_command(uint32_t number) { command_ = number; }
 
   /// Adds an entry for a fact, unless its value has stayed the same.
   void note(history_fact fact, const change_options& options,
@@ -96,6 +97,7 @@ private:
   const Record* record_ = nullptr;
   /// Events so far.
   uint64_t serial_ = 0;
+  uint32_t command_ = 0;
   undo_tracker tracker_;
   std::map<std::string, uint64_t> sums_;
   /// The id of the last change of each thing.

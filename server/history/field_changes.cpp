@@ -42,6 +42,8 @@ std::string label_of_field(const proto_field& field) {
     {"people", "Players' names"},
     {"shown_elsewhere", "Shown on other sites"},
     {"without_forecast", "Forecast hidden"},
+    {"up", "Teams promoted"},
+    {"down", "Teams relegated into it"},
     {"relegated", "Teams relegated"},
     {"promoted", "Teams promoted"},
     {"one_report_hours", "Hours until one report is enough"},
@@ -100,7 +102,7 @@ void add_field_changes(const history_fact& fact, const proto_message& before,
     const auto& access = *before.GetReflection();
     google::protobuf::util::MessageDifferencer differencer;
     differencer.set_message_field_comparison(differencer.EQUIVALENT);
-    if (field.name() == "revision" || field.name() == "league"
+    if (field.name() == "revision" || field.name() == "league" || field.name() == "divisions"
         || differencer.CompareWithFields(before, after, {&field}, {&field}))
       continue;
     const auto was = field_text(fact, before, field);

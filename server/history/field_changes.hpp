@@ -12,7 +12,7 @@ namespace touchline::nodes {
 std::string spoken_date(const std::string& date);
 
 /// One line for each field that differs between a fact's two values: "Name: Ash → Ash Town", or the
-/// field's label alone if its value has no short text.
+/// field's label alone if its value has no short text. Keys, revisions and divisions are left out.
 std::vector<std::string> field_changes(const history_fact& fact);
 
 } // namespace touchline::nodes

@@ -3,6 +3,7 @@
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "actors/identity/identity.pb.h"
 #include "actors/match_values.hpp"
+#include "actors/pyramid/league_description.hpp"
 #include "messages/amount_text.hpp"
 #include "messages/calendars.hpp"
 #include "messages/clubs.pb.h"
@@ -270,7 +271,52 @@ std::string suspension_sentence(const history_fact& fact) {
                           : who + " was suspended for " + count_of(x.matches(), "match", "matches");
 }
 
-std::string change_sentence(const history_fact& fact) {
+const std::string& division_name(const League& league, const std::string& key) {
+  for (const auto& x : league.divisions())
+    if (x.league() == key || std::ranges::count(x.former_keys(), key) > 0)
+      return x.name();
+  return key;
+}
+
+void add_division_changes(const League& before, const League& after, HistoryEntry& out) {
+  for (const auto& x : after.divisions()) {
+    const auto* old = actors::find_division(before, x.league());
+    if (!old) {
+      out.add_details("Division added: " + x.name());
+      continue;
+    }
+    for (const auto& line :
+         field_changes({HistoryEntry::LEAGUE, history_copy(*old), history_copy(x)}))
+      out.add_details(fmt::format("{} – {}", x.name(), line));
+  }
+  for (const auto& x : before.divisions())
+    if (!actors::lists_key(after, x.league()))
+      out.add_details("Division removed: " + x.name());
+}
+
+void add_rollover_moves(const RolloverPlan& plan, HistoryEntry& out) {
+  static const std::map<MoveKind, std::string> verbs{{PROMOTED, "were promoted to"},
+                                                     {RELEGATED, "were relegated to"},
+                                                     {MOVED, "were moved to"},
+                                                     {JOINS, "joined"}};
+  for (const auto& division : plan.divisions())
+    for (const auto& team : division.teams())
+      if (const auto verb = verbs.find(team.move()); verb != verbs.end())
+        out.add_details(fmt::format("{} {} {}", team.name(), verb->second, division.name()));
+  for (const auto& team : plan.leaving())
+    out.add_details(team.name() + " left the league");
+}
+
+void add_fact_details(const history_fact& fact, HistoryEntry& out) {
+  if (fact.kind == HistoryEntry::RULES_CHANGED
+      || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION))
+    for (auto& line : field_changes(fact))
+      out.add_details(std::move(line));
+  add_division_changes(history_as<League>(fact.before), history_as<League>(fact.after), out);
+  add_rollover_moves(history_as<RolloverPlan>(fact.after), out);
+}
+
+std::string change_sentence(const history_fact& fact, const League& league) {
   const auto& value = fact.after ? fact.after : fact.before;
   switch (fact.kind) {
     case HistoryEntry::TEAM:
@@ -306,13 +352,28 @@ std::string change_sentence(const history_fact& fact) {
       return lifecycle_sentence<Ground>(fact, "ground");
     case HistoryEntry::CALENDAR:
       return fact.before ? "The calendar was changed" : "The calendar was set";
+    case HistoryEntry::TEAM_MOVE: {
+      const auto& move = history_as<TeamMove>(value);
+      return fmt::format("{} were moved from {} to {}", fact.name_of(fact.key),
+                         division_name(league, move.from_league()),
+                         division_name(league, move.to_league()));
+    }
+    case HistoryEntry::ROLLOVER:
+      return "The " + history_as<RolloverPlan>(value).next_season() + " season was started";
+    case HistoryEntry::LEAGUE_JOINED:
+      return fact.key + " joined the league as a division";
     default:
-      return "The league was changed";
+      return fact.before ? "The league's settings or divisions were changed"
+                         : "The league was set up";
   }
 }
 
+bool is_about_one_match(const history_fact& fact) {
+  return is_match_change(fact.kind) || fact.kind == HistoryEntry::PLAY_OFF_DRAWN;
+}
+
 /// The fact that a record's other facts follow from; null if that is the change of its matches.
-const history_fact* leading_fact(const history_entry& entry, bool has_matches) {
+const history_fact* leading_fact(const history_entry& entry) {
   // These explain the changes of matches.
   for (const auto kind :
        {HistoryEntry::IMPORT_UNDONE, HistoryEntry::TEAM_WITHDRAWN,
@@ -323,7 +384,10 @@ const history_fact* leading_fact(const history_entry& entry, bool has_matches) {
     if (const auto found = std::ranges::find(entry.facts, kind, &history_fact::kind);
         found != entry.facts.end())
       return &*found;
-  return has_matches || entry.facts.empty() ? nullptr : &entry.facts.front();
+  const auto is_about_matches = std::ranges::any_of(entry.facts, [](const history_fact& x) {
+    return is_about_one_match(x) || x.kind == HistoryEntry::MATCHES_CHANGED;
+  });
+  return is_about_matches || entry.facts.empty() ? nullptr : &entry.facts.front();
 }
 
 void list_matches(const history_entry& entry, const std::vector<const history_fact*>& matches,
@@ -346,11 +410,19 @@ void list_matches(const history_entry& entry, const std::vector<const history_fa
 
 } // namespace
 
-HistoryEntry describe_entry(const history_entry& entry, const League&) {
+HistoryEntry::Kind kind_of_entry(const history_entry& entry) {
+  if (const auto* leading = leading_fact(entry))
+    return leading->kind;
+  return std::ranges::count_if(entry.facts, is_about_one_match) == 1
+           ? std::ranges::find_if(entry.facts, is_about_one_match)->kind
+           : HistoryEntry::MATCHES_CHANGED;
+}
+
+HistoryEntry describe_entry(const history_entry& entry, const League& league) {
   std::vector<const history_fact*> matches;
   std::vector<std::string> closed;
   for (const auto& fact : entry.facts)
-    if (is_match_change(fact.kind) || fact.kind == HistoryEntry::PLAY_OFF_DRAWN)
+    if (is_about_one_match(fact))
       matches.push_back(&fact);
     else if (const auto& dates = history_as<DateRange>(fact.after); !dates.start().empty())
       closed.push_back(spoken_date(dates.start())
@@ -360,23 +432,18 @@ HistoryEntry describe_entry(const history_entry& entry, const League&) {
     = message
         == number_of<
           SeasonRestore> || message == number_of<DecisionUndo> || message == number_of<ScheduleUndo>;
-  const auto* leading = closed.empty() ? leading_fact(entry, !matches.empty()) : nullptr;
+  const auto* leading = leading_fact(entry);
   HistoryEntry out;
-  out.set_kind(HistoryEntry::MATCHES_CHANGED);
+  out.set_kind(kind_of_entry(entry));
   out.set_reason(entry.reason);
   if (leading) {
-    out.set_kind(leading->kind);
     out.set_team(leading->team);
     out.set_text(leading->kind < HistoryEntry::TEAM ? decision_sentence(*leading)
-                                                    : change_sentence(*leading));
+                                                    : change_sentence(*leading, league));
     if (!leading->reason.empty())
       out.set_reason(leading->reason);
-    if (leading->kind == HistoryEntry::RULES_CHANGED
-        || (leading->kind >= HistoryEntry::TEAM && leading->kind != HistoryEntry::SUSPENSION))
-      for (auto& line : field_changes(*leading))
-        out.add_details(std::move(line));
+    add_fact_details(*leading, out);
   } else if (matches.size() == 1) {
-    out.set_kind(matches.front()->kind);
     out.set_text(match_sentence(*matches.front()));
   } else if (!matches.empty()) {
     out.set_text(several_matches_sentence(matches));

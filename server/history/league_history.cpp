@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <set>
+#include <sstream>
 
 namespace touchline::nodes {
 
@@ -50,6 +51,18 @@ bool is_worth_listing(const history_entry& entry) {
   });
 }
 
+tl::expected<std::set<HistoryEntry::Kind>, refusal> kinds_named(const std::string& names) {
+  std::set<HistoryEntry::Kind> out;
+  std::istringstream list{names};
+  for (std::string name; std::getline(list, name, ',');) {
+    auto kind = HistoryEntry::OTHER;
+    if (!HistoryEntry::Kind_Parse(name, &kind))
+      return refuse(INVALID_ARGUMENT, '"' + excerpt(name) + "\" is not a kind of history entry.");
+    out.insert(kind);
+  }
+  return out;
+}
+
 } // namespace
 
 tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& from,
@@ -60,6 +73,9 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
   if (request.limit() > max_league_history_entries)
     return refuse(INVALID_ARGUMENT,
                   "A page has at most " + std::to_string(max_league_history_entries) + " entries.");
+  const auto kinds = kinds_named(request.kinds());
+  if (!kinds)
+    return tl::unexpected{kinds.error()};
   history_query query{.season = request.season(),
                       .tenants = {league.pyramid()},
                       .pyramid = league.pyramid(),
@@ -91,7 +107,7 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
   if (!only.empty() && !present_keys.contains(only))
     return refuse(NOT_FOUND, "This league has no division \"" + excerpt(only) + "\".");
   query.is_wanted = [&](const history_entry& entry) {
-    return is_worth_listing(entry)
+    return is_worth_listing(entry) && (kinds->empty() || kinds->contains(kind_of_entry(entry)))
            && (only.empty() || std::ranges::count(entry.leagues, only, present_key) > 0);
   };
   const auto page = read_history(from, query);

@@ -118,7 +118,8 @@ private:
     entry.reason = std::move(reason);
     if (log_.query.with_undo)
       track(entry, std::ranges::any_of(events, [](const auto& x) {
-              return x.has_ruled() || x.has_rules_replaced() || x.has_generated();
+              return x.has_ruled() || x.has_rules_replaced() || x.has_generated()
+                     || x.has_division();
             }));
     if (log_.query.with_undo && schedule)
       schedule_parts_.emplace_back(std::pair{schedule->change(), schedule->undone()},

@@ -2,7 +2,10 @@
 // that undo them.
 #include "actors/club_manager/club_manager.hpp"
 #include "actors/ground_manager/ground_manager.hpp"
+#include "actors/pyramid/league_description.hpp"
 #include "actors/season_calendar/season_calendar.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/seasons.hpp"
 #include "server/history/change_stream.hpp"
 
 #include <algorithm>
@@ -11,6 +14,91 @@
 namespace touchline::nodes {
 
 namespace {
+
+// -- settings and divisions -----------------------------------------------------------------------
+
+/// The command that a task carries out. Its own records are caused by other entities' answers.
+uint32_t command_of_task(const actors::PyramidTask& task) {
+  if (task.has_update())
+    return number_of<PyramidUpdate>;
+  if (task.has_move())
+    return number_of<TeamMove>;
+  return task.has_next() ? number_of<SeasonNext> : number_of<RolloverConfirm>;
+}
+
+bool has_divisions_of(const League& league, const League& other) {
+  return std::ranges::all_of(other.divisions(), [&league](const Division& x) {
+    return actors::find_division(league, x.league()) != nullptr;
+  });
+}
+
+void note_description(change_stream& stream, const history_value& before, const League& after,
+                      bool is_shown) {
+  history_fact fact{HistoryEntry::LEAGUE, before, history_copy(after)};
+  for (const auto& division : after.divisions())
+    if (actors::is_joined(after, division)
+        && !actors::lists_key(history_as<League>(before), division.league())) {
+      fact.kind = HistoryEntry::LEAGUE_JOINED;
+      fact.key = division.name();
+    }
+  stream.note(std::move(fact), {.subject = "league", .is_shown = is_shown},
+              compared_as<League>([](League x) {
+                x.clear_revision();
+                return x;
+              }));
+}
+
+void read_league_entity(history_log& log) {
+  const auto& query = log.query;
+  change_stream stream{log, "pyramid/" + query.pyramid, log.names};
+  history_value league;
+  actors::PyramidTask task;
+  const auto add = [&](history_fact fact, std::vector<std::string> divisions) {
+    auto entry = stream.new_entry();
+    fact.names = log.names;
+    entry.facts.push_back(std::move(fact));
+    entry.leagues = std::move(divisions);
+    log.add(std::move(entry));
+  };
+  stream.read<actors::PyramidEvent>([&](const actors::PyramidEvent& event) {
+    if (event.has_task_started())
+      task = event.task_started();
+    if (event.has_task_ended())
+      task.Clear();
+    const auto has_task = task.request_case() != actors::PyramidTask::REQUEST_NOT_SET;
+    stream.set_command(has_task ? command_of_task(task) : 0);
+    if (event.has_described()) {
+      const auto before = std::exchange(league, history_copy(event.described()));
+      note_description(stream, before, event.described(), !has_task || task.has_update());
+    }
+    if (const auto& move = event.team_moved(); move.season() == query.season)
+      add({HistoryEntry::TEAM_MOVE, nullptr, history_copy(move), move.team(),
+           team_id(query.pyramid, move.from_league(), move.team()), move.reason()},
+          {move.from_league(), move.to_league()});
+    const auto& ended = task.has_next() ? task.next().season() : task.rollover().season();
+    if (const auto& plan = event.rolled_over();
+        event.has_rolled_over() && (plan.next_season() == query.season || ended == query.season)) {
+      std::vector<std::string> divisions;
+      for (const auto& division : plan.divisions())
+        divisions.push_back(division.league());
+      add({HistoryEntry::ROLLOVER, nullptr, history_copy(plan)}, std::move(divisions));
+    }
+  });
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    const auto& before = history_as<League>(fact.before);
+    const auto& present = history_as<League>(league);
+    // Adding or dropping a division depends on its teams, and Settings does that.
+    if (!fact.before || before.joined_to() != present.joined_to()
+        || !has_divisions_of(before, present) || !has_divisions_of(present, before))
+      return;
+    PyramidUpdate command;
+    command.set_pyramid(query.pyramid);
+    *command.mutable_settings() = before.settings();
+    *command.mutable_divisions() = before.divisions();
+    command.set_revision(present.revision());
+    offer_undo(entry, command);
+  });
+}
 
 // -- clubs and grounds ----------------------------------------------------------------------------
 
@@ -216,6 +304,7 @@ void read_calendar(history_log& log) {
 } // namespace
 
 void read_structure_history(history_log& log) {
+  read_league_entity(log);
   read_team_groups<Club, actors::ClubManagerEvent>(log, "club-manager", HistoryEntry::CLUB);
   read_team_groups<Ground, actors::GroundManagerEvent>(log, "ground-manager", HistoryEntry::GROUND);
   read_calendar(log);
