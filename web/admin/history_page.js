@@ -1,1 +1,74 @@
-export { HistoryPage } from '../office/history_page.js';
+// Who did what in a league, when and why, with Undo.
+import { Component, div, el, h2, p, section, ul } from '../components/elements.js';
+import { timeOfMinute } from '../components/formats.js';
+import { empty, heading, instead } from '../components/pieces.js';
+import { today } from '../office/weeks.js';
+import { day } from '../words.js';
+import { action, selectField } from './forms.js';
+import { HistoryEntry, readHistory } from './history_entry.js';
+import { grouped } from './league_matches.js';
+import { readLeagueSeason } from './league_season.js';
+import { texts } from './texts/history.js';
+
+/** The first `count` pages, as far as they have arrived. */
+function readPages(where, league, count) {
+  const pages = [readHistory(where, { league })];
+  while (pages.length < count && pages.at(-1).data?.next)
+    pages.push(readHistory(where, { league, before: pages.at(-1).data.next }));
+  return pages;
+}
+
+/** @param {Map<string, string>} names Of the divisions, by key. */
+function days(entries, names) {
+  const row = entry =>
+    el(HistoryEntry, {
+      key: entry.id,
+      entry,
+      context: [
+        timeOfMinute(Number(entry.time_ms)),
+        names.size > 1 && entry.leagues.map(x => names.get(x) ?? x).join(', '),
+        entry.account || texts.unknownAccount
+      ]
+    });
+  return grouped(entries, x => today(new Date(Number(x.time_ms)))).map(([date, ofDate]) =>
+    section({ class: 'card', key: date }, h2({}, day(date)), ul({ class: 'history' }, ...ofDate.map(row)))
+  );
+}
+
+export class HistoryPage extends Component {
+  list(names) {
+    const { league = '', count = 1 } = this.state;
+    const pages = readPages(this.props.where, league, count);
+    const entries = pages.flatMap(x => x.data?.entries ?? []);
+    const last = pages.at(-1);
+    return div(
+      {},
+      pages[0].data?.complete === false && p({ class: 'hint' }, texts.incomplete),
+      last.data && !entries.length && empty(texts.none, texts.noneYet),
+      days(entries, names),
+      instead(last, texts.theHistory),
+      last.data?.next && action(texts.older, () => this.setState({ count: count + 1 }))
+    );
+  }
+
+  render({ where }, { league = '' }) {
+    const season = readLeagueSeason(where);
+    const names = new Map((season.data?.league.divisions ?? []).map(x => [x.league, x.name]));
+    return div(
+      { class: 'middle' },
+      heading(texts.title),
+      names.size > 1 &&
+        div(
+          { class: 'history-filter' },
+          selectField({
+            label: texts.division,
+            name: 'division',
+            value: league,
+            options: [['', texts.allDivisions], ...names],
+            change: x => this.setState({ league: x, count: 1 })
+          })
+        ),
+      instead(season, texts.theHistory) ?? this.list(names)
+    );
+  }
+}

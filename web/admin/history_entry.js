@@ -1,0 +1,87 @@
+// One entry of a league's history. Undo sends the command that the server gave the entry.
+import { read } from '../components/data.js';
+import {
+  classes,
+  Component,
+  details,
+  div,
+  el,
+  li,
+  p,
+  span,
+  strong,
+  summary,
+  ul
+} from '../components/elements.js';
+import { loadStyle } from '../components/load_style.js';
+import { send } from '../office/outbox.js';
+import { action, problem } from './forms.js';
+import { seasonPath } from './league_season.js';
+import { texts } from './texts/history.js';
+import { Warnings } from './warnings.js';
+
+loadStyle('/page/admin/history.css');
+
+/** More lines of details than this are folded away. */
+const mostOpenDetails = 3;
+
+/**
+ * One page of a league's history, as `read` gives it.
+ * @param {Record<string, string>} query Empty values are left out.
+ */
+export function readHistory(where, query) {
+  const text = new URLSearchParams(Object.entries(query).filter(([, value]) => value)).toString();
+  return read(`${seasonPath(where)}/history${text && '?' + text}`);
+}
+
+function detailsOf(lines) {
+  const list = ul({ class: 'quiet' }, ...lines.map((x, i) => li({ key: i }, x)));
+  if (lines.length > mostOpenDetails) return details({}, summary({}, texts.showDetails), list);
+  return lines.length > 0 && list;
+}
+
+/** Properties: `entry`, a HistoryEntry; `context`, texts that stand below its sentence. */
+export class HistoryEntry extends Component {
+  async undo() {
+    const { undo, text } = this.props.entry;
+    if (undo.confirmation && !confirm(undo.confirmation)) return;
+    this.setState({ isBusy: true, refused: '' });
+    const outcome = await send({
+      method: undo.method,
+      path: undo.path,
+      body: undo.body ? JSON.parse(undo.body) : undefined,
+      label: texts.undoOf(text)
+    });
+    this.setState({
+      isBusy: false,
+      // The button stays disabled until the server's list no longer has this command.
+      sent: outcome.ok ? undo : null,
+      refused: outcome.ok ? '' : outcome.body.detail,
+      warnings: outcome.body.warnings
+    });
+  }
+
+  render({ entry, context }, { isBusy, sent, refused, warnings }) {
+    const isUndone = entry.state === 'UNDONE';
+    const obstacle = !entry.undoes && (entry.obstacle || texts.obstacles[entry.state]);
+    return li(
+      { class: classes('history-entry', isUndone && 'undone') },
+      div(
+        { class: 'grow' },
+        strong({}, entry.text),
+        entry.reason && p({}, texts.reason(entry.reason)),
+        detailsOf(entry.details),
+        p({ class: 'quiet' }, [...context, entry.undoes && texts.undoing].filter(Boolean).join(' · ')),
+        obstacle && p({ class: 'quiet' }, obstacle),
+        problem(refused)
+      ),
+      isUndone && span({ class: 'tag' }, texts.undone),
+      entry.undo &&
+        action(texts.undo, () => this.undo(), 'small', {
+          disabled: isBusy || sent === entry.undo,
+          'aria-label': texts.undoOf(entry.text)
+        }),
+      el(Warnings, { clashes: warnings })
+    );
+  }
+}

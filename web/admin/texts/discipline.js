@@ -1,0 +1,120 @@
+// Texts of the Discipline page.
+import { many } from './shared.js';
+
+const matches = count => many(count, 'match', 'matches');
+const points = count => many(count, 'point');
+
+export const texts = {
+  title: 'Discipline',
+  theLeague: 'the league',
+  division: 'Division',
+  team: 'Team',
+  choose: 'Choose…',
+  reason: 'Reason',
+  toHistory: 'Undo a mistake in History',
+  nothing: 'Nothing is in force',
+  nothingYet: 'Deductions, awarded matches, suspensions, fines and withdrawals will be listed here.',
+
+  points: {
+    open: 'Deduct points',
+    title: 'Deduct or give points',
+    direction: 'Decision',
+    deduct: 'Deduct points',
+    give: 'Give points',
+    count: 'Points',
+    done: (team, count) =>
+      count < 0 ? `${points(-count)} deducted from ${team}.` : `${points(count)} given to ${team}.`,
+    list: 'Points',
+    line: (team, count) =>
+      count < 0 ? `${team}: ${points(-count)} deducted` : `${team}: ${points(count)} given`,
+    restore: 'Restore points',
+    restoreOf: team => `Restore points to ${team}`
+  },
+
+  award: {
+    open: 'Award a match',
+    title: 'Award a match',
+    match: 'Match',
+    winner: 'Awarded to',
+    nobody: 'Neither team: both lose',
+    goals: 'Goals for the winner',
+    goalsNote: 'The other team gets none. Enter 0 for a walkover without goals.',
+    submit: 'Award match',
+    done: (match, team) => (team ? `${match} was awarded to ${team}.` : `Both teams lost ${match}.`),
+    list: 'Awarded matches'
+  },
+
+  suspension: {
+    open: 'Suspend a player',
+    title: 'Suspend a player',
+    player: 'Player',
+    other: 'Another player…',
+    name: 'Player’s name',
+    count: 'Matches',
+    countNote: 'Counted from the team’s next match.',
+    submit: 'Suspend player',
+    done: (name, count) => `${name} is suspended for ${matches(count)}.`,
+    list: 'Suspensions',
+    line: (name, team) => `${name}, ${team}`,
+    left: (left, all) => `${left} of ${matches(all)} left`,
+    lift: 'Lift',
+    liftOf: name => `Lift the suspension of ${name}`,
+    confirmLift: name => `Lift the suspension of ${name}?`,
+    lifted: name => `${name} can play again.`
+  },
+
+  fine: {
+    open: 'Issue a fine',
+    title: 'Issue a fine',
+    amount: 'Amount',
+    currency: 'Currency',
+    submit: 'Issue fine',
+    done: (team, amount) => `${team} were fined ${amount}.`,
+    list: 'Latest fines',
+    totals: 'See each team’s total, with fines for cards, under Money'
+  },
+
+  withdrawal: {
+    open: 'Withdraw a team',
+    title: 'Withdraw a team',
+    results: 'Their results so far',
+    byRules: share => `Follow the rules: they stand after ${share}% of their matches`,
+    struck: 'No longer count',
+    stand: 'Stand, and opponents get the remaining matches',
+    submit: 'Withdraw team',
+    list: 'Withdrawn teams',
+    line: stand => (stand ? 'Results stand' : 'Results do not count')
+  },
+
+  merger: {
+    open: 'Merge two teams',
+    title: 'Merge two teams',
+    help: 'One team continues with its results and fixtures. The other withdraws.',
+    stays: 'Team that continues',
+    leaves: 'Team that withdraws',
+    name: 'Name of the merged team',
+    results: 'Results of the team that withdraws',
+    submit: 'Merge teams',
+    same: 'Choose two different teams.',
+    nameTaken: name =>
+      `Another team is called ${name}. Choose another name, or let that team continue.`,
+    reason: name => `Merged into ${name}`,
+    notRenamed: (team, why) => `${team} has withdrawn, but the other team was not renamed. ${why}`,
+    done: (leaving, name) => `${leaving} has withdrawn, and the merged team plays as ${name}.`
+  },
+
+  preview: {
+    title: 'What will happen',
+    withdraws: (team, division) => `${team} withdraws from ${division}.`,
+    struck: count => `${many(count, 'result')} will no longer count in the table.`,
+    stand: count => `${many(count, 'result')} will stand.`,
+    voided: count => `${many(count, 'remaining match', 'remaining matches')} will be void.`,
+    awarded: count =>
+      `${many(count, 'remaining match', 'remaining matches')} will be awarded to the opponents.`,
+    byRules: (played, open) =>
+      `They have played ${played} of ${matches(played + open)}. The rules decide whether these stand.`,
+    renamed: (from, to) => `${from} is renamed ${to}, and keeps its results and fixtures.`,
+    continues: team => `${team} keeps its results and fixtures.`,
+    squads: 'Players stay in their squads. Register them with the merged team afterwards.'
+  }
+};

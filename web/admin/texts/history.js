@@ -1,0 +1,24 @@
+// Texts of the History page. The sentences of its entries come from the server.
+export const texts = {
+  title: 'History',
+  theHistory: 'the history',
+  division: 'Division',
+  allDivisions: 'Whole league',
+  none: 'Nothing has happened yet',
+  noneYet: 'Results, decisions and other changes will be listed here.',
+  incomplete: 'This league is so large that some teams or accounts are left out.',
+  older: 'Show older entries',
+  unknownAccount: 'Command line',
+  reason: reason => `Reason: ${reason}`,
+  showDetails: 'Show details',
+  undo: 'Undo',
+  undoOf: sentence => `Undo: ${sentence}`,
+  undone: 'Undone',
+  undoing: 'Undoes an earlier entry',
+  /** Why there is no Undo button, by an entry's state. */
+  obstacles: {
+    CHANGED_SINCE: 'This has changed since. Undo the later change first.',
+    CLOSED: 'The season no longer allows this to be undone.',
+    TOO_MANY_MATCHES: 'This changed too many matches to be undone in one step.'
+  }
+};
