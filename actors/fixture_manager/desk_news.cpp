@@ -73,6 +73,8 @@ DeskNews news_between(const state& before, const state& after) {
     *result.mutable_requests() = after.requests();
   if (before.next_season() != after.next_season())
     result.set_next_season(after.next_season());
+  if (!result.next_season().empty() && after.division().has_succession())
+    *result.mutable_succession() = after.division().succession();
   return result;
 }
 

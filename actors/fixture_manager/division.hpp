@@ -15,6 +15,9 @@ namespace touchline::actors {
 /// percent.
 inline constexpr uint32_t latest_move_percent = 50;
 
+/// A season's name, time zone, promotion and relegation.
+DivisionTerms present_terms(const FixtureManagerState& state);
+
 /// How many tables promote and relegate: groups that stand side by side each do, else one does.
 uint32_t parallel_tables(const SeasonRules& rules);
 
@@ -33,6 +36,7 @@ std::optional<refusal> check_division_rules(const FixtureManagerState& state,
 DivisionOutcome division_outcome(const FixtureManagerState& state, const std::string& league,
                                  const std::string& season);
 
+/// The results have to be counted again afterwards.
 void apply_division(const DivisionEvent& event, FixtureManagerState& state);
 
 } // namespace touchline::actors

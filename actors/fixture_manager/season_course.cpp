@@ -555,6 +555,7 @@ void apply_fact(state& now, const event& fact) {
       break;
     case event::kDivision:
       apply_division(fact.division(), now);
+      count_again(now);
       break;
     case event::kSettled:
       now.set_settled(true);

@@ -7,6 +7,7 @@
 #include "actors/match_desk/suspensions.hpp"
 #include "actors/revisions.hpp"
 #include "actors/team_manager/squad_rules.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -171,19 +172,26 @@ void bequeath(const DeskNews& news, const state& now, decision<event>& result) {
   if (!now.has_rules())
     return;
   DeskUpdate lasting;
-  lasting.set_league(news.league());
+  lasting.set_league(news.has_succession() ? news.succession().next_league() : news.league());
   lasting.set_season(news.next_season());
   *lasting.mutable_rules() = now.rules();
-  result.send(std::move(lasting));
+  if (!lasting.league().empty())
+    result.send(std::move(lasting));
   std::map<std::pair<std::string, std::string>, PlayerSuspend> left;
   for (auto& x : suspensions_of(now)) {
-    if (x.left() == 0)
+    // A suspension follows its team into another division.
+    const auto& moves = news.succession().teams();
+    const auto move = std::ranges::find(moves, x.team(), &Succession::Team::team);
+    const auto& league = move == moves.end() ? news.league() : move->to_league();
+    if (x.left() == 0 || league.empty())
       continue;
     auto& message = left[{x.team(), x.player().empty() ? x.name() : x.player()}];
-    message.set_league(news.league());
+    message.set_league(league);
     message.set_season(news.next_season());
-    message.set_team(x.team());
-    message.set_player(x.player());
+    message.set_team(move == moves.end() ? x.team() : move->to_team());
+    // Players of a joined league get new keys, so only the name identifies them.
+    if (pyramid_of(league) == pyramid_of(news.league()))
+      message.set_player(x.player());
     message.set_name(x.name());
     message.set_matches(message.matches() + x.left());
     message.set_reason(x.reason());

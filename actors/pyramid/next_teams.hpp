@@ -2,7 +2,7 @@
 // called there.
 #pragma once
 
-#include "actors/pyramid/rollover_plan.hpp"
+#include "actors/pyramid/rollover_input.hpp"
 
 #include <cstddef>
 #include <optional>

@@ -6,6 +6,7 @@
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 namespace touchline::actors {
 
@@ -94,6 +95,19 @@ bool place_named_team(rollover_input& input, const std::string& team, bool stays
 }
 
 } // namespace
+
+bool has_played(const rollover_division& division) {
+  return !division.outcome.summary().teams().empty();
+}
+
+const rollover_division& model_for(const rollover_input& input, size_t division) {
+  const auto& own = input.divisions[division];
+  const auto fit = [&own](const rollover_division& x) {
+    return std::tuple{has_played(x), &x == &own, x.division.age_group() == own.division.age_group(),
+                      x.division.tier()};
+  };
+  return *std::ranges::max_element(input.divisions, {}, fit);
+}
 
 std::optional<refusal> check_not_automatic(const League& league) {
   if (league.automatic_rollover())

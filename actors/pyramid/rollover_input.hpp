@@ -1,14 +1,44 @@
 // From what is known about a league to the input of its rollover plan.
 #pragma once
 
-#include "actors/pyramid/rollover_plan.hpp"
+#include "actors/pyramid/pyramid.pb.h"
+#include "messages/divisions.hpp"
+#include "messages/leagues.hpp"
 #include "messages/seasons.hpp"
+#include "touchline/entity.hpp"
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace touchline::actors {
+
+struct rollover_division {
+  Division division;
+  /// Else its season's own rules say who goes up and down, and a team that has no division to go to
+  /// leaves the league.
+  bool is_described = false;
+  /// Without teams when it did not play the season: it then starts with its registered teams.
+  DivisionOutcome outcome;
+};
+
+/// Everything that a plan depends on.
+struct rollover_input {
+  /// The divisions that `league` lists need not be all of `divisions`.
+  League league;
+  std::vector<rollover_division> divisions;
+  /// Only directories and clubs are read. Both may be missing.
+  LeagueFacts facts;
+  RolloverRequest request;
+};
+
+/// Whether a division played the season that is over.
+bool has_played(const rollover_division& division);
+
+/// The division whose rules and dates one of them takes: itself, or if it did not play the season,
+/// the lowest that did, of its own age group if possible.
+const rollover_division& model_for(const rollover_input& input, size_t division);
 
 /// A season of a division.
 struct season_address {

@@ -19,13 +19,6 @@ namespace touchline::actors {
 
 namespace {
 
-/// Names that one sentence lists.
-constexpr size_t max_names_in_words = 6;
-
-bool has_played(const rollover_division& x) {
-  return !x.outcome.summary().teams().empty();
-}
-
 tl::expected<std::string, refusal> key_of_next_season(const RolloverRequest& request) {
   if (request.next_season().empty()) {
     const auto label = league::parse_season_label(request.season());
@@ -301,25 +294,6 @@ void check_unlisted(rollover_draft& draft, size_t division) {
 }
 
 } // namespace
-
-const rollover_division& model_for(const rollover_input& input, size_t division) {
-  const auto& own = input.divisions[division];
-  const auto fit = [&own](const rollover_division& x) {
-    return std::tuple{has_played(x), &x == &own, x.division.age_group() == own.division.age_group(),
-                      x.division.tier()};
-  };
-  return *std::ranges::max_element(input.divisions, {}, fit);
-}
-
-std::string names_in_words(const std::vector<std::string>& names) {
-  std::string text;
-  const auto shown = names.size() > max_names_in_words ? max_names_in_words - 1 : names.size();
-  for (size_t i = 0; i < shown; ++i)
-    text.append(i == 0 ? "" : i + 1 == names.size() ? " and " : ", ").append(names[i]);
-  if (shown < names.size())
-    text.append(" and ").append(std::to_string(names.size() - shown)).append(" more");
-  return text;
-}
 
 tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input) {
   if (std::ranges::none_of(input.divisions, has_played))

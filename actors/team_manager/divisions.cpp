@@ -1,6 +1,5 @@
 #include "actors/team_manager/divisions.hpp"
 
-#include "actors/team_manager/team_manager.hpp"
 #include "messages/pyramid.hpp"
 
 #include <algorithm>
@@ -70,23 +69,22 @@ void store_division(const DivisionConfigure& configured, TeamManagerState& state
     *all.Add() = configured;
 }
 
-decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamSurvey& message,
-                                               const header&) {
+decided<TeamManagerEvent> survey_teams(const TeamManagerState& state, const TeamSurvey& message) {
   PyramidReport report;
   report.set_pyramid(message.pyramid());
   if (!message.only_confirm())
-    *report.mutable_directory() = team_directory(now, std::string{pyramid_of(message.league())});
-  return decision<event>{}.send(std::move(report));
+    *report.mutable_directory() = team_directory(state, std::string{pyramid_of(message.league())});
+  return decision<TeamManagerEvent>{}.send(std::move(report));
 }
 
-decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionConfigure& message,
-                                               const header&) {
-  decision<event> result;
-  event stored;
+decided<TeamManagerEvent> configure_division(const TeamManagerState& state,
+                                             const DivisionConfigure& message) {
+  decision<TeamManagerEvent> result;
+  TeamManagerEvent stored;
   *stored.mutable_division_configured() = message;
   stored.mutable_division_configured()->clear_pyramid();
   result.record(std::move(stored));
-  if (const auto season = newest_season(now, message.league()); !season.empty())
+  if (const auto season = newest_season(state, message.league()); !season.empty())
     return std::move(result.send(terms_for_season(message, season)));
   PyramidReport done;
   done.set_pyramid(message.pyramid());

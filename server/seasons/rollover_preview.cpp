@@ -17,16 +17,15 @@ namespace {
 /// Gives an empty state for an entity that cannot be read, and remembers why.
 class preview_reader {
 public:
-  explicit preview_reader(league_access& access) : access_{access} {}
+  explicit preview_reader(const state_source& states) : states_{states} {}
 
   template <class State>
   State read(const std::string& kind, const std::string& key) {
-    const auto address = kind + '/' + key;
-    front::wait_for_records(access_, address);
-    auto state = read_state_of<State>(access_.store(), address);
-    if (!state && !failure)
-      failure = refusal{UNAVAILABLE, "The league cannot be read at the moment. " + state.error()};
-    return std::move(state).value_or(State{});
+    const auto bytes = states_(kind + '/' + key);
+    State state;
+    if (!bytes || !state.ParseFromString(*bytes))
+      failure = refusal{UNAVAILABLE, "The league cannot be read at the moment. Try again."};
+    return state;
   }
 
   TeamDirectory directory(const std::string& pyramid) {
@@ -56,18 +55,18 @@ public:
   std::optional<refusal> failure;
 
 private:
-  league_access& access_;
+  const state_source& states_;
 };
 
 } // namespace
 
-tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
+tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
                                                      const RolloverRequest& request) {
   for (const auto& wrong : {check_key("The league's key", request.pyramid()),
                             check_key("The season's key", request.season())})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
-  preview_reader reader{access};
+  preview_reader reader{states};
   auto state = reader.read<actors::PyramidState>("pyramid", request.pyramid());
   // A preview need not wait for another change.
   state.clear_task();
@@ -78,6 +77,15 @@ tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
   if (reader.failure)
     return tl::unexpected{*reader.failure};
   return actors::input_for_league(league, facts, request).and_then(actors::plan_rollover);
+}
+
+tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
+                                                     const RolloverRequest& request) {
+  const auto stored = [&access](const std::string& address) {
+    front::wait_for_records(access, address);
+    return read_state(access.store(), address);
+  };
+  return plan_from_states(stored, request);
 }
 
 } // namespace touchline::nodes

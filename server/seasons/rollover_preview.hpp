@@ -7,10 +7,19 @@
 
 #include <tl/expected.hpp>
 
+#include <functional>
+#include <string>
+
 namespace touchline::nodes {
 
-/// Reads from the store what the league's entities would report, and plans from it as the league
-/// does. Changes nothing. Blocks.
+/// Gives the bytes of the state at an address, or a sentence.
+using state_source = std::function<tl::expected<std::string, std::string>(const std::string&)>;
+
+/// Reads what the league's entities would report, and plans from it as the league does.
+tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
+                                                     const RolloverRequest& request);
+
+/// The same from the store. Changes nothing. Blocks.
 tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,
                                                      const RolloverRequest& request);
 

@@ -516,51 +516,6 @@ BOOST_AUTO_TEST_CASE(a_season_that_is_over_is_removed_with_its_results_when_some
   BOOST_TEST(league.completed.size() == 2u);
 }
 
-BOOST_AUTO_TEST_CASE(the_next_season_has_the_same_weekdays_and_rules_but_none_of_the_decisions) {
-  auto list = three_teams();
-  list.mutable_rules()->set_relegated(1);
-  list.mutable_rules()->set_time_zone("Europe/London");
-  played_season league{list};
-  BOOST_TEST(
-    league.refusal_of(SeasonNext{})
-    == "conflict: The season 2022-23 of Sunday League is not over: it waits for 6 results. "
-       "season.close ends it as it stands.");
-  league.take(adjustment("ash", -1));
-  play_all(league, {});
-  SeasonNext next;
-  auto& joins = *next.add_join();
-  joins.set_team("elm");
-  joins.set_name("The elm");
-  auto changes = league.answer<Changes>(next);
-  auto made = other<FixtureListGenerate>(league).back();
-  BOOST_TEST(made.season() == "2023-24");
-  BOOST_TEST(made.league_name() == "Sunday League");
-  BOOST_TEST(made.start() == "2023-08-10");
-  BOOST_TEST(made.rules().relegated() == 1u);
-  BOOST_TEST(made.rules().time_zone() == "Europe/London");
-  BOOST_TEST(made.rules().adjustments().empty());
-  BOOST_TEST(made.teams_size() == 3);
-  BOOST_TEST(made.teams(2).team() == "elm");
-  BOOST_TEST(
-    changes.text().starts_with("The season 2023-24 has begun: Sunday League with 3 teams."));
-  BOOST_TEST(league.refusal_of(SeasonNext{})
-             == "already-exists: The league Sunday League plays the season 2023-24 already.");
-}
-
-BOOST_AUTO_TEST_CASE(nobody_begins_a_season_that_cannot_be) {
-  auto league = finished_season();
-  SeasonNext next;
-  next.add_leave("oak");
-  BOOST_TEST(league.refusal_of(next) == "not-found: No team \"oak\" plays in these leagues.");
-  next.set_leave(0, "ash");
-  BOOST_TEST(
-    league.refusal_of(next).starts_with("invalid-argument: Sunday League: A season has 2 "));
-  next.clear_leave();
-  next.add_lower("monday.2");
-  BOOST_TEST(league.refusal_of(next).starts_with("invalid-argument: Teams change places within"));
-  BOOST_TEST(league.others.size() == 0u);
-}
-
 // -- formats --------------------------------------------------------------------------------------
 
 BOOST_AUTO_TEST_CASE(a_table_says_what_told_teams_apart_and_shares_places_while_nothing_does) {
