@@ -153,9 +153,9 @@ const ownRights = rowsOf(`
   changes.get          pyramid  -        -         -        all
   history.get          pyramid  -        -         -        all
   league.history       pyramid  -        -         -        all
-  league.join          none     -        -         -        all
+  league.join          pyramid  -        -         -        all
   league.list          all      all      all       all      all
-  league.separate      none     -        -         -        all
+  league.separate      pyramid  -        -         -        all
   leagueseason.get     pyramid  -        -         -        all
   link.create          league   league   league    league   league
   link.list            league   league   league    league   league
@@ -312,7 +312,7 @@ function bodyOf(name, scope, n) {
     'fixtures.change': { matches: [{ number: 1, time: `15:${10 + (n % 50)}` }] },
     'ground.create': { name: `Ground ${n}` },
     'ground.update': { ground: { address: `${n} Mill Lane` } },
-    'league.join': { league: 'nowhere' },
+    'league.join': { joining: 'nowhere' },
     'pyramid.update': { settings: { name: `Name ${n}` } },
     'schedule.change': {
       divisions: [{ league: scope.league, matches: [{ number: 1, time: `16:${10 + (n % 50)}` }] }]
