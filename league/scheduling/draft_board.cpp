@@ -3,6 +3,7 @@
 #include <bit>
 #include <cstdlib>
 #include <limits>
+#include <utility>
 
 #include "league/counter_draw.hpp"
 #include "league/fixture_list.hpp"
@@ -179,6 +180,29 @@ std::int32_t draft_board::cost_of_runs(const team_state& member) const noexcept 
   return sum + price::imbalance * (std::abs(surplus) / 2);
 }
 
+/// The same, more slowly, for a team whose matches are not in the order of their rounds.
+std::int32_t draft_board::cost_of_runs_by_slot(index member) {
+  venues_.clear();
+  for (index round = 0; round < divisions_[teams_[member].division].rounds.size(); ++round) {
+    const auto number = match_in(member, round);
+    if (number == none)
+      continue;
+    venues_.emplace_back(matches_[number].slot, matches_[number].home == member);
+    for (auto at = venues_.size() - 1; at > 0 && venues_[at] < venues_[at - 1]; --at)
+      std::swap(venues_[at], venues_[at - 1]);
+  }
+  std::int32_t sum = 0;
+  auto surplus = 0;
+  auto run = 0;
+  auto last = false;
+  for (const auto& [slot, at_home] : venues_) {
+    run = at_home == std::exchange(last, at_home) ? run + 1 : 1;
+    sum += (run > 1 ? price::two_running : 0) + (run > 2 ? price::three_running : 0);
+    surplus += at_home ? 1 : -1;
+  }
+  return sum + price::imbalance * (std::abs(surplus) / 2);
+}
+
 /// For a match that is not counted at the moment.
 draft_cost draft_board::cost_of_adding(const board_match& x) const noexcept {
   auto sum = cost_beside_others(x, tables_.times[x.time]);
@@ -241,7 +265,8 @@ void draft_board::count(const board_match& x, index entry, std::int16_t step) no
   const auto add
     = [](std::int16_t& to, int amount) { to = static_cast<std::int16_t>(to + amount); };
   const auto& when = tables_.times[x.time];
-  const auto phase_rounds = divisions_[teams_[x.home].division].phase_rounds;
+  const auto& own = divisions_[teams_[x.home].division];
+  const auto phase_rounds = own.phase_rounds;
   const auto phase = x.round / phase_rounds;
   const auto bit = std::uint64_t{1} << x.round % phase_rounds;
   for (const auto number : {x.home, x.away}) {
@@ -249,6 +274,7 @@ void draft_board::count(const board_match& x, index entry, std::int16_t step) no
     in_round_[member.first_round + x.round] = entry;
     add(in_slot_[member.first_slot + x.slot], step);
     add(on_day_[number * tables_.days + when.day], step);
+    add(member.out_of_round, x.slot == own.rounds[x.round] ? 0 : step);
     member.playing[phase] ^= bit;
     if (!std::exchange(member.is_changed, true))
       changed_teams_.push_back(number);
@@ -265,10 +291,12 @@ void draft_board::count(const board_match& x, index entry, std::int16_t step) no
       add(meeting_rule_[rule], step);
 }
 
-void draft_board::update_runs() noexcept {
+void draft_board::update_runs() {
   for (const auto number : changed_teams_) {
     auto& member = teams_[number];
-    const auto before = std::exchange(member.run_cost, cost_of_runs(member));
+    const auto before
+      = std::exchange(member.run_cost, member.out_of_round == 0 ? cost_of_runs(member)
+                                                                : cost_of_runs_by_slot(number));
     cost_.shape += member.run_cost - before;
     member.is_changed = false;
   }

@@ -90,6 +90,8 @@ private:
     /// A bit for each round of each phase.
     std::array<std::uint64_t, 4> at_home{};
     std::array<std::uint64_t, 4> playing{};
+    /// Its matches that are not in the slots of their rounds.
+    std::int16_t out_of_round = 0;
     std::int32_t run_cost = 0;
     bool is_changed = false;
   };
@@ -110,9 +112,10 @@ private:
   [[nodiscard]] std::int32_t cost_of_slot(const board_match& x) const noexcept;
   [[nodiscard]] std::int32_t cost_of_returns(const board_match& x) const noexcept;
   [[nodiscard]] std::int32_t cost_of_runs(const team_state& member) const noexcept;
+  [[nodiscard]] std::int32_t cost_of_runs_by_slot(index member);
   void count(const board_match& x, index entry, std::int16_t step) noexcept;
   [[nodiscard]] draft_cost cost_of_adding(const board_match& x) const noexcept;
-  void update_runs() noexcept;
+  void update_runs();
 
   const league_plan& plan_;
   const std::vector<division_dates>& dates_;
@@ -130,6 +133,8 @@ private:
   std::vector<std::int16_t> at_home_;
   std::vector<std::int16_t> meeting_rule_;
   std::vector<index> changed_teams_;
+  /// Working space: a team's slots, and whether it is at home in them.
+  std::vector<std::pair<index, bool>> venues_;
   draft_cost cost_;
 };
 

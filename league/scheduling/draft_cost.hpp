@@ -48,7 +48,7 @@ inline constexpr std::int32_t out_of_order = 3'000;
 // Shape.
 /// A team is at home, or away, twice running; on top of that, three times running.
 inline constexpr std::int32_t two_running = 10;
-inline constexpr std::int32_t three_running = 50;
+inline constexpr std::int32_t three_running = 80;
 /// For each home match too many or too few in a team's season.
 inline constexpr std::int32_t imbalance = 1'500;
 /// For each round by which a return match comes too soon.

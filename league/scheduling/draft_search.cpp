@@ -39,7 +39,7 @@ constexpr search_stage bending{{6, 1, 60, 20, 6, 4, 0, 1, 8, 0}, 35, {22, 5}, {5
 constexpr search_stage staggering{{8, 1, 60, 20, 6, 2, 8, 1, 8, 0}, 20, {30, 5}, {200, 1'000}};
 /// Matches that still conflict leave their rounds.
 constexpr move_shares all_moves{4, 1, 40, 10, 4, 1, 3, 1, 20, 120};
-constexpr search_stage moving_out{all_moves, 40, {90, 6}, {900, price::out_of_order}};
+constexpr search_stage moving_out{all_moves, 40, {50, 5}, {900, price::out_of_order}};
 /// As a last resort, they leave their phases too.
 constexpr search_stage forcing{all_moves, 10, {20, 4}, {price::out_of_order, price::conflict}};
 constexpr search_stage polishing{all_moves, 5, {3, 0.1}, {price::conflict, price::conflict}};

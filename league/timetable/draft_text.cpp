@@ -92,9 +92,12 @@ std::string list_text(const season_wishes& wishes, const season_draft& draft) {
   std::string out;
   const drafted_match* before = nullptr;
   for (const auto& match : draft.matches) {
-    if (before == nullptr || before->day != match.day)
-      out += (before == nullptr ? "" : "\n") + std::string{"Round "} + std::to_string(match.round)
-             + ", " + day_text(match.day) + '\n';
+    if (before == nullptr || before->day != match.day || before->round_name() != match.round_name())
+      out.append(before == nullptr ? "" : "\n")
+        .append(match.round_name())
+        .append(", ")
+        .append(day_text(match.day))
+        .append("\n");
     out += "  " + time_text(match.kick_off) + "  " + pairing_text(wishes, match)
            + (match.ground.empty() ? "" : ", " + match.ground) + '\n';
     before = &match;
@@ -132,6 +135,12 @@ std::string report_text(const season_wishes& wishes, const season_draft& draft) 
     if (!one.instead.empty())
       unmet += "    It can be had if this gives way:\n" + joined(wishes, one.instead);
   }
+  for (const auto& x : draft.matches)
+    if (x.was_postponed) {
+      ++changes;
+      moved.append("  ").append(pairing_text(wishes, x)).append(" was postponed and moves to ");
+      moved.append(day_text(x.day)).append(".\n");
+    }
   std::string out;
   if (changes > 0)
     out
@@ -153,10 +162,12 @@ std::string report_text(const season_wishes& wishes, const season_draft& draft) 
 
 std::string list_csv(const season_wishes& wishes, const season_draft& draft) {
   std::string out = "date,time,round,home_name,away_name,ground\r\n";
-  for (const auto& match : draft.matches)
-    out += date_text(match.day) + ',' + time_text(match.kick_off) + ",Round "
-           + std::to_string(match.round) + ',' + csv_cell(wishes.teams[match.home]) + ','
-           + csv_cell(wishes.teams[match.away]) + ',' + csv_cell(match.ground) + "\r\n";
+  for (const auto& match : draft.matches) {
+    for (const auto& cell : {date_text(match.day), time_text(match.kick_off), match.round_name(),
+                             wishes.teams[match.home], wishes.teams[match.away]})
+      out.append(csv_cell(cell)).append(",");
+    out.append(csv_cell(match.ground)).append("\r\n");
+  }
   return out;
 }
 

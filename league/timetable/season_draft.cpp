@@ -9,6 +9,7 @@
 #include "league/timetable/contradiction.hpp"
 #include "league/timetable/day_check.hpp"
 #include "league/timetable/first_timetable.hpp"
+#include "league/timetable/full_rounds.hpp"
 #include "league/timetable/home_days.hpp"
 #include "league/timetable/score.hpp"
 #include "league/timetable/season_calendar.hpp"
@@ -48,11 +49,13 @@ public:
   }
 
 private:
-  search_result search() const {
+  search_result search() {
     if (const auto listed = listed_timetable())
       return anneal(rules_, *listed, {options_.seed, options_.steps, true, options_.report});
+    if (auto full = search_full_rounds())
+      return std::move(*full);
     auto whole = search_whole_rounds();
-    if (whole.stopped || whole.value == cost{})
+    if (whole.stopped || meets_written_wishes(whole.matches))
       return whole;
     // What breaks hard wishes is no better to begin with than any other timetable.
     auto found = mend_or_replace(
@@ -65,6 +68,49 @@ private:
       found.matches = std::move(whole.matches);
     }
     return found;
+  }
+
+  /// Whether only the usual wishes for runs and return matches are broken. They are not worth
+  /// ragged rounds.
+  bool meets_written_wishes(const placed_matches& matches) const {
+    return std::ranges::all_of(broken_rules(rules_, matches), [this](const broken_rule& x) {
+      const auto& broken = rules_.rules[x.rule];
+      return !broken.hard && (broken.origin == no_origin || wishes_.wishes[broken.origin].is_usual);
+    });
+  }
+
+  static bool has_nobody_twice_in_a_slot(const placed_matches& matches) {
+    std::set<std::pair<slot_number, team_number>> playing;
+    for (const auto& x : matches)
+      playing.insert({{x.slot, x.home}, {x.slot, x.away}});
+    return playing.size() == 2 * matches.size();
+  }
+
+  /// A list in which everyone meets everyone before anyone twice, if one meets the written wishes.
+  std::optional<search_result> search_full_rounds() {
+    std::optional<search_result> best;
+    for (const auto with_spare : {false, true}) {
+      const auto found
+        = draft_full_rounds(wishes_, slots_, rules_, with_spare, options_.seed, options_.steps);
+      auto matches = found.matches;
+      std::ranges::sort(matches, {}, [](auto& x) { return std::pair{x.slot, x.home}; });
+      if (matches.empty() || !has_nobody_twice_in_a_slot(matches) || !meets_written_wishes(matches))
+        continue;
+      // A whole round on a spare date is as good as any other.
+      auto broken = broken_rules(rules_, matches);
+      std::erase_if(broken, [this](auto& x) { return rules_.rules[x.rule].origin == no_origin; });
+      const auto value = cost_of(rules_, broken);
+      if (best && best->value <= value)
+        continue;
+      best = search_result{std::move(matches), value, 0, false};
+      round_of_.clear();
+      for (std::size_t at = 0; at < found.matches.size(); ++at)
+        round_of_[{found.matches[at].slot, found.matches[at].home}] = found.rounds[at];
+      // Wishes that name a round have the dates of the calendar's rounds.
+      if (value == cost{} || wishes_.names_rounds)
+        break;
+    }
+    return best;
   }
 
   /// A league expects whole rounds, on as few days as they need, and mostly that is possible. Only
@@ -277,7 +323,7 @@ private:
         return std::pair{one.day, one.home} < std::pair{other.day, other.home};
       });
       for (auto& one : chosen) {
-        one.round = round;
+        one.round = round_of_.empty() ? round : round_of_.at({slot, one.home});
         place_of_[{one.home, one.away, static_cast<std::uint32_t>(slot)}] = made.matches.size();
         made.matches.push_back(std::move(one));
       }
@@ -352,6 +398,8 @@ private:
   std::vector<season_slot> slots_;
   const draft_options& options_;
   problem rules_;
+  /// By slot and home team. When it is empty, each slot with matches is a round.
+  std::map<std::pair<std::size_t, team_number>, std::uint32_t> round_of_;
   std::map<std::tuple<team_number, team_number, std::uint32_t>, std::size_t> place_of_;
 };
 

@@ -65,7 +65,13 @@ std::uint32_t match_length(const season_wishes& wishes, calendar_day day) {
 }
 
 /// Its text is the line that a secretary would write to change it.
-void size_unnamed_ground(wish& ground) {
+void size_unnamed_ground(const known_grounds& known, wish& ground) {
+  if (const auto pitches = known.pitches.find(ground.ground); pitches != known.pitches.end()) {
+    ground.number = pitches->second;
+    ground.has_pitches = true;
+    ground.text = "ground: " + ground.ground + " (" + std::to_string(ground.number) + " pitches)";
+    return;
+  }
   std::set<std::pair<std::string, std::string>> guests;
   for (const auto& x : ground.bookings)
     guests.emplace(x.division, x.host);
@@ -112,7 +118,15 @@ void add_known_grounds(const known_grounds& known, season_wishes& wishes) {
       ground->bookings.push_back(booking);
   for (auto& one : wishes.wishes)
     if (one.kind == wish_kind::ground && one.line == 0)
-      size_unnamed_ground(one);
+      size_unnamed_ground(known, one);
+  for (const auto& [name, days] : known.closed)
+    if (const auto team = team_called(wishes, name); team && !days.empty()) {
+      auto& closing = wishes.wishes.emplace_back();
+      closing.kind = wish_kind::not_at_home;
+      closing.teams = {*team};
+      closing.days = days;
+      closing.text.append("the closed dates of the ground of ").append(name);
+    }
 }
 
 void close_full_grounds(season_wishes& wishes) {

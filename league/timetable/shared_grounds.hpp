@@ -24,7 +24,7 @@ bool overlap(const season_wishes& wishes, calendar_day day, std::uint32_t one, s
 
 /// Puts each team that no wish gives a ground on its own, and tells the grounds what other
 /// divisions play there. A ground that no wish names takes one match a day for every two of its
-/// teams, if possible: with fewer there are no whole rounds.
+/// teams, if possible: with fewer there are no whole rounds. Keeps teams from closed grounds.
 void add_known_grounds(const known_grounds& known, season_wishes& wishes);
 
 /// Keeps teams from their ground on the days on which other divisions fill it, by wishes that say

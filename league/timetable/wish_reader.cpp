@@ -426,6 +426,7 @@ private:
   void give_rounds_their_days() {
     if (rounds_of_wish_.empty())
       return;
+    found_.names_rounds = true;
     auto slots = plan_calendar(found_);
     // The draft says what the calendar lacks.
     if (!slots)
@@ -600,7 +601,10 @@ private:
     made.kind = kind;
     made.text = std::move(text);
     made.must = false;
-    made.weight = weight;
+    made.is_usual = true;
+    // They never justify moving a match of a list that is mended.
+    const auto is_mended = std::ranges::count(found_.wishes, wish_kind::listed, &wish::kind) > 0;
+    made.weight = is_mended ? 1 : weight;
     made.number = number;
     add(std::move(made));
   }

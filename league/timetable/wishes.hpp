@@ -85,6 +85,10 @@ struct known_grounds {
   std::map<std::string, std::string> of_team;
   std::vector<ground_booking> bookings;
   std::vector<listed_venue> venues = {};
+  /// The grounds that have several pitches, and how many.
+  std::map<std::string, std::uint32_t> pitches = {};
+  /// When a team's ground is closed, by the team's name.
+  std::map<std::string, std::vector<day_range>> closed = {};
 };
 
 /// What a wish is about.
@@ -125,6 +129,8 @@ struct wish {
   /// A list that breaks it cannot be played; else breaking it costs `weight`.
   bool must = true;
   std::uint32_t weight = 1;
+  /// One of the wishes for runs and return matches that every list has unless it says otherwise.
+  bool is_usual = false;
   std::vector<team_number> teams;
   pairing match;
   std::vector<day_range> days;
@@ -155,6 +161,8 @@ struct season_wishes {
   std::optional<calendar_day> last;
   std::vector<wish> wishes;
   std::vector<other_venue> venues;
+  /// Some wish names a round instead of a day.
+  bool names_rounds = false;
 };
 
 /// The most bytes and lines of a text of wishes.

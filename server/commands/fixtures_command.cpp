@@ -156,12 +156,14 @@ tl::expected<league::season_file, std::string> read_list(const std::string& file
 int meet_wishes(const generation& what, std::string text) {
   constexpr uint64_t usual_seconds = 2;
   timetable::known_grounds grounds;
+  std::vector<timetable::kept_match> old_list;
   if (!what.keep.empty()) {
     auto kept = read_list(what.keep);
     if (!kept)
       return fail(kept.error());
     text += '\n' + kept_lines(*kept);
     add_venues(*kept, grounds);
+    old_list = kept_matches(*kept);
   }
   for (auto& file : what.beside) {
     auto other = read_list(file);
@@ -191,6 +193,7 @@ int meet_wishes(const generation& what, std::string text) {
   }
   if (!draft)
     return fail(draft.error());
+  timetable::match_with_kept(old_list, *wishes, *draft);
   return finish(*output, timetable::list_csv(*wishes, *draft),
                 timetable::list_text(*wishes, *draft) + '\n'
                   + timetable::calendar_text(*wishes, *draft) + '\n'

@@ -39,7 +39,7 @@ json unmet_json(const nodes::drafted_list& made) {
     auto one = wishes_json(made, {x.wish}).front();
     one["matches"] = json::array();
     for (auto place : x.matches)
-      one["matches"].push_back(place + 1);
+      one["matches"].push_back(made.numbers[place]);
     one["instead"] = wishes_json(made, x.instead);
     out.push_back(std::move(one));
   }

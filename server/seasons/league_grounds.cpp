@@ -1,12 +1,16 @@
 #include "server/seasons/league_grounds.hpp"
 
 #include "actors/calendar.hpp"
+#include "league/team_names.hpp"
 #include "league/timetable/spoken_dates.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
-#include "messages/runtime/catalogue.hpp"
-#include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
-#include "server/seasons/season_client.hpp"
+#include "server/seasons/calendar_proposal.hpp"
+#include "server/seasons/clashes.hpp"
+#include "server/seasons/league_season.hpp"
+#include "server/seasons/optional_reads.hpp"
+#include "server/seasons/planned_league.hpp"
 
 #include <algorithm>
 #include <map>
@@ -21,105 +25,125 @@ std::string most_used(const std::map<std::string, int>& matches_by_ground) {
   return std::ranges::max_element(matches_by_ground, {}, [](auto& x) { return x.second; })->first;
 }
 
-/// Empty where most of them name none.
-std::string usual_ground(const FixtureList& list, const std::string& team) {
-  std::map<std::string, int> matches{{"", 0}};
-  for (auto& x : list.fixtures())
-    if (x.home() == team)
-      ++matches[x.ground()];
-  return most_used(matches);
+void add_day_range(const std::string& from, const std::string& to,
+                   std::vector<timetable::day_range>& all) {
+  if (const auto first = plan_date(from))
+    all.push_back({*first, plan_date(to).value_or(*first)});
 }
 
-class ground_reader {
-public:
-  ground_reader(league_access& access, const std::string& league, const std::string& season)
-    : client_{access},
-      out_{league, season, {}, {}, {}, {}} {}
-
-  tl::expected<wished_season, refusal> read() {
-    read_own();
-    const std::string pyramid{pyramid_of(out_.league)};
-    read_division(pyramid);
-    for (int tier = 1; tier <= max_divisions_with_grounds; ++tier)
-      read_division(pyramid + '.' + std::to_string(tier));
-    if (failure_)
-      return tl::unexpected{*failure_};
-    return std::move(out_);
-  }
-
-private:
-  /// A ground that could not be asked about may be taken: that fails the draft.
-  template <class Reply, class Message>
-  std::optional<Reply> ask(const std::string& league, Message question) {
-    if (failure_)
-      return std::nullopt;
-    question.set_league(league);
-    auto reply = client_.read<Reply>(std::move(question));
-    if (reply)
-      return std::move(*reply);
-    if (reply.error().code != NOT_FOUND)
-      failure_ = reply.error();
-    return std::nullopt;
-  }
-
-  std::optional<FixtureList> list_of(const std::string& league) {
-    FixtureListGet question;
-    question.set_season(out_.season);
-    return ask<FixtureList>(league, std::move(question));
-  }
-
-  const std::string& stadium_of(const std::string& team) {
-    const auto [known, is_new] = stadiums_.try_emplace(team);
-    TeamGet question;
-    question.set_team(team);
-    if (auto details = is_new ? ask<TeamDetails>(out_.league, question) : std::nullopt)
-      known->second = details->stadium();
-    return known->second;
-  }
-
-  void read_own() {
-    out_.now = list_of(out_.league);
-    const auto teams = out_.now ? out_.now->teams()
-                                : ask<Teams>(out_.league, TeamList{}).value_or(Teams{}).teams();
-    std::map<std::string, std::string> names;
-    for (auto& x : teams) {
-      const auto listed = out_.now ? usual_ground(*out_.now, x.team()) : std::string{};
-      out_.teams.push_back(x.name());
-      out_.keys[x.name()] = x.team();
-      out_.grounds.of_team[x.name()] = listed.empty() ? stadium_of(x.team()) : listed;
-      names[x.team()] = x.name();
+/// A division that the league does not know yet has only its teams and their stadiums.
+void read_new_division(optional_reads& reads, LeagueSeason& season, const std::string& key) {
+  auto& entry = *season.add_divisions();
+  entry.mutable_division()->set_league(key);
+  TeamList all;
+  all.set_league(key);
+  *entry.mutable_list()->mutable_teams() = reads.read<Teams>(all).teams();
+  for (const auto& x : entry.list().teams()) {
+    const auto id = team_id(season.league().pyramid(), key, x.team());
+    auto home = std::ranges::find_if(
+      season.grounds(), [&id](const Ground& y) { return std::ranges::count(y.teams(), id) > 0; });
+    const auto* ground = home == season.grounds().end() ? nullptr : &*home;
+    if (!ground) {
+      TeamGet one;
+      one.set_league(key);
+      one.set_team(x.team());
+      Fixture at_stadium;
+      at_stadium.set_ground(reads.read<TeamDetails>(one).stadium());
+      if (at_stadium.ground().empty())
+        continue;
+      ground = ground_of(season, entry, at_stadium);
+      if (!ground) {
+        auto* added = season.add_grounds();
+        added->set_ground_id(league::team_key(at_stadium.ground()));
+        added->set_name(at_stadium.ground());
+        ground = added;
+      }
     }
-    if (out_.now)
-      for (auto& x : out_.now->fixtures())
-        if (const auto day = actors::parse_date(x.date().empty() ? x.postponed_from() : x.date());
-            day && !x.ground().empty() && !x.play_off())
-          out_.grounds.venues.push_back({names[x.home()], names[x.away()], *day, x.ground()});
+    (*entry.mutable_home_grounds())[x.team()] = ground->ground_id();
   }
+}
 
-  void read_division(const std::string& league) {
-    const auto list
-      = league == out_.league || check_key("", league) ? std::nullopt : list_of(league);
-    if (!list)
-      return;
-    for (auto& x : list->fixtures())
-      if (const auto day = actors::parse_date(x.date()); day && x.state() != VOID)
-        out_.grounds.bookings.push_back({x.ground().empty() ? stadium_of(x.home()) : x.ground(),
-                                         *day, timetable::read_time(x.time()), list->league_name(),
-                                         x.home()});
+/// The dates on which a team's home ground is closed, by the league or by any of its clubs.
+std::vector<timetable::day_range> closed_at_home(const LeagueSeason& season,
+                                                 const LeagueSeason::Entry& own,
+                                                 const std::string& team, const Ground* ground) {
+  std::vector<timetable::day_range> out;
+  if (ground)
+    for (const auto& x : ground->closed())
+      add_day_range(x.start(), x.end(), out);
+  for (const auto& entry : season.divisions())
+    for (const auto& x : entry.closed()) {
+      const auto home = entry.home_grounds().find(x.team());
+      if (ground ? home != entry.home_grounds().end() && home->second == ground->ground_id()
+                 : &entry == &own && x.team() == team)
+        for (const auto& days : x.days())
+          add_day_range(days.from(), days.to(), out);
+    }
+  return out;
+}
+
+void add_own_division(const LeagueSeason& season, const LeagueSeason::Entry& entry,
+                      wished_season& out) {
+  const auto& list = entry.list();
+  if (!list.fixtures().empty())
+    out.now = list;
+  for (const auto& x : list.teams()) {
+    Fixture at_home;
+    at_home.set_home(x.team());
+    const auto* ground = ground_of(season, entry, at_home);
+    out.teams.push_back(x.name());
+    out.keys[x.name()] = x.team();
+    out.grounds.of_team[x.name()] = ground ? ground->name() : std::string{};
+    out.grounds.closed[x.name()] = closed_at_home(season, entry, x.team(), ground);
   }
+  for (const auto& x : list.fixtures()) {
+    const auto day = plan_date(x.date().empty() ? x.postponed_from() : x.date());
+    const auto* ground = ground_of(season, entry, x);
+    if (day && ground && !x.ground().empty() && is_league_match(x))
+      out.grounds.venues.push_back({team_name_in(list.teams(), x.home()),
+                                    team_name_in(list.teams(), x.away()), *day, ground->name()});
+  }
+}
 
-  season_client client_;
-  wished_season out_;
-  std::map<std::string, std::string> stadiums_;
-  std::optional<refusal> failure_;
-};
+void add_other_division(const LeagueSeason& season, const LeagueSeason::Entry& entry,
+                        timetable::known_grounds& to) {
+  for (const auto& x : entry.list().fixtures()) {
+    const auto day = plan_date(x.date());
+    if (const auto* ground = ground_of(season, entry, x); day && ground && takes_place(x))
+      to.bookings.push_back(
+        {ground->name(), *day, plan_time(x.time()), entry.division().name(), x.home()});
+  }
+}
 
 } // namespace
 
 tl::expected<wished_season, refusal> read_wished_season(league_access& access,
                                                         const std::string& league,
                                                         const std::string& season) {
-  return ground_reader{access, league, season}.read();
+  auto whole = read_league_season(access, std::string{pyramid_of(league)}, season);
+  if (!whole)
+    return tl::unexpected{whole.error()};
+  const auto is_own = [&league](auto& x) { return x.division().league() == league; };
+  if (std::ranges::none_of(whole->divisions(), is_own)) {
+    optional_reads reads{access};
+    read_new_division(reads, *whole, league);
+    if (const auto& failure = reads.failure())
+      return tl::unexpected{*failure};
+  }
+  wished_season out{league, season, {}, {}, {}, {}, {}};
+  for (const auto& entry : whole->divisions())
+    if (is_own(entry))
+      add_own_division(*whole, entry, out);
+    else
+      add_other_division(*whole, entry, out.grounds);
+  for (const auto& x : whole->grounds())
+    if (x.pitches_size() > 1)
+      out.grounds.pitches[x.name()] = static_cast<uint32_t>(x.pitches_size());
+  // Breaks are inferred only for a list that is mended: a new one has its own in its wishes.
+  const auto calendar = out.now ? working_calendar(*whole) : whole->calendar();
+  for (const auto& x : calendar.closed())
+    add_day_range(x.start(), x.end(), out.closed);
+  return out;
 }
 
 void add_venues(const league::season_file& kept, timetable::known_grounds& to) {

@@ -12,11 +12,8 @@
 
 namespace touchline::nodes {
 
-/// The divisions whose grounds are looked at are PYRAMID, and PYRAMID.1 up to this number.
-inline constexpr int max_divisions_with_grounds = 32;
-
-/// A team is at home where the list has most of its home matches, else at its stadium. Waits for
-/// the answers; a league or a season that is not there yet is no error.
+/// Reads the division with its league's grounds, calendar and other divisions. Blocks. A league or
+/// a season that does not exist yet is not an error.
 tl::expected<wished_season, refusal> read_wished_season(league_access& access,
                                                         const std::string& league,
                                                         const std::string& season);

@@ -2,6 +2,7 @@
 
 #include "actors/ground_manager/ground_manager.hpp"
 #include "actors/league_values.hpp"
+#include "actors/pyramid/league_description.hpp"
 #include "actors/season_calendar/calendar_check.hpp"
 #include "league/fixture_list.hpp"
 #include "league/scheduling/league_draft.hpp"
@@ -25,11 +26,6 @@ using draft_entries = std::vector<DraftRequest::Entry>;
 
 tl::unexpected<refusal> refuse_draft(std::string text) {
   return tl::unexpected{refusal{INVALID_ARGUMENT, std::move(text)}};
-}
-
-const Division* described_division(const League& described, const std::string& key) {
-  const auto found = std::ranges::find(described.divisions(), key, &Division::league);
-  return found == described.divisions().end() ? nullptr : &*found;
 }
 
 // -- the request ----------------------------------------------------------------------------------
@@ -245,14 +241,13 @@ SeasonRules drafted_rules(const League& described, const DraftRequest::Entry& en
   SeasonRules rules;
   rules.set_meetings(entry.meetings());
   rules.set_time_zone(described.settings().time_zone());
-  if (const auto* own = described_division(described, entry.league())) {
+  if (const auto* own = actors::find_division(described, entry.league())) {
+    const auto terms = actors::terms_of(described, *own);
     rules.set_tier(own->tier());
-    rules.set_promoted(own->promotion().up());
-    rules.set_play_offs(own->promotion().play_offs());
+    rules.set_promoted(terms.promoted());
+    rules.set_play_offs(terms.play_offs());
+    rules.set_relegated(terms.relegated());
   }
-  for (const auto& lower : described.divisions())
-    if (lower.promotion().league() == entry.league())
-      rules.set_relegated(rules.relegated() + lower.promotion().down());
   return rules;
 }
 

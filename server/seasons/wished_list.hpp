@@ -3,7 +3,7 @@
 #pragma once
 
 #include "league/season_file.hpp"
-#include "league/timetable/season_draft.hpp"
+#include "league/timetable/kept_list.hpp"
 #include "league/timetable/wishes.hpp"
 #include "messages/fixtures.hpp"
 
@@ -20,12 +20,17 @@ namespace touchline::nodes {
 /// they are if they can.
 std::string kept_lines(const league::season_file& season);
 
+/// The matches of that list, in its order.
+std::vector<timetable::kept_match> kept_matches(const league::season_file& season);
+
 /// A list that was made of wishes, until the league accepts it.
 struct drafted_list {
   timetable::season_wishes wishes;
   timetable::season_draft draft;
   /// Sent as it is, it becomes the list of the season.
   FixtureListGenerate list;
+  /// The number in `list` of each match of the draft.
+  std::vector<uint32_t> numbers;
 };
 
 /// What a list is made for.
@@ -39,6 +44,8 @@ struct wished_season {
   /// The list that there is. What was played stays, and so does the rest as far as it can.
   std::optional<FixtureList> now;
   timetable::known_grounds grounds;
+  /// The dates that the season's calendar closes.
+  std::vector<timetable::day_range> closed;
 };
 
 /// Makes a list for a season from a text of wishes. No match is put on a day before `today` when
