@@ -181,6 +181,7 @@ const lines = ['GK', 'DF', 'MF', 'FW'];
 function squadActions(where, team) {
   const office = loadedOffice();
   const about = { league: where.league, team };
+  const transfers = ['transfer.in', 'transfer.out', 'transfer.propose'];
   const link = (name, ...more) =>
     office?.may(name, about) &&
     a(
@@ -192,7 +193,7 @@ function squadActions(where, team) {
       office.texts.actions[name].short ?? office.texts.actions[name].title
     );
   return {
-    ofTeam: ['player.add', 'transfer.in', 'transfer.out', 'transfer.propose', 'team.update']
+    ofTeam: ['player.add', ...(office?.usesTransfers(where) ? transfers : []), 'team.update']
       .map(x => link(x))
       .filter(Boolean),
     ofPlayer: x => {
@@ -314,14 +315,22 @@ function Squad({ where, team, stats }) {
 
 // -- transfers ------------------------------------------------------------------------------------
 
+/** A team's transfers: the open ones, then the newest first. */
+const transfersOf = ({ open, closed }, team) =>
+  [...open, ...[...closed].reverse()].filter(x => x.from_team === team || x.to_team === team);
+
+/** Most amateur leagues have no transfers, and their teams no tab for them. */
+function showsTransfers(where, team) {
+  const all = read(leagueOf(where) + 'transfers').data;
+  return (all && transfersOf(all, team).length > 0) || loadedOffice()?.usesTransfers(where);
+}
+
 function Transfers({ where, team, names }) {
   const source = read(leagueOf(where) + 'transfers');
   const words = texts.team;
   const missing = instead(source, words.theTransfers, 5);
   if (missing) return missing;
-  const all = [...source.data.open, ...[...source.data.closed].reverse()].filter(
-    x => x.from_team === team.team || x.to_team === team.team
-  );
+  const all = transfersOf(source.data, team.team);
   if (!all.length)
     return empty(words.noTransfers, words.noTransfersHelp);
   const name = key => (key ? (names.get(key) ?? key) : words.outside);
@@ -500,6 +509,7 @@ export function TeamPage({ where, site }) {
       { class: 'tabs', 'aria-label': words.about },
       ...Object.entries(words.parts)
         .filter(([x]) => x !== 'ledger' || team.ledger.length > 0 || x === part)
+        .filter(([x]) => x !== 'transfers' || x === part || showsTransfers(where, key))
         .map(([x, name]) => navLink(toLeague(where, 'team', key, x), x === part, name))
     ),
     part === 'transfers' && office && el(office.Offers, { where, names, team: key }),

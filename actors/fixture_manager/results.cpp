@@ -5,7 +5,6 @@
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
-#include "actors/match_name.hpp"
 #include "actors/scorers.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/revision.hpp"
@@ -34,8 +33,8 @@ std::optional<std::string> check_score(const state& now, const Fixture& fixture,
     return "A match that was broken off STANDS, is TO_BE_REPLAYED or is ANNULLED.";
   if ((counts(message) && !message.has_score()) || score.home() > max_goals
       || score.away() > max_goals || !Award_IsValid(score.award()))
-    return "The score of " + pair_of(fixture) + " must be 0 to " + std::to_string(max_goals)
-           + " goals for each team.";
+    return "The score of " + match_title(now.teams(), fixture) + " must be 0 to "
+           + std::to_string(max_goals) + " goals for each team.";
   // A shoot-out that is on record may be sent again after the rules have changed.
   const auto may_shoot_out = has_league_shoot_outs(now.rules()) || has_shoot_out(fixture.score());
   if (!fixture.play_off() && (counts(message) || has_shoot_out(score)))
@@ -43,7 +42,8 @@ std::optional<std::string> check_score(const state& now, const Fixture& fixture,
         = check_shoot_out(fixture, score, may_shoot_out, match_title(now.teams(), fixture)))
       return wrong;
   if (!counts(message) && (score.award() != BY_GOALS || !message.goals().empty()))
-    return pair_of(fixture) + " does not count; it is awarded to nobody and has no scorers.";
+    return match_title(now.teams(), fixture)
+           + " does not count; it is awarded to nobody and has no scorers.";
   if (auto wrong = check_scorers(fixture, score, message.goals()))
     return wrong;
   return check_decision(message.reason(), message.date());
@@ -63,12 +63,14 @@ std::optional<refusal> check_open_play_off(const state& now, const Fixture& fixt
   if (!fixture.play_off())
     return std::nullopt;
   if (now.completed())
-    return refusal{CONFLICT, pair_of(fixture) + " decided the season " + now.season()
+    return refusal{CONFLICT, match_title(now.teams(), fixture) + " decided the season "
+                               + now.season()
                                + "; its result can be corrected, and not taken back."};
   if (for_ever)
-    return refusal{INVALID_ARGUMENT, pair_of(fixture) + " is a play-off and needs a winner."};
+    return refusal{INVALID_ARGUMENT,
+                   match_title(now.teams(), fixture) + " is a play-off and needs a winner."};
   if (has_second_leg(now, fixture))
-    return refusal{CONFLICT, "The second leg of " + pair_of(fixture)
+    return refusal{CONFLICT, "The second leg of " + match_title(now.teams(), fixture)
                                + " has a result; take that one back first."};
   return std::nullopt;
 }
@@ -91,7 +93,7 @@ std::optional<refusal> check_correctable(const state& now, const Fixture& fixtur
     return over;
   if (fixture.play_off() && has_later_round(now, fixture))
     return refusal{CONFLICT, "The next round of the play-offs has begun; the result of "
-                               + pair_of(fixture) + " stands."};
+                               + match_title(now.teams(), fixture) + " stands."};
   return std::nullopt;
 }
 
@@ -205,14 +207,15 @@ decided<event> fixture_manager::decide(const state& now, const ResultCreate& mes
   if (is_known(fixture, message, head))
     return decision<event>{};
   if (fixture.has_score())
-    return refuse(CONFLICT, pair_of(fixture) + " is recorded as " + score_text(fixture.score())
+    return refuse(CONFLICT, match_title(now.teams(), fixture) + " is recorded as "
+                              + score_text(fixture.score())
                               + (counts(message) ? ", not " + score_text(message.score()) : "")
                               + "; a correction is a message of its own, result.correct.");
   if (fixture.state() == VOID)
-    return refuse(CONFLICT, pair_of(fixture)
+    return refuse(CONFLICT, match_title(now.teams(), fixture)
                               + " is not played any more; fixture.update gives it a new date.");
   if (lacks_day(fixture, message))
-    return refuse(INVALID_ARGUMENT, pair_of(fixture)
+    return refuse(INVALID_ARGUMENT, match_title(now.teams(), fixture)
                                       + " is postponed and has no date; say on which it was "
                                         "played, as in date=2022-12-20.");
   if (fixture.play_off() && counts(message))
@@ -231,8 +234,8 @@ decided<event> fixture_manager::decide(const state& now, const ResultCorrect& me
     return tl::unexpected{found.error()};
   const auto& fixture = **found;
   if (!fixture.has_score())
-    return refuse(CONFLICT,
-                  pair_of(fixture) + " has no result to correct; record it with result.create.");
+    return refuse(CONFLICT, match_title(now.teams(), fixture)
+                              + " has no result to correct; record it with result.create.");
   if (auto wrong = check_correctable(now, fixture))
     return tl::unexpected{*wrong};
   if (fixture.play_off() && counts(message))
@@ -264,9 +267,10 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!fixture.has_score() && fixture.state() != ABANDONED && fixture.state() != VOID)
-    return refuse(CONFLICT, pair_of(fixture) + " has no result.");
+    return refuse(CONFLICT, match_title(now.teams(), fixture) + " has no result.");
   if (is_struck(now.rules(), fixture))
-    return refuse(CONFLICT, pair_of(fixture) + " does not count: a team has left the season.");
+    return refuse(CONFLICT, match_title(now.teams(), fixture)
+                              + " does not count: a team has left the season.");
   if (auto wrong = check_correctable(now, fixture))
     return tl::unexpected{*wrong};
   if (auto wrong = check_open_play_off(now, fixture, false))

@@ -574,7 +574,7 @@ BOOST_AUTO_TEST_CASE(a_team_scores_0_to_36_goals) {
   season.take(given_season());
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 36, 0)) == "taken");
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 0, 36)) == "taken");
-  std::string sentence = "invalid-argument: The score of team-1 against team-2 must be 0 to 36 "
+  std::string sentence = "invalid-argument: The score of Team 1 v Team 2 must be 0 to 36 "
                          "goals for each team.";
   for (auto goals : {37u, 256u, 257u, 2'147'483'648u, beyond_int}) {
     BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", goals, 0)) == sentence);
@@ -659,10 +659,10 @@ BOOST_AUTO_TEST_CASE(a_second_and_different_result_is_a_conflict) {
   season.take(given_season());
   season.take(result_create("team-1", "team-2", 3, 0));
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 0, 3))
-             == "conflict: team-1 against team-2 is recorded as 3-0, not 0-3; a correction is a "
+             == "conflict: Team 1 v Team 2 is recorded as 3-0, not 0-3; a correction is a "
                 "message of its own, result.correct.");
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 3, 0, TO_HOME))
-             == "conflict: team-1 against team-2 is recorded as 3-0, not 3-0 (awarded to the "
+             == "conflict: Team 1 v Team 2 is recorded as 3-0, not 3-0 (awarded to the "
                 "hosts); a correction is a message of its own, result.correct.");
   BOOST_TEST(shown(list_of(season).fixtures(0).score()) == "home: 3");
 }
@@ -716,7 +716,7 @@ BOOST_AUTO_TEST_CASE(the_same_correction_again_changes_nothing) {
   season.take(result_correct("team-1", "team-2", 0, 3));
   BOOST_TEST(shown(list_of(season).fixtures(0).score()) == "away: 3");
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 1, 0))
-             == "conflict: team-1 against team-2 is recorded as 0-3, not 1-0; a correction is a "
+             == "conflict: Team 1 v Team 2 is recorded as 0-3, not 1-0; a correction is a "
                 "message of its own, result.correct.");
   BOOST_TEST(season.changes_nothing(result_correct("team-1", "team-2", 0, 3)));
 }
@@ -736,7 +736,7 @@ BOOST_AUTO_TEST_CASE(a_fixture_without_a_result_cannot_be_corrected) {
   season_context season;
   season.take(given_season());
   BOOST_TEST(season.refusal_of(result_correct("team-1", "team-2", 1, 0))
-             == "conflict: team-1 against team-2 has no result to correct; record it with "
+             == "conflict: Team 1 v Team 2 has no result to correct; record it with "
                 "result.create.");
 }
 

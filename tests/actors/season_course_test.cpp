@@ -71,9 +71,10 @@ BOOST_AUTO_TEST_CASE(a_postponed_match_has_no_date_until_it_gets_one) {
   BOOST_TEST(x.date() == "");
   BOOST_TEST(x.postponed_from() == "2022-08-11");
   BOOST_TEST(x.reason() == "snow");
-  BOOST_TEST(league.refusal_of(result_of(1, 1, 0))
-             == "invalid-argument: ash against birch is postponed and has no date; say on which it "
-                "was played, as in date=2022-12-20.");
+  BOOST_TEST(
+    league.refusal_of(result_of(1, 1, 0))
+    == "invalid-argument: The ash v The birch is postponed and has no date; say on which it "
+       "was played, as in date=2022-12-20.");
   auto played = result_of(1, 1, 0);
   played.set_date("2022-12-20");
   league.take(played);
@@ -192,7 +193,7 @@ BOOST_AUTO_TEST_CASE(a_result_is_taken_back_as_if_it_had_never_been) {
   BOOST_TEST(league.answer<Fixture>(withdraw).state() == SCHEDULED);
   BOOST_TEST(shown(league.table()) == before);
   BOOST_TEST(league.scorers() == 0u);
-  BOOST_TEST(league.refusal_of(withdraw) == "conflict: ash against birch has no result.");
+  BOOST_TEST(league.refusal_of(withdraw) == "conflict: The ash v The birch has no result.");
   league.take(result_of(1, 0, 1));
   BOOST_TEST(league.table().results() == 1u);
 }

@@ -266,7 +266,7 @@ BOOST_AUTO_TEST_CASE(what_was_decided_last_about_a_match_is_taken_back) {
   BOOST_TEST(league.team("cedar").fixtures(0).date() == "2022-12-20");
   league.take(undo_of(2));
   BOOST_TEST(league.fixture(2).date() == "2022-08-12");
-  BOOST_TEST(league.refusal_of(undo_of(2)) == "conflict: ash against cedar has no result.");
+  BOOST_TEST(league.refusal_of(undo_of(2)) == "conflict: The ash v The cedar has no result.");
   league.take(result_of(2, 3, 0));
   league.take(result_of<ResultCorrect>(2, 0, 3));
   league.take(undo_of(2));

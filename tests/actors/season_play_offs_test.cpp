@@ -289,7 +289,7 @@ BOOST_AUTO_TEST_CASE(the_same_play_off_result_again_changes_nothing_and_another_
   play(season, create(2, 5, 1, 1, 4, 2));
   BOOST_TEST(season.changes_nothing(create(2, 5, 1, 1, 4, 2)));
   BOOST_TEST(season.refusal_of(create(2, 5, 1, 1, 2, 4))
-             == "conflict: team-2 against team-5 is recorded as 1-1 (4-2 on penalties), not 1-1 "
+             == "conflict: Team 2 v Team 5 is recorded as 1-1 (4-2 on penalties), not 1-1 "
                 "(2-4 on penalties); a correction is a message of its own, result.correct.");
 }
 
@@ -333,7 +333,7 @@ BOOST_AUTO_TEST_CASE(a_league_match_has_no_shoot_out) {
   season_context season;
   season.take(season_of(4, 0));
   std::string sentence
-    = "invalid-argument: team-1 against team-2 is a league match; it has no shoot-out.";
+    = "invalid-argument: Team 1 v Team 2 is a league match; it has no shoot-out.";
   BOOST_TEST(season.refusal_of(create(1, 2, 1, 1, 4, 2)) == sentence);
   BOOST_TEST(season.refusal_of(create(1, 2, 1, 1, 0, 1)) == sentence);
   season.take(create(1, 2, 1, 1));
@@ -408,7 +408,7 @@ BOOST_AUTO_TEST_CASE(a_correction_of_the_first_leg_is_held_against_the_second) {
 BOOST_AUTO_TEST_CASE(a_play_off_without_a_result_cannot_be_corrected) {
   auto season = with_semi_finals();
   BOOST_TEST(season.refusal_of(correct(5, 2, 1, 0))
-             == "conflict: team-5 against team-2 has no result to correct; record it with "
+             == "conflict: Team 5 v Team 2 has no result to correct; record it with "
                 "result.create.");
 }
 

@@ -70,6 +70,11 @@ export const english = {
     thePage: 'the page'
   },
 
+  missing: {
+    ...common.missing,
+    whoAreYou: what => `This league is private. Sign in to see ${what}.`
+  },
+
   form: {
     letters: { W: 'W', D: 'D', L: 'L' },
     said: { W: 'won', D: 'drawn', L: 'lost' },
@@ -171,7 +176,8 @@ export const english = {
     penalty: 'penalty',
     ownGoal: 'own goal',
     unnamed: 'Goal',
-    place: (place, points) => `${ordinal(place)}, ${many(points, 'point')}`,
+    place: (place, points, isTied) =>
+      `${isTied ? 'Joint ' : ''}${ordinal(place)}, ${many(points, 'point')}`,
     others: 'Their other matches this season',
     ground: 'Ground',
     reason: 'Why'
@@ -237,7 +243,7 @@ export const english = {
     theTeam: 'the team',
     about: 'About the team',
     parts: { results: 'Results', squad: 'Squad', transfers: 'Transfers', ledger: 'Ledger' },
-    left: 'left the pyramid',
+    left: 'left the league',
     place: (place, all, isTied) => `${isTied ? 'Joint ' : ''}${ordinal(place)} of ${all}`,
     points: 'Points',
     from: count => `from ${many(count, 'match', 'matches')}`,

@@ -89,7 +89,7 @@ export const german = {
   missing: {
     loading: what => `Lädt: ${what} …`,
     signIn: 'Nur mit Anmeldung',
-    whoAreYou: what => `Wer ${what} sehen will, muss sich anmelden.`,
+    whoAreYou: what => `Diese Liga ist privat. Wer ${what} sehen will, muss sich anmelden.`,
     notForYou: 'Nicht für dieses Konto',
     another: 'Anderes Konto nehmen',
     nothing: 'Hier ist nichts',
@@ -202,7 +202,7 @@ export const german = {
     penalty: 'Elfmeter',
     ownGoal: 'Eigentor',
     unnamed: 'Tor',
-    place: (place, count) => `${place}. Platz, ${points(count)}`,
+    place: (place, count, isTied) => `${place}. Platz${isTied ? ' (geteilt)' : ''}, ${points(count)}`,
     others: 'Ihre anderen Spiele in dieser Saison',
     ground: 'Platz',
     reason: 'Grund'
