@@ -61,7 +61,11 @@ tl::expected<grant_source, problem> league_hooks::accept_url_credential(const ex
                                 "key")};
   return grant_source{[this, link = x.url_credential](grant_callback done) {
     check_link(services_.base.client, services_.published, services_.base.key, link,
-               std::move(done));
+               [this, done = std::move(done)](tl::expected<Grant, problem> grant) mutable {
+                 if (!grant)
+                   return done(std::move(grant));
+                 complete_grant(std::move(*grant), std::move(done));
+               });
   }};
 }
 

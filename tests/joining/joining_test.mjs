@@ -246,6 +246,13 @@ test('at the rollover a joined league’s teams move in with all that they have'
     assert.match((await server.ask('u16/ash', 'GET', ash)).text, /Quilla Hidden/);
   });
 
+  await t.test('an official’s calendar link reads the new division', async () => {
+    await setAudience('u14', 'OWN_ACCOUNTS');
+    const { key } = await server.must('u16/ash', 'POST', '/v1/links', { name: 'Phone', league });
+    assert.equal(await statusOf(visitor, 'GET', `${ash}/fixtures.ics`), 401);
+    assert.equal(await statusOf(visitor, 'GET', `${ash}/fixtures.ics?key=${key}`), 200);
+  });
+
   await t.test('the old season stays, and the leagues stay joined', async () => {
     assert.deepEqual(await get(visitor, `${oldSeason('u16')}/table`), oldTable);
     assert.equal(await statusOf('op', 'DELETE', `${host}/joined-leagues/u16`), 409);

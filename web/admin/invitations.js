@@ -80,6 +80,9 @@ export const isUnclaimed = x =>
   Boolean(x.league) &&
   x.teams.length === 1;
 
+/** A calendar link is stored as an account. */
+export const isReadingLink = x => /-link-\d+$/u.test(x.account);
+
 /** Sends a command, and reads the accounts again. */
 export async function sendAboutAccounts(command) {
   const outcome = await send(command);

@@ -22,7 +22,7 @@ import { go, toLeague } from '../route.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { ClubOfficials, officialsOf } from './club_officials.js';
 import { action, selectField } from './forms.js';
-import { clubsOf, createAccount, isUnclaimed, tenantsOf } from './invitations.js';
+import { clubsOf, createAccount, isReadingLink, isUnclaimed, tenantsOf } from './invitations.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
 import { SquadEditor } from './squad_editor.js';
 import { texts } from './texts/people.js';
@@ -67,9 +67,6 @@ class RoleCard extends Component {
     );
   }
 }
-
-/** A calendar link is stored as an account. */
-const isReadingLink = x => /-link-\d+$/u.test(x.account);
 
 /** The accounts of all of a league's tenants, as `read` gives them. */
 function readAccounts(league) {
