@@ -4,7 +4,6 @@
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
-#include "actors/match_name.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -270,7 +269,8 @@ decided<event> update_list(const state& now, const FixtureListGenerate& asked,
       return x.number() > static_cast<uint32_t>(now.fixtures_size());
     });
     return refuse(CONFLICT, "The league matches of the season " + message.season()
-                              + " are over; the list has " + pair_of(first) + " as well.");
+                              + " are over; the list has " + match_title(now.teams(), first)
+                              + " as well.");
   }
   decision<event> result;
   if (is_over) {
@@ -318,16 +318,17 @@ decided<event> fixture_manager::decide(const state& now, const FixtureUpdate& me
   if (message.postponed() && !(message.date().empty() && message.time().empty()))
     return refuse(INVALID_ARGUMENT, "A match is postponed, or has a new date; not both.");
   if (message.postponed() && (*fixture)->has_score())
-    return refuse(CONFLICT, pair_of(**fixture) + " has the result "
+    return refuse(CONFLICT, match_title(now.teams(), **fixture) + " has the result "
                               + score_text((*fixture)->score())
                               + "; take it back with result.withdraw first.");
   if (is_struck(now.rules(), **fixture))
-    return refuse(CONFLICT, pair_of(**fixture) + " is not played: a team has left the season.");
+    return refuse(CONFLICT, match_title(now.teams(), **fixture)
+                              + " is not played: a team has left the season.");
   auto changed = **fixture;
   take_place(message, changed);
   if (changed.date().empty() && !changed.time().empty())
     return refuse(INVALID_ARGUMENT,
-                  pair_of(**fixture) + " has no date; give it one with its time.");
+                  match_title(now.teams(), **fixture) + " has no date; give it one with its time.");
   if (message.postponed() && changed.state() != POSTPONED)
     postpone(changed);
   if (!message.reason().empty())
@@ -395,7 +396,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRemove& me
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   if ((*fixture)->has_score())
-    return refuse(CONFLICT, pair_of(**fixture) + " has the result "
+    return refuse(CONFLICT, match_title(now.teams(), **fixture) + " has the result "
                               + score_text((*fixture)->score())
                               + "; take it back with result.withdraw first.");
   auto changed = **fixture;
@@ -409,7 +410,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRemove& me
     return x.number() != changed.number() && is_league_match(x) && x.state() != REMOVED
            && has_same_teams(x, changed);
   });
-  auto text = pair_of(changed) + " is off the list.";
+  auto text = match_title(now.teams(), changed) + " is off the list.";
   if (!changed.decider() && static_cast<uint32_t>(left) < now.meetings())
     text += " The season waits until the two have met " + std::to_string(now.meetings())
             + " times, or until season.close.";

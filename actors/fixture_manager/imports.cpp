@@ -2,6 +2,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
+#include "actors/fixture_manager/meetings.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/old_records.hpp"
@@ -62,6 +63,8 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
   rewrite_decisions(now, import, result);
   *result.events.emplace_back().mutable_ruled() = rules;
   change_fixtures(now, matches_of_returning_teams(now, rules), result);
+  if (usual_meetings(rules) > usual_meetings(now.rules()))
+    record_meetings(now, matches_for_meetings(now, usual_meetings(rules)), result);
   return go_on(now, std::move(result));
 }
 

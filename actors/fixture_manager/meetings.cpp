@@ -1,6 +1,8 @@
 #include "actors/fixture_manager/meetings.hpp"
 
+#include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
+#include "actors/fixture_manager/season_course.hpp"
 #include "messages/match_rules.hpp"
 
 #include <algorithm>
@@ -26,6 +28,13 @@ bool is_surplus(const Fixture& match) {
 bool was_played(const Fixture& match) {
   return match.has_score()
          || (is_surplus(match) && match.has_former_score() && match.abandoned_on().empty());
+}
+
+/// Nobody plays a team that has withdrawn, or after the season was ended.
+bool can_return(const SeasonRules& rules, const Fixture& match) {
+  return is_surplus(match)
+         && (was_played(match)
+             || (rules.ending() == PLAYED_OUT && !has_withdrawn_team(rules, match)));
 }
 
 /// A match that was moved keeps its place in the order of the season.
@@ -115,12 +124,14 @@ Fixture as_needed_again(Fixture match) {
 
 FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now,
                                                   uint32_t meetings) {
+  if (meetings == usual_meetings(now.rules()))
+    return {};
   const auto is_fewer = meetings < usual_meetings(now.rules());
   std::map<std::pair<std::string_view, std::string_view>, size_t> places;
   std::vector<pair_meetings> pairs;
   for (const auto& x : now.fixtures()) {
     if (!is_league_match(x) || is_struck(now.rules(), x)
-        || (is_void(x) && (is_fewer || !is_surplus(x))))
+        || (is_void(x) && (is_fewer || !can_return(now.rules(), x))))
       continue;
     const auto [place, is_new] = places.emplace(std::minmax(x.home(), x.away()), pairs.size());
     auto& pair = is_new ? pairs.emplace_back() : pairs[place->second];
@@ -139,6 +150,17 @@ FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now
   std::sort(changed.pointer_begin(), changed.pointer_end(),
             [](const Fixture* a, const Fixture* b) { return a->number() < b->number(); });
   return result;
+}
+
+void record_meetings(const FixtureManagerState& now, const FixtureManagerEvent::Changed& matches,
+                     decision<FixtureManagerEvent>& result) {
+  change_fixtures(now, matches, result);
+  for (const auto& x : matches.fixtures())
+    if (x.has_score()) {
+      auto info = result_of(now, x);
+      info.set_goals_kept(true);
+      result.send(std::move(info));
+    }
 }
 
 } // namespace touchline::actors

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
+#include "touchline/entity.hpp"
 
 #include <cstdint>
 
@@ -15,5 +16,9 @@ namespace touchline::actors {
 /// such matches back, with their results.
 FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now,
                                                   uint32_t meetings);
+
+/// Records those matches, and publishes the results that count again.
+void record_meetings(const FixtureManagerState& now, const FixtureManagerEvent::Changed& matches,
+                     decision<FixtureManagerEvent>& result);
 
 } // namespace touchline::actors

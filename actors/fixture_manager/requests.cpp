@@ -46,7 +46,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRequestCre
   const auto& team = merged_key(now.rules(), message.team());
   if ((*fixture)->home() != team && (*fixture)->away() != team)
     return refuse(FORBIDDEN, "Match " + std::to_string(message.number()) + " is "
-                               + (*fixture)->home() + " against " + (*fixture)->away()
+                               + match_title(now.teams(), **fixture)
                                + "; a club asks for its own matches.");
   if ((*fixture)->has_score())
     return refuse(CONFLICT, "Match " + std::to_string(message.number()) + " has the result "

@@ -7,7 +7,6 @@
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
-#include "actors/match_name.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/field_mask.hpp"
 #include "messages/runtime/text.hpp"
@@ -93,9 +92,7 @@ std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rule
                                        decision<event>& result, Changes& answer) {
   const auto meetings = usual_meetings(rules);
   const auto is_fewer = meetings < usual_meetings(now.rules());
-  if (meetings == usual_meetings(now.rules()))
-    return std::nullopt;
-  auto changed = matches_for_meetings(now, meetings);
+  const auto changed = matches_for_meetings(now, meetings);
   if (changed.fixtures().empty())
     return std::nullopt;
   if (now.rules().has_split() && !now.rules().groups().empty())
@@ -112,13 +109,7 @@ std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rule
   if (results > 0)
     text += (is_fewer ? " Results that no longer count: " : " Results that count again: ")
             + std::to_string(results) + '.';
-  change_fixtures(now, changed, result);
-  for (const auto& x : changed.fixtures())
-    if (x.has_score()) {
-      auto info = result_of(now, x);
-      info.set_goals_kept(true);
-      result.send(std::move(info));
-    }
+  record_meetings(now, changed, result);
   return std::nullopt;
 }
 
@@ -198,9 +189,10 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
     }
     const auto& other = *known.back();
     if (x.has_score() && other.has_score() && !has_same_score(x, other))
-      return refuse(CONFLICT, pair_of(other) + " has two results, " + score_text(other.score())
-                                + " as number " + std::to_string(other.number()) + " and "
-                                + score_text(x.score()) + " as number " + std::to_string(x.number())
+      return refuse(CONFLICT, match_title(now.teams(), other) + " has two results, "
+                                + score_text(other.score()) + " as number "
+                                + std::to_string(other.number()) + " and " + score_text(x.score())
+                                + " as number " + std::to_string(x.number())
                                 + "; correct one of them first.");
     if (!x.has_score() || other.has_score()) {
       *result.add_fixtures() = taken_off(x, reason);

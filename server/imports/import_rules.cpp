@@ -114,10 +114,10 @@ void rewind_decisions(const SeasonRules& exported, league::season_file& file) {
   for (auto& x : file.matches) {
     const auto& home = file.teams[x.home].key;
     const auto& away = file.teams[x.away].key;
-    const auto is_struck = actors::is_expelled(exported, home)
-                           || actors::is_expelled(exported, away)
-                           || (exported.ending() != PLAYED_OUT && !x.full_time);
-    if (is_struck && x.status == league::match_status::annulled)
+    const auto was_voided = actors::is_expelled(exported, home)
+                            || actors::is_expelled(exported, away)
+                            || (exported.ending() != PLAYED_OUT && !x.full_time);
+    if (was_voided && x.status == league::match_status::annulled)
       x.status = league::match_status::none;
     const auto part = actors::group_of(exported, home);
     if (exported.has_split() && part >= 0 && part == actors::group_of(exported, away)

@@ -36,8 +36,8 @@ BOOST_AUTO_TEST_CASE(a_match_is_moved_as_often_as_needed_and_both_teams_hear_of_
 }
 
 BOOST_AUTO_TEST_CASE(what_somebody_else_changed_meanwhile_is_not_changed_unseen) {
-  const std::string meanwhile = "conflict: ash against birch was changed by somebody else "
-                                "meanwhile; look at it again.";
+  const std::string meanwhile = "conflict: The ash v The birch has been changed by someone else. "
+                                "Reload it and try again.";
   played_season league;
   auto first = update_of(1, "2022-12-20");
   first.set_revision(0);
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(a_postponed_match_has_no_date_until_it_gets_one) {
   BOOST_TEST(league.fixture(1).state() == PLAYED);
   BOOST_TEST(league.fixture(1).date() == "2022-12-20");
   BOOST_TEST(league.team("ash").fixtures(0).state() == SCHEDULED);
-  BOOST_TEST(league.refusal_of(postponed(1)).starts_with("conflict: ash against birch has the "));
+  BOOST_TEST(league.refusal_of(postponed(1)).starts_with("conflict: The ash v The birch has the "));
 }
 
 BOOST_AUTO_TEST_CASE(what_is_no_date_time_or_fixture_is_refused) {
@@ -155,7 +155,7 @@ BOOST_AUTO_TEST_CASE(a_match_that_was_broken_off_stands_is_replayed_or_is_annull
   BOOST_TEST(league.fixture(3).state() == VOID);
   BOOST_TEST(league.table().fixtures() == 5u);
   BOOST_TEST(
-    league.refusal_of(result_of(3, 1, 1)).starts_with("conflict: birch against ash is not"));
+    league.refusal_of(result_of(3, 1, 1)).starts_with("conflict: The birch v The ash is not"));
   league.take(update_of(3, "2022-10-08"));
   BOOST_TEST(league.table().fixtures() == 6u);
 }

@@ -433,9 +433,10 @@ BOOST_AUTO_TEST_CASE(two_clubs_and_two_results_are_not_made_one) {
   twice.take(result_of(1, 1, 0));
   twice.take(result_of(2, 2, 0));
   merge.set_duplicate("elm");
-  BOOST_TEST(twice.refusal_of(merge)
-             == "conflict: ash against birch has two results, 1-0 as number 1 and 2-0 as number 2; "
-                "correct one of them first.");
+  BOOST_TEST(
+    twice.refusal_of(merge)
+    == "conflict: The ash v The birch has two results, 1-0 as number 1 and 2-0 as number 2; "
+       "correct one of them first.");
 }
 
 // -- a season as a whole --------------------------------------------------------------------------
@@ -619,7 +620,7 @@ BOOST_AUTO_TEST_CASE(a_club_asks_and_the_league_decides) {
   BOOST_TEST(league.answer<FixtureRequest>(reply).answer() == "too late");
   ask.set_number(4);
   BOOST_TEST(league.refusal_of(ask)
-             == "forbidden: Match 4 is birch against cedar; a club asks for its own matches.");
+             == "forbidden: Match 4 is The birch v The cedar; a club asks for its own matches.");
   ask.set_number(2);
   ask.set_date("tomorrow");
   BOOST_TEST(league.refusal_of(ask).starts_with("invalid-argument: A date is written"));

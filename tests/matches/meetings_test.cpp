@@ -109,3 +109,10 @@ BOOST_AUTO_TEST_CASE(the_preview_says_when_nothing_would_be_left_to_play) {
   meet(league, 1);
   BOOST_TEST(league.divisions["town.1"].completed());
 }
+
+BOOST_AUTO_TEST_CASE(more_meetings_bring_back_no_match_of_a_team_that_has_withdrawn) {
+  two_divisions league;
+  meet(league, 1);
+  league.ask<TeamWithdraw>("team: 'd' results_stand: true").body<Changes>();
+  BOOST_TEST(meet(league, 2).matches_size() == 3);
+}
