@@ -62,13 +62,14 @@ std::optional<refusal> check_untouched(const state& now, int place) {
   for (int i = 0; i < x.before_size(); ++i)
     if (const auto& match = now.fixtures(static_cast<int>(x.before(i).number()) - 1);
         match.revision() != x.revisions(i))
-      return refusal{CONFLICT, match.home() + " against " + match.away() + ", number "
+      return refusal{CONFLICT, match_title(now.teams(), match) + ", number "
                                  + std::to_string(match.number())
                                  + ", was changed since; take that back first."};
   for (int later = place + 1; x.has_rules() && later < now.decisions_size(); ++later)
     if (const auto& other = now.decisions(later); other.has_rules())
       return refusal{CONFLICT, "Something else was decided since about "
-                                 + (other.team().empty() ? "the season" : other.team())
+                                 + (other.team().empty() ? "the season"
+                                                         : team_name_in(now.teams(), other.team()))
                                  + "; take that back first."};
   return std::nullopt;
 }
@@ -169,11 +170,12 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
   if (place && is_about_matches_alone(now.decisions(*place)))
     return take_back(now, *place, message.reason());
   if (place)
-    return refuse(CONFLICT, x.home() + " against " + x.away() + " was changed by a decision about "
-                              + (now.decisions(*place).team().empty()
-                                   ? "the season; take that back without a number."
-                                   : now.decisions(*place).team() + "; take that back with team="
-                                       + now.decisions(*place).team() + "."));
+    return refuse(CONFLICT,
+                  match_title(now.teams(), x) + " was changed by a decision about "
+                    + (now.decisions(*place).team().empty()
+                         ? "the season; take that back without a number."
+                         : team_name_in(now.teams(), now.decisions(*place).team())
+                             + "; take that back with team=" + now.decisions(*place).team() + "."));
   ResultWithdraw withdraw;
   withdraw.set_league(message.league());
   withdraw.set_season(message.season());
@@ -184,7 +186,7 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
     return done;
   Changes reply;
   reply.set_changed(1);
-  reply.set_text(x.home() + " against " + x.away() + " has no result any more.");
+  reply.set_text(match_title(now.teams(), x) + " has no result any more.");
   done->answer_with(reply);
   return done;
 }

@@ -19,7 +19,7 @@ bool was_entered(const Imports& season, const SeasonImport& import, const Fixtur
     return false;
   const auto said = std::ranges::find(season.said(), x.number(), &Fixture::number);
   if (said != season.said().end() && said->has_score())
-    return said->score().SerializeAsString() != x.score().SerializeAsString();
+    return !has_same_score(*said, x);
   const auto is_of_withdrawal
     = x.score().award() != BY_GOALS && actors::has_withdrawn_team(import.rules_after(), x);
   return import.has_rules_after() && !is_of_withdrawal;

@@ -302,7 +302,7 @@ BOOST_AUTO_TEST_CASE(a_team_that_was_withdrawn_by_mistake_is_back_with_its_match
     league.take(leave);
     BOOST_TEST(
       league.refusal_of(undo_of(3))
-        .starts_with("conflict: birch against ash was changed by a decision about birch;"));
+        .starts_with("conflict: The birch v The ash was changed by a decision about The birch;"));
     league.take(undo_of(0, "birch"));
     BOOST_TEST(league.rows() == before, per_element());
     BOOST_TEST(league.fixture(3).state() == SCHEDULED);
@@ -315,8 +315,9 @@ BOOST_AUTO_TEST_CASE(decisions_about_points_are_taken_back_in_their_order) {
   played_season league;
   league.take(adjustment("ash", -3));
   league.take(adjustment("cedar", -1));
-  BOOST_TEST(league.refusal_of(undo_of(0, "ash"))
-             == "conflict: Something else was decided since about cedar; take that back first.");
+  BOOST_TEST(
+    league.refusal_of(undo_of(0, "ash"))
+    == "conflict: Something else was decided since about The cedar; take that back first.");
   league.take(undo_of(0, "cedar"));
   league.take(undo_of(0, "ash"));
   BOOST_TEST(league.season.now().rules().adjustments().empty());
