@@ -3,6 +3,7 @@
 
 #include "actors/fixture_manager/fixture_manager.hpp"
 
+#include <concepts>
 #include <optional>
 #include <string_view>
 
@@ -21,6 +22,7 @@ struct stored_fixture_manager {
   using messages = fixture_manager::messages;
 
   template <class Message>
+    requires(!std::same_as<Message, timer_fired>)
   static decided<event> decide(const state& stored, const Message& message, const header& head) {
     const auto converted = converted_copy(stored);
     const auto& now = converted ? *converted : stored;

@@ -5,6 +5,7 @@
 #include "actors/pyramid/league_description.hpp"
 #include "actors/pyramid/league_task.hpp"
 #include "actors/pyramid/rollover_input.hpp"
+#include "actors/pyramid/rollover_plan.hpp"
 #include "actors/team_manager/divisions.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/client/written_records.hpp"
