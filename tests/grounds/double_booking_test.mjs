@@ -118,6 +118,8 @@ test("a club's request, when it is made and when it is granted", async () => {
 test('a referee in two divisions', async () => {
   const { key, one, two } = await makeLeague();
   await ask('PATCH', two + 'fixtures/2', { date: busy });
+  for (const division of [one, two])
+    await ask('PATCH', division + 'desk', { rules: { referees: true } });
   const referee = { account: key + '/sam', name: 'Sam' };
   assert.deepEqual(kinds(await ask('PUT', one + 'fixtures/1/referee', referee)), []);
   const second = await ask('PUT', two + 'fixtures/2/referee', referee);
