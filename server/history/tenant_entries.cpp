@@ -140,7 +140,7 @@ void read_team(history_log& log, const std::string& address,
                const std::shared_ptr<const history_names>& names, squad_keys& squads) {
   change_stream stream{log, address, names};
   actors::TeamState state;
-  const auto& team = state.details();
+  const auto& team = *state.mutable_details();
   const auto note_player = [&](const Player* before, history_value after) {
     const auto& key = before ? before->player() : history_as<Player>(after).player();
     stream.note(
