@@ -124,10 +124,11 @@ tl::expected<std::string, problem> pyramid_for(const std::string& league, const 
       wrong(INVALID_ARGUMENT, "Say which league the link is to read.", "league")};
   if (auto why = check_key("The league's key", asked))
     return tl::unexpected{wrong(INVALID_ARGUMENT, *why, "league")};
-  if (!own.empty() && asked != own)
+  if (!own.empty() && !belongs_to(holder, asked))
     return tl::unexpected{wrong(FORBIDDEN, "The account " + excerpt(holder.account())
                                              + " makes links to its own leagues.")};
-  return asked;
+  // A link of the holder's own league also reads the leagues that are joined with it.
+  return own.empty() ? asked : own;
 }
 
 tl::expected<AccountDetails, problem> send(actors::client& client, const auto& message) {
