@@ -2,7 +2,8 @@
 import { Component, div, el, p } from '../components/elements.js';
 import { audienceNote } from '../office/audience.js';
 import { sendAndWarn } from '../office/last_change.js';
-import { move } from '../office/matches.js';
+import { aboutOf, move } from '../office/matches.js';
+import { latest } from '../office/outbox.js';
 import { usualTime } from '../office/weeks.js';
 import { action, checkField, Form, pair, problem, textField } from './forms.js';
 import { grouped, homeGroundOf } from './league_matches.js';
@@ -48,7 +49,7 @@ export class ChangeForm extends Component {
     this.preview = new Preview(() => this.setState({}));
   }
 
-  /** What happens to each match, as fields of a MatchChange. */
+  /** @returns {any} What happens to each match, as fields of a MatchChange. */
   fields() {
     const { kind, season } = this.props;
     const { date, time, venue, withReturn } = this.state;
@@ -153,7 +154,9 @@ export class ChangeForm extends Component {
   }
 
   render({ kind, chosen, closedDate, close }, { withReturn, reason }) {
-    this.preview.follow(this.question());
+    // The server does not know the revision of an entry that is still on its way.
+    const isBehind = chosen.some(x => latest(aboutOf(x.division.where, x.match))?.state === 'waiting');
+    if (!isBehind) this.preview.follow(this.question());
     const { matches = chosen, warnings = [] } = this.preview.outcome?.body ?? {};
     const verb = texts.change.verbs[kind];
     return div(

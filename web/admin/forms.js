@@ -102,6 +102,8 @@ export const problem = text => (text ? p({ class: 'bad-words', role: 'alert' }, 
 export const confirmation = (text, ...more) =>
   text ? div({ class: 'confirmation', role: 'status' }, p({}, text), ...more) : null;
 
+const isChoice = event => event.target.matches('select, [type=checkbox], [type=radio]');
+
 /**
  * A form with its buttons. It is disabled while it saves, shows a refusal, and asks before edits
  * are lost. Its children are the fields. Properties:
@@ -132,6 +134,7 @@ export class Form extends Component {
   }
 
   render({ children, submit = texts.save, cancel }, { isBusy, isEdited, refused }) {
+    const edit = () => this.setState({ isEdited: true });
     const leave = event => {
       const isKept = isEdited && !mayDiscard(event.currentTarget.form.parentNode);
       if (!isKept) cancel();
@@ -140,7 +143,9 @@ export class Form extends Component {
       {
         class: 'stack',
         ...unsaved(isEdited && !isBusy),
-        onInput: () => this.setState({ isEdited: true }),
+        // Drawing between a box's or a list's `input` and `change` events would reset it.
+        onInput: event => isChoice(event) || edit(),
+        onChange: event => isChoice(event) && edit(),
         onSubmit: event => this.submit(event)
       },
       children,

@@ -38,7 +38,6 @@ export const titleOf = ({ division, match }) => pairOf(division.names, match);
 export const homeGroundOf = (season, division, team) =>
   season.grounds.find(x => x.ground_id === division.entry.home_grounds?.[team]);
 
-/** @param {{division: any, match: any}} x */
 export const groundOfMatch = (season, { division, match }) =>
   groundOf(season.grounds, match, homeGroundOf(season, division, match.home));
 

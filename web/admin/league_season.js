@@ -12,7 +12,7 @@ export { pyramidFor, pyramidPath, teamId };
  * @property {Where} where For calls about the division.
  * @property {string} name
  * @property {any} entry Its LeagueSeason.Entry.
- * @property {any[]} teams
+ * @property {any[]} teams Without those that have moved to another division.
  * @property {any[]} fixtures
  * @property {Map<string, string>} names Its teams' names, by key.
  */
@@ -47,7 +47,7 @@ export const divisionsOf = season =>
       where: { league: entry.list?.league || league, season: season.season },
       name: name || leagueEntry(league)?.name || league,
       entry,
-      teams,
+      teams: teams.filter(x => !entry.list.rules?.moved?.includes(x.team)),
       fixtures: entry.list?.fixtures ?? [],
       names: new Map(teams.map(x => [x.team, x.name]))
     };

@@ -242,6 +242,7 @@ export function ownTeams(where) {
   return lists.flatMap(x =>
     (x.source.data?.teams ?? [])
       .filter(y => rightsIn(who, x.where.league)?.teams.includes(y.team))
+      .filter(y => !x.source.data.rules?.moved?.includes(y.team))
       .map(({ team, name }) => ({ where: x.where, team, name }))
   );
 }

@@ -2,8 +2,6 @@
 import { scoreText } from '../match_rules.js';
 
 const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
-const list = names =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
 const administrators = 'Not published. Only administrators see this.';
 const account = 'Not published. Only the account’s holder, their club and administrators see this.';
