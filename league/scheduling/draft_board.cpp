@@ -191,6 +191,7 @@ std::int32_t draft_board::cost_of_runs_by_slot(index member) {
     for (auto at = venues_.size() - 1; at > 0 && venues_[at] < venues_[at - 1]; --at)
       std::swap(venues_[at], venues_[at - 1]);
   }
+  effort_ += venues_.size();
   std::int32_t sum = 0;
   auto surplus = 0;
   auto run = 0;
@@ -235,12 +236,14 @@ bool draft_board::is_troubled(index number) const noexcept {
 
 // -- changes --------------------------------------------------------------------------------------
 
-void draft_board::choose_time(board_match& x) const noexcept {
+void draft_board::choose_time(board_match& x) noexcept {
   const auto [first, last] = tables_.times_in(x.home, x.slot);
   const auto own_cost = [&](const home_time& when) {
     auto sum = when.cost;
     return sum += tables_.away[x.away * tables_.days + when.day];
   };
+  const auto rules = tables_.alternations[x.home].size() + tables_.fixed_matches[x.home].size();
+  effort_ += effort_of_a_step + (last - first) * (1 + tables_.times[first].moments + rules);
   x.time = first;
   auto lowest = std::numeric_limits<std::int64_t>::max();
   for (auto at = first; at < last && last - first > 1; ++at) {
@@ -320,6 +323,7 @@ void draft_board::swap_with(board_change& change) {
 bool draft_board::try_change(board_change& change, std::int64_t conflict_price,
                              std::int64_t tolerance) {
   const auto before = cost_;
+  effort_ += 2 * effort_of_a_step;
   for (const auto& entry : change.matches) {
     count(matches_[entry.first], none, -1);
     cost_ -= cost_of_adding(matches_[entry.first]);

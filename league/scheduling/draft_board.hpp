@@ -69,6 +69,10 @@ public:
     return meetings_[meeting_entry(one, other) + phase];
   }
 
+  /// The work done so far, in steps. A step is about what it takes to try one match in a slot that
+  /// has one time.
+  [[nodiscard]] std::uint64_t steps() const noexcept { return effort_ / effort_of_a_step; }
+
   /// Whether a match is part of a conflict or of a compromise.
   [[nodiscard]] bool is_troubled(index number) const noexcept;
 
@@ -80,6 +84,8 @@ public:
   [[nodiscard]] match dated(const board_match& x) const;
 
 private:
+  static constexpr std::uint64_t effort_of_a_step = 16;
+
   struct team_state {
     index division = 0;
     /// In its division.
@@ -105,7 +111,7 @@ private:
   void add_division(index number, std::uint64_t seed);
   void add_existing_matches();
   void swap_with(board_change& change);
-  void choose_time(board_match& x) const noexcept;
+  void choose_time(board_match& x) noexcept;
   [[nodiscard]] draft_cost cost_beside_others(const board_match& x,
                                               const home_time& when) const noexcept;
   [[nodiscard]] bool meets(index rule, const board_match& x, index day) const noexcept;
@@ -136,6 +142,7 @@ private:
   /// Working space: a team's slots, and whether it is at home in them.
   std::vector<std::pair<index, bool>> venues_;
   draft_cost cost_;
+  std::uint64_t effort_ = 0;
 };
 
 } // namespace touchline::scheduling

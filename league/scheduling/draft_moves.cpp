@@ -12,20 +12,22 @@ move_maker::move_maker(const league_plan& plan, const std::vector<division_dates
     dates_{dates},
     board_{board},
     dice_{dice},
-    partners_(plan.teams.size()),
+    groups_(plan.grounds.size()),
+    groups_of_(plan.teams.size()),
     same_slots_(dates.size()) {
-  std::vector<std::vector<index>> groups(plan.grounds.size());
   for (index member = 0; member < plan.teams.size(); ++member)
     if (plan.teams[member].ground != none)
-      groups[plan.teams[member].ground].push_back(member);
+      groups_[plan.teams[member].ground].push_back(member);
   for (const auto& x : plan.constraints)
     if (x.kind == constraint_kind::alternate_at_home)
-      groups.push_back(x.teams);
-  for (const auto& group : groups)
-    for (const auto one : group)
-      for (const auto other : group)
-        if (one != other && division_of(other).matches > 0)
-          partners_[one].push_back(other);
+      groups_.push_back(x.teams);
+  for (index number = 0; number < groups_.size(); ++number) {
+    auto& group = groups_[number];
+    std::erase_if(group, [this](index member) { return division_of(member).matches == 0; });
+    if (group.size() > 1)
+      for (const auto member : group)
+        groups_of_[member].push_back(number);
+  }
   for (index one = 0; one < dates.size(); ++one)
     for (index other = 0; other < dates.size(); ++other)
       if (dates[one].slots == dates[other].slots)
@@ -40,16 +42,20 @@ bool move_maker::has(index number) const {
   return std::ranges::any_of(change_.matches, [number](auto& x) { return x.first == number; });
 }
 
-/// Another team of the same division.
-index move_maker::draw_rival(index member) {
-  const auto& members = plan_.divisions[plan_.teams[member].division].teams;
+index move_maker::draw_other(const std::vector<index>& members, index member) {
   const auto drawn = members[dice_.below(members.size() - 1)];
   return drawn == member ? members.back() : drawn;
 }
 
+/// Another team of the same division.
+index move_maker::draw_rival(index member) {
+  return draw_other(plan_.divisions[plan_.teams[member].division].teams, member);
+}
+
+/// A team that takes turns at home with this one; `none` when there is none.
 index move_maker::draw_partner(index member) {
-  const auto& all = partners_[member];
-  return all.empty() ? none : all[dice_.below(all.size())];
+  const auto& own = groups_of_[member];
+  return own.empty() ? none : draw_other(groups_[own[dice_.below(own.size())]], member);
 }
 
 void move_maker::swap_teams(index one, index other) {

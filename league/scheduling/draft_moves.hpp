@@ -58,6 +58,7 @@ public:
 private:
   [[nodiscard]] const board_division& division_of(index member) const;
   [[nodiscard]] bool has(index number) const;
+  index draw_other(const std::vector<index>& members, index member);
   index draw_rival(index member);
   index draw_partner(index member);
   void swap_teams(index one, index other);
@@ -73,8 +74,9 @@ private:
   const std::vector<division_dates>& dates_;
   const draft_board& board_;
   search_dice& dice_;
-  /// By team: the drafted teams that share its ground or alternate with it.
-  std::vector<std::vector<index>> partners_;
+  /// Drafted teams that share a ground or alternate at home, and the groups that each team is in.
+  std::vector<std::vector<index>> groups_;
+  std::vector<std::vector<index>> groups_of_;
   /// By division: those with the same slots, itself included.
   std::vector<std::vector<index>> same_slots_;
   board_change change_;

@@ -31,6 +31,9 @@ struct search_stage {
   stage_ramp conflict_price;
 };
 
+// The shares: swap_teams, swap_partners, reverse, reverse_chain, swap_rounds, shift_within,
+// shift_division, shift_league, retime, move_out.
+
 /// Teams look for their places in the round robins, whose home and away patterns stay perfect.
 constexpr search_stage seating{{24, 8, 0, 0, 0, 4, 0, 1, 8, 0}, 35, {120, 8}, {60, 120}};
 /// Single matches are reversed and change rounds.
@@ -76,8 +79,6 @@ public:
 
 private:
   static constexpr std::uint64_t levels = 200;
-  /// What a move costs beside its matches.
-  static constexpr std::uint64_t steps_of_a_move = 2;
 
   [[nodiscard]] bool is_untroubled() const {
     return board_.cost().conflicts == 0 && board_.cost().compromises == 0;
@@ -108,24 +109,23 @@ private:
     std::vector<move_kind> kinds;
     for (std::size_t kind = 0; kind < stage.moves.size(); ++kind)
       kinds.insert(kinds.end(), stage.moves[kind], static_cast<move_kind>(kind));
-    std::uint64_t done = 0;
+    const auto start = board_.steps();
     std::uint64_t next_look = 0;
     for (std::uint64_t level = 1; level <= levels; ++level) {
       const auto progress = static_cast<double>(level) / levels;
       const auto temperature = stage.temperature.at(progress);
       const auto conflict_price = static_cast<std::int64_t>(stage.conflict_price.at(progress));
-      while (done < steps_ * stage.percent / whole * level / levels) {
+      while (board_.steps() - start < steps_ * stage.percent / whole * level / levels) {
         if (stops_when_untroubled && is_untroubled())
           return remember_if_best();
-        if (done >= next_look) {
+        if (board_.steps() >= next_look) {
           find_troubled();
-          next_look = done + 2 * board_.matches().size();
+          next_look = board_.steps() + 2 * board_.matches().size();
         }
         const auto kind = kinds[dice_.below(kinds.size())];
         auto& change = moves_.draw(kind, draw_match());
         const auto tolerance = temperature * tolerances_[dice_.below(tolerances_.size())];
         board_.try_change(change, conflict_price, static_cast<std::int64_t>(tolerance));
-        done += change.matches.size() + steps_of_a_move;
       }
       remember_if_best();
     }

@@ -103,6 +103,20 @@ std::vector<date> spare_dates_of(const league_plan& plan, const std::vector<divi
 
 } // namespace
 
+std::size_t count_home_times(const league_plan& plan) {
+  const auto times_of
+    = [](const match_day& x) { return std::max<std::size_t>(x.kick_offs.size(), 1); };
+  std::size_t weekly = 0;
+  for (const auto& x : plan.divisions)
+    for (const auto* days : {&x.days, &plan.midweek})
+      for (const auto& day : *days)
+        weekly += x.meetings > 0 ? x.teams.size() * times_of(day) : 0;
+  for (const auto& x : plan.constraints)
+    if (x.kind == constraint_kind::home_day)
+      weekly += x.teams.size() * times_of(x.home_day);
+  return weekly * static_cast<std::size_t>((plan.end - plan.start) / std::chrono::weeks{1} + 1);
+}
+
 std::uint64_t usual_draft_steps(const league_plan& plan) {
   constexpr std::uint64_t steps_for_a_match = 30'000;
   constexpr std::uint64_t most_steps = 10'000'000;

@@ -13,6 +13,9 @@ namespace touchline::scheduling {
 /// The most matches that one draft has.
 inline constexpr std::size_t max_drafted_matches = 20'000;
 
+/// The most that `count_home_times` may give. It bounds the memory of a draft.
+inline constexpr std::size_t max_home_times = 1'000'000;
+
 /// An obstacle that the draft could not avoid.
 struct draft_problem {
   obstacle cause;
@@ -27,6 +30,9 @@ struct league_draft {
   std::vector<date> spare_dates;
   std::vector<draft_problem> problems;
 };
+
+/// About how many dates and kick-off times the drafted teams have for their home matches, together.
+std::size_t count_home_times(const league_plan& plan);
 
 /// The steps that a draft of the plan usually gets: one to two seconds at most.
 std::uint64_t usual_draft_steps(const league_plan& plan);

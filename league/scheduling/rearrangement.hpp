@@ -9,7 +9,7 @@
 namespace touchline::scheduling {
 
 /// The most matches that get new dates at once.
-inline constexpr std::size_t max_rearranged_matches = 1'000;
+inline constexpr std::size_t max_rearranged_matches = 512;
 
 /// A match without a result, which may be moved.
 struct open_match {

@@ -308,6 +308,9 @@ tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
   for (int place = 0; const auto& x : entries)
     drafted[place++] = {x.meetings(), {x.present_ids().begin(), x.present_ids().end()}};
   const planned_league planned{season, drafted};
+  if (scheduling::count_home_times(planned.plan()) > scheduling::max_home_times)
+    return refuse_draft("The calendar has too many dates and kick-off times to draft this many "
+                        "teams at once. Remove some, or draft the divisions in several parts.");
   const auto draft = scheduling::draft_league(planned.plan(), asked.seed(),
                                               scheduling::usual_draft_steps(planned.plan()));
   if (!draft)

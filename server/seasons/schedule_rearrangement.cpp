@@ -1,6 +1,7 @@
 #include "server/seasons/schedule_rearrangement.hpp"
 
 #include "actors/fixture_manager/match_moves.hpp"
+#include "actors/fixture_manager/season_course.hpp"
 #include "league/scheduling/rearrangement.hpp"
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/match_rules.hpp"
@@ -14,6 +15,9 @@
 namespace touchline::nodes {
 
 namespace {
+
+static_assert(scheduling::max_rearranged_matches <= actors::max_matches_per_decision,
+              "One schedule.change must be able to do a whole rearrangement.");
 
 using open_matches = std::vector<scheduling::open_match>;
 

@@ -263,6 +263,12 @@ BOOST_AUTO_TEST_CASE(a_draft_that_cannot_be_made_is_refused) {
   BOOST_TEST(mentions(refusal_of(season), "Set its calendar first"));
   const auto huge = league_of({64, 64, 64});
   BOOST_TEST(mentions(refusal_of(huge, request_for(huge, 4)), "at most 20000"));
+  auto crowded = league_of({64, 64, 64});
+  crowded.mutable_calendar()->set_end(sunday(100));
+  for (uint32_t weekday = 1; weekday < 7; ++weekday)
+    *crowded.mutable_calendar()->add_days() = match_day(
+      weekday, {"10:00", "11:00", "12:00", "13:00", "14:00", "15:00", "16:00", "17:00", "18:00"});
+  BOOST_TEST(mentions(refusal_of(crowded), "too many dates and kick-off times"));
 }
 
 BOOST_AUTO_TEST_CASE(random_leagues_get_complete_lists_and_every_fault_is_reported) {
