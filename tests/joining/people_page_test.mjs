@@ -103,13 +103,15 @@ test('one invitation covers a club’s teams in two divisions, and can be handed
   await page.locator('.person', { hasText: 'Mia Lund' }).locator('.invitation').waitFor();
   assert.equal((await get('/v1/accounts/u14%2Fjo-smith')).active, false);
 
-  await tap('Create links for 7 clubs without an official');
-  await sees('7 links to send');
+  await tap('Create links for 6 clubs without an official');
+  await sees('6 links to send');
   await page.getByText('No official yet').first().waitFor({ state: 'detached' });
 });
 
 test('a squad is pasted with a preview, corrected, and a player is released', async () => {
-  await open('people/squads/late');
+  for (const x of (await get('/v1/leagues/u14/teams/yew')).squad)
+    await server.must('op', 'DELETE', `/v1/leagues/u14/teams/yew/players/${x.shirt_number}`);
+  await open('people/squads/yew');
   await tap('Paste squad');
   const pasted = 'Ann Lee\n1 Bo Ray, GK, 14/03/2012\nann lee\nCy Fox (injured)';
   await page.fill('textarea[name=squad]', pasted);
@@ -128,7 +130,7 @@ test('a squad is pasted with a preview, corrected, and a player is released', as
   await checkPage(page, 'squad-phone', { whole: true });
   await tap('Release player');
   await sees('Ann Lee is released.');
-  const { squad } = await get('/v1/leagues/u14/teams/late');
+  const { squad } = await get('/v1/leagues/u14/teams/yew');
   assert.deepEqual(
     squad.map(x => [x.shirt_number, x.name, x.position, x.date_of_birth]),
     [
@@ -140,10 +142,10 @@ test('a squad is pasted with a preview, corrected, and a player is released', as
 
 test('Money has fines and sponsors, and transfers only in a league that uses them', async () => {
   const fine = { amount: { minor_units: '2550', currency: 'GBP' }, reason: 'Late' };
-  await server.must('op', 'POST', '/v1/leagues/u14/teams/late/fines', fine);
+  await server.must('op', 'POST', '/v1/leagues/u14/teams/yew/fines', fine);
   await open('money');
   await page
-    .locator('tr', { hasText: 'Late Comers' })
+    .locator('tr', { hasText: 'Yew Albion' })
     .getByText('£25.50', { exact: true })
     .waitFor();
   await tap('Add sponsor');

@@ -151,7 +151,8 @@ export const setOfficial = (pyramid, club, account, isOfficial) =>
   });
 
 /**
- * Invites an official for all of a club's teams. Without a name, the account is called as the club.
+ * Invites an official for all of a club's teams. Without a name it uses a team's own account,
+ * whose name follows the team's.
  * @param {string} pyramid
  * @param {ClubView} view
  * @param {Person} person
@@ -168,7 +169,7 @@ export async function inviteOfficial(pyramid, view, person, accounts) {
       view.teams.some(y => y.pyramid === tenant && x.teams.includes(y.team))
   );
   const teams = view.club?.teams ?? [first.team];
-  const invited = await (unclaimed
+  const invited = await (unclaimed && !person.name
     ? handOver(unclaimed.account, named)
     : createAccount(tenant, named, { role: 'TEAM_OWNER', teams }, accounts));
   if (!invited.ok || !view.club) return invited;
