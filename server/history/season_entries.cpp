@@ -76,8 +76,7 @@ public:
     if (!log_.query.with_undo)
       return;
     for (auto* entry : kept)
-      if (is_still_undoable(tracker_, *entry))
-        offer(*entry);
+      offer(*entry);
     for (auto& [change, entry] : schedule_parts_) {
       const auto is_untouched = tracker_.is_current(*entry.mark);
       log_.schedule_parts[change].push_back({std::move(entry), is_untouched});
@@ -106,7 +105,11 @@ private:
     }
     // A clock that was set back must not change the order of a season's entries.
     order_ms_ = std::max(order_ms_, record.handled_ms());
-    if (facts.empty() && !record.cause().from().empty())
+    const auto has_new_rules = std::ranges::any_of(events, [](const auto& x) {
+      return x.has_ruled() || x.has_rules_replaced() || x.has_generated() || x.has_division();
+    });
+    const auto is_silent = facts.empty() && !record.cause().from().empty();
+    if (is_silent && !has_new_rules)
       return;
     for (auto& fact : facts)
       if (is_match_change(fact.kind)
@@ -117,10 +120,9 @@ private:
     entry.facts = std::move(facts);
     entry.reason = std::move(reason);
     if (log_.query.with_undo)
-      track(entry, std::ranges::any_of(events, [](const auto& x) {
-              return x.has_ruled() || x.has_rules_replaced() || x.has_generated()
-                     || x.has_division();
-            }));
+      track(entry, has_new_rules);
+    if (is_silent)
+      return;
     if (log_.query.with_undo && schedule)
       schedule_parts_.emplace_back(std::pair{schedule->change(), schedule->undone()},
                                    std::move(entry));
@@ -289,20 +291,23 @@ private:
   }
 
   void offer(history_entry& entry) const {
+    if (entry.mark->is_undone) {
+      entry.state = HistoryEntry::UNDONE;
+      return;
+    }
     const auto& cause = entry.cause;
     if (entry.mark->touched.empty() || is_undo_message(cause.message())
         || (!cause.from().empty() && cause.message() != number_of<ResultSettle>))
       return;
-    if (entry.id < list_id_) {
-      entry.state = HistoryEntry::CHANGED_SINCE;
-      return;
-    }
-    if (entry.facts.front().kind == HistoryEntry::FILE_IMPORTED)
+    if (!entry.facts.empty() && entry.facts.front().kind == HistoryEntry::FILE_IMPORTED)
       return offer_import_undo(entry, entry.facts.front());
     SeasonRestore command;
     command.set_league(division_);
     command.set_season(log_.query.season);
-    if (!std::ranges::all_of(entry.facts, [&](auto& x) { return add_opposite(entry, x, command); }))
+    if (entry.facts.empty() || entry.id < list_id_
+        || !std::ranges::all_of(entry.facts,
+                                [&](auto& x) { return add_opposite(entry, x, command); })
+        || !is_still_undoable(tracker_, entry))
       return;
     if (command.reopen())
       command.clear_matches();

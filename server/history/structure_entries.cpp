@@ -41,7 +41,8 @@ void note_description(change_stream& stream, const history_value& before, const 
       fact.kind = HistoryEntry::LEAGUE_JOINED;
       fact.key = division.name();
     }
-  stream.note(std::move(fact), {.subject = "league", .is_shown = is_shown},
+  stream.note(std::move(fact),
+              {.subject = "league", .is_shown = is_shown, .is_tracked = before != nullptr},
               compared_as<League>([](League x) {
                 x.clear_revision();
                 return x;
@@ -88,8 +89,8 @@ void read_league_entity(history_log& log) {
     const auto& before = history_as<League>(fact.before);
     const auto& present = history_as<League>(league);
     // Adding or dropping a division depends on its teams, and Settings does that.
-    if (!fact.before || before.joined_to() != present.joined_to()
-        || !has_divisions_of(before, present) || !has_divisions_of(present, before))
+    if (before.joined_to() != present.joined_to() || !has_divisions_of(before, present)
+        || !has_divisions_of(present, before))
       return;
     PyramidUpdate command;
     command.set_pyramid(query.pyramid);
@@ -260,7 +261,8 @@ void read_calendar(history_log& log) {
     actors::season_calendar::apply(state, event);
     if (state.calendar().revision() > 0)
       stream.note({HistoryEntry::CALENDAR, before, history_copy(state.calendar())},
-                  {.is_shown = event.has_stored()}, compared_as<Calendar>([](Calendar x) {
+                  {.is_shown = event.has_stored(), .is_tracked = before != nullptr},
+                  compared_as<Calendar>([](Calendar x) {
                     x.clear_revision();
                     return x;
                   }));
@@ -290,8 +292,6 @@ void read_calendar(history_log& log) {
     if (const auto change = changes.find(entry->id); change != changes.end())
       offer_schedule_undo(log, state, change->second, *entry);
   stream.finish([&](history_entry& entry, const history_fact& fact) {
-    if (!fact.before)
-      return;
     CalendarSet command;
     command.set_pyramid(log.query.pyramid);
     command.set_season(log.query.season);

@@ -37,7 +37,7 @@ LeagueRules comparable_rules(LeagueRules rules) {
 void offer_team_undo(history_entry& entry, const actors::TeamManagerState& teams) {
   const auto& fact = entry.facts.front();
   const auto team = std::ranges::find(teams.teams(), fact.team, &actors::TeamEntry::team);
-  if (!fact.before || team == teams.teams().end())
+  if (team == teams.teams().end())
     return;
   auto command = history_as<TeamUpdate>(fact.before);
   command.set_league(team->league());
@@ -64,11 +64,13 @@ std::shared_ptr<const history_names> read_teams(history_log& log, const std::str
       team.set_short_name(entry.short_name());
       team.set_stadium(entry.stadium());
       team.set_league(entry.league());
-      auto after = history_copy(team);
-      auto before = std::exchange(known[entry.team()], after);
+      const auto after = history_copy(team);
+      const auto before = std::exchange(known[entry.team()], after);
       (*names)[entry.team()] = entry.name();
-      stream.note({HistoryEntry::TEAM, std::move(before), std::move(after), entry.team()},
-                  {.league = entry.league(), .is_shown = stream.is_from_outside()},
+      stream.note({HistoryEntry::TEAM, before, after, entry.team()},
+                  {.league = entry.league(),
+                   .is_shown = stream.is_from_outside(),
+                   .is_tracked = before != nullptr},
                   compared_as<TeamUpdate>([](TeamUpdate x) {
                     x.clear_league();
                     return x;
@@ -516,7 +518,12 @@ void read_desk_history(history_log& log, const std::string& division) {
   stream.finish([&](history_entry& entry, const history_fact& fact) {
     if (fact.kind == HistoryEntry::DESK_RULES) {
       DeskUpdate command;
-      *command.mutable_rules() = comparable_desk_rules(history_as<DeskRules>(fact.before));
+      auto& rules = *command.mutable_rules() = history_as<DeskRules>(fact.before);
+      // An absent fine would stay as it is.
+      if (state.rules().has_yellow_card_fine())
+        rules.mutable_yellow_card_fine();
+      if (state.rules().has_red_card_fine())
+        rules.mutable_red_card_fine();
       return offer(entry, command, content_revision(actors::rules_of(state)));
     }
     const auto& after = history_as<Suspension>(fact.after);
