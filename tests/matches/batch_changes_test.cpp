@@ -11,18 +11,6 @@
 using namespace touchline;
 using namespace touchline::testing;
 
-namespace {
-
-uint32_t return_match_of(two_divisions& league, uint32_t number) {
-  const auto& match = league.match(number);
-  return std::ranges::find_if(
-           league.divisions["town.1"].fixtures(),
-           [&](auto& x) { return x.home() == match.away() && x.away() == match.home(); })
-    ->number();
-}
-
-} // namespace
-
 BOOST_AUTO_TEST_CASE(several_matches_change_as_one_decision_and_keep_their_rounds) {
   two_divisions league;
   const auto before = league.everything();
@@ -74,7 +62,7 @@ BOOST_AUTO_TEST_CASE(one_match_that_cannot_change_refuses_the_batch) {
 BOOST_AUTO_TEST_CASE(a_match_is_reversed_alone_or_with_its_return_match) {
   two_divisions league;
   const auto first = league.match(1);
-  const auto other = return_match_of(league, 1);
+  const auto other = league.return_match_of(1);
   league.ask<FixtureUpdate>("number: 1 ground: 'Rec' ground_id: 'rec' pitch: '2'").body<Fixture>();
   const auto before = league.everything();
   league.ask<FixturesChange>("matches {number: 1 reverse: true with_return_match: true}").body();

@@ -61,9 +61,10 @@ BOOST_AUTO_TEST_CASE(a_surplus_result_stops_counting_and_returns_with_more_meeti
   two_divisions league;
   const auto& season = league.divisions["town.1"];
   // Both meetings of one pair, and only the second meeting of another.
-  for (const uint32_t number : {1U, 7U, 8U})
+  for (const uint32_t number : {1U, league.return_match_of(1), league.return_match_of(2)})
     league.play(number, number, 0);
-  league.ask<ResultCreate>("number: 9 abandoned: TO_BE_REPLAYED score {home: 1}");
+  league.ask<ResultCreate>("abandoned: TO_BE_REPLAYED score {home: 1} number: "
+                           + std::to_string(league.return_match_of(3)));
   const auto before = league.everything();
   const auto answer = meet(league, 1);
   BOOST_TEST(answer.text().find("Results that no longer count: 1.") != std::string::npos);

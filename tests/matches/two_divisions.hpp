@@ -9,6 +9,7 @@
 
 #include <google/protobuf/text_format.h>
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <string>
@@ -95,6 +96,14 @@ public:
 
   const Fixture& match(uint32_t number, const std::string& league = "town.1") {
     return divisions[league].fixtures(static_cast<int>(number) - 1);
+  }
+
+  /// The number of the match of town.1 between the same teams at the other ground.
+  uint32_t return_match_of(uint32_t number) {
+    const auto& first = match(number);
+    const auto is_return
+      = [&first](auto& x) { return x.home() == first.away() && x.away() == first.home(); };
+    return std::ranges::find_if(divisions["town.1"].fixtures(), is_return)->number();
   }
 
   void play(uint32_t number, uint32_t home, uint32_t away, const std::string& league = "town.1") {
