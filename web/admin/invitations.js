@@ -34,12 +34,15 @@ export const tenantsOf = league => [
  * @returns {ClubView[]}
  */
 export function clubsOf(season) {
-  const teams = divisionsOf(season).flatMap(({ where, teams: members }) =>
+  const divisions = divisionsOf(season);
+  // Joined leagues may have teams of the same name.
+  const isShared = name => divisions.filter(x => x.teams.some(y => y.name === name)).length > 1;
+  const teams = divisions.flatMap(({ where, name: division, teams: members }) =>
     members.map(({ team, name }) => ({
       id: teamId(season.league.pyramid, where.league, team),
       pyramid: pyramidOf(where.league),
       team,
-      name
+      name: isShared(name) ? `${name} (${division})` : name
     }))
   );
   const clubs = season.clubs.map(club => ({

@@ -14,7 +14,7 @@ import {
 } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
-import { audienceNote } from '../office/audience.js';
+import { audienceNote, note } from '../office/audience.js';
 import { squadOf, teamPath, usesWages } from '../office/catalogue.js';
 import { send } from '../office/outbox.js';
 import { mayDiscard } from '../office/unsaved.js';
@@ -172,7 +172,7 @@ class PasteForm extends Component {
         required: true,
         placeholder: texts.pasteExample,
         change: value => this.setState({ text: value }),
-        note: audienceNote('player.add', 'player', 'name')
+        note: note(texts.pasteAudience)
       }),
       p({ class: 'quiet' }, texts.pasteHelp),
       isOrderUnclear &&

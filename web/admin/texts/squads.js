@@ -25,6 +25,7 @@ export const texts = {
   wage: 'Weekly wage',
   pasteLabel: 'Players, one per line',
   pasteExample: 'Jo Smith\n7 Sam Okafor, midfielder\nAlex Reid, GK, 14/03/2011',
+  pasteAudience: 'Names are published unless the league hides them.',
   pasteHelp: 'Only the name is required. You can add a shirt number, position and date of birth.',
   dateOrder: 'How are the dates written?',
   dateOrders: { day: 'Day first: 03/04 is 3 April', month: 'Month first: 03/04 is 4 March' },
