@@ -75,6 +75,7 @@ public:
       add_former_goals(kept);
     if (!log_.query.with_undo)
       return;
+    follower_.finish();
     for (auto* entry : kept)
       offer(*entry);
     for (auto& [change, entry] : schedule_parts_) {

@@ -1,6 +1,7 @@
 #include "server/history/season_facts.hpp"
 
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/season_course.hpp"
 #include "messages/match_rules.hpp"
 
 #include <algorithm>
@@ -73,8 +74,23 @@ void season_follower::take(const actors::FixtureManagerEvent& event,
                            std::vector<history_fact>& out) {
   out_ = &out;
   describe(event);
-  if (!event.has_decided() && !event.has_undone() && !event.has_forgotten())
-    actors::fixture_manager::apply(state_, event);
+  if (event.has_decided() || event.has_undone() || event.has_forgotten())
+    return;
+  const auto& changed = event.changed();
+  const auto is_known = [this](const Fixture& x) { return match(x.number()) != nullptr; };
+  if (!event.has_changed() || event.typed_causes() || !changed.joined().empty()
+      || !std::ranges::all_of(changed.fixtures(), is_known))
+    return actors::fixture_manager::apply(state_, event);
+  // `apply` would count the whole season again for each change. `finish` does that once.
+  for (const auto& x : changed.fixtures()) {
+    const auto place = static_cast<int>(x.number()) - 1;
+    *state_.mutable_fixtures(place) = x;
+    state_.set_counted(place, x.has_score() && state_.counted(place));
+  }
+}
+
+void season_follower::finish() {
+  actors::count_again(state_);
 }
 
 void season_follower::describe(const actors::FixtureManagerEvent& event) {

@@ -14,6 +14,9 @@ public:
   /// Applies the next event and adds what it says to `out`.
   void take(const actors::FixtureManagerEvent& event, std::vector<history_fact>& out);
 
+  /// Brings the counts of results in `state` up to date.
+  void finish();
+
   /// The season after the events so far, without the decisions that decision.undo remembers.
   const actors::FixtureManagerState& state() const { return state_; }
 

@@ -22,6 +22,8 @@ import { Warnings } from './warnings.js';
 
 loadStyle('/page/admin/history.css');
 
+const pageSize = 50;
+
 /** More lines of details than this are folded away. */
 const mostOpenDetails = 3;
 
@@ -30,8 +32,8 @@ const mostOpenDetails = 3;
  * @param {Record<string, string>} query Empty values are left out.
  */
 export function readHistory(where, query) {
-  const text = new URLSearchParams(Object.entries(query).filter(([, value]) => value)).toString();
-  return read(`${seasonPath(where)}/history${text && '?' + text}`);
+  const given = Object.entries({ ...query, limit: String(pageSize) }).filter(([, value]) => value);
+  return read(`${seasonPath(where)}/history?${new URLSearchParams(given)}`);
 }
 
 function detailsOf(lines) {
