@@ -11,4 +11,3 @@ touchline_library(contexts HEADERS protobuf OPTIMIZED little EXCEPT ${of_runtime
 # Each kind of entity calls its own types `state` and `event`, and one folder has a second kind.
 set_source_files_properties(team_manager/divisions.cpp team_manager/league_reservations.cpp team_manager/team_aliases.cpp team_manager/team_manager.cpp
   PROPERTIES UNITY_GROUP team_list)
-set_source_files_properties(fixture_manager/pyramid_plan.cpp PROPERTIES UNITY_GROUP pyramid)

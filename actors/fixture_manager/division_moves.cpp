@@ -82,6 +82,11 @@ tl::expected<Changes, refusal> leave_season(const FixtureManagerState& state,
   if (others < static_cast<int>(league::min_league_teams))
     return refuse(CONFLICT, state.league_name() + " would have only one team left without "
                               + message.team().name() + ". Add another team first.");
+  if (const auto& rules = state.rules();
+      rules.play_offs() > 0 && others < int64_t{rules.promoted()} + rules.play_offs())
+    return refuse(CONFLICT, state.league_name()
+                              + " would have too few teams for its play-offs without "
+                              + message.team().name() + ". Change the play-offs first.");
   FixtureManagerEvent::Changed matches;
   int results = 0;
   for (const auto& match : state.fixtures()) {

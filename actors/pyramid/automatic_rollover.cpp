@@ -1,8 +1,8 @@
 // Leagues that pyramid.create made, which start each season when all divisions have completed the
 // last one.
-#include "actors/fixture_manager/pyramid_plan.hpp"
 #include "actors/pyramid/league_description.hpp"
 #include "actors/pyramid/pyramid.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 #include "actors/pyramid/rollover_messages.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/values.hpp"

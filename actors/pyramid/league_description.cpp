@@ -2,7 +2,7 @@
 
 #include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 #include "actors/season_rules.hpp"
 #include "league/fixture_list.hpp"
 #include "messages/pyramid.hpp"

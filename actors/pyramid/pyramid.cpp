@@ -1,6 +1,6 @@
 #include "actors/pyramid/pyramid.hpp"
 
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 
 #include <algorithm>
 

@@ -35,13 +35,7 @@ std::vector<season_address> seasons_to_hold(const league_task& work) {
   const auto& task = work.task();
   if (task.has_rollover())
     return missing_outcomes(work.league(), task.rollover().season(), task.facts());
-  if (rolls_whole_league(work.league(), task.next()))
-    return missing_outcomes(work.league(), task.next().season(), task.facts());
-  std::vector<season_address> named;
-  if (task.facts().outcomes().empty())
-    for (auto& key : divisions_named(task.next()))
-      named.push_back({std::move(key), task.next().season()});
-  return named;
+  return missing_outcomes(work.league(), task.next(), task.facts());
 }
 
 tl::expected<rollover_input, refusal> input_of_task(const league_task& work) {

@@ -52,6 +52,20 @@ std::optional<refusal> check_can_roll_over(const League& league, const LeagueFac
   return std::nullopt;
 }
 
+/// From the highest down.
+std::vector<std::string> divisions_named(const SeasonNext& message) {
+  std::vector<std::string> keys{message.league()};
+  keys.insert(keys.end(), message.lower().begin(), message.lower().end());
+  return keys;
+}
+
+/// season.next stands for the whole league when it names a described division.
+bool rolls_whole_league(const League& league, const SeasonNext& message) {
+  return std::ranges::any_of(divisions_named(message), [&league](const std::string& key) {
+    return find_division(league, key) != nullptr;
+  });
+}
+
 tl::expected<rollover_input, refusal> input_for_ladder(const League& league,
                                                        const LeagueFacts& facts,
                                                        const SeasonNext& message,
@@ -159,16 +173,15 @@ tl::expected<rollover_input, refusal> input_for_league(const League& league,
   return input;
 }
 
-std::vector<std::string> divisions_named(const SeasonNext& message) {
-  std::vector<std::string> keys{message.league()};
-  keys.insert(keys.end(), message.lower().begin(), message.lower().end());
-  return keys;
-}
-
-bool rolls_whole_league(const League& league, const SeasonNext& message) {
-  return std::ranges::any_of(divisions_named(message), [&league](const std::string& key) {
-    return find_division(league, key) != nullptr;
-  });
+std::vector<season_address> missing_outcomes(const League& league, const SeasonNext& message,
+                                             const LeagueFacts& facts) {
+  if (rolls_whole_league(league, message))
+    return missing_outcomes(league, message.season(), facts);
+  std::vector<season_address> missing;
+  for (auto& key : divisions_named(message))
+    if (!find_outcome(facts, key, message.season()))
+      missing.push_back({std::move(key), message.season()});
+  return missing;
 }
 
 tl::expected<rollover_input, refusal> input_for_next(const League& league, const LeagueFacts& facts,

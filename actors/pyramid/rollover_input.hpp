@@ -60,11 +60,10 @@ tl::expected<rollover_input, refusal> input_for_league(const League& league,
                                                        const LeagueFacts& facts,
                                                        RolloverRequest request);
 
-/// The divisions that season.next names, from the highest down.
-std::vector<std::string> divisions_named(const SeasonNext& message);
-
-/// Whether season.next stands for the whole league, because it names a described division.
-bool rolls_whole_league(const League& league, const SeasonNext& message);
+/// The outcomes that season.next still needs: of the divisions that it names, or of the whole
+/// league if one of them is described.
+std::vector<season_address> missing_outcomes(const League& league, const SeasonNext& message,
+                                             const LeagueFacts& facts);
 
 /// The input for season.next. Refuses missing seasons, and unknown teams in `leave` and `stay`.
 tl::expected<rollover_input, refusal> input_for_next(const League& league, const LeagueFacts& facts,

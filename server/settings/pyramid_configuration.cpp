@@ -1,7 +1,7 @@
 #include "server/settings/pyramid_configuration.hpp"
 
 #include "actors/calendar.hpp"
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
 #include "league/rules.hpp"
 #include "league/squad_life.hpp"

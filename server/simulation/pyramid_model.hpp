@@ -3,7 +3,7 @@
 // tier is the actors' to say.
 #pragma once
 
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 #include "league/club_fortunes.hpp"
 #include "league/squad_life.hpp"
 #include "messages/values.hpp"

@@ -1,6 +1,6 @@
 #include "server/simulation/pyramid_report.hpp"
 
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 #include "server/seasons/play_off_list.hpp"
 
 #include <algorithm>

@@ -411,8 +411,9 @@ BOOST_AUTO_TEST_CASE(every_message_between_entities_is_handled_once_by_each_of_i
   for (auto& [what, count] : times)
     BOOST_TEST(count == 1, std::get<0>(what) << " handled a message of " << std::get<1>(what) << " "
                                              << count << " times");
+  // season.follow is sent only while an upgrade is unfinished; rollover_test covers it.
   for (auto& message : catalogue_data::messages())
     if (message.number <= last_listed_number && message.mode != message_mode::read
-        && message.name != "deadline.passed")
+        && message.name != "deadline.passed" && message.name != "season.follow")
       BOOST_TEST(handled.contains(message.name), message.name << " was not handled");
 }

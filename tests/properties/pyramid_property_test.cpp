@@ -1,13 +1,12 @@
 // Who plays where after a season, whatever the tables: every tier keeps its size, no team is lost
 // or in two leagues.
 #include "actors/pyramid/pyramid.hpp"
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/seasons.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
 #include "tests/properties/property_test.hpp"
-
 
 #include <map>
 #include <set>

@@ -1,4 +1,4 @@
-#include "actors/fixture_manager/pyramid_plan.hpp"
+#include "actors/pyramid/pyramid_plan.hpp"
 
 #include "actors/calendar.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
