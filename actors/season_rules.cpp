@@ -123,8 +123,8 @@ std::optional<std::string> add_groups(const SeasonRules& rules, const team_refs&
 
 /// BonusKind is league::bonus_kind from 1.
 std::optional<std::string> add_bonuses(const Points& points, league::points_rule& to) {
-  if (points.bonuses_size() > max_bonuses)
-    return "A season has at most " + std::to_string(max_bonuses) + " bonus rules.";
+  if (points.bonuses_size() > max_point_bonuses)
+    return "A season has at most " + std::to_string(max_point_bonuses) + " bonus rules.";
   for (auto& x : points.bonuses()) {
     if (x.kind() == NO_BONUS || !BonusKind_IsValid(x.kind()))
       return "A bonus is for GOALS_SCORED, WINNING_MARGIN, NARROW_DEFEAT or CLEAN_SHEET.";

@@ -26,7 +26,7 @@ using team_refs = google::protobuf::RepeatedPtrField<TeamRef>;
 /// The most points that a match is worth.
 inline constexpr uint32_t max_match_points = 100;
 /// The most bonus rules of a season.
-inline constexpr int max_bonuses = 8;
+inline constexpr int max_point_bonuses = 8;
 /// The most ranges of closed dates that a split has.
 inline constexpr int max_split_closed_dates = 512;
 
