@@ -295,7 +295,7 @@ export const english = {
       COMPLETED: 'completed',
       CANCELLED: 'cancelled'
     },
-    kinds: { capital: 'Capital', sponsor: 'Sponsors', transfer: 'Transfers', fine: 'Fines' },
+    kinds: { capital: 'Capital', sponsor: 'Sponsors', transfer: 'Transfers', fine: 'Fines', carried: 'Carried over' },
     emptyLedger: 'An empty ledger',
     emptyLedgerHelp: 'Nothing was paid to this team or by it.',
     balance: 'Balance',

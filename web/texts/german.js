@@ -320,7 +320,7 @@ export const german = {
       COMPLETED: 'abgeschlossen',
       CANCELLED: 'geplatzt'
     },
-    kinds: { capital: 'Startkapital', sponsor: 'Sponsoren', transfer: 'Wechsel', fine: 'Strafen' },
+    kinds: { capital: 'Startkapital', sponsor: 'Sponsoren', transfer: 'Wechsel', fine: 'Strafen', carried: 'Übertrag' },
     emptyLedger: 'Nichts in der Kasse',
     emptyLedgerHelp: 'Der Verein hat nichts bekommen und nichts bezahlt.',
     balance: 'Kontostand',
