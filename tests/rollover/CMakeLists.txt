@@ -1,4 +1,4 @@
 # Divisions, and the move from one season to the next.
 touchline_tests(rollover_tests
   TESTS divisions_test random_leagues_test rollover_node_test rollover_test team_move_test
-  LINKS touchline_installed_league)
+  LINKS touchline_installed_league touchline_http_client)
