@@ -97,7 +97,7 @@ function numberColumns({ rows, points }) {
   );
 }
 
-const tableRow = (where, row, { columns, position, zone, mark, form, moved }) =>
+const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, moved }) =>
   tr(
     {
       key: row.team,
@@ -108,7 +108,7 @@ const tableRow = (where, row, { columns, position, zone, mark, form, moved }) =>
     td(
       { class: 'place' },
       span({ class: 'place-number' }, position),
-      zone && unseen(`, ${texts.table.zones[zone]}`)
+      zone && unseen(`, ${zoneName(zone)}`)
     ),
     td({ class: 'moved' }, movement(moved)),
     th(
@@ -152,6 +152,7 @@ export function leagueTable({ where, data, season, stats, positions }) {
   const moved = movements(positions);
   const marks = footnoteMarks(rows);
   const zones = new Map(rows.map(x => [x.team, prizesOf(data, x, season?.rules).certain[0]]));
+  const zoneName = x => words.zones[x === 'champion' && !data.complete ? 'leader' : x];
   const columns = numberColumns(data);
   const round = positions?.rounds?.at(-1);
   const rowsOf = group =>
@@ -162,6 +163,7 @@ export function leagueTable({ where, data, season, stats, positions }) {
           columns,
           position: positionText(data, x),
           zone: zones.get(x.team),
+          zoneName,
           mark: marks.get(x.team),
           form: forms.get(x.team) ?? '',
           moved: moved.get(x.team) ?? 0
@@ -171,7 +173,7 @@ export function leagueTable({ where, data, season, stats, positions }) {
   const legend = [
     ...[...new Set(zones.values())]
       .filter(Boolean)
-      .map(x => span({ key: x }, span({ class: 'swatch ' + x }), words.zones[x])),
+      .map(x => span({ key: x }, span({ class: 'swatch ' + x }), zoneName(x))),
     round && span({ class: 'legend-note', key: 'since' }, words.since(texts.round(round.name)))
   ].filter(Boolean);
   return [

@@ -110,7 +110,8 @@ export const english = {
       promoted: 'Promotion',
       'play-offs': 'Play-offs',
       relegated: 'Relegation',
-      champion: 'Champion'
+      champion: 'Champion',
+      leader: 'Leader'
     },
     /** Of a group, or a section that a split has named. */
     section: name => name,

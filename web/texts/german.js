@@ -131,7 +131,8 @@ export const german = {
       promoted: 'Aufstieg',
       'play-offs': 'Aufstiegsspiele',
       relegated: 'Abstieg',
-      champion: 'Meister'
+      champion: 'Meister',
+      leader: 'Tabellenführer'
     },
     section: name =>
       name
