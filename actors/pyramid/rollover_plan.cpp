@@ -245,7 +245,8 @@ void check_division_size(rollover_draft& draft, size_t division) {
   else if (teams > league::max_teams)
     draft.add_issue(TOO_MANY_TEAMS, division, true,
                     has + ". A division has at most " + std::to_string(league::max_teams) + '.');
-  else if (goes_up > 0 && goes_up + rules.relegated() > teams)
+  else if ((goes_up > 0 || draft.input.divisions[division].is_described)
+           && goes_up + rules.relegated() > teams)
     draft.add_issue(TOO_FEW_TEAMS, division, true,
                     has + ", too few for " + std::to_string(rules.promoted()) + " to go up, "
                       + std::to_string(rules.play_offs()) + " to play off and "

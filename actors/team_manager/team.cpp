@@ -219,9 +219,13 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
     return x.number() == fixture.number() && x.revision() > fixture.revision();
   };
   decision<event> result;
-  // Its new division uses the same numbers for other matches.
+  // The list of its new division may have arrived first, with other matches under these numbers.
+  const auto is_same_match = [&fixture](const Fixture& x) {
+    return x.number() == fixture.number() && x.home() == fixture.home()
+           && x.away() == fixture.away();
+  };
   if (fixture.cause() == TEAM_MOVED && fixture.state() == VOID
-      && details.league() != message.league())
+      && std::ranges::none_of(details.fixtures(), is_same_match))
     return result;
   if (details.season() != message.season() || std::ranges::any_of(details.fixtures(), is_known))
     return result;

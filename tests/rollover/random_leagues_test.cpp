@@ -129,6 +129,11 @@ void check_each_team_is_planned_once(const random_league& league, const Rollover
 
 void check_division_is_as_planned(random_league& league, const RolloverPlan::Entry& entry) {
   auto& world = league.world;
+  if (entry.teams().empty()) {
+    const auto list = from_text<FixtureListGet>(in_season(entry.league(), "2027-28"));
+    BOOST_TEST(world.start(list)->outcome.code == NOT_FOUND);
+    return;
+  }
   const auto list = world.list(entry.league(), "2027-28");
   BOOST_TEST(league_world::keys_in(list.teams()) == league_world::keys_in(entry.teams()));
   BOOST_TEST(list.rules().relegated() == entry.rules().relegated());
@@ -161,7 +166,7 @@ void check_teams_and_clubs(random_league& league, const RolloverPlan& plan) {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(a_rollover_does_what_its_preview_showed_and_loses_no_team) {
-  constexpr uint64_t leagues = 150;
+  constexpr uint64_t leagues = 200;
   uint64_t started = 0;
   for (uint64_t seed = 1; seed <= leagues; ++seed) {
     BOOST_TEST_CONTEXT("seed " << seed) {
