@@ -309,6 +309,7 @@ test('teams are added and moved, and a new division gets its fixtures', async ()
   await tap(page, 'Add teams to Division 1');
   await enter(page, { clubs: 'Oak Reserves - Top Field' });
   await page.click('main button[type=submit]');
+  await sees(page, 'Oak Reserves added.');
   await tap(page, 'Add its matches');
   await page.waitForSelector('.confirmation >> text=Find new dates');
   await page.goto(`${secretary.front.base}/league/coast.1/${first}/settings/divisions`);
@@ -319,6 +320,7 @@ test('teams are added and moved, and a new division gets its fixtures', async ()
   await enter(page, { clubs: "Oak 'C'\nPine\nLime" });
   await sees(page, "Oak 'C' will play at Top Field.");
   await page.click('main button[type=submit]');
+  await sees(page, 'Pine and Lime added.');
   await tap(page, 'Draft fixtures for Division 3');
   await tap(page, 'Draft fixtures');
   await tap(page, 'Accept fixtures');
@@ -409,6 +411,7 @@ test('an old league gets a real ground, and starts its next season', async () =>
   await tap(page, 'Save');
   await sees(page, 'Mill Lane saved.');
   await page.goto(secretary.front.base + '/league/old/2025-26/rollover');
+  await enter(page, { how: 'No final tables: nobody goes up or down' });
   await tap(page, 'End 1 division');
   await tap(page, 'Continue to dates');
   await startNextSeason(page, first);
@@ -419,6 +422,56 @@ test('an old league gets a real ground, and starts its next season', async () =>
     [['2 Mill Lane', 1, 'ash', 'bay']]
   );
   assert.deepEqual(season.clashes, []);
+});
+
+test('joined leagues exchange teams, and a shared ground still counts', async () => {
+  await secretary.oldLeague('five', ['Ash', 'Bay', 'Elm', 'Fir']);
+  await secretary.oldLeague('eight', ['Lime', 'Oak', 'Pine', 'Yew']);
+  const promotion = { league: 'five', up: 1, down: 1 };
+  await api('POST', '/v1/pyramids/five/joined-leagues', {
+    joining: 'eight',
+    divisions: [{ league: 'eight', name: 'Second', tier: 2, promotion }]
+  });
+  await api('POST', '/v1/pyramids/five/grounds', { name: 'Park', teams: ['bay', 'eight/oak'] });
+  const rules = [{ kind: 'ALTERNATE_AT_HOME', teams: ['elm', 'eight/pine'] }];
+  const calendar = await api('GET', '/v1/pyramids/five/seasons/2025-26/calendar/proposal');
+  await api('PUT', '/v1/pyramids/five/seasons/2025-26/calendar', {
+    calendar: { ...calendar, rules }
+  });
+  for (const [league, winner, loser] of [
+    ['five', 'ash', 'fir'],
+    ['eight', 'lime', 'yew']
+  ]) {
+    const path = `/v1/leagues/${league}/seasons/2025-26/`;
+    for (const { number, home, away } of (await api('GET', path + 'fixtures')).fixtures) {
+      const goals = team => (team === winner ? 2 : team === loser ? 0 : 1);
+      await api('POST', path + 'results', {
+        number,
+        score: { home: goals(home), away: goals(away) }
+      });
+    }
+  }
+  const page = await secretary.phone('/league/eight/2025-26/rollover');
+  await tap(page, 'Continue to dates');
+  await startNextSeason(page, first);
+  const season = await secretary.season('five', first);
+  assert.deepEqual(season.divisions.map(namesIn), [
+    ['Ash', 'Bay', 'Elm', 'Lime'],
+    ['Fir', 'Oak', 'Pine', 'Yew']
+  ]);
+  assert.deepEqual(
+    [season.grounds[0].teams, season.calendar.rules[0].teams],
+    [
+      ['bay', 'oak'],
+      ['elm', 'pine']
+    ]
+  );
+  const matches = season.divisions.flatMap(x => x.list.fixtures);
+  for (const sharing of [
+    ['bay', 'oak'],
+    ['elm', 'pine']
+  ])
+    assert.equal(new Set(matches.filter(x => sharing.includes(x.home)).map(x => x.date)).size, 6);
 });
 
 test('no other host was asked, and no script failed', () => {

@@ -100,7 +100,6 @@ export class Secretary {
       timezoneId: 'Europe/London'
     });
     this.pages.push(page);
-    page.setDefaultTimeout(Number(process.env.TOUCHLINE_PATIENCE_MS) || 90000);
     Object.assign(page, { expectsRefusals: true, actions: 0, questions: [], agrees: false });
     page.on('dialog', dialog => {
       page.questions.push(dialog.message());
@@ -145,4 +144,5 @@ export async function enter(page, values) {
   }
 }
 
-export const sees = (page, text) => page.locator('main').getByText(text).first().waitFor();
+export const sees = (page, text) =>
+  page.locator('main').getByText(text).locator('visible=true').first().waitFor();

@@ -43,13 +43,14 @@ export function dateRanges({ name, ranges, change, add, hasReason = false, fewes
  */
 export function matchDay({ name, day, change }) {
   const times = day.kick_offs.length ? day.kick_offs : [''];
-  const setTimes = kick_offs => change({ ...day, kick_offs });
+  const setTimes = kick_offs => change({ ...day, kick_offs: kick_offs.join() ? kick_offs : [] });
   const time = (i, label) =>
     textField({
       label,
       name: `${name}-time-${i}`,
       type: 'time',
-      required: true,
+      // Leagues that never had kick-off times can go on without them.
+      required: times.length > 1,
       value: times[i],
       change: value => setTimes(replaced(times, i, value))
     });

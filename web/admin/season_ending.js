@@ -5,7 +5,7 @@ import { send } from '../office/outbox.js';
 import { leaguePath, toLeague } from '../route.js';
 import { Form, selectField, textField } from './forms.js';
 import { divisionsOf } from './league_season.js';
-import { Editing, inTurn, publishedText } from './setup_pieces.js';
+import { Editing, publishedText } from './setup_pieces.js';
 import { texts } from './texts/rollover.js';
 
 /** The divisions of a LeagueSeason that have the season and have not completed it. */
@@ -17,10 +17,15 @@ export function SeasonEnding({ where, season }) {
   const open = unfinishedDivisions(season);
   const end = (division, body) =>
     send({ method: 'POST', path: leaguePath(division.where) + 'end', body, label: division.name });
+  // One division's refusal does not stop the others, so only it is left to end in another way.
+  const endAll = async body => {
+    const outcomes = await Promise.all(open.map(x => end(x, body)));
+    return outcomes.find(x => !x.ok) ?? outcomes[0];
+  };
   const draw = (values, change) =>
     el(
       Form,
-      { save: () => inTurn(open.map(x => () => end(x, values))), submit: texts.end(open.length) },
+      { save: () => endAll(values), submit: texts.end(open.length) },
       selectField({
         label: texts.how,
         name: 'how',

@@ -49,13 +49,16 @@ class Tab extends Component {
 
   /** @returns {import('./team_forms.js').Context} */
   formContext() {
+    const { form: own } = this.state;
+    // Another form may have been opened while this one was being saved.
+    const closed = () => (this.state.form === own ? { form: '' } : {});
     return {
       where: this.props.where,
       season: this.props.season,
       teams: this.props.teams,
       open: form => mayDiscard(document) && this.setState({ form, saved: '', wrong: '' }),
       close: () => this.setState({ form: '' }),
-      done: (saved, next) => this.setState({ form: '', saved, next, wrong: '' }, showFromTop)
+      done: (saved, next) => this.setState({ ...closed(), saved, next, wrong: '' }, showFromTop)
     };
   }
 

@@ -13,7 +13,11 @@ export const texts = {
   openMatches: (division, count) => `${division}: ${many(count, 'match', 'matches')} to play`,
   enterResults: 'Enter the missing results',
   how: 'Decide the final tables',
-  endings: { AS_IT_STANDS: 'As they stand', ON_POINTS_PER_GAME: 'On points per game' },
+  endings: {
+    AS_IT_STANDS: 'As they stand',
+    ON_POINTS_PER_GAME: 'On points per game',
+    WITHOUT_RESULT: 'No final tables: nobody goes up or down'
+  },
   endingHelp:
     'Unplayed matches become void. You can reopen a division until the next season starts.',
   reason: 'Reason (optional)',
