@@ -135,12 +135,12 @@ test('the other club says something else, and the league takes one of the two', 
   await elm.click('text=Report 1–1');
   await elm.waitForSelector('text=You do not agree.');
   const official = await asBoss('weekend');
-  await official.waitForSelector('text=For you to decide');
+  await official.waitForSelector('.task >> text=Elm Town: 1–1.');
   assert.match(await official.innerText('.tasks'), /Ash Rovers: 2–1\. Elm Town: 1–1\./);
   await checkPage(official, 'weekend-tasks-phone', { whole: true });
   await official.locator('.task button', { hasText: /^2–1$/ }).click();
   await eventually(async () => (await match(1)).score?.home === 2, 'the result');
-  await official.waitForSelector('.tasks', { state: 'detached' });
+  await official.waitForSelector('.task >> text=Elm Town: 1–1.', { state: 'detached' });
   await Promise.all([elm, official].map(x => x.context().close()));
 });
 
@@ -171,11 +171,11 @@ test('a club asks for another day, the other one agrees, and the league moves th
   };
   await elm.clock.install();
   await signIn(elm, 'sunday/elm');
-  await elm.locator('button', { hasText: 'Another day' }).first().click();
-  await elm.fill('.move-form input[name=date]', dayFromNow(16));
-  await elm.locator('.move-form input[name=reason]').first().fill('a wedding');
+  await elm.locator('button', { hasText: 'Rearrange' }).first().click();
+  await elm.fill('.coming input[name=date]', dayFromNow(16));
+  await elm.locator('.coming input[name=reason]').first().fill('a wedding');
   await checkPage(elm, 'club-request-phone', { whole: true });
-  await elm.click('text=Ask for it');
+  await elm.click('text=Send request');
   await elm.waitForSelector('text=Oak United has not answered.');
   const oak = await browser.open({ viewport: sizes.phone });
   await signIn(oak, 'sunday/oak');
@@ -187,7 +187,7 @@ test('a club asks for another day, the other one agrees, and the league moves th
   }, 'the page knows the answer');
   const page = await asBoss('weekend');
   await page.waitForSelector('text=Oak United agrees.');
-  await page.locator('.task button', { hasText: 'Move it' }).click();
+  await page.locator('.task button', { hasText: 'Approve' }).click();
   await eventually(async () => (await match(3)).date === dayFromNow(16), 'the match has moved');
   // The league hears of a closed ground before it moves a match to that day.
   await elm.fill('input[name=from]', dayFromNow(20));
@@ -256,7 +256,7 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   await sheet.locator('label.check', { hasText: 'Ada of Elm Town' }).click();
   await checkPage(elm, 'club-line-up-phone', { whole: true });
   await sheet.locator('text=Save the line-up (1)').click();
-  await comesBackAndSees(page, 'Elm Town has Ada of Elm Town in its line-up');
+  await comesBackAndSees(page, 'Elm Town named Ada of Elm Town in their line-up');
   await checkPage(page, 'weekend-barred-phone', { whole: true });
   await Promise.all([page, rita, rosa, elm].map(x => x.context().close()));
 });

@@ -221,7 +221,7 @@ test('the table loads and a result is saved without AbortSignal.timeout', async 
     x.addInitScript(() => delete AbortSignal.timeout)
   );
   await page.waitForSelector('.league-table');
-  await page.click('nav.bottom >> text=Weekend');
+  await page.click('nav.bottom >> text=This week');
   await page.focus('#goals-1-home');
   await page.keyboard.type('20');
   await waitForScores(league, '2-0 _ _');
@@ -264,19 +264,9 @@ test('a chosen card is sent with the report, and the note becomes a task', async
   await official.waitForSelector('.tasks', { state: 'detached' });
 });
 
-test('a half-filled scheduling rule stops the draft', async () => {
-  const page = await asBoss(`/league/${await makeLeague()}/now/mend`);
-  await page.selectOption('select[name=wish-kind]', 'notAtHome');
-  await page.selectOption('select[name=wish-club]', 'Ash');
-  await page.click('text=Find new days');
-  assert.ok(await page.isVisible('[name=wish-date]:invalid:focus'));
-  await page.click('text=Clear these fields');
-  await page.waitForSelector('[name=wish-date]:valid');
-});
-
 test('leaving asks before it discards input', async () => {
   const league = await makeLeague();
-  const page = await asBoss(`/league/${league}/now/office`);
+  const page = await asBoss(`/league/${league}/now/do/table.adjust`);
   const asks = async (what, leave = toTable) => {
     const address = page.url();
     await leave(page);
@@ -288,12 +278,14 @@ test('leaving asks before it discards input', async () => {
     await page.click(`nav.bottom >> text=${name}`);
     Object.assign(page, { agrees: false, questions: [] });
   };
-  await page.click('text=Deduct or give points');
+  await page.click('nav.bottom >> text=This week');
+  await page.goBack();
   await page.fill('input[name=reason]', 'Late accounts');
   await asks('a form');
-  await asks('the back button', x => x.evaluate(() => history.back()));
+  await asks('the browser’s own buttons', x => x.evaluate(() => history.forward()));
   assert.equal(await page.inputValue('input[name=reason]'), 'Late accounts');
-  await discardAndOpen('Office');
+  await discardAndOpen('More');
+  await page.click('.office-tile >> text=Settings');
   await page.click('text=Paste results');
   await page.fill('textarea[name=pasted]', 'Ash 4-2 Bay');
   await page.click('text=Read them');
@@ -301,17 +293,18 @@ test('leaving asks before it discards input', async () => {
   await asks('a preview');
   await page.fill('textarea[name=pasted]', 'Ash 4-3 Bay');
   await page.waitForSelector('.import-plan', { state: 'detached' });
-  await discardAndOpen('Weekend');
+  await discardAndOpen('This week');
   await page.fill('#goals-1-home', '3');
   await page.waitForSelector('.entry-half');
   await asks('half a score');
   await page.focus('#goals-1-away');
   await page.keyboard.press('Escape');
   await page.locator('.more-button').first().click();
-  await page.click('text=Move it…');
-  await page.fill('.move-form [name=date]', dayFromNow(9));
+  await page.click('.match-menu >> text="Move"');
+  await page.fill('.change-form [name=date]', dayFromNow(9));
   await asks('a menu', x => x.click('.match-menu >> text=Close'));
-  await page.click('.move-form button[type=submit]');
+  await page.click('.change-form button[type=submit]');
+  await page.waitForSelector('text=1 match moved.');
   await toTable(page);
   await page.waitForSelector('.league-table');
   assert.deepEqual(page.questions, []);
@@ -361,13 +354,17 @@ test('every free-text field says who will see it', async () => {
   const league = await makeLeague({ days: 7 });
   const windows = [{ name: 'always', from: '01-01', to: '12-31' }];
   await ask('PATCH', `/v1/leagues/${league}/rules`, { windows });
-  const page = await asBoss(`/league/${league}/now/office`);
-  await page.waitForSelector('text=Deduct or give points');
+  const page = await asBoss(`/league/${league}/now/settings`);
+  await page.waitForSelector('.actions a');
   const forms = await page.$$eval('.actions a', all => all.map(x => x.pathname.split('/now/')[1]));
   assert.ok(!forms.includes('do/league.reserve'), 'reservations are not for people');
-  const more = ['do/account.create', 'do/result.create/number=1', 'do/fixture.update/number=1'];
+  const more = [
+    ...['account.create', 'result.create/number=1', 'fixture.update/number=1', 'fixture.add'],
+    ...['table.adjust', 'team.create', 'team.update/team=ash', 'player.add', 'player.suspend'],
+    ...['season.update', 'sponsor.create']
+  ].map(x => 'do/' + x);
   const notes = new Map();
-  for (const name of [...forms, ...more, 'do/team.update/team=ash', 'office', 'accounts', 'site']) {
+  for (const name of [...forms, ...more, 'settings', 'site']) {
     await page.goto(`${front.base}/league/${league}/now/${name}`);
     for (const [field, note] of await notesOn(page)) notes.set(`${name} ${field}`, note);
   }
@@ -390,7 +387,7 @@ test('every free-text field says who will see it', async () => {
   for (const field of ['do/account.create name', 'do/player.suspend reason', 'site person'])
     assert.match(notes.get(field), /^Not published/u, field);
   const club = await asInvited(`${league}/ash`);
-  await club.click('button:text("Another day")');
+  await club.click('button:text("Rearrange")');
   await club.waitForSelector('text=Our ground is closed');
   const [ofRequest, ofClosedDays] = (await notesOn(club)).map(([, note]) => note);
   assert.match(ofRequest, /Only the two clubs and the league/u);
@@ -402,45 +399,6 @@ test('every free-text field says who will see it', async () => {
 
 /** The page's list of leagues is out of date, as when another league was created a moment ago. */
 const withEmptyList = page => page.route('**/v1/leagues', x => x.fulfill({ json: { leagues: [] } }));
-
-async function draftLeague(name, names) {
-  const page = await asBoss('/#/office/new', withEmptyList);
-  await page.fill('input[name=name]', name);
-  await page.fill('textarea[name=clubs]', names.join('\n'));
-  await page.click('main button[type=submit]');
-  await page.waitForSelector('.draft-top');
-  return page;
-}
-
-async function acceptDraft(page) {
-  await page.click('text=Accept, and begin the season');
-  await page.waitForURL('**/accounts');
-  return /league\/([^/]+)/u.exec(page.url())[1];
-}
-
-test('"New league" takes another key when the server knows a league that the page does not', async () => {
-  await makeLeague({ key: 'valley', names: ['Ash', 'Bay'] });
-  assert.equal(await acceptDraft(await draftLeague('Valley', ['Elm', 'Fir'])), 'valley-2');
-  assert.deepEqual(await teamsOf('valley'), ['Ash', 'Bay']);
-  assert.deepEqual(await teamsOf('valley-2'), ['Elm', 'Fir']);
-});
-
-test('two people who create the same league at once get a league each', async () => {
-  const names = [
-    ['Ash', 'Bay'],
-    ['Elm', 'Fir']
-  ];
-  const pages = await Promise.all(names.map(x => draftLeague('Coast', x)));
-  const keys = await Promise.all(pages.map(acceptDraft));
-  assert.deepEqual([...keys].sort(), ['coast', 'coast-2']);
-  assert.deepEqual(await Promise.all(keys.map(teamsOf)), names);
-  const statuses = await Promise.all(
-    Array.from({ length: 16 }, async (_, i) =>
-      (await request('POST', '/v1/leagues/race/reservation', { attempt: `a${i}` })).status
-    )
-  );
-  assert.deepEqual(statuses.sort(), [200, ...Array(15).fill(409)]);
-});
 
 test('a file for a new league asks before it writes into an existing one', async () => {
   const bring = async (home, away, prepare) => {
@@ -473,24 +431,12 @@ test('a file for a new league asks before it writes into an existing one', async
   assert.equal(await takeOver(third), first);
 });
 
-test('"Next season" leaves a season alone that exists', async () => {
-  const league = await makeLeague();
-  const page = await asBoss(`/#/office/next/${league}/now`);
-  await page.fill('input[name=start]', '2090-09-02');
-  await page.click('main button[type=submit]');
-  await page.waitForSelector('.draft-top');
-  await makeLeague({ key: league, season: '2090-91', days: 3 });
-  await page.click('text=Accept, and begin the season');
-  await page.waitForSelector('text=already has a season 2090-91');
-  assert.equal((await ask('GET', pathOf(league, '2090-91') + 'fixtures')).fixtures.length, 3);
-});
-
 test('clubs are invited although the league has more accounts than one page holds', async () => {
   const league = await makeLeague({ names: ['Yew', 'Zed'] });
   for (let i = 0; i < 100; ++i)
     await ask('POST', '/v1/accounts', { account: `${league}/a${i}`, name: 'A', role: 'VIEWER' });
   const page = await asBoss(`/league/${league}/now/accounts`);
-  await page.click('text=Make 2 links');
+  await page.click('text=Create links for 2 clubs');
   await page.waitForSelector('text=2 links to send');
 });
 

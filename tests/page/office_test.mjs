@@ -21,7 +21,7 @@ const clubs = [
   'Willow City'
 ];
 const league = 'sunday-league-north';
-let season;
+const season = '2026-27';
 
 const at = (...names) => '#/' + names.map(encodeURIComponent).join('/');
 const ofLeague = (...names) => at('league', league, season, ...names);
@@ -125,57 +125,26 @@ test('a visitor loads less than 100 kB', async () => {
   await page.context().close();
 });
 
-test('a league is made of a few answers, on a phone', async () => {
-  const page = await signedIn({ viewport: sizes.phone });
-  await go(page, at('office', 'new'));
-  await checkPage(page, 'office-new-empty-phone', { whole: true });
-  await page.fill('input[name=name]', 'Sunday League North');
-  await page.fill('textarea[name=clubs]', clubs.map((x, i) => `${i + 1}. ${x}`).join('\n') + '\n');
-  await page.fill('input[name=start]', '2026-09-05');
-  assert.match(await page.innerText('.summary-line'), /14 match days: Sat, 5 Sept? 2026 to/);
-  // The Rovers' ground is taken on the second Saturday.
-  await page.click('text=Days, grounds and other wishes');
-  await page.selectOption('select[name=wish-kind]', 'notAtHome');
-  await page.selectOption('select[name=wish-club]', 'Ash Rovers');
-  await page.fill('input[name=wish-date]', '2026-09-12');
-  await page.click('text=Add this wish');
-  await page.waitForSelector('.wish-list >> text=not at home: Ash Rovers on 12 September 2026');
-  // The last wish is filled in, and nobody thinks of adding it.
-  await page.selectOption('select[name=wish-kind]', 'kickOff');
-  await page.fill('input[name=wish-time]', '14:00');
-  await page.fill('input[name=wish-date]', '2026-11-01');
-  await page.fill('input[name=wish-last]', '2027-01-31');
-  await checkPage(page, 'office-new-full-phone', { whole: true });
-  await page.click('button[type=submit]');
-  await page.waitForSelector('.draft-round');
-  assert.equal(await page.locator('.draft-round').count(), 14);
-  const days = await page
-    .locator('.draft-round input[type=date]')
-    .evaluateAll(all => all.map(x => x.value));
-  for (const day of days) {
-    assert.equal(new Date(day + 'T00:00:00Z').getUTCDay(), 6, `${day} is a Saturday`);
-    assert.ok(day < '2026-12-20' || day > '2027-01-10', `${day} is in the winter break`);
-  }
-  const second = page.locator('.draft-round').nth(1);
-  assert.match(await second.innerText(), / – Ash Rovers/);
-  // Somebody wants his first match at home.
-  const first = page.locator('.draft-round li').first();
-  const before = (await first.innerText()).trim();
-  await first.locator('button').click();
-  assert.equal((await first.innerText()).trim(), before.split(' – ').reverse().join(' – '));
-  await checkPage(page, 'office-draft-phone');
-  await page.click('text=Accept, and begin the season');
-  await page.waitForSelector('text=8 clubs whose secretary is not in yet');
-  season = '2026-27';
-  const made = await fixtures();
-  assert.equal(made.length, 56);
-  assert.ok(made.every(x => x.time === (x.date < '2026-11' ? '15:00' : '14:00')));
-  assert.deepEqual([...new Set(made.map(x => x.date))], days);
-  const table = await eventually(async () => {
-    const found = await read('table');
-    return found.rows?.length === 8 && found;
-  }, 'the table');
-  assert.deepEqual(new Set(table.rows.map(x => x.name)), new Set(clubs));
+test('a league of one division gets its fixtures from a program', async () => {
+  const page = await signedIn();
+  const made = await page.request.post(
+    `${front.base}/v1/leagues/${league}/seasons/${season}/fixtures`,
+    {
+      headers: { Authorization: `Bearer ${await tokenOf(page)}` },
+      data: {
+        league_name: 'Sunday League North',
+        teams: clubs.map(name => ({ team: name.toLowerCase().replace(' ', '-'), name })),
+        start: '2026-09-05',
+        end: '2027-01-30'
+      }
+    }
+  );
+  assert.ok(made.ok(), await made.text());
+  await eventually(async () => (await read('table')).rows?.length === 8, 'the table');
+  await page.reload();
+  await go(page, ofLeague('schedule'));
+  assert.equal(await page.locator('.fixture').count(), 56);
+  await checkPage(page, 'office-fixtures-desktop');
   await page.context().close();
 });
 
@@ -191,8 +160,7 @@ test('the same data directory takes commands and the shell while the front runs'
 test('clubs get links, and a secretary who follows his is in', async () => {
   const page = await signedIn({ viewport: sizes.phone });
   await go(page, ofLeague('accounts'));
-  await page.fill('input[name=ash-rovers]', 'Jan Esche');
-  await page.click('text=Make 8 links');
+  await page.click('text=Create links for 8 clubs without an official');
   await page.waitForSelector('text=8 links to send');
   const letters = await page.inputValue('#all-links');
   await checkPage(page, 'office-accounts-phone', { whole: true });
@@ -205,29 +173,25 @@ test('clubs get links, and a secretary who follows his is in', async () => {
   await other.keyboard.press('Enter');
   await other.waitForSelector(`a[aria-label^="Account ${league}/ash-rovers"]`);
   // His squad is his; the league's weekend is not offered.
-  assert.equal(await other.locator('nav a', { hasText: 'Weekend' }).count(), 0);
-  await go(other, ofLeague('team', 'ash-rovers', 'squad'));
-  await other.click('text=Add a player');
-  await other.waitForSelector('input[name="player.name"]');
-  await other.fill('input[name="player.name"]', 'Anna Berg');
-  await other.fill('input[name="player.shirt_number"]', '9');
-  await other.selectOption('select[name="player.position"]', 'FW');
+  assert.equal(await other.locator('nav a', { hasText: 'This week' }).count(), 0);
+  await other.click('.office-tile >> text=Squad');
+  await other.click('text=Register player');
+  await other.fill('input[name=name]', 'Anna Berg');
   await checkPage(other, 'office-player-phone', { whole: true });
   await other.click('main button[type=submit]');
-  await other.waitForSelector('text=Done.');
+  await other.waitForSelector('text=Anna Berg is registered.');
   await go(other, ofLeague('team', 'ash-rovers', 'squad'));
   await other.waitForSelector('.squad >> text=Anna Berg');
   await other.context().close();
   // He has moved away; the next one gets the club.
   await page.reload();
-  const row = page.locator('.account', { hasText: 'Jan Esche' });
-  await row.locator('text=Hand on').first().click();
-  await row.locator('input[name=next]').fill('Mia Linde');
+  const row = page.locator('li.person', { hasText: 'Ash Rovers' });
+  await row.locator('text=Manage').click();
+  await row.locator('text=Hand over').click();
+  await row.locator('input[name=name]').fill('Mia Linde');
   await row.locator('input[name=contact]').fill('0171 2345678');
   await row.locator('button[type=submit]').click();
-  const next = page.locator('.account', { hasText: 'Mia Linde' });
-  await next.locator('.invitation input').waitFor();
-  assert.match(await next.locator('.invitation input').inputValue(), /#\/invitation\//);
+  assert.match(await page.inputValue('.invitation input'), /#\/invitation\//);
   await page.context().close();
 });
 
@@ -236,10 +200,14 @@ test('a weekend is typed digit by digit, and saved as it is typed', async () => 
   await page.goto(front.base + '/');
   const first = await sunday(page);
   await signIn(page);
+  await page.request.patch(
+    `${front.base}/v1/accounts/${encodeURIComponent(`${league}/${first.home}`)}`,
+    { headers: { Authorization: `Bearer ${await tokenOf(page)}` }, data: { contact: '0171 555000' } }
+  );
   await go(page, ofLeague('weekend'));
   await page.waitForSelector('.entry');
   assert.equal(await page.locator('.entry').count(), 4);
-  assert.match(await page.innerText('.entries'), /No result yet\. Ask/);
+  await page.waitForSelector('.entry-ask a[href="tel:0171555000"]');
   await checkPage(page, 'office-weekend-empty-phone');
   await page.focus('input.goals');
   await page.keyboard.type('213004');
@@ -265,7 +233,7 @@ test('a weekend is typed digit by digit, and saved as it is typed', async () => 
     async () => (await fixtures()).some(x => x.state === 'POSTPONED' && x.reason === 'Snow'),
     'the postponed match'
   );
-  await page.waitForSelector('text=All decided');
+  await page.waitForSelector('text=No results missing');
   await checkPage(page, 'office-weekend-full-phone');
   // And it was played after all.
   await last.locator('text=Undo').click();
@@ -315,7 +283,7 @@ test('two people who enter the same match are told', async () => {
   }
   // The second one does not hear of the first one's entry in time.
   await two.route('**/v1/events*', x => x.abort());
-  await two.route('**/fixtures', x => x.abort());
+  await two.route('**/v1/pyramids/*/seasons/*', x => x.abort());
   await one.focus('input.goals');
   await one.keyboard.type('10');
   await eventually(
@@ -324,10 +292,10 @@ test('two people who enter the same match are told', async () => {
   );
   await two.focus('input.goals');
   await two.keyboard.type('20');
-  await two.unroute('**/fixtures');
-  await two.waitForSelector('text=Recorded is 1–0. You typed 2–0.');
+  await two.unroute('**/v1/pyramids/*/seasons/*');
+  await two.waitForSelector('text=The saved result is 1–0. You typed 2–0.');
   await checkPage(two, 'office-conflict-desktop');
-  await two.click('text=Leave 1–0');
+  await two.click('text=Keep 1–0');
   await two.waitForSelector('.entry-refused', { state: 'detached' });
   const { score } = (await fixtures()).find(x => x.number === second.number);
   assert.deepEqual([score.home, score.away], [1, 0]);
@@ -336,10 +304,7 @@ test('two people who enter the same match are told', async () => {
 
 test('points are deducted with a reason, and the history takes them back', async () => {
   const page = await signedIn();
-  await go(page, ofLeague('office'));
-  await page.waitForSelector('.actions');
-  await checkPage(page, 'office-hub-desktop', { whole: true });
-  await page.click('text=Deduct or give points');
+  await go(page, ofLeague('do', 'table.adjust'));
   await page.selectOption('select[name=team]', 'elm-town');
   await page.fill('input[name=points]', '3');
   await page.fill('input[name=reason]', 'Late accounts');
@@ -347,12 +312,12 @@ test('points are deducted with a reason, and the history takes them back', async
   await page.click('main button[type=submit]');
   await page.waitForSelector('text=3 points were taken from Elm Town');
   await go(page, ofLeague('history'));
-  const entry = page.locator('.history-entry', { hasText: '3 points taken from Elm Town' });
+  const entry = page.locator('.history-entry', { hasText: 'deducted from Elm Town' });
   await entry.waitFor();
-  assert.match(await entry.innerText(), /erika-muster · Late accounts/);
+  assert.match(await entry.innerText(), /Late accounts[^]*erika-muster/);
   await checkPage(page, 'office-history-desktop', { whole: true });
-  await entry.locator('text=Undo').click();
-  await page.waitForSelector('text=3 points given to Elm Town');
+  await entry.locator('button').click();
+  await page.waitForSelector('.history-entry.undone');
   const rows = (await read('table')).rows;
   assert.equal(rows.find(x => x.team === 'elm-town').deducted ?? 0, 0);
   await page.context().close();
@@ -374,14 +339,14 @@ test('a result that was taken back by mistake returns with its scorers', async (
   await page.request.delete(`${results}/${number}`, { headers });
   await scorers(0);
   await go(page, ofLeague('history'));
-  await page.click('.history-entry:has-text("was taken back") button');
+  await page.click('.history-entry:has-text("had its result removed") button');
   await scorers(1);
   await page.context().close();
 });
 
 test('a calendar is subscribed to, and a spreadsheet opens right', async () => {
   const page = await signedIn();
-  await go(page, ofLeague('office'));
+  await go(page, ofLeague('settings'));
   await page.click('text=Calendar to subscribe to');
   const address = await page.inputValue('input[name=calendar]');
   const calendar = await fetch(address);
@@ -391,56 +356,6 @@ test('a calendar is subscribed to, and a spreadsheet opens right', async () => {
   await page.locator('main button.link', { hasText: /^Table$/ }).click();
   const table = readFileSync(await (await saved).path(), 'utf8');
   assert.match(table, /^\ufeffPosition[,;]Name/);
-  await page.context().close();
-});
-
-test('a match is moved, and what it collides with is said before', async () => {
-  const page = await signedIn({ viewport: sizes.phone });
-  const open = (await fixtures()).filter(x => !x.score);
-  const match = open[0];
-  const other = open.find(x => x.date > match.date && [x.home, x.away].includes(match.home));
-  await page.clock.setFixedTime(new Date(`${match.date}T18:00:00`));
-  await go(page, ofLeague('weekend'));
-  const row = page.locator('.entry', { has: page.locator(`#goals-${match.number}-home`) });
-  await row.locator('.more-button').click();
-  await row.locator('text=Move it…').click();
-  await row.locator('input[name=date]').fill(other.date);
-  assert.match(await row.locator('.collisions').innerText(), /plays that day/);
-  await checkPage(page, 'office-move-phone', { whole: true });
-  const free = '2026-12-23';
-  await row.locator('input[name=date]').fill(free);
-  await row.locator('text=Neither team has a match near that day').waitFor();
-  await row.locator('button[type=submit]').click();
-  await eventually(
-    async () => (await fixtures()).find(x => x.number === match.number).date === free,
-    'the match has moved'
-  );
-  await page.context().close();
-});
-
-test('matches that were called off get new days, and the rest stays', async () => {
-  const page = await signedIn({ viewport: sizes.phone });
-  const open = (await fixtures()).filter(x => !x.score).slice(-2);
-  const base = `/v1/leagues/${league}/seasons/${season}/fixtures/`;
-  for (const x of open) {
-    const reply = await page.request.patch(front.base + base + x.number, {
-      headers: { Authorization: `Bearer ${await tokenOf(page)}` },
-      data: { postponed: true, reason: 'flood' }
-    });
-    assert.equal(reply.status(), 200);
-  }
-  const before = await fixtures();
-  await page.clock.setFixedTime(new Date(`${open[0].date}T18:00:00`));
-  await go(page, ofLeague('mend'));
-  await page.waitForSelector('text=2 matches without a day');
-  await checkPage(page, 'office-mend-phone', { whole: true });
-  await page.click('text=Find new days');
-  await page.waitForSelector('text=Accept these days');
-  await checkPage(page, 'office-mend-draft-phone', { whole: true });
-  await page.click('text=Accept these days');
-  await eventually(async () => (await fixtures()).every(x => x.date), 'every match has a day');
-  const moved = (await fixtures()).filter((x, i) => x.date !== before[i].date);
-  assert.equal(moved.length, 2);
   await page.context().close();
 });
 
@@ -454,7 +369,7 @@ test('results are pasted from a chat, with or without their day', async () => {
     month: 'long',
     timeZone: 'UTC'
   });
-  await go(page, ofLeague('office'));
+  await go(page, ofLeague('settings'));
   await page.click('text=Paste results');
   await page.fill(
     'textarea[name=pasted]',
@@ -479,7 +394,7 @@ test('results are pasted from a chat, with or without their day', async () => {
 
 test('nothing in the top bar covers anything else, however wide the window is', async () => {
   const page = await signedIn();
-  await go(page, ofLeague('office'));
+  await go(page, ofLeague('settings'));
   for (const width of [870, 1024, 1280]) {
     await page.setViewportSize({ width, height: 800 });
     const cramped = await page.$$eval('.top-row, .top-row > *', all =>

@@ -19,7 +19,8 @@ const wantsPictures = Boolean(process.env.TOUCHLINE_SCREENSHOTS);
 
 export const sizes = { phone: { width: 360, height: 740 }, desktop: { width: 1280, height: 800 } };
 
-const patienceMs = 90000;
+/** A shorter timeout makes a failing test end sooner while a page is being changed. */
+const patienceMs = Number(process.env.TOUCHLINE_PAGE_TIMEOUT_MS ?? 90000);
 
 export class RealBrowser {
   /** Everything that pages asked for, and what the browser complained about. */

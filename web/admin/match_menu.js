@@ -21,6 +21,11 @@ import { Warnings } from './warnings.js';
 
 const words = texts.menu;
 
+/** @param {Element | null} form On a phone it may have opened below the screen. */
+function reveal(form) {
+  form?.scrollIntoView({ block: 'nearest' });
+}
+
 /**
  * Properties: `season`, the LeagueSeason; `item`, a LeagueMatch. In a list also `close()`;
  * `part`, the form that is open at first; and `typed`, a score that is not saved yet.
@@ -104,7 +109,7 @@ export class MatchMenu extends Component {
     return div(
       { class: 'stack', key: title },
       fieldset({ class: 'choices' }, legend({}, title), div({}, ...buttons)),
-      buttons.some(x => x?.key === part) && div({ class: 'match-form' }, this.form(part))
+      buttons.some(x => x?.key === part) && div({ class: 'match-form', key: part, ref: reveal }, this.form(part))
     );
   }
 

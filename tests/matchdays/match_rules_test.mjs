@@ -1,0 +1,38 @@
+// The page's match rules agree with the cases that the server's are tested against.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+const textOf = path => readFileSync(new URL(path, import.meta.url), 'utf8');
+
+// Node would read a .js file as CommonJS.
+const page = await import(
+  'data:text/javascript,' + encodeURIComponent(textOf('../../web/match_rules.js'))
+);
+const { rules, matches, scores } = JSON.parse(textOf('../data/match_rules.json'));
+
+test('a match is open, void, struck and counted as on the server', () => {
+  assert.ok(matches.length > 0);
+  for (const { name, match, open, void: isVoid, struck, counts } of matches)
+    assert.deepEqual(
+      [
+        page.isOpen(match),
+        page.isVoid(match),
+        page.isStruck(match, rules),
+        page.countsInTable(match, rules)
+      ],
+      [open, isVoid, struck, counts],
+      name
+    );
+});
+
+test('scores are the same as on the server', () => {
+  assert.ok(scores.length > 0);
+  for (const { a, b, same } of scores)
+    assert.equal(page.isSameScore(a, b), same, JSON.stringify([a, b]));
+});
+
+test('a score is written home first, also in a shoot-out', () => {
+  assert.equal(page.scoreText({ home: 12, away: 0 }), '12–0');
+  assert.equal(page.scoreText({ home: 1, away: 1, shootout_away: 3 }), '1–1 (0–3 pens)');
+});
