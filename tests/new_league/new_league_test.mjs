@@ -286,7 +286,8 @@ test('a ground that loses a pitch shows its clashes, and leads to new dates', as
   await enter(page, { address: '1 Mill Lane', pitches: '1' });
   await checkPage(page, 'grounds', whole);
   await tap(page, 'Save');
-  await page.waitForSelector('.warnings >> text=The Rec');
+  await tap(page, 'Show the clashes');
+  await sees(page, 'The Rec is double-booked');
   await leavePicture(page, 'grounds-clashes');
   await tap(page, 'Find new dates');
   await page.waitForURL('**/schedule/rearrange');
@@ -364,6 +365,55 @@ test('a new league never takes a key that is in use, even if the page does not k
     `${secretary.front.base}/v1/leagues/${keys[0]}/seasons/${first}/fixtures`
   );
   assert.equal(visitor.status, 401);
+});
+
+test('set-up says what stops it, and its draft keeps every kind of scheduling rule', async () => {
+  const page = await secretary.phone('/#/office/new');
+  const clubs = 'North\nAsh\nAsh B\nElm\nFir\nSouth\nOak\nYew';
+  await enter(page, { name: 'Downs', clubs, separate_club_teams: true, end: '2026-09-19' });
+  await tap(page, 'Draft fixtures');
+  await sees(page, 'Ash and Ash B are in North together.');
+  await enter(page, { clubs: clubs.replace('Ash B', 'Bay') });
+  await tap(page, 'Draft fixtures');
+  await page.waitForSelector('form > [role=alert]:has-text("North")');
+  await enter(page, { end: '2026-11-28' });
+  await tap(page, 'Scheduling rules');
+  const rules = [
+    { teams: 'Ash', '0-start': '2026-09-05' },
+    {
+      kind: 'Teams cannot play at home on some dates',
+      teams: 'Bay',
+      '0-start': '2026-09-05',
+      '0-end': '2026-09-26'
+    },
+    { kind: 'Teams must be at home on some dates', teams: 'Oak', '0-start': '2026-09-05' },
+    {
+      kind: 'A match is played on a set date',
+      'team-0': 'Elm',
+      'team-1': 'Fir',
+      '0-start': '2026-10-17'
+    },
+    { kind: 'Teams have their own home day', teams: 'Yew', weekday: 'Friday', 'time-0': '19:45' }
+  ];
+  for (const [i, fields] of rules.entries()) {
+    await tap(page, 'Add a rule');
+    for (const [name, value] of Object.entries(fields))
+      await enter(page, { [`rule-${i}-${name}`]: value });
+  }
+  await page.reload();
+  await tap(page, 'Draft fixtures');
+  await sees(page, 'No ground or team is double-booked.');
+  await accept(page);
+  const { league, calendar, divisions } = await secretary.season('downs', '2026');
+  assert.deepEqual(
+    [league.settings.separate_club_teams, new Set(calendar.rules.map(x => x.kind)).size],
+    [true, 5]
+  );
+  const matches = divisions.flatMap(x => x.list.fixtures);
+  assert.equal(matches.find(x => x.home === 'elm' && x.away === 'fir').date, '2026-10-17');
+  assert.equal(matches.find(x => x.home === 'yew').time, '19:45');
+  assert.ok(matches.every(x => x.home !== 'bay' || x.date > '2026-09-26'));
+  assert.ok(matches.every(x => ![x.home, x.away].includes('ash') || x.date !== '2026-09-05'));
 });
 
 test('a league’s own administrator resumes an interrupted set-up', async () => {

@@ -54,6 +54,7 @@ const words = {
  * @property {'club' | 'ground'} kind
  * @property {import('./team_groups.js').Group[]} groups
  * @property {string[]} teams All names.
+ * @property {any} [option] Another field, shown below the groups.
  * @property {import('./team_groups.js').GroupEdits} edits
  * @property {(edits: import('./team_groups.js').GroupEdits) => void} change
  */
@@ -122,6 +123,7 @@ export function groupEditor(properties) {
         summary({}, words[kind].change),
         div({ class: 'stack' }, ...proposed.map(fields))
       ),
+    properties.option,
     added.map(fields),
     buttons(action(words[kind].add, add, 'small'))
   );

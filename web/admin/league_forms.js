@@ -13,6 +13,7 @@ import { buttons, publishedName, refused, replaced, showFromTop, without } from 
 import { timeZone } from './setup_store.js';
 import { ageGroupOf } from './team_names.js';
 import { texts } from './texts/settings.js';
+import { texts as setupTexts } from './texts/setup.js';
 
 /** Properties: `where` and `season`, the LeagueSeason. The state has the League as it is edited. */
 class LeagueForm extends Component {
@@ -80,7 +81,7 @@ export class DetailsForm extends LeagueForm {
         type: 'email',
         note: note(texts.senderAddressHelp)
       }),
-      checkField(field('separate_club_teams', texts.separateClubTeams)),
+      checkField(field('separate_club_teams', setupTexts.groups.separate)),
       checkField(field('uses_wages', texts.usesWages)),
       checkField(field('uses_transfers', texts.usesTransfers))
     ];

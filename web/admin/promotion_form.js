@@ -58,24 +58,22 @@ export function promotionFields(division, divisions, change) {
         playOffSizes.map(x => [String(x), texts.playOffSize(x)])
       )
     ],
-    pair(
-      textField({
-        label: texts.ageGroup,
-        name: `age-${league}`,
-        maxlength: 30,
-        value: division.age_group,
-        change: age_group => change({ age_group }),
-        note: publishedName()
-      }),
-      !promotion &&
-        selectField({
-          label: texts.tier,
-          name: `tier-${league}`,
-          value: String(division.tier || 1),
-          options: numberOptions(1, Math.max(lowestTier, division.tier)),
-          change: value => change({ tier: Number(value) }),
-          note: texts.tierHelp
-        })
-    )
+    textField({
+      label: texts.ageGroup,
+      name: `age-${league}`,
+      maxlength: 30,
+      value: division.age_group,
+      change: age_group => change({ age_group }),
+      note: publishedName()
+    }),
+    !promotion &&
+      selectField({
+        label: texts.tier,
+        name: `tier-${league}`,
+        value: String(division.tier || 1),
+        options: numberOptions(1, Math.max(lowestTier, division.tier)),
+        change: value => change({ tier: Number(value) }),
+        note: texts.tierHelp
+      })
   ];
 }

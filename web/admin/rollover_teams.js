@@ -17,10 +17,15 @@ import { toLeague } from '../route.js';
 import { ordinal } from '../words.js';
 import { action, Form, selectField, textField } from './forms.js';
 import { longestName } from './pasted_teams.js';
-import { buttons, Editing, item, publishedName } from './setup_pieces.js';
+import { buttons, Editing, InlineEditor, item, publishedName } from './setup_pieces.js';
 import { texts } from './texts/rollover.js';
 
 const tagColours = { PROMOTED: 'good', JOINS: 'good', RELEGATED: 'bad', LEAVES: 'bad' };
+
+const moveOrder = ['RELEGATED', 'PROMOTED', 'MOVED', 'JOINS', 'STAYS'];
+
+const newcomersFirst = (x, y) =>
+  moveOrder.indexOf(x.move) - moveOrder.indexOf(y.move) || x.position - y.position;
 
 /** Whether a Placement is about a PlannedTeam. A new team has only its name. */
 const isAbout = (placement, team) =>
@@ -63,7 +68,7 @@ export class RolloverTeams extends Component {
         { save: () => this.props.place(placementsOf(values)), done: close, cancel: close, submit },
         ...fields(values, change)
       );
-    return div({ class: 'setup-editor' }, el(Editing, { initial, draw }));
+    return el(InlineEditor, {}, el(Editing, { initial, draw }));
   }
 
   nameField(label, values, change) {
@@ -133,7 +138,10 @@ export class RolloverTeams extends Component {
     return section(
       { class: 'card', key: league, 'aria-label': name },
       h2({}, texts.division(name, teams.length)),
-      ul({ class: 'setup-list' }, ...teams.map(x => this.team(x, league))),
+      ul(
+        { class: 'setup-list' },
+        ...[...teams].sort(newcomersFirst).map(x => this.team(x, league))
+      ),
       this.state.form === id
         ? this.form({ name: '' }, texts.add, placementsOf, (values, change) => [
             this.nameField(texts.newTeam, values, change)

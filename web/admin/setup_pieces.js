@@ -3,11 +3,14 @@ import {
   a,
   button,
   Component,
+  details,
   div,
   el,
   li,
+  p,
   span,
   strong,
+  summary,
   ul,
   unseen
 } from '../components/elements.js';
@@ -22,6 +25,8 @@ import { texts as teamTexts } from './texts/teams.js';
 import { Warnings } from './warnings.js';
 
 loadStyle('/page/admin/setup.css');
+
+const mostClashesShown = 2;
 
 /** @typedef {{id: string, name: string}} TeamChoice */
 
@@ -117,10 +122,29 @@ export function teamChooser({ name, of, teams, chosen, change, fewest = 0 }) {
 export const findDatesLink = where =>
   a({ class: 'button main', href: toLeague(where, 'schedule', 'rearrange') }, teamTexts.findDates);
 
-/** The season's clashes, and the way to resolve them. */
-export const clashesWithRemedy = (where, clashes) =>
-  clashes?.length > 0 &&
-  div({ class: 'stack setup-lead' }, el(Warnings, { clashes }), buttons(findDatesLink(where)));
+/** The season's clashes, and the way to resolve them. Many are folded, to keep the page in sight. */
+export function clashesWithRemedy(where, clashes) {
+  if (!clashes?.length) return null;
+  const list = el(Warnings, { clashes });
+  return div(
+    { class: 'card stack season-clashes' },
+    p({ class: 'summary-line', role: 'status' }, teamTexts.clashes(clashes.length)),
+    buttons(findDatesLink(where)),
+    clashes.length > mostClashesShown ? details({}, summary({}, teamTexts.showClashes), list) : list
+  );
+}
+
+/** A form that opens within a list. It takes the focus from the button that it replaces. */
+export class InlineEditor extends Component {
+  constructor(properties) {
+    super(properties);
+    this.focus = element => element?.focus();
+  }
+
+  render({ children }) {
+    return div({ class: 'setup-editor', tabindex: '-1', ref: this.focus }, children);
+  }
+}
 
 /**
  * Holds the values of a form while it is edited. They start as `initial` and ignore later changes

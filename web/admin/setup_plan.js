@@ -19,9 +19,19 @@ export const noAnswers = {
   /** Fields of the Calendar. */
   calendar: {},
   meetings: 2,
+  separatesClubTeams: false,
   /** Null until the user chooses; the server's start-up flag is the default. */
   isPublic: /** @type {boolean | null} */ (null)
 };
+
+/** A sentence for each club that has several teams in one division. */
+const clubsTwice = (clubs, divisions, members) =>
+  divisions.flatMap((division, i) =>
+    clubs
+      .map(club => club.teams.filter(name => members[i].some(x => x.name === name)))
+      .filter(teams => teams.length > 1)
+      .map(teams => texts.groups.together(teams, division.name))
+  );
 
 /**
  * Until the league has its key, a division's `league` is its name.
@@ -50,8 +60,10 @@ export function planOf(answers) {
   const grounds = groundsOf(pasted, clubs, answers.grounds);
   const rounds = Math.max(0, ...members.map(x => roundsNeeded(x.length, answers.meetings)));
   const calendar = withKnownTeams(usualCalendar(name, rounds, answers.calendar), teams, divisions);
+  const separatesClubTeams = answers.separatesClubTeams && divisions.length > 1;
   const problems = [
     ...reading.problems,
+    ...(separatesClubTeams ? clubsTwice(clubs, divisions, members) : []),
     ...pathProblems(divisions, x => members[divisions.indexOf(x)].length),
     ...[...repeatedNames(clubs), ...repeatedNames(grounds)].map(texts.groups.repeated)
   ];
@@ -68,6 +80,7 @@ export function planOf(answers) {
     calendar,
     meetings,
     isPublic,
+    separatesClubTeams,
     problems
   };
 }

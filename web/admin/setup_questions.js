@@ -42,10 +42,11 @@ function promotion(answers, { divisions }, change) {
  * @param {(answers: object) => void} change Gets the answers that change.
  */
 export function setupQuestions(answers, plan, change) {
-  const groups = (kind, field) =>
+  const groups = (kind, field, option) =>
     plan.teams.length > 1 &&
     groupEditor({
       kind,
+      option,
       groups: plan[field],
       teams: plan.teams.map(x => x.name),
       edits: answers[field],
@@ -75,7 +76,17 @@ export function setupQuestions(answers, plan, change) {
       })
     ),
     plan.divisions.length > 1 && promotion(answers, plan, change),
-    groups('club', 'clubs'),
+    groups(
+      'club',
+      'clubs',
+      plan.divisions.length > 1 &&
+        checkField({
+          label: texts.groups.separate,
+          name: 'separate_club_teams',
+          value: answers.separatesClubTeams,
+          change: separatesClubTeams => change({ separatesClubTeams })
+        })
+    ),
     groups('ground', 'grounds'),
     div(
       { class: 'card stack' },

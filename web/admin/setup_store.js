@@ -51,7 +51,11 @@ async function describe(plan, pyramid, progress, save) {
   save({ pyramid });
   const outcome = await command('PATCH', pathOf(pyramid), {
     revision: known?.body.revision ?? 0,
-    settings: { name: plan.name, time_zone: timeZone() },
+    settings: {
+      name: plan.name,
+      time_zone: timeZone(),
+      separate_club_teams: plan.separatesClubTeams
+    },
     divisions
   });
   if (outcome.status === 409) save({ pyramid: '' });

@@ -119,10 +119,11 @@ export class Newcomers {
   async settle(id, team) {
     const relatives = this.relatives(team.name);
     const ground = this.groundOf(team);
-    const club = this.clubs.find(x => relatives.some(y => x.teams.includes(y))) ?? {
-      name: relatives.length ? clubNameOf(team.name) : team.name,
-      teams: relatives
-    };
+    const club = this.clubs.find(x => relatives.some(y => x.teams.includes(y))) ??
+      this.clubs.find(x => clubIdOf(x.name) === clubIdOf(team.name)) ?? {
+        name: relatives.length ? clubNameOf(team.name) : team.name,
+        teams: relatives
+      };
     this.teams.push({ id, name: team.name });
     const stored = (list, entry) => outcome => {
       if (outcome.ok && !list.includes(entry)) list.push(entry);

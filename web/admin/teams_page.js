@@ -26,6 +26,7 @@ import {
   buttons,
   clashesWithRemedy,
   findDatesLink,
+  InlineEditor,
   item,
   page,
   showFromTop
@@ -66,7 +67,7 @@ class Tab extends Component {
   form(name, component, properties) {
     return (
       this.state.form === name &&
-      div({ class: 'setup-editor' }, el(component, { ...this.formContext(), ...properties }))
+      el(InlineEditor, {}, el(component, { ...this.formContext(), ...properties }))
     );
   }
 

@@ -30,13 +30,12 @@ export const texts = {
   senderAddress: 'Sender’s address (optional)',
   senderAddressHelp:
     'Everyone who gets the league’s emails sees this. The default is the server’s.',
-  separateClubTeams: 'Keep a club’s teams in different divisions',
   usesWages: 'Players are paid wages',
   usesTransfers: 'Clubs transfer players',
   saved: 'Settings saved.',
 
   divisionName: 'Division name',
-  moveUp: 'Show earlier',
+  moveUp: 'Move up the list',
   removeDivision: 'Remove division',
   divisionsSaved: 'Divisions saved.',
   addDivision: 'Add a division',

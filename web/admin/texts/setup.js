@@ -88,8 +88,8 @@ export const texts = {
       `${lower} and ${upper}: ${up} up${play_offs ? ', 1 more by play-offs' : ''}, ${down} down.`,
     promotesTo: 'Teams are promoted to',
     nowhere: 'No promotion',
-    up: 'Teams going up',
-    down: 'Teams coming down',
+    up: 'Teams up',
+    down: 'Teams down',
     playOffs: 'Play-offs for one more place',
     playOffSize: count => (count ? `${count} teams` : 'No play-offs'),
     tier: 'Tier',
@@ -102,6 +102,9 @@ export const texts = {
   groups: {
     clubs: 'Clubs with several teams',
     noClubs: 'Each team is its own club.',
+    separate: 'Keep a club’s teams in different divisions',
+    together: (teams, division) =>
+      `${listed(teams)} are in ${division} together. Move one, or allow a club’s teams in one division.`,
     changeClubs: 'Change clubs',
     addClub: 'Add a club',
     clubName: 'Club name',

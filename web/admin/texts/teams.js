@@ -12,6 +12,8 @@ export const texts = {
   editLabel: name => `Edit ${name}`,
   saved: name => `${name} saved.`,
   removed: name => `${name} removed.`,
+  clashes: count => `The fixtures have ${many(count, 'clash', 'clashes')}.`,
+  showClashes: 'Show the clashes',
   findDates: 'Find new dates',
 
   teamName: 'Team name',
