@@ -155,7 +155,7 @@ test('a visitor loads less than 100 kB before he sees a table of twenty', async 
   const page = await browser.open({ viewport: sizes.phone });
   await at(page, real);
   // The last thing that the page asks for is there.
-  await page.waitForSelector('.legend-note');
+  await page.waitForSelector('.legend-note', { state: 'attached' });
   await page.waitForSelector('.matches .match');
   assert.equal(await page.locator('.league-table tbody tr').count(), 20);
   const sent = await page.evaluate(() =>
