@@ -179,8 +179,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
     for (auto& x : now.teams())
       if (!has_played(x.team()))
         return refuse(CONFLICT, x.name()
-                                  + " has not played; only a season in which everybody has "
-                                    "played ends with a table. WITHOUT_RESULT ends this one.");
+                                  + " has not played, so there can be no final table. End "
+                                    "the season without a result instead.");
   auto rules = now.rules();
   rules.set_ending(message.how());
   rules.set_ending_reason(message.reason());

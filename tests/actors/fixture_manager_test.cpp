@@ -590,7 +590,7 @@ BOOST_AUTO_TEST_CASE(an_award_that_the_catalogue_does_not_know_is_refused) {
   season_context season;
   season.take(given_season());
   auto message = result_create("team-1", "team-2", 1, 0, static_cast<Award>(4));
-  BOOST_TEST(season.refusal_of(message).starts_with("invalid-argument: The score of team-1"));
+  BOOST_TEST(season.refusal_of(message).starts_with("invalid-argument: The score of Team 1"));
 }
 
 BOOST_AUTO_TEST_CASE(a_scorer_plays_for_one_of_the_two_teams) {
