@@ -1,0 +1,45 @@
+// The history of a league that release 0.2.0 stored. released_views.json has what that release
+// answered on the same data.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { RealFront } from '../page/real_front.mjs';
+import { serveArchive } from './two_divisions.mjs';
+
+const released = JSON.parse(readFileSync(new URL('released_views.json', import.meta.url), 'utf8'));
+const front = new RealFront('stored-history');
+let server;
+
+before(async () => (server = await serveArchive(front, '2c41290-privacy.tar.xz')));
+after(() => front.stop());
+
+/** `value` without the fields that `model` does not have: later releases add some. */
+function reduced(value, model) {
+  if (Array.isArray(value)) return value.map((x, i) => reduced(x, model?.[i]));
+  if (!value || !model || typeof value !== 'object') return value;
+  return Object.fromEntries(Object.keys(model).map(x => [x, reduced(value[x], model[x])]));
+}
+
+test('minutes, history and changes answer as that release did', async () => {
+  for (const [path, answer] of Object.entries(released))
+    assert.deepEqual(reduced(await server.must('op', 'GET', path), answer), answer, path);
+});
+
+test('each change of that league that the history offers to undo can be undone', async () => {
+  const path = '/v1/pyramids/u12/seasons/2024-25/history?limit=200';
+  const read = async () => (await server.must('op', 'GET', path)).entries;
+  const stored = await read();
+  assert.ok(stored.every(x => x.text && !/(?<!Team )\b(oak|ash|elm|fir)\b/u.test(x.text)));
+  const undone = new Set();
+  for (const { id } of stored) {
+    const entry = (await read()).find(x => x.id === id);
+    if (!entry.undo) continue;
+    const { method, path: target, body } = entry.undo;
+    const { status, text } = await server.ask('op', method, target, body ? JSON.parse(body) : undefined);
+    assert.ok(status < 300, `${entry.text}: ${text}`);
+    assert.equal((await read()).find(x => x.id === id).state, 'UNDONE', entry.text);
+    undone.add(entry.kind);
+  }
+  for (const kind of ['RESULT_ENTERED', 'TRANSFER', 'POINTS_ADJUSTED', 'FINE', 'HIDDEN_PERSON', 'DESK_RULES'])
+    assert.ok(undone.has(kind), `${kind} in ${[...undone]}`);
+});
