@@ -385,11 +385,11 @@ BOOST_AUTO_TEST_CASE(halving_that_an_earlier_release_stored_is_not_shown_as_a_de
 BOOST_AUTO_TEST_CASE(a_forecast_proves_nothing_that_a_bonus_or_a_split_can_change) {
   forecast::season_state season;
   season.teams = 3;
-  season.results = {{0, 2, 2, 1}, {2, 0, 1, 1}};
+  season.results = {{0, 2, 2, 1}, {2, 0, 1, 2}};
   season.open = {{1, 2}};
   BOOST_TEST(forecast::possible_places(season)[0].worst == 0U);
   auto with_bonus = season;
-  with_bonus.by.points.bonuses = {{league::bonus_kind::goals_scored, 3, 2}};
+  with_bonus.by.points.bonuses = {{league::bonus_kind::goals_scored, 3, 4}};
   BOOST_TEST(forecast::possible_places(with_bonus)[0].worst > 0U);
   season.by.splits_later = true;
   BOOST_TEST(forecast::possible_places(season)[0].worst == 2U);
