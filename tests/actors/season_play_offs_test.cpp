@@ -387,8 +387,8 @@ BOOST_AUTO_TEST_CASE(a_play_off_is_corrected_until_the_next_round_is_known) {
   play(season, create(3, 4, 1, 0));
   BOOST_TEST(play_offs_of(season).back() == "35 Play-off final, 2023-06-12: team-3 team-5");
   BOOST_TEST(season.refusal_of(correct(2, 5, 5, 0))
-             == "conflict: The next round of the play-offs has begun; the result of team-2 against "
-                "team-5 stands.");
+             == "conflict: The next round of the play-offs has begun; the result of Team 2 v "
+                "Team 5 stands.");
 }
 
 BOOST_AUTO_TEST_CASE(a_correction_of_the_first_leg_is_held_against_the_second) {
@@ -428,8 +428,8 @@ BOOST_AUTO_TEST_CASE(after_the_season_the_final_is_corrected_but_nobody_else_pla
   BOOST_TEST(keys_of(again[0].promoted()) == (lines{"team-1", "team-2"}), per_element());
   BOOST_TEST(again[0].correction() == 1u);
   BOOST_TEST(season.refusal_of(correct(5, 2, 9, 0))
-             == "conflict: The next round of the play-offs has begun; the result of team-5 against "
-                "team-2 stands.");
+             == "conflict: The next round of the play-offs has begun; the result of Team 5 v "
+                "Team 2 stands.");
   BOOST_TEST(season.refusal_of(correct(5, 6, 0, 9))
              == "conflict: The play-offs were played by Team 2, Team 3, Team 4, Team 5; after this "
                 "they would be those of Team 2, Team 3, Team 4, Team 6.");
