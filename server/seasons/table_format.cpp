@@ -159,17 +159,13 @@ std::string csv_row(const Standing& x) {
          + csv_field(x.decided_by()) + ',' + csv_field(x.group());
 }
 
-std::string place_text(const Standing& row) {
-  return std::to_string(row.place() == 0 ? row.position() : row.place());
-}
-
 std::string place_text(const LeagueTable& table, const Standing& row) {
   const auto shares = [&row](const Standing& x) {
     return x.team() != row.team() && x.place() == row.place() && x.group() == row.group();
   };
   const auto is_tied
     = table.results() > 0 && row.place() > 0 && std::ranges::any_of(table.rows(), shares);
-  return place_text(row) + (is_tied ? "=" : "");
+  return std::to_string(row.place() == 0 ? row.position() : row.place()) + (is_tied ? "=" : "");
 }
 
 std::string table_notes(const LeagueTable& table) {

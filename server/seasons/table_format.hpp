@@ -20,10 +20,8 @@ std::string format_tables(const std::vector<LeagueTable>& tables, output_format 
 /// The JSON object of a table.
 nlohmann::ordered_json table_json(const LeagueTable& table);
 
-/// The place of a row, which several may share.
-std::string place_text(const Standing& row);
-
-/// The same, as "1=" when the team is tied with another and the season has a result.
+/// The position of a row: "1", or "1=" when the team is tied with another and the season has a
+/// result.
 std::string place_text(const LeagueTable& table, const Standing& row);
 
 /// The lines under a table, for people: whose points were taken and why, what told teams apart that
