@@ -87,7 +87,7 @@ export class AccountRow extends Component {
     this.setState({ open: '', refused: '', link: body?.invitation_code ? body : null });
   }
 
-  actions() {
+  buttons() {
     const { where, account, pyramid, club } = this.props;
     const { account: key, name } = account;
     const path = accountPath(key);
@@ -151,7 +151,7 @@ export class AccountRow extends Component {
       open === 'manage' &&
         div(
           { class: 'people-panel' },
-          me()?.account !== key && this.actions(),
+          me()?.account !== key && this.buttons(),
           problem(refused),
           el(PersonForm, { ...form, person: account, save: x => updatePerson(key, x) })
         ),
