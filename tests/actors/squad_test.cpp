@@ -50,13 +50,13 @@ void check_squad_of(const team_context& team) {
 
 // -- what a player is -----------------------------------------------------------------------------
 
-BOOST_AUTO_TEST_CASE(a_player_has_one_of_four_positions) {
-  for (auto position : {"GK", "DF", "MF", "FW"}) {
+BOOST_AUTO_TEST_CASE(a_player_has_one_of_four_positions_or_none) {
+  for (auto position : {"GK", "DF", "MF", "FW", ""}) {
     auto x = saka();
     x.set_position(position);
     BOOST_TEST(!actors::check_player(x).has_value());
   }
-  for (auto position : {"", "gk", "ST", "FWD", "MF "}) {
+  for (auto position : {"gk", "ST", "FWD", "MF "}) {
     auto x = saka();
     x.set_position(position);
     BOOST_TEST(actors::check_player(x).has_value(), position);
@@ -460,7 +460,7 @@ BOOST_AUTO_TEST_CASE(players_who_are_none_are_refused_at_once) {
   std::vector<Player> wrong(7, saka());
   wrong[0].set_name("");
   wrong[1].set_position("ST");
-  wrong[2].set_shirt_number(0);
+  wrong[2].set_shirt_number(4'294'967'295U);
   wrong[3].set_shirt_number(100);
   wrong[4].set_date_of_birth("2001-02-29");
   wrong[5].set_wage_minor_units(-1);
