@@ -127,7 +127,7 @@ draft_cost draft_board::cost_beside_others(const board_match& x,
   for (const auto rule : tables_.fixed_matches[x.home])
     if (meeting_rule_[rule] == 0 && meets(rule, x, when.day))
       sum -= tables_.penalties[rule];
-  sum.shape += of_league_[when.day] == 0 ? price::used_date : 0;
+  sum.shape += of_league_[when.slot_day] == 0 ? price::used_date : 0;
   return sum;
 }
 
@@ -252,8 +252,6 @@ void draft_board::choose_time(board_match& x) noexcept {
       continue;
     auto sum = own_cost(when);
     sum += cost_beside_others(x, when);
-    // The preferred day must not lose to one that happens to be in use already.
-    sum.shape = when.cost.shape;
     if (const auto value = sum.weighed(price::conflict); value < lowest) {
       lowest = value;
       x.time = at;
@@ -284,7 +282,7 @@ void draft_board::count(const board_match& x, index entry, std::int16_t step) no
   }
   teams_[x.home].at_home[phase] ^= bit;
   meetings_[meeting_entry(x.home, x.away) + phase] = entry;
-  add(of_league_[when.day], step);
+  add(of_league_[when.slot_day], step);
   for (index moment = 0; moment < when.moments; ++moment)
     add(tables_.pitches[when.first_moment + moment], -step);
   for (const auto rule : tables_.alternations[x.home])

@@ -39,7 +39,7 @@ namespace price {
 // Compromises, for each match.
 inline constexpr std::int32_t other_kick_off = 14;
 inline constexpr std::int32_t other_day = 30;
-inline constexpr std::int32_t broken_preference = 250;
+inline constexpr std::int32_t broken_preference = 400;
 inline constexpr std::int32_t out_of_round = 600;
 inline constexpr std::int32_t slot_from_round = 2;
 /// On top of `out_of_round`: played among the matches of another meeting.
@@ -53,7 +53,7 @@ inline constexpr std::int32_t three_running = 80;
 inline constexpr std::int32_t imbalance = 1'500;
 /// For each round by which a return match comes too soon.
 inline constexpr std::int32_t early_return = 15;
-/// For each date on which any division plays.
+/// For each slot in which any division plays.
 inline constexpr std::int32_t used_date = 300;
 /// Times the square of the slots by which a round has left its evenly spread date.
 inline constexpr std::int32_t uneven_round = 3;

@@ -99,20 +99,21 @@ private:
       tables_.first_time_.push_back(static_cast<index>(tables_.times.size()));
       const auto& slot = slots[at];
       for (const auto day : slot.dates)
-        add_date(home, {day, none},
+        add_date(home, slot, {day, none},
                  {0, day == slot.dates.front() || has_home_day ? 0 : price::other_day,
                   slot.midweek ? price::midweek_match : 0});
       for (const auto& extra : extras[at])
-        add_date(home, extra, {});
+        add_date(home, slot, extra, {});
     }
   }
 
-  void add_date(index home, const extra_date& when, draft_cost cost) {
+  void add_date(index home, const round_slot& slot, const extra_date& when, draft_cost cost) {
     cost += cost_on(home, true, when.first);
     auto later = 0;
     for (const auto time : kick_offs_for(plan_, home, rules_[home], when.first)) {
       auto& added = tables_.times.emplace_back();
       added.day = day_number(when.first);
+      added.slot_day = day_number(slot.dates.front());
       added.time = time;
       added.cost = cost;
       // Of two free times, the one that is listed first.

@@ -13,6 +13,8 @@ namespace touchline::scheduling {
 struct home_time {
   /// Days since the start of the season.
   index day = 0;
+  /// The same for the preferred date of its slot, which is no longer spare.
+  index slot_day = 0;
   kick_off time;
   /// Whatever the other matches are.
   draft_cost cost;

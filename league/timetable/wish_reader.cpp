@@ -54,7 +54,9 @@ std::uint32_t number_within(std::string_view text, std::string_view what) {
 
 class wish_reader {
 public:
-  wish_reader(calendar_day today, std::vector<std::string> teams) : today_{today} {
+  wish_reader(calendar_day today, std::vector<std::string> teams, std::uint32_t meetings)
+    : today_{today} {
+    found_.meetings = meetings;
     found_.teams = std::move(teams);
   }
 
@@ -636,9 +638,10 @@ private:
 
 tl::expected<season_wishes, std::string> read_wishes(std::string_view text, calendar_day today,
                                                      std::vector<std::string> teams,
-                                                     const known_grounds& grounds) {
+                                                     const known_grounds& grounds,
+                                                     std::uint32_t meetings) {
   try {
-    return wish_reader{today, std::move(teams)}.read(text, grounds);
+    return wish_reader{today, std::move(teams), meetings}.read(text, grounds);
   } catch (const refusal& refused) {
     return tl::unexpected{refused.reason};
   }

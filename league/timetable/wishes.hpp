@@ -172,9 +172,11 @@ inline constexpr std::size_t most_wish_lines = 8192;
 /// Reads wishes as people write them, one in a line: "closed: Ashby Town on 10 October". Dates
 /// without a year are the first ones after `today`, or after the first day of the season. Adds the
 /// wishes that are there from the start, unless the text has others of their kind. The league has
-/// `teams` unless the text names others. Returns what is wrong as a sentence with its line.
+/// `teams` and `meetings` unless the text names others. Returns what is wrong as a sentence with
+/// its line.
 tl::expected<season_wishes, std::string> read_wishes(std::string_view text, calendar_day today,
                                                      std::vector<std::string> teams = {},
-                                                     const known_grounds& grounds = {});
+                                                     const known_grounds& grounds = {},
+                                                     std::uint32_t meetings = 2);
 
 } // namespace touchline::timetable

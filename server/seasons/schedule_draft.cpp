@@ -213,7 +213,7 @@ ScheduleProblem draft_problem_of(const planned_league& planned,
       out.set_rule(planned.rule_number(found.cause.subject));
       out.set_text("The draft does not meet " + subject + (matches.empty() ? "" : ": ") + matches
                    + (planned.plan().constraints[found.cause.subject].preference
-                        ? ". The rule is a preference. Make it compulsory if it must be met."
+                        ? ". The rule is only a preference, so the draft can still be used."
                         : ". Change the rule, or add or reopen dates in the calendar."));
       break;
     case scheduling::obstacle_kind::ground_busy:

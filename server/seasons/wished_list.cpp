@@ -197,7 +197,9 @@ tl::expected<drafted_list, std::string> draft_list(const std::string& text,
   for (auto& [team, closed] : grounds.closed)
     for (auto& x : closed)
       x.first = about.now ? std::max(x.first, today) : x.first;
-  auto wishes = timetable::read_wishes(lines, today, about.teams, grounds);
+  auto wishes
+    = timetable::read_wishes(lines, today, about.teams, grounds,
+                             usual_meetings(about.now ? about.now->rules() : SeasonRules{}));
   if (!wishes)
     return tl::unexpected{"In the wishes, " + wishes.error() + '.'};
   const auto kept = kept_matches_of(about.now);

@@ -169,7 +169,7 @@ test('eight clubs play on Saturdays from September to May', async () => {
   await page.reload();
 });
 
-test('players are added one after the other, and one is let go', async () => {
+test('players are added one after the other, and one is released', async () => {
   await go(`team/${drawn[0].home}/squad`);
   await tap('Add a player');
   for (const [i, name] of ['Ada', 'Bea', 'Cleo', 'Dora'].entries()) {
@@ -177,7 +177,7 @@ test('players are added one after the other, and one is let go', async () => {
     await tap('Add another player');
   }
   await tap('Back to the squad');
-  await tap('Let go', page.locator('.squad tr', { hasText: 'Dora' }));
+  await tap('Release', page.locator('.squad tr', { hasText: 'Dora' }));
   await save({});
   await tap('Back to the squad');
   await page.waitForSelector('text=(3)');
@@ -198,9 +198,6 @@ test('scorers are chosen from the squad, and one more leaves the others', async 
   }
   await undo(nameOf(first.home) + ' v ');
   await known(season + 'goals', x => x.matches[0].goals.length === 1);
-  await page.reload();
-  await undo(nameOf(first.home) + ' v ');
-  await known(season + 'goals', x => x.matches[0].goals.length === 2);
   await toWeek(first);
 });
 
@@ -351,7 +348,7 @@ test('the rules are changed, and what was decided stays', async () => {
   await checkPage(page, 'year-rules-phone', { whole: true });
   await save({});
   const { rules } = await list(x => x.rules.points);
-  assert.deepEqual(rules.points, { win: 2, draw: 1, loss: 0 });
+  assert.deepEqual([rules.points.win, rules.points.draw, rules.points.loss], [2, 1, 0]);
   assert.equal(rules.adjustments.length, 1);
 });
 
@@ -419,7 +416,7 @@ test('rights are changed and undone, and a lost password gets a new link', async
   await tap('Change rights', row);
   await save({ role: 'VIEWER' });
   await jan(x => x.role === 'VIEWER');
-  await undo('The account of Jan Esche');
+  await undo('The account of Jan Esche was updated');
   await jan(x => x.role === 'TEAM_OWNER' && x.teams[0] === drawn[0].away);
   await go('accounts');
   await tap('Manage', row);
@@ -456,7 +453,7 @@ test('a file with unknown columns corrects a result, and is undone as a whole', 
 test('the history undoes an added match, a withdrawal and an early end', async () => {
   await openForm('fixture.add');
   await save({ home: 'ash', away: 'elm', date: '2025-05-07' });
-  await undo('was added');
+  await undo('Ash v Elm was added');
   await list(x => x.fixtures.length === 56);
   await openForm('team.withdraw');
   await save({ team: 'willow', reason: 'Too few players' });

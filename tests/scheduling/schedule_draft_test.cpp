@@ -183,6 +183,15 @@ BOOST_AUTO_TEST_CASE(every_kind_of_rule_is_met) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_preference_is_met_when_it_can_be) {
+  auto season = league_of({4, 4});
+  auto& rule = add_rule(season, HOME_DAY, {"a1", "a2", "a3"});
+  *rule.mutable_home_day() = match_day(5, {"19:45"});
+  rule.set_preference(true);
+  add_rule(season, TEAM_UNAVAILABLE, {"b1"}, {dates(sunday(4), sunday(6))}).set_preference(true);
+  check_flawless(season, accept_draft(season));
+}
+
 BOOST_AUTO_TEST_CASE(a_later_division_is_drafted_around_the_others) {
   auto season = league_of({8, 8});
   share_ground(season, {"a1", "b1"});
@@ -304,8 +313,6 @@ BOOST_AUTO_TEST_CASE(random_leagues_get_complete_lists_and_every_fault_is_report
       reported.erase(0);
       BOOST_TEST(reported == broken_rules(season));
       flawless += draft.problems().empty() ? 1U : 0U;
-      for (const auto& x : draft.problems())
-        BOOST_TEST_MESSAGE(seed << ": " << x.text());
     }
   BOOST_TEST(flawless >= cases * 2 / 3);
 }

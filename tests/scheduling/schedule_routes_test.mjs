@@ -13,7 +13,8 @@ const calendar = {
   days: [{ weekday: 7, kick_offs: ['10:30'] }],
   closed: [{ start: '2099-12-20', end: '2100-01-10' }]
 };
-const teams = letter => [1, 2, 3, 4, 5, 6].map(n => ({ team: letter + n, name: `Team ${letter}${n}` }));
+const teams = letter =>
+  [1, 2, 3, 4, 5, 6].map(n => ({ team: letter + n, name: `Team ${letter}${n}` }));
 const grounds = [
   { ground_id: 'park', name: 'Park', teams: ['a1', 'b1'] },
   { ground_id: 'rec', name: 'Rec', pitches: ['Top', 'Low'], teams: ['a2', 'a3', 'b2', 'b3'] }
@@ -63,7 +64,10 @@ before(async () => {
 after(() => front.stop());
 
 test('a league is drafted before it exists, and its lists are accepted as they are', async () => {
-  const divisions = ['a', 'b'].map((x, i) => ({ league: `town.${i + 1}`, name: x, teams: teams(x) }));
+  const divisions = [
+    { league: 'town.1', name: 'Division A', teams: teams('a') },
+    { league: 'town.2', name: 'Division B', teams: teams('b') }
+  ];
   const body = { new_league: true, divisions, grounds, calendar };
   const short = await request('POST', season + '/draft', {
     ...body,
@@ -77,7 +81,7 @@ test('a league is drafted before it exists, and its lists are accepted as they a
   assert.equal((await allMatches()).length, 60);
 });
 
-test('a season without a calendar gets one from its fixtures, and the next one from that', async () => {
+test('a calendar is proposed from the fixtures, and next season has it a year later', async () => {
   const proposed = await ask('GET', season + '/calendar/proposal');
   assert.deepEqual([proposed.start, proposed.days], [calendar.start, calendar.days]);
   await ask('PUT', season + '/calendar', { calendar });

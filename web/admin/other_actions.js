@@ -13,7 +13,7 @@ import { texts } from './texts/matches.js';
 
 /** Messages that have a designed form, or that only clubs, referees and programs send. */
 const elsewhere =
-  /^(?:result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|update)|team\.(?:create|fine|withdraw))$/u;
+  /^(?:result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|restore|update)|team\.(?:create|fine|withdraw))$/u;
 
 /** The order of the known actions; others come first. Removing a season is last. */
 const order = ['desk.update', 'league.update', 'team.merge', 'season.close', 'season.reopen', 'season.remove'];
@@ -79,7 +79,7 @@ export class OtherActions extends Component {
             li(
               { key: name },
               a(
-                { href: toLeague(where, 'do', name), class: name === 'season.remove' ? 'bad-words' : '' },
+                { href: toLeague(where, 'do', name), class: name === 'season.remove' ? 'destructive' : '' },
                 office.actions[name]?.title ?? summary
               ),
               office.actions[name]?.help && span({ class: 'quiet' }, office.actions[name].help)

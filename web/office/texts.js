@@ -417,47 +417,47 @@ export const texts = {
       submit: 'Decide'
     },
     'team.withdraw': {
-      title: 'A club leaves the season',
-      help: 'Its results are struck and its matches called off, unless the results are to stand.',
-      submit: 'Take it out'
+      title: 'Withdraw a team',
+      help: 'Its results no longer count and its remaining matches are void, unless its results stand.',
+      submit: 'Withdraw team'
     },
     'season.close': {
       title: 'End the season early',
-      help: 'Matches that are open are not played any more.',
-      submit: 'End it'
+      help: 'The division’s remaining matches become void.',
+      submit: 'End season'
     },
     'fixture.add': { title: 'Add a match', help: 'A replay, a decider, one that the list lacks.' },
     'fixture.update': { title: 'Change a match' },
     'desk.update': {
-      title: 'What clubs and referees do',
-      help: 'When both clubs report the same, that is the result at once. Leave out what your league does not want.'
+      title: 'Match reports, cards and referees',
+      help: 'Choose whether this division uses line-ups, cards, player registration and referee appointments.'
     },
-    'result.create': { title: 'What became of the match' },
+    'result.create': { title: 'Enter a result' },
     'result.correct': { title: 'Correct a result' },
     'season.update': {
       title: 'Name, time zone and rules of the league',
       help: 'From this season on.'
     },
     'season.reopen': {
-      title: 'Go on with a season that is over',
+      title: 'Reopen the season',
       help: 'Matches can be added and results changed again.',
-      submit: 'Go on with it'
+      submit: 'Reopen season'
     },
     'season.remove': {
       title: 'Remove a season',
-      help: 'For one that was entered by mistake. This cannot be undone.',
-      submit: 'Remove it'
+      help: 'For a season that was created by mistake. This cannot be undone.',
+      submit: 'Remove season'
     },
     'team.merge': {
-      title: 'Make one club of two',
-      help: 'For a club that is there twice.',
-      submit: 'Make them one'
+      title: 'Merge a duplicate team',
+      help: 'For a team that was entered twice. To merge two real teams, go to Discipline.',
+      submit: 'Merge teams'
     },
     'team.create': { title: 'Add a club', help: 'It plays as soon as a fixture list has it.' },
     'team.update': { title: 'Change a club', short: 'Change the club' },
     'player.add': { title: 'Add a player', again: 'Add another player' },
     'player.update': { title: 'Change a player', short: 'Change' },
-    'player.delete': { title: 'Let a player go', short: 'Let go', submit: 'Let go' },
+    'player.delete': { title: 'Release a player', short: 'Release', submit: 'Release player' },
     'person.hide': {
       title: 'Take somebody out of all that is shown',
       help: 'Visitors find the name nowhere any more; results stay as they are.',
@@ -468,9 +468,9 @@ export const texts = {
       title: 'Remove a published text',
       help: 'Hides a reason or note, or part of one, wherever it is published.'
     },
-    'transfer.in': { title: 'A player comes', help: 'From outside the league.' },
+    'transfer.in': { title: 'Transfer a player in', help: 'From outside the league.' },
     'transfer.out': {
-      title: 'A player goes',
+      title: 'Transfer a player out',
       help: 'Out of the league, or to another club if the league says so. Clubs offer each other transfers.'
     },
     'transfer.propose': {
@@ -486,7 +486,7 @@ export const texts = {
     'team.fine': { title: 'Fine a club', help: 'The ledger of the club shows it.', submit: 'Decide' },
     'sponsor.create': { title: 'Add a sponsor' },
     'sponsor.update': { title: 'Change a sponsor' },
-    'league.update': { title: 'Squads, transfer windows and what is shown' },
+    'league.update': { title: 'Squad sizes, transfer windows and published details' },
     'account.create': { title: 'Another account', submit: 'Make the invitation' },
     'account.update': { title: 'Name, rights and contact' }
   },
@@ -498,8 +498,8 @@ export const texts = {
     'bonuses.to': 'To place',
     'bonuses.minor_units': 'Amount',
     'rules.points': 'Points for a match',
-    'score.home': 'Goals of the hosts',
-    'score.away': 'Goals of the visitors',
+    'score.home': 'Home goals',
+    'score.away': 'Away goals',
     'sponsor.create.team': 'Club (empty for the whole league)',
     'team.merge.team': 'The club that stays',
     'text.strike.restore': 'Publish this text again',
@@ -526,7 +526,7 @@ export const texts = {
     time_zone: 'Time zone, as Europe/London',
     windows: 'Transfer windows',
     account: 'Account',
-    abandoned: 'Broken off',
+    abandoned: 'Abandoned',
     amount_per_season: 'Amount a season',
     away: 'Away',
     balance: 'Money to begin with',
@@ -559,7 +559,7 @@ export const texts = {
     points: 'Points',
     position: 'Position',
     postponed: 'Postponed, without a date for now',
-    reason: 'Why',
+    reason: 'Reason',
     results_stand: 'Its results stand, and the rest is awarded to the others',
     with_results: 'Its results are removed with it',
     role: 'May do',
@@ -589,12 +589,12 @@ export const texts = {
     BY_FRONT: 'Its accounts, and visitors if the site is public',
     OWN_ACCOUNTS: 'Only its accounts',
     ALL_ACCOUNTS: 'Accounts of other leagues as well',
-    TO_HOME: 'To the hosts',
-    TO_AWAY: 'To the visitors',
+    TO_HOME: 'To the home team',
+    TO_AWAY: 'To the away team',
     TO_NOBODY: 'Both lose',
     STANDS: 'The score stands',
     TO_BE_REPLAYED: 'To be replayed',
-    ANNULLED: 'Not played any more',
+    ANNULLED: 'Void',
     LEAGUE_ADMINISTRATOR: 'League administrator',
     TEAM_OWNER: 'Club secretary',
     SPONSOR: 'Sponsor',
