@@ -169,7 +169,13 @@ const publicEntries = (own, site) =>
     ['positions', own ? 'wide-only' : ''],
     ...(site?.without_forecast ? [] : [['forecast', 'wide-only']]),
     ['scorers']
-  ].map(([page, room]) => ({ page, room, drawing: drawings[page], words: texts.frame[page] }));
+  ].map(([page, room]) => ({
+    page,
+    room,
+    drawing: drawings[page],
+    words: texts.frame[page],
+    short: ''
+  }));
 
 function Live() {
   const { frame } = texts;
@@ -426,10 +432,10 @@ function App() {
         ? ''
         : followed
   );
-  const entries = isOfficial ? office.adminEntries : publicEntries(own, site);
+  const entries = office && isOfficial ? office.adminEntries : publicEntries(own, site);
   const markedIn = kind => {
     if (where.area !== 'league') return '';
-    if (isOfficial) return office.adminEntryOf(where.page, kind === 'bottom');
+    if (office && isOfficial) return office.adminEntryOf(where.page, kind === 'bottom');
     return entries.some(x => x.page === where.page) ? where.page : entryOf[where.page];
   };
   // Before any league was shown, an administrator's links lead to the first one.

@@ -37,7 +37,7 @@ export const money = amount => {
       style: 'currency',
       currency: amount.currency
     });
-    const digits = format.resolvedOptions().maximumFractionDigits;
+    const digits = format.resolvedOptions().maximumFractionDigits ?? 0;
     const value = Number(amount.minor_units) / 10 ** digits;
     return Math.abs(value) < 1e6
       ? format.format(value)

@@ -38,14 +38,22 @@ import { texts } from './texts/discipline.js';
 const refused = detail => ({ ok: false, status: 0, body: { detail } });
 
 /** Sends a command about a team's season. */
-const decide = ({ team, division }, path, body, title) =>
-  send({ method: 'POST', path: leaguePath(division.where) + path, body: { team, ...body }, label: title });
+const decide = (about, path, body, title) =>
+  send({
+    method: 'POST',
+    path: leaguePath(about.division.where) + path,
+    body: { team: about.team, ...body },
+    label: title
+  });
 
 /** @param {PlayingTeam} team */
 const matchesOfTeam = ({ team, division }) =>
   division.fixtures.filter(x => [x.home, x.away].includes(team) && !isVoid(x));
 
 class DisciplineForm extends Component {
+  /** @type {Record<string, any>} The fields' values by their names. */
+  state = {};
+
   /** The properties of a field whose value is in the state under its name. */
   bound(name, words, more = {}) {
     const change = value => this.setState({ [name]: value });
@@ -107,7 +115,7 @@ export class PointsForm extends DisciplineForm {
     return this.form(
       words[direction],
       () => decide(team, 'adjustments', { points, date: today(), reason: this.reason }, words.title),
-      () => words.done(team.name, points),
+      () => words.done(team?.name, points),
       this.teamField(),
       pair(
         selectField(
@@ -141,19 +149,20 @@ export class AwardForm extends DisciplineForm {
     const words = texts.award;
     const team = this.chosen();
     const division = team?.division;
+    const names = division?.names ?? new Map();
     const matches = (team ? matchesOfTeam(team) : [])
-      .filter(x => !x.play_off && !isStruck(x, division.entry.list.rules))
-      .map(x => expected(division.where, x));
+      .filter(x => !x.play_off && !isStruck(x, division?.entry.list.rules))
+      .map(x => expected(division?.where, x));
     const match = matches.find(x => String(x.number) === number);
     const winners = match && {
-      TO_HOME: division.names.get(match.home),
-      TO_AWAY: division.names.get(match.away)
+      TO_HOME: names.get(match.home),
+      TO_AWAY: names.get(match.away)
     };
-    const describe = x => line(pairOf(division.names, x), whenOf(x), outcomeOf({ division, match: x }));
+    const describe = x => line(pairOf(names, x), whenOf(x), outcomeOf({ division, match: x }));
     return this.form(
       words.submit,
       () => this.save(division, match),
-      () => words.done(pairOf(division.names, match), winners[award]),
+      () => words.done(pairOf(names, match), winners[award]),
       this.teamField('team', texts.team, { number: '', award: '' }),
       selectField(
         this.bound('number', words.match, {
@@ -228,7 +237,7 @@ export class FineForm extends DisciplineForm {
     return this.form(
       words.submit,
       () => send({ method: 'POST', path: path + '/fines', body: body(), label: words.title }),
-      () => words.done(team.name, money(fine())),
+      () => words.done(team?.name, money(fine())),
       this.teamField(),
       pair(
         amountField(this.bound('amount', words.amount)),

@@ -52,10 +52,12 @@ const listed = (title, rows, ...more) =>
   rows.length > 0 && card(title, ul({ class: 'in-force' }, ...rows), ...more);
 
 export class DisciplinePage extends Component {
+  state = { key: 0 };
+
   open(form, preset) {
     if (!mayLeave()) return;
     // A new key gives a form that is already open its new preset.
-    this.setState({ form, preset, key: (this.state.key ?? 0) + 1, saved: '', refused: '' });
+    this.setState({ form, preset, key: this.state.key + 1, saved: '', refused: '' });
     scrollTo(0, 0);
   }
 

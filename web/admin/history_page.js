@@ -36,8 +36,10 @@ function days(entries, names) {
 }
 
 export class HistoryPage extends Component {
+  state = { league: '', count: 1 };
+
   list(names) {
-    const { league = '', count = 1 } = this.state;
+    const { league, count } = this.state;
     const pages = readPages(this.props.where, league, count);
     const entries = pages.flatMap(x => x.data?.entries ?? []);
     const last = pages.at(-1);

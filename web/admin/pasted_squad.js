@@ -53,7 +53,10 @@ const dateForms = [
 
 const findDate = text => dateForms.map(x => x.exec(text)).find(Boolean);
 
-/** Empty unless it is a real date that is not in the future. */
+/**
+ * Empty unless it is a real date that is not in the future.
+ * @param {Record<string, string>} parts
+ */
 function birthDate({ a, b, d, m, y }, isMonthFirst, today) {
   const day = Number(d ?? (isMonthFirst ? b : a));
   const named = m ?? (isMonthFirst ? a : b);
@@ -92,7 +95,11 @@ function headingsOf(line) {
 const shirtNumber = /^(?:#|no\.? ?)?(\d+)[.):]?$/iu;
 const captain = /^(?:v?c|capt\.?|(?:vice[ -])?captain)$/iu;
 
-/** What a line says, before it is checked. */
+/**
+ * What a line says, before it is checked.
+ * @returns {{names: string[], numbers: (string | undefined)[], positions: (string | undefined)[],
+ *   date: Record<string, string> | undefined, unknown: string[]}}
+ */
 const noParts = () => ({ names: [], numbers: [], positions: [], date: undefined, unknown: [] });
 
 function partsByColumn(line, { separator, kinds }) {
@@ -106,7 +113,7 @@ function partsByColumn(line, { separator, kinds }) {
   if (positionOf(cell('position'))) parts.positions.push(cell('position'));
   else if (cell('position')) parts.unknown.push(cell('position'));
   const date = findDate(cell('born'));
-  if (date?.[0] === cell('born')) parts.date = date.groups;
+  if (date?.[0] === cell('born')) parts.date = date?.groups;
   else if (cell('born')) parts.unknown.push(cell('born'));
   return parts;
 }
@@ -230,7 +237,7 @@ export function readSquad(text, { squad, today, isMonthFirst }) {
       ? partsByColumn(line, headings)
       : partsByContent(isList ? line.replace(/^\s*\d+[.)]/u, '') : line)
   );
-  const numeric = parsed.map(x => x.date).filter(x => x?.a);
+  const numeric = parsed.flatMap(x => (x.date?.a ? [x.date] : []));
   const [hasDayFirst, hasMonthFirst] = ['a', 'b'].map(x => numeric.some(y => Number(y[x]) > 12));
   const isSettled = hasDayFirst !== hasMonthFirst;
   const players = parsed.map((parts, i) => {
