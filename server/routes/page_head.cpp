@@ -2,6 +2,7 @@
 
 #include "actors/season_rules.hpp"
 #include "messages/disclosure.hpp"
+#include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
@@ -115,7 +116,7 @@ template <class Wanted>
 std::vector<const Fixture*> select(const FixtureList& list, Wanted is_wanted) {
   std::vector<const Fixture*> out;
   for (auto& x : list.fixtures())
-    if (x.state() != VOID && x.state() != REMOVED && is_wanted(x))
+    if (!is_void(x) && is_wanted(x))
       out.push_back(&x);
   return out;
 }

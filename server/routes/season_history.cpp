@@ -3,11 +3,13 @@
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "messages/calendars.hpp"
 #include "messages/disclosure.hpp"
+#include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/seasons.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
@@ -49,12 +51,16 @@ tl::expected<page_request, problem> read_request(const http_request& request) {
   return out;
 }
 
-/// What other entities caused follows from decisions, but for the result that clubs agreed on and a
-/// division's part of a schedule change.
-bool is_decision(const Cause& cause) {
-  return cause.from().empty()
-         || cause.message()
-              == number_of<ResultSettle> || cause.message() == number_of<ScheduleStep>;
+/// The number of the command that an entry is shown as; 0 for an entry that only follows from one.
+/// Three decisions reach a season through another entity: a result that clubs agreed on, a
+/// division's part of a schedule change, and the start of the next season.
+uint32_t decision_of(const nodes::history_entry& entry) {
+  const auto message = entry.cause.message();
+  if (message == number_of<SeasonRelease> && !entry.facts.empty())
+    return number_of<SeasonNext>;
+  const auto is_passed_on
+    = message == number_of<ResultSettle> || message == number_of<ScheduleStep>;
+  return entry.cause.from().empty() || is_passed_on ? message : 0;
 }
 
 json decided_json(const google::protobuf::Message& x) {
@@ -106,7 +112,7 @@ void add_decided(const nodes::history_fact& fact, json& out) {
 }
 
 json decision_json(const nodes::history_entry& entry) {
-  const auto* message = catalogue_data::find(entry.cause.message());
+  const auto* message = catalogue_data::find(decision_of(entry));
   json out{{"position", entry.position},
            {"at_ms", entry.handled_ms},
            {"account", entry.cause.by().account()},
@@ -146,7 +152,7 @@ http_response season_history(const http_request& request, const Grant& holder,
   if (!sees_all(holder, pyramid_of(league)))
     return response_of(wrong(FORBIDDEN, "Who decided what is for administrators of the league."));
   const auto is_wanted = [&asked](const nodes::history_entry& x) {
-    return is_decision(x.cause) && (asked->before == 0 || x.position < asked->before);
+    return decision_of(x) != 0 && (asked->before == 0 || x.position < asked->before);
   };
   const auto page = nodes::read_history(store, {.season = season,
                                                 .seasons_of = {league},

@@ -2,7 +2,6 @@
 
 #include "messages/fixtures.hpp"
 #include "server/seasons/clashes.hpp"
-#include "server/seasons/commanded_matches.hpp"
 #include "server/seasons/league_season.hpp"
 
 #include <algorithm>

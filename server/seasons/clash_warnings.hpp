@@ -3,6 +3,7 @@
 
 #include "messages/schedules.hpp"
 #include "nodes/access/answer_review.hpp"
+#include "server/seasons/commanded_matches.hpp"
 
 #include <string>
 #include <vector>
@@ -11,22 +12,6 @@ namespace touchline::nodes {
 
 /// Warnings in one answer. When there are more, one last warning says how many.
 inline constexpr size_t max_clash_warnings = 20;
-
-/// The matches that a command is about.
-struct changed_matches {
-  /// The tenant of one of the league's divisions.
-  std::string pyramid;
-  std::string season;
-  /// Matches as they are after the command; only `league` and `after` are used. One with the number
-  /// 0 is new.
-  std::vector<ChangedMatch> matches = {};
-  /// The command has changed nothing, so `matches` replace the stored ones.
-  bool is_preview = false;
-  /// The command is about all matches of these divisions too.
-  std::vector<std::string> divisions = {};
-  /// The command is about all matches of the league.
-  bool is_about_all = false;
-};
 
 /// The clashes of a season that involve the changed matches. Pure.
 std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& changed);

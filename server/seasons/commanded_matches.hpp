@@ -1,11 +1,30 @@
 // Which matches a command gives a date, a ground or a referee.
 #pragma once
 
-#include "server/seasons/clash_warnings.hpp"
+#include "messages/calendars.hpp"
+#include "nodes/access/league_access.hpp"
 
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace touchline::nodes {
+
+/// The matches that a command is about.
+struct changed_matches {
+  /// The tenant of one of the league's divisions.
+  std::string pyramid;
+  std::string season;
+  /// Matches as they are after the command; only `league` and `after` are used. One with the number
+  /// 0 is new.
+  std::vector<ChangedMatch> matches = {};
+  /// The command has changed nothing, so `matches` replace the stored ones.
+  bool is_preview = false;
+  /// The command is about all matches of these divisions too.
+  std::vector<std::string> divisions = {};
+  /// The command is about all matches of the league.
+  bool is_about_all = false;
+};
 
 /// Whether the command with this number can cause a double booking.
 bool may_book_matches(uint32_t number);

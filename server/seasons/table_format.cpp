@@ -1,5 +1,6 @@
 #include "server/seasons/table_format.hpp"
 
+#include "league/rules.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -177,8 +178,9 @@ std::string table_notes(const LeagueTable& table) {
     if (auto extras = extras_of(x); !extras.empty())
       out.append("  ").append(x.name()).append(": ").append(extras) += '\n';
   // Everybody knows that goal difference counts.
+  const auto usual = league::to_string(league::tie_break::goal_difference);
   for (int i = 1; i < table.rows_size(); ++i)
-    if (const auto& by = table.rows(i).decided_by(); !by.empty() && by != "goal difference")
+    if (const auto& by = table.rows(i).decided_by(); !by.empty() && by != usual)
       out += "  " + table.rows(i - 1).name() + " before " + table.rows(i).name() + ": " + by + '\n';
   return table.note().empty() ? out : out + "  " + table.note() + '\n';
 }

@@ -447,6 +447,75 @@ async function rethinkSeason(client: League) {
   };
 }
 
+/** A league of two divisions, from its draft to its second season, with a league that joins it. */
+async function runDivisions(client: League) {
+  const league = '/v1/pyramids/{pyramid}';
+  const season = `${league}/seasons/{season}` as const;
+  const params = { path: { pyramid: 'town', season: '2090-91' } };
+  const described = [{ name: 'One', tier: 1 }, { name: 'Two', tier: 2 }];
+  const settings = { name: 'Town League' };
+  await done(client.PATCH(league, { params, body: { settings, divisions: described } }));
+  const keys = (await done(client.GET(`${league}/league`, { params }))).divisions?.map(x => x.league ?? '') ?? [];
+  const days = [{ weekday: 7, kick_offs: ['10:30'] }];
+  const calendar = { start: '2090-09-03', end: '2091-04-29', days };
+  await done(client.PUT(`${season}/calendar`, { params, body: { calendar } }));
+  await done(client.GET(`${season}/calendar`, { params }));
+  const teamsOf = (letter: string) => [1, 2, 3].map(n => ({ team: letter + n, name: `Team ${letter}${n}` }));
+  const divisions = keys.map((key, i) => ({ league: key, teams: teamsOf('ab'[i] ?? '') }));
+  const draft = await done(client.POST(`${season}/draft`, { params, body: { divisions } }));
+  const village = { league: 'village', teams: teamsOf('c'), start: calendar.start, end: calendar.end };
+  const division = '/v1/leagues/{league}/seasons/{season}';
+  const within = (key = '') => ({ path: { league: key, season: params.path.season } });
+  for (const body of [...(draft.lists ?? []), village]) {
+    const { id } = await done(client.POST(`${division}/fixtures`, { params: within(body.league), body }));
+    await endOf(client, id);
+  }
+  await done(client.GET(`${season}/calendar/proposal`, { params }));
+
+  const named = { path: { ...params.path, club: 'lions', ground_id: 'park', joined: 'village' } };
+  await done(client.POST(`${league}/clubs`, { params, body: { name: 'Lions', teams: ['a1'] } }));
+  await done(client.PATCH(`${league}/clubs/{club}`, { params: named, body: { add_teams: ['b1'] } }));
+  const { clubs } = await done(client.GET(`${league}/clubs`, { params }));
+  await done(client.DELETE(`${league}/clubs/{club}`, { params: named }));
+  await done(client.POST(`${league}/grounds`, { params, body: { name: 'Park', teams: ['a1'] } }));
+  const ground = { address: '1 Mill Lane' };
+  await done(client.PATCH(`${league}/grounds/{ground_id}`, { params: named, body: { ground } }));
+  const { grounds } = await done(client.GET(`${league}/grounds`, { params }));
+  await done(client.DELETE(`${league}/grounds/{ground_id}`, { params: named }));
+  await done(client.POST(`${league}/joined-leagues`, { params, body: { joining: 'village' } }));
+  const joined = await done(client.GET(season, { params }));
+  await done(client.GET('/v1/leagues/{league}/carried-teams', { params: within('village') }));
+  await done(client.DELETE(`${league}/joined-leagues/{joined}`, { params: named }));
+
+  const first = within(keys[0]);
+  const matches = [{ number: 1, postpone: true }];
+  await done(client.POST(`${division}/fixtures/changes`, { params: first, body: { matches } }));
+  const found = await done(client.POST(`${season}/rearrangement`, { params, body: {} }));
+  const { change = 0 } = await done(client.POST(`${season}/changes`, { params, body: found.change ?? {} }));
+  const changed = { path: { ...params.path, change } };
+  await done(client.POST(`${season}/changes/{change}/undo`, { params: changed }));
+  const deduction = { team: 'a1', points: -3, reason: 'Ineligible player' };
+  await done(client.POST(`${division}/adjustments`, { params: first, body: deduction }));
+  const { entries } = await done(client.GET(`${season}/history`, { params }));
+  const undo = JSON.parse(entries?.[0]?.undo?.body ?? '');
+  await done(client.POST(`${division}/restorations`, { params: first, body: undo }));
+
+  await done(client.POST(`${season}/team-moves`, { params, body: { team: 'b3', to_league: keys[0] } }));
+  for (const key of keys)
+    await done(client.POST(`${division}/end`, { params: within(key), body: { how: 'WITHOUT_RESULT' } }));
+  const plan = await done(client.POST(`${season}/rollover/preview`, { params, body: {} }));
+  const body = { fingerprint: plan.fingerprint };
+  const next = await done(client.POST(`${season}/rollover`, { params, body }));
+  await done(client.GET('/v1/accounts/{account}/rights', { params: { path: { account: 'boss' } } }));
+  return {
+    teamsOfClub: clubs?.[0]?.teams,
+    address: grounds?.[0]?.address,
+    divisionsWhenJoined: joined.divisions?.length,
+    sizes: plan.divisions?.map(x => x.teams?.length),
+    next: next.season
+  };
+}
+
 /** A club that is there twice, under other names. */
 async function nameClubs(client: League) {
   const season = '/v1/leagues/{league}/seasons/{season}';
@@ -679,5 +748,6 @@ export async function useLeague(
   };
   await agreeOnTransfer(client);
   await decideSeason(client);
-  return { ...told, rethought: await rethinkSeason(client), clubs: await nameClubs(client) };
+  const rethought = await rethinkSeason(client);
+  return { ...told, rethought, clubs: await nameClubs(client), town: await runDivisions(client) };
 }

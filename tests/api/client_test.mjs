@@ -125,6 +125,16 @@ test('the program changes its mind about a season, and about its clubs', () => {
   assert.deepEqual(told.clubs, clubs);
 });
 
+test('the program takes a league of two divisions to its second season', () => {
+  assert.deepEqual(told.town, {
+    teamsOfClub: ['a1', 'b1'],
+    address: '1 Mill Lane',
+    divisionsWhenJoined: 3,
+    sizes: [4, 2],
+    next: '2091-92'
+  });
+});
+
 test('a calendar subscribes with a link until that is revoked', () => {
   const subscribed = { matches: 12, links: ['Parents'], before: 200, after: 401 };
   assert.deepEqual(told.subscribed, subscribed);

@@ -312,7 +312,8 @@ function bodyOf(name, scope, n) {
     'fixtures.change': { matches: [{ number: 1, time: `15:${10 + (n % 50)}` }] },
     'ground.create': { name: `Ground ${n}` },
     'ground.update': { ground: { address: `${n} Mill Lane` } },
-    'league.join': { joining: 'nowhere' },
+    // Joining another league takes the right to administer that one too.
+    'league.join': { joining: scope.league },
     'pyramid.update': { settings: { name: `Name ${n}` } },
     'schedule.change': {
       divisions: [{ league: scope.league, matches: [{ number: 1, time: `16:${10 + (n % 50)}` }] }]

@@ -41,6 +41,9 @@ const about league_or_self{"league", "self"};
 const std::vector<std::string>& expected_row::of(size_t role) const {
   if (role < by_role.size())
     return by_role[role];
+  // Administrators use the route that checks their rights in both leagues.
+  if (message == "pyramid.join")
+    return any;
   const auto& administrator = by_role[0];
   return administrator.empty() || administrator == self ? administrator : any;
 }
@@ -252,7 +255,8 @@ std::vector<subject> all_subjects() {
 }
 
 void set(google::protobuf::Message& message, const char* name, const std::string& value) {
-  if (const auto* field = message.GetDescriptor()->FindFieldByName(name))
+  if (const auto* field = message.GetDescriptor()->FindFieldByName(name);
+      field != nullptr && field->message_type() == nullptr)
     message.GetReflection()->SetString(&message, field, value);
 }
 

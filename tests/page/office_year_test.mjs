@@ -464,7 +464,8 @@ test('the history undoes an added match, a withdrawal and an early end', async (
   await undo('The season was ended early');
   await list(x => !x.complete);
   await page.waitForSelector('text=The season was reopened');
-  assert.equal(await page.getByText('The fixtures were created').count(), 1);
+  await tap('Show older entries');
+  await page.getByText('The fixtures were created').waitFor();
   await checkPage(page, 'year-history-phone', { whole: true });
 });
 
