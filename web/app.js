@@ -54,7 +54,8 @@ import { navLink } from './components/address.js';
 import { TablePage } from './table_page.js';
 import { tiedWith } from './table_positions.js';
 import { translations } from './texts/translations.js';
-import { today, withoutSeason } from './words.js';
+import { leagueName } from './division_heading.js';
+import { todayInWords, withoutSeason } from './words.js';
 
 offerLanguages(translations);
 
@@ -202,7 +203,7 @@ function PaperHead({ where, site, name }) {
     div({}, strong({}, name), where.season),
     div(
       { class: 'when-printed' },
-      texts.frame.asOf(today()),
+      texts.frame.asOf(todayInWords()),
       el('br'),
       location.host + to('league', where.league)
     )
@@ -539,7 +540,7 @@ function show() {
   const top = document.getElementById('heading');
   const name = (top?.querySelector('.page-name') ?? top)?.textContent?.trim() ?? '';
   const league = lastLeague && nameOf(lastLeague.league);
-  const whole = [name, league || 'Touchline']
+  const whole = [name, league || 'Touchline', lastLeague && leagueName(lastLeague)]
     .filter((x, i, all) => x && all.indexOf(x) === i)
     .join(' · ');
   if (document.title !== whole) document.title = whole;

@@ -11,10 +11,17 @@ export const divisionName = where =>
     leagueEntry(where.league)?.name || read(leaguePath(where) + 'table').data?.league_name || ''
   );
 
-/** As `heading`, with the division's name above the page's. */
+/** The name of a division's league; empty when it adds nothing to the division's. */
+export function leagueName(where) {
+  const name = withoutSeason(leagueEntry(where.league)?.pyramid_name ?? '');
+  return divisionName(where).includes(name) ? '' : name;
+}
+
+/** As `heading`, with the league's and the division's name above the page's. */
 export const divisionHeading = (where, title, ...beside) =>
   div(
     { class: 'heading' },
+    leagueName(where) && span({ class: 'league-name' }, leagueName(where)),
     h1(
       { tabindex: '-1', id: 'heading' },
       span({ class: 'division-name' }, divisionName(where) || '\u00a0'),

@@ -17,6 +17,7 @@ import {
 import { texts } from './components/language.js';
 import { crest, formMarks, movement } from './league_pieces.js';
 import { toLeague } from './route.js';
+import { actualMoves } from './table_moves.js';
 import { footnoteMarks, tableNotes } from './table_notes.js';
 import { positionText, prizesOf } from './table_positions.js';
 import { signed } from './words.js';
@@ -151,7 +152,10 @@ export function leagueTable({ where, data, season, stats, positions }) {
   const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
   const moved = movements(positions);
   const marks = footnoteMarks(rows);
-  const zones = new Map(rows.map(x => [x.team, prizesOf(data, x, season?.rules).certain[0]]));
+  const { zones, stayed } = actualMoves(
+    where,
+    new Map(rows.map(x => [x.team, prizesOf(data, x, season?.rules).certain[0]]))
+  );
   const zoneName = x => words.zones[x === 'champion' && !data.complete ? 'leader' : x];
   const columns = numberColumns(data);
   const round = positions?.rounds?.at(-1);
@@ -199,6 +203,6 @@ export function leagueTable({ where, data, season, stats, positions }) {
       )
     ),
     legend.length > 0 && div({ class: 'legend', key: 'legend' }, ...legend),
-    tableNotes({ where, data, season })
+    tableNotes({ where, data, season, stayed })
   ];
 }

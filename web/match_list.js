@@ -1,22 +1,34 @@
 // Matches as lists have them: a line that leads to the match.
 import { a, classes, li, span } from './components/elements.js';
+import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
-import { hasShootout, isByGoals } from './match_rules.js';
-import { toLeague } from './route.js';
+import { hasShootout, isByGoals, isStruck } from './match_rules.js';
+import { leaguePath, toLeague } from './route.js';
 import { dayOfSeason, outcome, shortName } from './words.js';
 
 /** A match that is to come, with its day. */
 export const comingLine = (where, names, x) => matchLine(where, names, x, dayOfSeason(x.date));
 
 /** What has become of a match, when that is not what one expects; or ''. */
-export const stateOf = x => {
+export const stateOf = (where, x) => {
   const { score } = x;
+  const rules = read(leaguePath(where) + 'fixtures').data?.rules;
+  if (score && rules && isStruck(x, rules)) return texts.match.struck;
   if (score && !isByGoals(score)) return texts.match.awarded;
   if (score && hasShootout(score))
     return texts.match.penalties(score.shootout_home, score.shootout_away);
   return texts.match.states[x.state] ?? '';
 };
+
+/** The names of a season's teams by their keys, including teams that are no longer in its table. */
+export const teamNames = where =>
+  new Map(
+    [
+      ...(read(leaguePath(where) + 'table').data?.rows ?? []),
+      ...(read(leaguePath(where) + 'fixtures').data?.teams ?? [])
+    ].map(x => [x.team, x.name])
+  );
 
 /** By day and time; those without a day are the last. */
 export const byDay = (x, y) =>
@@ -36,7 +48,7 @@ export function matchLine(where, names, x, note = '') {
         span({ class: 'short' }, shortName(names.get(team) ?? team))
       )
     );
-  const beside = [x.decider && texts.match.decider, stateOf(x), note].filter(Boolean).join(' · ');
+  const beside = [x.decider && texts.match.decider, stateOf(where, x), note].filter(Boolean).join(' · ');
   return li(
     { class: classes('match', x.score ? 'played' : 'to-come'), key: x.number },
     a(

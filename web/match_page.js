@@ -107,10 +107,10 @@ export function MatchPage({ where }) {
           : span({ class: 'big-score open' }, match.time || words.versus),
         side(match.away)
       ),
-      (stateOf(match) || match.reason) &&
+      (stateOf(where, match) || match.reason) &&
         p(
           { class: 'match-note' },
-          strong({}, stateOf(match)),
+          strong({}, stateOf(where, match)),
           match.reason && span({ class: 'quiet' }, ` ${match.reason}`)
         )
     ),

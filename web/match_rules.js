@@ -12,6 +12,9 @@ export const isOpen = match => !match.score && !isVoid(match);
 /** Whether a match is open and has not been postponed. */
 export const takesResult = match => isOpen(match) && match.state !== 'POSTPONED';
 
+/** Whether a match is open but has no date to be played on. An abandoned one keeps its old date. */
+export const needsDate = match => isOpen(match) && (!match.date || match.state === 'ABANDONED');
+
 /** Whether a team's results count for nobody. */
 const isExpelled = (rules, team) =>
   Boolean(

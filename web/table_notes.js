@@ -37,9 +37,10 @@ function deciderNote(where, names, match) {
 }
 
 /**
- * @param {{where: any, data: any, season?: any}} known `data` is the table, `season` the fixtures.
+ * @param {{where: any, data: any, season?: any, stayed: string[]}} known `data` is the table,
+ *   `season` the fixtures, and `stayed` has the teams that did not move although their position says so.
  */
-export function tableNotes({ where, data, season }) {
+export function tableNotes({ where, data, season, stayed }) {
   const words = texts.table.notes;
   const marks = footnoteMarks(data.rows);
   const names = new Map((season?.teams ?? []).map(x => [x.team, x.name]));
@@ -63,6 +64,7 @@ export function tableNotes({ where, data, season }) {
     ...(season?.fixtures ?? [])
       .filter(x => x.decider && x.score)
       .map(x => deciderNote(where, names, x)),
+    stayed.length > 0 && words.stayed(stayed.map(x => names.get(x) ?? x)),
     data.note && span({ lang: 'en' }, data.note)
   ].filter(Boolean);
   return (

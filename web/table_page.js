@@ -6,8 +6,8 @@ import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
 import { later, loadedOffice } from './lazy.js';
 import { leagueTable } from './league_table.js';
-import { byDay, comingLine, matchLine } from './match_list.js';
-import { isOpen } from './match_rules.js';
+import { byDay, comingLine, matchLine, teamNames } from './match_list.js';
+import { isOpen, needsDate } from './match_rules.js';
 import { empty, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
@@ -40,10 +40,10 @@ export function TablePage({ where, site }) {
   const missing = instead(source, words.theTable, 20);
   if (missing) return div({}, divisionHeading(where, words.title), missing);
   const { rows, results, fixtures: all, complete } = source.data;
-  const names = new Map(rows.map(x => [x.team, x.name]));
+  const names = teamNames(where);
   const list = [...(fixtures.data?.fixtures ?? [])].sort(byDay);
   const news = list.filter(x => x.score).slice(-listed);
-  const coming = list.filter(x => isOpen(x) && x.date).slice(0, listed);
+  const coming = list.filter(x => isOpen(x) && !needsDate(x)).slice(0, listed);
   return div(
     { class: 'table-page' },
     divisionHeading(

@@ -28,6 +28,8 @@ import { EmbedHelp } from './embed_help.js';
 import { divisionName } from './division_heading.js';
 import { texts } from './components/language.js';
 import { loadedOffice } from './lazy.js';
+import { teamNames } from './match_list.js';
+import { isOpen, isStruck } from './match_rules.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { navLink } from './components/address.js';
@@ -85,7 +87,8 @@ function Results({ where, team, names, positions }) {
   const row = x => {
     const isHome = x.home === team.team;
     const other = isHome ? x.away : x.home;
-    const what = x.score ? outcome(x.score, isHome) : null;
+    const isCounted = x.score && !isStruck(x, source.data.rules ?? {});
+    const what = isCounted ? outcome(x.score, isHome) : null;
     const venue = isHome ? words.home : words.guest;
     return li(
       { key: x.number, class: classes('own-match', what) },
@@ -104,7 +107,7 @@ function Results({ where, team, names, positions }) {
         crest(other, names.get(other) ?? other, 20),
         span({}, names.get(other) ?? other)
       ),
-      x.score
+      what
         ? span(
             { class: 'own-score' },
             span({ class: 'mark ' + what, 'aria-hidden': 'true' }, texts.form.letters[what]),
@@ -114,11 +117,11 @@ function Results({ where, team, names, positions }) {
             ),
             unseen(texts.form.said[what])
           )
-        : span({ class: 'own-score quiet' }, x.time || words.toCome)
+        : span({ class: 'own-score quiet' }, x.score ? texts.match.struck : x.time || words.toCome)
     );
   };
   const done = fixtures.filter(x => x.score).reverse();
-  const coming = fixtures.filter(x => !x.score);
+  const coming = fixtures.filter(isOpen);
   const mine = positions?.teams.find(x => x.team === team.team);
   return div(
     { class: 'two' },
@@ -456,7 +459,7 @@ export function TeamPage({ where, site }) {
   const rows = table_.data?.rows ?? [];
   const row = rows.find(x => x.team === key);
   const own = stats.data?.teams.find(x => x.team === key);
-  const names = new Map(rows.map(x => [x.team, x.name]));
+  const names = teamNames(where);
   const office = loadedOffice();
   const body =
     { results: Results, squad: Squad, transfers: Transfers, ledger: Ledger }[part] ?? Results;

@@ -26,7 +26,7 @@ export const month = text =>
   dayIn('month', { month: 'long', year: 'numeric', timeZone: 'UTC' }, text + '-01');
 
 /** Where the reader is, as it stands on paper. */
-export const today = () =>
+export const todayInWords = () =>
   dates('today', { day: 'numeric', month: 'long', year: 'numeric' }).format(new Date());
 
 /** Minor units of a currency. 64-bit numbers come as texts. */

@@ -179,8 +179,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
     for (auto& x : now.teams())
       if (!has_played(x.team()))
         return refuse(CONFLICT, x.name()
-                                  + " has not played, so there can be no final table. End "
-                                    "the season without a result instead.");
+                                  + " has not played, so there can be no final table. Withdraw "
+                                    "that team first, or end the season without a result.");
   auto rules = now.rules();
   rules.set_ending(message.how());
   rules.set_ending_reason(message.reason());

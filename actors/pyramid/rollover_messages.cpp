@@ -4,6 +4,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/pyramid/league_facts.hpp"
 #include "actors/pyramid/next_teams.hpp"
+#include "league/fixture_list.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -49,6 +50,9 @@ std::optional<refusal> check_given_lists(const RolloverPlan& plan,
     if (entry == plan.divisions().end() || (entry->teams().empty() && !given.fixtures().empty()))
       return refusal{INVALID_ARGUMENT, "There are fixtures for \"" + excerpt(given.league())
                                          + "\", which is not one of next season's divisions."};
+    if (given.meetings() > league::max_meetings)
+      return refusal{INVALID_ARGUMENT,
+                     "Teams can meet at most " + std::to_string(league::max_meetings) + " times."};
     if (!seen.insert(given.league()).second)
       return refusal{INVALID_ARGUMENT, "There are two fixture lists for " + entry->name() + '.'};
   }
@@ -68,6 +72,8 @@ FixtureListGenerate list_for(const RolloverPlan::Entry& entry, const SeasonOutco
   *list.mutable_rules() = entry.rules();
   const auto& drafts = confirmation.fixtures();
   const auto given = std::ranges::find(drafts, entry.league(), &DivisionFixtures::league);
+  if (given != drafts.end() && given->meetings() > 0)
+    list.mutable_rules()->set_meetings(given->meetings());
   if (given != drafts.end() && !given->fixtures().empty()) {
     *list.mutable_fixtures() = given->fixtures();
     return list;

@@ -48,7 +48,7 @@ struct history_fact {
   std::shared_ptr<const history_names> names = nullptr;
 
   /// A team's name, or its key if that is not known.
-  const std::string& name_of(const std::string& team_key) const {
+  std::string name_of(const std::string& team_key) const {
     if (!names)
       return team_key;
     const auto known = names->find(team_key);

@@ -48,7 +48,7 @@ std::string spoken_score(const history_fact& fact, const Fixture& match) {
   auto score = match.score();
   if (score.award() != TO_HOME && score.award() != TO_AWAY)
     return score_text(score, "–");
-  const auto& winner = fact.name_of(score.award() == TO_HOME ? match.home() : match.away());
+  const auto winner = fact.name_of(score.award() == TO_HOME ? match.home() : match.away());
   score.clear_award();
   return score.home() + score.away() == 0
            ? "a walkover for " + winner
@@ -141,7 +141,7 @@ std::string request_sentence(const history_fact& fact) {
     = fmt::format("to {} {}{}", request.postponed() ? "postpone" : "rearrange",
                   spoken_match(fact, history_as<Fixture>(fact.before)),
                   request.date().empty() ? "" : " for " + spoken_date(request.date()));
-  const auto& team = fact.name_of(fact.team);
+  const auto team = fact.name_of(fact.team);
   if (request.state() == OPEN)
     return team + " asked " + what;
   return fmt::format("The request from {} {} was {}", team, what,
@@ -151,7 +151,7 @@ std::string request_sentence(const history_fact& fact) {
 std::string points_sentence(const history_fact& fact) {
   const int64_t points = history_as<Adjustment>(fact.after ? fact.after : fact.before).points();
   const auto size = count_of(std::abs(points), "point", "points");
-  const auto& team = fact.name_of(fact.team);
+  const auto team = fact.name_of(fact.team);
   if (!fact.after)
     return fmt::format("The {} of {} {} {} was cancelled", points < 0 ? "deduction" : "award", size,
                        points < 0 ? "from" : "to", team);
@@ -167,7 +167,7 @@ std::string ending_sentence(Ending how) {
 }
 
 std::string decision_sentence(const history_fact& fact) {
-  const auto& team = fact.name_of(fact.team);
+  const auto team = fact.name_of(fact.team);
   switch (fact.kind) {
     case HistoryEntry::FIXTURES_CREATED: {
       const auto& list = history_as<actors::FixtureManagerEvent::Generated>(fact.after);
@@ -242,7 +242,7 @@ std::string lifecycle_sentence(const history_fact& fact, std::string_view noun) 
 
 std::string player_sentence(const history_fact& fact) {
   const auto& name = history_as<Player>(fact.after ? fact.after : fact.before).name();
-  const auto& team = fact.name_of(fact.team);
+  const auto team = fact.name_of(fact.team);
   if (!fact.before)
     return name + " was registered with " + team;
   return fact.after ? name + " of " + team + " was updated" : name + " was released by " + team;
@@ -271,7 +271,7 @@ std::string suspension_sentence(const history_fact& fact) {
                           : who + " was suspended for " + count_of(x.matches(), "match", "matches");
 }
 
-const std::string& division_name(const League& league, const std::string& key) {
+std::string division_name(const League& league, const std::string& key) {
   for (const auto& x : league.divisions())
     if (x.league() == key || std::ranges::count(x.former_keys(), key) > 0)
       return x.name();
@@ -316,13 +316,22 @@ void add_fact_details(const history_fact& fact, HistoryEntry& out) {
   add_rollover_moves(history_as<RolloverPlan>(fact.after), out);
 }
 
+std::string league_rules_sentence(const history_fact& fact) {
+  const auto audience = history_as<LeagueRules>(fact.after).disclosure().audience();
+  if (audience == history_as<LeagueRules>(fact.before).disclosure().audience())
+    return "Squad sizes, transfer windows or published details were changed";
+  return audience == EVERYBODY      ? "The league was made public"
+         : audience == OWN_ACCOUNTS ? "The league was made private"
+                                    : "The league's visibility was changed";
+}
+
 std::string change_sentence(const history_fact& fact, const League& league) {
   const auto& value = fact.after ? fact.after : fact.before;
   switch (fact.kind) {
     case HistoryEntry::TEAM:
       return lifecycle_sentence<TeamUpdate>(fact, "team");
     case HistoryEntry::SQUAD_RULES:
-      return "Squad sizes, transfer windows or visibility were changed";
+      return league_rules_sentence(fact);
     case HistoryEntry::PLAYER:
       return player_sentence(fact);
     case HistoryEntry::FINE:
@@ -354,6 +363,9 @@ std::string change_sentence(const history_fact& fact, const League& league) {
       return fact.before ? "The calendar was changed" : "The calendar was set";
     case HistoryEntry::TEAM_MOVE: {
       const auto& move = history_as<TeamMove>(value);
+      if (move.from_league() == move.to_league())
+        return fmt::format("{} were given matches in {}", fact.name_of(fact.key),
+                           division_name(league, move.to_league()));
       return fmt::format("{} were moved from {} to {}", fact.name_of(fact.key),
                          division_name(league, move.from_league()),
                          division_name(league, move.to_league()));

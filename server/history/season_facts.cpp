@@ -52,11 +52,15 @@ HistoryEntry::Kind kind_of_change(const Fixture* before, const Fixture& after) {
 template <class Item>
 std::vector<const Item*> items_beyond(const google::protobuf::RepeatedPtrField<Item>& all,
                                       const google::protobuf::RepeatedPtrField<Item>& others) {
-  const auto bytes_of = [](Item item) {
+  const auto bytes_of = [](const Item& item) {
     // A later decision may have filled in the cause of an old adjustment.
-    if constexpr (std::is_same_v<Item, Adjustment>)
-      item.clear_cause();
-    return item.SerializeAsString();
+    if constexpr (std::is_same_v<Item, Adjustment>) {
+      auto plain = item;
+      plain.clear_cause();
+      return plain.SerializeAsString();
+    } else {
+      return item.SerializeAsString();
+    }
   };
   std::multiset<std::string> known;
   for (const auto& item : others)

@@ -143,7 +143,7 @@ void read_team(history_log& log, const std::string& address,
   change_stream stream{log, address, names};
   actors::TeamState state;
   const auto& team = *state.mutable_details();
-  const auto note_player = [&](const Player* before, history_value after) {
+  const auto note_player = [&](const Player* before, const history_value& after) {
     const auto& key = before ? before->player() : history_as<Player>(after).player();
     stream.note(
       {HistoryEntry::PLAYER, before ? history_copy(*before) : nullptr, after, team.team(), key},

@@ -132,7 +132,8 @@ json decision_json(const nodes::history_entry& entry) {
     add_decided(fact, out);
   if (!entry.reason.empty())
     out["reason"] = entry.reason;
-  if (entry.cause.message() == number_of<ResultCorrect> && changed == 1 && !last->play_off()) {
+  if (entry.cause.message() == number_of<ResultCorrect> && changed == 1 && last != nullptr
+      && !last->play_off()) {
     auto& goals = out["former_goals"] = json::array();
     for (const auto& [number, scorers] : entry.former_goals)
       for (const auto& goal : scorers)

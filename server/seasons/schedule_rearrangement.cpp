@@ -109,8 +109,7 @@ std::string why_unplaced(const planned_league& planned, const scheduling::unplac
              + more_dates + '.';
     case scheduling::obstacle_kind::ground_closed:
     case scheduling::obstacle_kind::club_ground_closed:
-      return when + subject + " is closed. Reverse the match, choose another ground, or "
-             + more_dates + '.';
+      return when + subject + " is closed. Choose another ground, or " + more_dates + '.';
     case scheduling::obstacle_kind::referee_busy:
       return when + subject + " has another match. Appoint another referee, or " + more_dates + '.';
     case scheduling::obstacle_kind::constraint:

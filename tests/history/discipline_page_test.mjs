@@ -116,6 +116,11 @@ test('two teams that play each other are merged, as the preview says', async () 
   const { fixtures, rules } = await list();
   assert.deepEqual([rules.withdrawn[0].team, fixtures.filter(x => x.state === 'VOID').length], ['cove', 9]);
   await eventually(async () => (await list()).teams.some(x => x.name === 'Bay Cove'), 'the new name');
+  for (const address of ['table', 'team/bay']) {
+    await open(address);
+    const match = page.locator('main li', { hasText: 'Does not count' });
+    assert.match(await match.innerText(), /(?<!Bay )Cove/u, address);
+  }
 });
 
 test('History undoes a result in another division, and refuses an undo that is out of date', async () => {

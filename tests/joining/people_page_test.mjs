@@ -113,7 +113,7 @@ test('a squad is pasted with a preview, corrected, and a player is released', as
     await server.must('op', 'DELETE', `/v1/leagues/u14/teams/yew/players/${x.shirt_number}`);
   await open('people/squads/yew');
   await tap('Paste squad');
-  const pasted = 'Ann Lee\n1 Bo Ray, GK, 14/03/2012\nann lee\nCy Fox (injured)';
+  const pasted = 'Ann Lee\n1 Bo Ray, GK, 14/03/98\nann lee\nCy Fox (injured)';
   await page.fill('textarea[name=squad]', pasted);
   await sees('2 lines will be left out.');
   await checkPage(page, 'squad-paste-phone', { whole: true });
@@ -122,7 +122,7 @@ test('a squad is pasted with a preview, corrected, and a player is released', as
   await page.fill('textarea[name=squad]', pasted.replace(' (injured)', ''));
   await tap('Register 1 player');
   await tap('Edit Bo Ray');
-  assert.equal(await page.inputValue('input[name=born]'), '2012-03-14');
+  assert.equal(await page.inputValue('input[name=born]'), '1998-03-14');
   assert.equal(await page.locator('input[name=wage]').count(), 0);
   await page.selectOption('select[name=position]', '');
   await tap('Save');

@@ -26,6 +26,14 @@ test('a match is open, void, struck and counted as on the server', () => {
     );
 });
 
+test('an abandoned match needs a date for its replay', () => {
+  const needs = (state, date) => page.needsDate({ state, date });
+  assert.deepEqual(
+    [needs('ABANDONED', '2026-10-04'), needs('POSTPONED', ''), needs('SCHEDULED', '2026-10-04'), needs('VOID', '')],
+    [true, true, false, false]
+  );
+});
+
 test('scores are the same as on the server', () => {
   assert.ok(scores.length > 0);
   for (const { a, b, same } of scores)

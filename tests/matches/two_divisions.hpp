@@ -59,7 +59,7 @@ public:
       list.set_start("2026-09-06");
       list.set_end("2027-05-30");
       list.mutable_rules()->set_meetings(meetings);
-      for (char i = 0; i < teams; ++i) {
+      for (int i = 0; i < teams; ++i) {
         auto& team = *list.add_teams();
         team.set_team(std::string(1, static_cast<char>('a' + i)));
         team.set_name(std::string(1, static_cast<char>('A' + i)) + " Town");

@@ -266,6 +266,47 @@ test('the second season has two up and two down, and squads and grounds follow',
   await sees(page, `The season ${second} has already started`);
 });
 
+test('a past table marks the teams that really moved, and teams can meet less often', async () => {
+  const league = await accept(
+    await draftLeague('Juniors', 'U12 Division 1\nAsh\nBay\nElm\n\nU12 Division 2\nFir\nOak\nYew')
+  );
+  const lower = league.replace('.1', '.2');
+  assert.equal((await api('GET', `/v1/leagues/${league}/site`)).people, 'NO_NAMES');
+  for (const { list } of (await secretary.season('juniors', first)).divisions)
+    for (const { number, home, away } of list.fixtures)
+      await api('POST', `/v1/leagues/${list.league}/seasons/${first}/results`, {
+        number,
+        score: home < away ? { home: 1, away: 0 } : { home: 0, away: 1 }
+      });
+  const page = await secretary.phone(`/league/${league}/${first}/rollover`);
+  for (const [team, division] of [
+    ['Fir', 'U12 Division 2'],
+    ['Oak', 'U12 Division 1']
+  ]) {
+    await tap(page, `Change ${team}`);
+    await enter(page, { division });
+    await tap(page, 'Apply');
+    await page.waitForSelector(`[aria-label="${division}"] li >> text=${team}`);
+  }
+  await tap(page, 'Continue to dates');
+  await enter(page, { [`meetings-${lower}`]: 'Once' });
+  await startNextSeason(page, second);
+  const next = await secretary.season('juniors', second);
+  assert.deepEqual(
+    next.divisions.map(({ list }) => [list.rules.meetings, list.fixtures.length]),
+    [
+      [2, 6],
+      [1, 3]
+    ]
+  );
+  await page.goto(`${secretary.front.base}/league/${lower}/${first}/table`);
+  await sees(page, 'Fir stayed in this division.');
+  await page.waitForSelector('tr.promoted >> text=Oak');
+  assert.equal(await page.locator('tr.promoted').count(), 1);
+  assert.equal(await page.innerText('.league-name'), 'Juniors');
+  await checkPage(page, 'table-past', whole);
+});
+
 test('a renamed team keeps its old name in the season before', async () => {
   const page = await secretary.phone(at(second, 'teams'));
   await tap(page, 'Edit Castle Vale');
@@ -311,7 +352,7 @@ test('teams are added and moved, and a new division gets its fixtures', async ()
   await enter(page, { clubs: 'Oak Reserves - Top Field' });
   await page.click('main button[type=submit]');
   await sees(page, 'Oak Reserves added.');
-  await tap(page, 'Add its matches');
+  await tap(page, 'Add matches for Oak Reserves');
   await page.waitForSelector('.confirmation >> text=Find new dates');
   await page.goto(`${secretary.front.base}/league/coast.1/${first}/settings/divisions`);
   await enter(page, { 'new-division': 'Division 3' });

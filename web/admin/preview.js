@@ -83,7 +83,7 @@ export function changedMatches(season, matches) {
   const describe = x =>
     isOpen(x.match) && x.match.date
       ? line(whenOf(x.match), venueOf(season, x))
-      : outcomeOf(x) || texts.noDate;
+      : (x.match.cause === 'TEAM_MOVED' && isOpen(x.match) ? '' : outcomeOf(x)) || texts.noDate;
   const item = ({ league, before, after }) => {
     const division = divisions.find(x => x.where.league === league);
     const [was, is] = [before, after].map(match => ({ division, match }));

@@ -10,7 +10,7 @@ import { mayDiscard, unsaved } from '../office/unsaved.js';
 import { go, toLeague } from '../route.js';
 import { calendarFields } from './calendar_form.js';
 import { DraftSummary } from './draft_summary.js';
-import { action, Form, problem, textField } from './forms.js';
+import { action, Form, problem, selectField, textField } from './forms.js';
 import { readLeagueSeason, seasonPath } from './league_season.js';
 import { laterSeason } from './league_teams.js';
 import {
@@ -37,6 +37,8 @@ class Rollover extends Component {
       plan: /** @type {any} */ (null),
       /** The fields of the calendar that the secretary has changed. */
       dates: {},
+      /** How often teams will meet, by division, where the secretary has chosen it. */
+      meetings: {},
       draft: /** @type {any} */ (null),
       busy: '',
       wrong: '',
@@ -71,14 +73,31 @@ class Rollover extends Component {
     return read(seasonPath(next) + '/calendar/proposal');
   }
 
+  /** The plan, with the chosen numbers of meetings. */
+  planned() {
+    const { plan, meetings } = this.state;
+    const rulesOf = x => ({ ...x.rules, meetings: meetings[x.league] ?? (x.rules?.meetings || 2) });
+    return { ...plan, divisions: plan.divisions.map(x => ({ ...x, rules: rulesOf(x) })) };
+  }
+
+  meetingsField({ league, name, rules }) {
+    return selectField({
+      label: texts.meetingsIn(name),
+      name: `meetings-${league}`,
+      value: String(rules.meetings),
+      options: setupTexts.howOften.map((x, i) => [String(i + 1), x]),
+      change: x => this.setState({ meetings: { ...this.state.meetings, [league]: Number(x) } })
+    });
+  }
+
   calendar() {
-    const { plan, dates } = this.state;
     const { data } = this.proposal();
-    return data && { ...proposedCalendar(this.props.season, data, plan), ...dates };
+    const { season } = this.props;
+    return data && { ...proposedCalendar(season, data, this.planned()), ...this.state.dates };
   }
 
   draft() {
-    return draftNextSeason(this.props.season.league.pyramid, this.state.plan, this.calendar());
+    return draftNextSeason(this.props.season.league.pyramid, this.planned(), this.calendar());
   }
 
   async draftAgain() {
@@ -96,7 +115,11 @@ class Rollover extends Component {
     const { next_season, fingerprint } = plan;
     const label = texts.title;
     const calendar = fitted(this.calendar(), plan);
-    const fixtures = draft.lists.map(x => ({ league: x.league, fixtures: x.fixtures }));
+    const fixtures = draft.lists.map(x => ({
+      league: x.league,
+      fixtures: x.fixtures,
+      meetings: this.state.meetings[x.league]
+    }));
     this.setState({ busy: 'confirm', wrong: '' });
     confirming(true);
     const outcome = await inTurn([
@@ -207,6 +230,7 @@ class Rollover extends Component {
           done: draft => this.goTo(2, { draft }),
           submit: setupTexts.draft.make
         },
+        ...playing(this.planned()).map(x => this.meetingsField(x)),
         calendarFields({
           calendar,
           teams: plannedTeams(plan),

@@ -14,7 +14,7 @@ import {
   ul
 } from '../components/elements.js';
 import { empty, heading, instead } from '../components/pieces.js';
-import { isOpen } from '../match_rules.js';
+import { isOpen, needsDate } from '../match_rules.js';
 import { announce, LastChange } from '../office/last_change.js';
 import { amend, toLeague } from '../route.js';
 import { day } from '../words.js';
@@ -48,7 +48,7 @@ const pageSize = 60;
 /** @type {Record<string, (item: LeagueMatch, clashing: Set<string>) => boolean>} */
 const shows = {
   open: x => isOpen(x.match),
-  undated: x => isOpen(x.match) && !x.match.date,
+  undated: x => needsDate(x.match),
   clashes: (x, clashing) => clashing.has(x.key),
   played: x => Boolean(x.match.score),
   all: () => true

@@ -1,6 +1,6 @@
 // Ends the season in all divisions that still have matches to play.
 import { a, div, el, h2, li, p, ul } from '../components/elements.js';
-import { isOpen } from '../match_rules.js';
+import { isOpen, needsDate } from '../match_rules.js';
 import { send } from '../office/outbox.js';
 import { leaguePath, toLeague } from '../route.js';
 import { Form, selectField, textField } from './forms.js';
@@ -15,6 +15,7 @@ export const unfinishedDivisions = season =>
 /** @param {{where: any, season: any}} properties */
 export function SeasonEnding({ where, season }) {
   const open = unfinishedDivisions(season);
+  const hasUndated = open.some(x => x.fixtures.some(needsDate));
   const end = (division, body) =>
     send({ method: 'POST', path: leaguePath(division.where) + 'end', body, label: division.name });
   // One division's refusal does not stop the others, so only it is left to end in another way.
@@ -47,7 +48,7 @@ export function SeasonEnding({ where, season }) {
     { class: 'card stack' },
     h2({}, texts.unfinished),
     ul({}, ...open.map(x => li({}, texts.openMatches(x.name, x.fixtures.filter(isOpen).length)))),
-    p({}, a({ href: toLeague(where, 'weekend') }, texts.enterResults), texts.orEndNow),
+    p({}, a({ href: toLeague(where, hasUndated ? 'schedule' : 'weekend') }, texts.enterResults), texts.orEndNow),
     el(Editing, { initial: { how: 'AS_IT_STANDS', reason: '' }, draw })
   );
 }

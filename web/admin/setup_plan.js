@@ -24,6 +24,9 @@ export const noAnswers = {
   isPublic: /** @type {boolean | null} */ (null)
 };
 
+/** The oldest age group of children: under 18. */
+const oldestYouth = 18;
+
 /** A sentence for each club that has several teams in one division. */
 const clubsTwice = (clubs, divisions, members) =>
   divisions.flatMap((division, i) =>
@@ -69,7 +72,9 @@ export function planOf(answers) {
   ];
   const { meetings } = answers;
   const isPublic = answers.isPublic ?? Boolean(readRights().data?.public_reads);
+  const hasChildren = divisions.some(x => Number(/^U\D*(\d+)/iu.exec(x.age_group)?.[1]) <= oldestYouth);
   return {
+    hasChildren,
     name,
     reading,
     divisions,

@@ -114,7 +114,8 @@ export function setupQuestions(answers, plan, change) {
         value: plan.isPublic,
         change: isPublic => change({ isPublic })
       }),
-      p({ class: 'quiet' }, texts.publicHelp(plan.isPublic))
+      p({ class: 'quiet' }, texts.publicHelp(plan.isPublic)),
+      plan.hasChildren && p({ class: 'quiet' }, texts.childrenHelp)
     )
   ];
 }

@@ -18,7 +18,8 @@ import { audienceNote, note } from '../office/audience.js';
 import { squadOf, teamPath, usesWages } from '../office/catalogue.js';
 import { send } from '../office/outbox.js';
 import { mayDiscard } from '../office/unsaved.js';
-import { birthday, today } from '../words.js';
+import { today } from '../office/weeks.js';
+import { birthday } from '../words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from './amounts.js';
 import {
   action,

@@ -42,6 +42,9 @@ const byName = (x, y) => x.name.localeCompare(y.name);
 const namesOf = (ids, teams) =>
   listed(teams.filter(x => ids.includes(x.id)).map(x => x.name)) || texts.noTeamsInGroup;
 
+/** Whether a team joined after its division's fixtures were made. */
+const lacksMatches = team => team.division.fixtures.length > 0 && !team.isListed;
+
 class Tab extends Component {
   constructor(properties) {
     super(properties);
@@ -93,15 +96,14 @@ class Tab extends Component {
   }
 
   team(team, isPast) {
-    const lacksMatches = team.division.fixtures.length > 0 && !team.isListed;
-    const details = [team.ground?.name, lacksMatches && texts.withoutMatches];
+    const details = [team.ground?.name, lacksMatches(team) && texts.withoutMatches];
     return li(
       { key: team.id },
       item(
         team.name,
         details.filter(Boolean).join(' · '),
         team.isWithdrawn && span({ class: 'tag' }, texts.withdrawn),
-        lacksMatches && action(texts.addMatches, () => this.addMatches(team), 'small main'),
+        lacksMatches(team) && action(texts.addMatches, () => this.addMatches(team), 'small main'),
         !isPast && this.editButton(`team ${team.id}`, team.name)
       ),
       this.form(`team ${team.id}`, TeamForm, { team }),
@@ -190,9 +192,11 @@ class Tab extends Component {
     );
   }
 
-  render({ where, season, tab }, { saved, next, wrong }) {
+  render({ where, season, teams, tab }, { saved, next, wrong }) {
+    const late = tab === 'teams' ? teams.filter(lacksMatches) : [];
+    const offer = x => action(texts.addMatchesFor(x.name), () => this.addMatches(x), 'small main');
     return [
-      confirmation(saved, next),
+      confirmation(saved, next, ...late.map(offer)),
       problem(wrong),
       clashesWithRemedy(where, season.clashes),
       this[tab]()

@@ -22,7 +22,7 @@ import { read } from '../components/data.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
 import { hasLaterSeason } from '../league_data.js';
 import { crest, progress } from '../league_pieces.js';
-import { isOpen, takesResult } from '../match_rules.js';
+import { needsDate, takesResult } from '../match_rules.js';
 import { LastChange } from '../office/last_change.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { currentWeek, dayOf, isDue, today, weeksOf } from '../office/weeks.js';
@@ -87,7 +87,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   const isOver = playing.every(x => x.entry.list.complete) && !hasLaterSeason(where);
   const isLate = x => isDue(x.match);
   const late = otherWeeks.flatMap(x => x.items).filter(isLate);
-  const undated = all.filter(x => isOpen(x.match) && !x.match.date);
+  const undated = all.filter(x => needsDate(x.match));
   const clashes = season.clashes.filter(x => x.date >= today());
   const schedule = toLeague(where, 'schedule');
   const findDates = link(texts.rearrange.title, toLeague(where, 'schedule', 'rearrange'));

@@ -133,6 +133,7 @@ export const english = {
         CLEAN_SHEET: () => 'a clean sheet'
       },
       tied: names => `${listed(names)} are level on points and on every tie-break.`,
+      stayed: names => `${listed(names)} stayed in this division.`,
       decider: 'Decider, not counted in the table: '
     },
     complete: 'Season complete',
@@ -164,6 +165,7 @@ export const english = {
     lineUps: 'Line-ups',
     versus: 'v',
     decider: 'Decider',
+    struck: 'Does not count',
     awarded: 'awarded',
     penalties: (home, away) => `${home}–${away} pens`,
     states: {

@@ -159,6 +159,7 @@ export const german = {
         CLEAN_SHEET: () => 'ein Spiel ohne Gegentor'
       },
       tied: names => `${listed(names)} sind nach Punkten und allen weiteren Kriterien gleich.`,
+      stayed: names => `In dieser Staffel geblieben: ${listed(names)}.`,
       decider: 'Entscheidungsspiel, zählt nicht für die Tabelle: '
     },
     complete: 'Saison beendet',
@@ -190,6 +191,7 @@ export const german = {
     lineUps: 'Aufstellungen',
     versus: '–',
     decider: 'Entscheidungsspiel',
+    struck: 'Ohne Wertung',
     awarded: 'Wertung',
     penalties: (home, away) => `${home}:${away} i. E.`,
     states: {

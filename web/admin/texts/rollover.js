@@ -62,6 +62,7 @@ export const texts = {
   retry: 'Try again',
   toDates: 'Continue to dates',
   datesHelp: 'These dates are based on last season’s. Check the breaks and the scheduling rules.',
+  meetingsIn: division => `${division}: teams play each other`,
   confirm: season => `Start ${season}`,
   confirming: 'Starting…'
 };

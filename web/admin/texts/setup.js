@@ -19,6 +19,8 @@ export const texts = {
     isPublic
       ? 'No sign-in is needed. You can change this in Settings.'
       : 'Only people you invite can see the league. You can change this in Settings.',
+  childrenHelp:
+    'This league has youth teams, so visitors will not see players’ names. You can change this in Settings, under Public pages.',
   timeZone: zone => `Times are in ${zone.replaceAll('_', ' ')} time.`,
   dates: 'Dates',
   create: 'Create league',

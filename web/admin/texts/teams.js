@@ -34,6 +34,7 @@ export const texts = {
   added: names => `${listed(names)} added.`,
   sharesGround: (team, ground) => `${team} will play at ${ground}.`,
   addMatches: 'Add its matches',
+  addMatchesFor: team => `Add matches for ${team}`,
   draftFor: division => `Draft fixtures for ${division}`,
   acceptFixtures: 'Accept fixtures',
   fixturesSaved: division => `The fixtures of ${division} are saved.`,
