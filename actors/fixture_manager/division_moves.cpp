@@ -1,6 +1,7 @@
 // A team that changes division during a season leaves one fixture list and enters another.
 #include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/meetings.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_rules.hpp"
@@ -8,6 +9,8 @@
 #include "messages/match_rules.hpp"
 
 #include <algorithm>
+#include <map>
+#include <string_view>
 #include <utility>
 
 namespace touchline::actors {
@@ -122,25 +125,30 @@ void restore_matches(const FixtureManagerState& state, const SeasonMoveTeam& mes
   }
 }
 
-/// Adds the meetings that a team lacks, without dates. Home matches alternate.
+/// Adds the meetings that a team lacks, without dates. It meets every opponent once before any
+/// return match, and home matches alternate.
 void add_missing_matches(const FixtureManagerState& state, const SeasonMoveTeam& message,
                          FixtureManagerEvent::Changed& matches) {
-  const auto& team = message.team().team();
-  auto number = static_cast<uint32_t>(state.fixtures_size());
-  auto hosts_next = true;
-  for (const auto& other : state.teams()) {
-    if (other.team() == team || is_expelled(state.rules(), other.team()))
-      continue;
+  struct meeting_count {
     uint32_t at_home = 0;
     uint32_t away = 0;
-    for (const auto& match : state.fixtures())
-      if (is_league_match(match) && match.state() != REMOVED && is_match_of(match, team)
-          && is_match_of(match, other.team()))
-        ++(match.home() == team ? at_home : away);
-    // A team that withdrew and whose results stand plays no more matches.
-    const auto is_gone
-      = std::ranges::count(state.rules().withdrawn(), other.team(), &Withdrawal::team) > 0;
-    while (at_home + away < usual_meetings(state.rules())) {
+  };
+  const auto& team = message.team().team();
+  std::map<std::string_view, meeting_count> met;
+  for (const auto& match : state.fixtures())
+    if (is_league_match(match) && match.state() != REMOVED && is_match_of(match, team))
+      ++(match.home() == team ? met[match.away()].at_home : met[match.home()].away);
+  auto number = static_cast<uint32_t>(state.fixtures_size());
+  auto hosts_next = true;
+  for (uint32_t meeting = 1; meeting <= usual_meetings(state.rules()); ++meeting)
+    for (const auto& other : state.teams()) {
+      auto& [at_home, away] = met[other.team()];
+      if (other.team() == team || is_expelled(state.rules(), other.team())
+          || at_home + away >= meeting)
+        continue;
+      // A team that withdrew and whose results stand plays no more matches.
+      const auto is_gone
+        = std::ranges::count(state.rules().withdrawn(), other.team(), &Withdrawal::team) > 0;
       const auto hosts = at_home == away ? std::exchange(hosts_next, !hosts_next) : at_home < away;
       ++(hosts ? at_home : away);
       auto& match = *matches.add_fixtures()
@@ -149,7 +157,6 @@ void add_missing_matches(const FixtureManagerState& state, const SeasonMoveTeam&
       match.set_home(hosts ? team : other.team());
       match.set_away(hosts ? other.team() : team);
     }
-  }
 }
 
 tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
@@ -165,11 +172,18 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
   if (!index && std::ranges::count(state.teams(), team.name(), &TeamRef::name) > 0)
     return refuse(CONFLICT, state.league_name() + " has another team called " + team.name()
                               + ". Rename one of them first.");
+  FixtureManagerEvent event;
+  event.set_reason(message.reason());
+  event.mutable_division()->set_moved_in(team.team());
+  auto next = state;
+  fixture_manager::apply(next, event);
   FixtureManagerEvent::Changed matches;
   restore_matches(state, message, matches);
-  const auto restored = matches.fixtures_size();
+  matches = with_right_meetings(state, next.rules(), std::move(matches));
+  const auto surplus = static_cast<int>(std::ranges::count_if(matches.fixtures(), is_surplus));
+  const auto restored = matches.fixtures_size() - surplus;
   add_missing_matches(state, message, matches);
-  const auto added = matches.fixtures_size() - restored;
+  const auto added = matches.fixtures_size() - restored - surplus;
   if ((!index && state.teams_size() >= static_cast<int>(league::max_teams))
       || state.fixtures_size() + added > max_fixtures)
     return refuse(CONFLICT, state.league_name() + " is full: a season has at most "
@@ -177,24 +191,27 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
                               + std::to_string(max_fixtures) + " matches.");
   if (!index)
     *matches.add_joined() = team;
-  FixtureManagerEvent event;
-  event.set_reason(message.reason());
-  event.mutable_division()->set_moved_in(team.team());
   FixtureManagerEvent changed;
   *changed.mutable_changed() = matches;
-  auto next = state;
-  fixture_manager::apply(next, event);
   fixture_manager::apply(next, changed);
   result.record(std::move(event));
   result.send(list_of_team(next, index ? static_cast<int>(*index) : state.teams_size()));
-  change_fixtures(state, std::move(matches), result);
+  record_meetings(state, matches, result);
   auto text = team.name() + (message.preview() ? " would enter " : " have entered ")
               + state.league_name() + ':';
   if (restored > 0)
     text += ' ' + counted_as(restored, "match", "matches") + " restored" + (added > 0 ? "," : "");
   if (added > 0 || restored == 0)
     text += ' ' + counted_as(added, "new match", "new matches") + " to be given dates";
-  return changes_of(restored + added, text + '.');
+  if (surplus > 0)
+    text
+      += ", " + counted_as(surplus, "match", "matches") + " void because teams now meet less often";
+  auto answer = changes_of(matches.fixtures_size(), text + '.');
+  // The server checks these for double bookings, which it cannot read from the season in a preview.
+  for (const auto& match : matches.fixtures())
+    if (message.preview() && is_scheduled(match))
+      *answer.add_matches() = as_told(match);
+  return answer;
 }
 
 } // namespace

@@ -53,7 +53,7 @@ void rewrite_decisions(const state& now, const SeasonImport& import, decision<ev
     *result.events.emplace_back().mutable_decided() = std::move(x);
 }
 
-decided<event> take_rules_back(const state& now, const SeasonImport& import,
+decided<event> take_rules_back(const state& now, const SeasonImport& import, const header& head,
                                decision<event> result) {
   const auto rules = without_import(now.rules(), import);
   if (rules.SerializeAsString() == now.rules().SerializeAsString())
@@ -62,7 +62,9 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
     return tl::unexpected{*over};
   rewrite_decisions(now, import, result);
   *result.events.emplace_back().mutable_ruled() = rules;
-  change_fixtures(now, matches_of_returning_teams(now, rules), result);
+  const auto returning = matches_of_returning_teams(now, rules);
+  record_meetings(now, head.allows(3) ? with_right_meetings(now, rules, returning) : returning,
+                  result);
   if (usual_meetings(rules) > usual_meetings(now.rules()))
     record_meetings(now, matches_for_meetings(now, usual_meetings(rules)), result);
   return go_on(now, std::move(result));
@@ -71,7 +73,7 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const ImportRecord& message,
-                                       const header&) {
+                                       const header& head) {
   if (auto missing = check_season_exists(now, message.league(), message.season()))
     return tl::unexpected{*missing};
   if (auto wrong = check_key("The import's id", message.import()))
@@ -106,7 +108,7 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
   const auto import = std::ranges::find(now.imports(), message.import(), &SeasonImport::import);
   if (!message.undone() || import == now.imports().end())
     return result;
-  return take_rules_back(now, *import, std::move(result));
+  return take_rules_back(now, *import, head, std::move(result));
 }
 
 decided<event> fixture_manager::decide(const state& now, const ImportList& message, const header&) {

@@ -21,9 +21,17 @@ struct pair_meetings {
   std::vector<const Fixture*> spare;
 };
 
-bool is_surplus(const Fixture& match) {
-  return match.state() == VOID && match.cause() == FEWER_MEETINGS;
-}
+/// The pairs of teams, in the order of their first matches.
+struct pair_list {
+  pair_meetings& of(const Fixture& match) {
+    const auto [place, is_new]
+      = places.emplace(std::minmax(match.home(), match.away()), all.size());
+    return is_new ? all.emplace_back() : all[place->second];
+  }
+
+  std::map<std::pair<std::string_view, std::string_view>, size_t> places;
+  std::vector<pair_meetings> all;
+};
 
 bool was_played(const Fixture& match) {
   return match.has_score()
@@ -87,6 +95,50 @@ void balance_home_matches(std::vector<pair_meetings>& pairs) {
   }
 }
 
+Fixture as_needed_again(Fixture match) {
+  const auto has_result = was_played(match);
+  reopen(match);
+  if (has_result) {
+    *match.mutable_score() = match.former_score();
+    match.clear_former_score();
+    match.clear_state();
+  } else if (!match.date().empty() && match.abandoned_on() == match.date()) {
+    match.set_state(ABANDONED);
+    match.clear_abandoned_on();
+  }
+  match.set_revision(match.revision() + 1);
+  return match;
+}
+
+/// Whether the number of meetings was lowered while a match was void or struck. If it was not, a
+/// match beyond that number is an extra one that somebody added on purpose.
+bool missed_reduction(const FixtureManagerState& now, const Fixture& match) {
+  const auto has_more = [&now](const SeasonRules& earlier) {
+    return usual_meetings(earlier) > usual_meetings(now.rules());
+  };
+  const auto is_counting
+    = [&match](const Fixture& x) { return x.number() == match.number() && !is_void(x); };
+  const auto struck = is_struck(now.rules(), match);
+  for (int place = now.decisions_size() - 1; place >= 0; --place) {
+    const auto& x = now.decisions(place);
+    if (struck && x.has_rules() && !is_struck(x.rules(), match))
+      return false;
+    if (x.has_rules() && has_more(x.rules()))
+      return true;
+    if (!struck && std::ranges::any_of(x.before(), is_counting))
+      return false;
+  }
+  // The season remembers only its latest decisions.
+  return std::ranges::any_of(now.fixtures(), is_surplus)
+         || (now.has_posted_rules() && has_more(now.posted_rules()));
+}
+
+} // namespace
+
+bool is_surplus(const Fixture& match) {
+  return match.state() == VOID && match.cause() == FEWER_MEETINGS;
+}
+
 Fixture as_surplus(Fixture match) {
   if (match.has_score()) {
     *match.mutable_former_score() = match.score();
@@ -105,44 +157,25 @@ Fixture as_surplus(Fixture match) {
   return match;
 }
 
-Fixture as_needed_again(Fixture match) {
-  const auto has_result = was_played(match);
-  reopen(match);
-  if (has_result) {
-    *match.mutable_score() = match.former_score();
-    match.clear_former_score();
-    match.clear_state();
-  } else if (!match.date().empty() && match.abandoned_on() == match.date()) {
-    match.set_state(ABANDONED);
-    match.clear_abandoned_on();
-  }
-  match.set_revision(match.revision() + 1);
-  return match;
-}
-
-} // namespace
-
 FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now,
                                                   uint32_t meetings) {
   if (meetings == usual_meetings(now.rules()))
     return {};
   const auto is_fewer = meetings < usual_meetings(now.rules());
-  std::map<std::pair<std::string_view, std::string_view>, size_t> places;
-  std::vector<pair_meetings> pairs;
+  pair_list pairs;
   for (const auto& x : now.fixtures()) {
     if (!is_league_match(x) || is_struck(now.rules(), x)
         || (is_void(x) && (is_fewer || !can_return(now.rules(), x))))
       continue;
-    const auto [place, is_new] = places.emplace(std::minmax(x.home(), x.away()), pairs.size());
-    auto& pair = is_new ? pairs.emplace_back() : pairs[place->second];
+    auto& pair = pairs.of(x);
     (is_fewer || is_surplus(x) ? pair.spare : pair.kept).push_back(&x);
   }
-  for (auto& pair : pairs)
+  for (auto& pair : pairs.all)
     keep_meetings(pair, meetings);
   if (is_fewer)
-    balance_home_matches(pairs);
+    balance_home_matches(pairs.all);
   FixtureManagerEvent::Changed result;
-  for (const auto& pair : pairs)
+  for (const auto& pair : pairs.all)
     for (const auto* x : is_fewer ? pair.spare : pair.kept)
       if (is_fewer || is_surplus(*x))
         *result.add_fixtures() = is_fewer ? as_surplus(*x) : as_needed_again(*x);
@@ -150,6 +183,60 @@ FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now
   std::sort(changed.pointer_begin(), changed.pointer_end(),
             [](const Fixture* a, const Fixture* b) { return a->number() < b->number(); });
   return result;
+}
+
+FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
+                                                const SeasonRules& rules,
+                                                const FixtureManagerEvent::Changed& returning) {
+  const auto meetings = usual_meetings(rules);
+  if (meetings != usual_meetings(now.rules()) || (rules.has_split() && !rules.groups().empty()))
+    return {};
+  std::map<uint32_t, const Fixture*> changed;
+  for (const auto& x : returning.fixtures())
+    changed[x.number()] = &x;
+  pair_list too_many;
+  pair_list too_few;
+  for (const auto& present : now.fixtures()) {
+    const auto at = changed.find(present.number());
+    const auto& x = at == changed.end() ? present : *at->second;
+    if (!is_league_match(x) || is_struck(rules, x) || x.state() == REMOVED)
+      continue;
+    if (!is_void(x)) {
+      const auto is_unchecked
+        = !counts_in_table(now.rules(), present) && missed_reduction(now, present);
+      (is_unchecked ? too_many.of(x).spare : too_many.of(x).kept).push_back(&x);
+    }
+    if (!is_surplus(x))
+      too_few.of(x).kept.push_back(&x);
+    else if (can_return(rules, x) && (is_struck(now.rules(), x) || !can_return(now.rules(), x)))
+      too_few.of(x).spare.push_back(&x);
+  }
+  for (auto* pairs : {&too_many, &too_few})
+    for (auto& pair : pairs->all)
+      keep_meetings(pair, meetings);
+  balance_home_matches(too_many.all);
+  FixtureManagerEvent::Changed result;
+  for (const auto& pair : too_many.all)
+    for (const auto* x : pair.spare)
+      *result.add_fixtures() = as_surplus(*x);
+  for (const auto& pair : too_few.all)
+    for (const auto* x : pair.kept)
+      if (is_surplus(*x))
+        *result.add_fixtures() = as_needed_again(*x);
+  return result;
+}
+
+FixtureManagerEvent::Changed with_right_meetings(const FixtureManagerState& now,
+                                                 const SeasonRules& rules,
+                                                 FixtureManagerEvent::Changed returning) {
+  auto further = matches_for_return(now, rules, returning);
+  auto& all = *returning.mutable_fixtures();
+  for (auto& x : *further.mutable_fixtures()) {
+    x.set_revision(now.fixtures(static_cast<int>(x.number()) - 1).revision() + 1);
+    const auto at = std::ranges::find(all, x.number(), &Fixture::number);
+    (at == all.end() ? *all.Add() : *at) = std::move(x);
+  }
+  return returning;
 }
 
 void record_meetings(const FixtureManagerState& now, const FixtureManagerEvent::Changed& matches,

@@ -17,7 +17,25 @@ namespace touchline::actors {
 FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now,
                                                   uint32_t meetings);
 
-/// Records those matches, and publishes the results that count again.
+/// The further changes that teams and matches need when they come back after the number of meetings
+/// has changed: a surplus becomes void, and void meetings that are needed again return. `rules` and
+/// `returning` are the rules and the changed matches that bring them back.
+FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
+                                                const SeasonRules& rules,
+                                                const FixtureManagerEvent::Changed& returning);
+
+/// `returning` with those further changes.
+FixtureManagerEvent::Changed with_right_meetings(const FixtureManagerState& now,
+                                                 const SeasonRules& rules,
+                                                 FixtureManagerEvent::Changed returning);
+
+/// Whether a match is void because the teams meet less often.
+bool is_surplus(const Fixture& match);
+
+/// The match after it has become void for that reason, with the next revision.
+Fixture as_surplus(Fixture match);
+
+/// Records changed matches, and publishes the results that count again.
 void record_meetings(const FixtureManagerState& now, const FixtureManagerEvent::Changed& matches,
                      decision<FixtureManagerEvent>& result);
 

@@ -113,6 +113,32 @@ std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rule
   return std::nullopt;
 }
 
+/// Says how many matches the list lacks after the number of meetings was raised. They are not
+/// added, because a list or an import may bring them with their dates.
+void report_missing_matches(const state& now, const decision<event>& made, Changes& answer) {
+  auto next = now;
+  for (const auto& x : made.events)
+    apply_fact(next, x);
+  const auto listed = std::ranges::count_if(
+    next.fixtures(), [&next](const Fixture& x) { return counts_in_table(next.rules(), x); });
+  if (const auto missing = int64_t{next.needed()} - listed; missing > 0)
+    *answer.mutable_text() += " Matches missing from the fixture list: " + std::to_string(missing)
+                              + ". Add them with fixture.add or an import, or the season cannot "
+                                "finish.";
+}
+
+/// Adds the matches of a split that an update causes at once to the answer.
+void report_split(const state& now, const decision<event>& made, Changes& answer) {
+  const auto before = answer.matches_size();
+  for (const auto& fact : made.events)
+    for (const auto& x : fact.changed().fixtures())
+      if (x.number() > static_cast<uint32_t>(now.fixtures_size()))
+        *answer.add_matches() = as_told(x);
+  if (answer.matches_size() > before)
+    *answer.mutable_text() += " The division splits now. Matches added: "
+                              + std::to_string(answer.matches_size() - before) + '.';
+}
+
 // -- the end --------------------------------------------------------------------------------------
 
 /// The place of the decision that ended the season: the rules had no end before it, and have one
@@ -251,6 +277,10 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
     return made;
   if (!answer.matches().empty() && std::ranges::any_of(made->events, &event::has_completed))
     answer.mutable_text()->append(" No match is left to play, so the season is complete.");
+  if (usual_meetings(*rules) > usual_meetings(now.rules()))
+    report_missing_matches(now, *made, answer);
+  if (head.allows(3))
+    report_split(now, *made, answer);
   if (message.preview())
     *made = {};
   made->answer_with(answer);

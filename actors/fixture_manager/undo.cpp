@@ -5,6 +5,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
+#include "actors/fixture_manager/meetings.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/old_records.hpp"
@@ -96,6 +97,41 @@ void bring_duplicates_back(const state& now, const SeasonRules& rules, decision<
 
 using restored_matches = google::protobuf::RepeatedPtrField<RestoredMatch>;
 
+event::Changed as_changed(const restored_matches& matches) {
+  event::Changed result;
+  for (const auto& match : matches)
+    read_old_fields(*result.add_fixtures() = match.fixture());
+  return result;
+}
+
+/// An undo must not make two teams meet more often, or less often, than the rules say by now.
+std::optional<refusal> check_meetings(const state& now, const SeasonRules& rules,
+                                      const restored_matches& matches, const header& head) {
+  if (!head.allows(3) || matches_for_return(now, rules, as_changed(matches)).fixtures().empty())
+    return std::nullopt;
+  return refusal{CONFLICT,
+                 "The number of meetings has changed since. Undo the change of rules first."};
+}
+
+/// When a change of the number of meetings is undone, matches that were added or came back since
+/// must follow it too.
+restored_matches with_later_meetings(const state& now, const SeasonRules& rules,
+                                     restored_matches matches, const header& head) {
+  if (!head.allows(3) || usual_meetings(rules) == usual_meetings(now.rules()))
+    return matches;
+  auto next = now;
+  std::set<uint32_t> numbers;
+  for (const auto changed = as_changed(matches); const auto& x : changed.fixtures()) {
+    *next.mutable_fixtures(static_cast<int>(x.number()) - 1) = x;
+    numbers.insert(x.number());
+  }
+  for (const auto later = matches_for_meetings(next, usual_meetings(rules));
+       const auto& x : later.fixtures())
+    if (!numbers.contains(x.number()))
+      *matches.Add()->mutable_fixture() = x;
+  return matches;
+}
+
 /// Records earlier rules, if given, and earlier matches, and tells teams and statistics.
 void put_back(const state& now, const SeasonRules* rules, const restored_matches& matches,
               const std::string& reason, decision<event>& result) {
@@ -105,10 +141,8 @@ void put_back(const state& now, const SeasonRules* rules, const restored_matches
     result.record(std::move(fact));
     bring_duplicates_back(now, *rules, result);
   }
-  event::Changed changed;
-  for (const auto& match : matches) {
-    auto& x = *changed.add_fixtures() = match.fixture();
-    read_old_fields(x);
+  auto changed = as_changed(matches);
+  for (auto& x : *changed.mutable_fixtures()) {
     const auto& present = now.fixtures(static_cast<int>(x.number()) - 1);
     // One revision more is that in which another team loses it.
     x.set_revision(present.revision() + (has_same_teams(x, present) ? 1 : 2));
@@ -134,7 +168,8 @@ Changes answer_to_undo(const state& now, const restored_matches& matches) {
   return changes_of(matches.size(), std::to_string(matches.size()) + " matches are as before.");
 }
 
-decided<event> take_back(const state& now, int place, const std::string& reason) {
+decided<event> take_back(const state& now, int place, const std::string& reason,
+                         const header& head) {
   if (auto touched = check_untouched(now, place))
     return tl::unexpected{*touched};
   const auto& taken = now.decisions(place);
@@ -145,6 +180,10 @@ decided<event> take_back(const state& now, int place, const std::string& reason)
   restored_matches matches;
   for (const auto& earlier : taken.before())
     *matches.Add()->mutable_fixture() = earlier;
+  const auto& rules = taken.has_rules() ? taken.rules() : now.rules();
+  if (auto wrong = check_meetings(now, rules, matches, head))
+    return tl::unexpected{*wrong};
+  matches = with_later_meetings(now, rules, std::move(matches), head);
   decision<event> result;
   put_back(now, taken.has_rules() ? &taken.rules() : nullptr, matches, reason, result);
   event undone;
@@ -168,7 +207,7 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
     return false;
   });
   if (place && is_about_matches_alone(now.decisions(*place)))
-    return take_back(now, *place, message.reason());
+    return take_back(now, *place, message.reason(), head);
   if (place)
     return refuse(CONFLICT,
                   match_title(now.teams(), x) + " was changed by a decision about "
@@ -324,11 +363,15 @@ decided<event> update_back(const state& now, const SeasonRestore& message, const
   if (!updated || message.matches().empty())
     return updated;
   decision<event> result;
-  for (auto& fact : updated->events)
+  auto matches = message.matches();
+  for (auto& fact : updated->events) {
+    if (fact.has_rules_replaced())
+      matches = with_later_meetings(now, fact.rules_replaced(), std::move(matches), head);
     if (fact.has_rules_replaced() || fact.has_league_renamed())
       result.record(std::move(fact));
-  put_back(now, nullptr, message.matches(), {}, result);
-  result.answer_with(answer_to_undo(now, message.matches()));
+  }
+  put_back(now, nullptr, matches, {}, result);
+  result.answer_with(answer_to_undo(now, matches));
   remember_decision(now, {}, result);
   return go_on(now, std::move(result));
 }
@@ -381,7 +424,8 @@ std::optional<refusal> check_restore(const state& season, const SeasonRestore& m
     if (auto wrong = check_restored_match(season, message, *rules, match, head))
       return wrong;
   }
-  return std::nullopt;
+  return message.has_rules() ? std::nullopt
+                             : check_meetings(season, *rules, message.matches(), head);
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonRestore& message,
@@ -448,7 +492,7 @@ decided<event> fixture_manager::decide(const state& now, const DecisionUndo& mes
   auto place = find_decision(
     now, [&message](auto& x) { return x.team() == message.team() && !is_about_matches_alone(x); });
   if (place)
-    return take_back(now, *place, message.reason());
+    return take_back(now, *place, message.reason(), head);
   return refuse(NOT_FOUND,
                 "Nothing was decided about "
                   + (message.team().empty() ? "the season " + message.season()

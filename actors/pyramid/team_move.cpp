@@ -208,6 +208,7 @@ private:
     const auto add = [&](const std::string& division) {
       const auto& changes = result_in(division).changes();
       reply.set_changed(reply.changed() + changes.changed());
+      reply.mutable_matches()->MergeFrom(changes.matches());
       if (!changes.text().empty())
         text.append(text.empty() ? "" : " ").append(changes.text());
     };

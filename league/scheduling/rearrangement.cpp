@@ -72,8 +72,10 @@ private:
     return std::ranges::all_of(diary_.obstacles(x.number, now), [&](obstacle found) {
       if (*now.day < today_)
         return found.kind != obstacle_kind::date_closed;
-      return diary_.is_preference(found)
-             || (found.kind == obstacle_kind::outside_season && x.follows_season);
+      // A date outside the season, or on another day than the home day, was agreed by hand.
+      return diary_.is_preference(found) || found.kind == obstacle_kind::outside_season
+             || (found.kind == obstacle_kind::constraint
+                 && plan_.constraints[found.subject].kind == constraint_kind::home_day);
     });
   }
 

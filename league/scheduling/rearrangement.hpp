@@ -16,12 +16,12 @@ struct open_match {
   /// In `league_plan::matches`.
   index number = 0;
   /// It needs another date whatever the calendar says. Otherwise it moves only if it has no date,
-  /// is double-booked or breaks the calendar.
+  /// is double-booked, is on a closed date, or breaks a constraint that is neither a preference nor
+  /// a `home_day`.
   bool must_move = false;
   /// The date that it was postponed from or abandoned on, which it never gets again.
   std::optional<date> postponed_from;
-  /// It follows the season, as a play-off does: it may stay after the last date, and is never
-  /// brought forward.
+  /// It follows the season, as a play-off does, and is never brought forward.
   bool follows_season = false;
 };
 

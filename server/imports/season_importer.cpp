@@ -1,6 +1,7 @@
 #include "server/imports/season_importer.hpp"
 
 #include "actors/season_rules.hpp"
+#include "server/imports/import_clashes.hpp"
 
 #include <algorithm>
 #include <map>
@@ -479,6 +480,8 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
     return tl::unexpected{done.error()};
   if (auto done = client_.settle(); !done)
     return tl::unexpected{done.error()};
+  if (!plan.removal)
+    add_clash_notes_after_undo(access_, plan);
   return std::move(plan.report);
 }
 

@@ -1,5 +1,6 @@
 // Plans the undo of an import as season.restore commands. Declared in season_update.hpp.
 #include "actors/fixture_manager/imported_rules.hpp"
+#include "actors/fixture_manager/meetings.hpp"
 #include "actors/season_rules.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/season_update.hpp"
@@ -85,8 +86,10 @@ private:
       *said.mutable_score() = x.score();
   }
 
-  /// Adds the command that makes `x` what `earlier` is.
+  /// Adds the command that makes `x` what `earlier` is. A surplus meeting stays void.
   void put_back(const Fixture& x, Fixture earlier) {
+    if (actors::is_surplus(x) && !is_void(earlier))
+      earlier = actors::as_surplus(std::move(earlier));
     earlier.set_home(x.home());
     earlier.set_away(x.away());
     earlier.set_revision(x.revision());

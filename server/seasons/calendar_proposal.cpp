@@ -196,16 +196,40 @@ void infer_breaks(const std::vector<scheduling::date>& dates, Calendar& calendar
   }
 }
 
-void shift_date_text(std::string& text, std::chrono::days by) {
-  if (const auto day = plan_date(text))
-    text = timetable::date_text(*day + by);
+/// The same weekday `years` later, except that 24 December to 1 January keep their dates.
+scheduling::date years_later(scheduling::date day, std::chrono::years years) {
+  using namespace std::chrono;
+  constexpr unsigned christmas_eve = 24;
+  const year_month_day date{day};
+  const auto in_year = date.month() / date.day();
+  if (in_year >= December / std::chrono::day{christmas_eve} || in_year == January / 1)
+    return date + years;
+  return day + round<weeks>(years);
 }
 
-void shift_date_ranges(date_range_list& ranges, std::chrono::days by) {
-  for (auto& x : ranges) {
-    shift_date_text(*x.mutable_start(), by);
-    shift_date_text(*x.mutable_end(), by);
+/// Moves the first and last date of a period, which keeps all of its dates from 24 December to
+/// 1 January. `end` is empty for a single date.
+void shift_period(std::string& start, std::string& end, std::chrono::years years) {
+  const auto from = plan_date(start);
+  if (!from)
+    return;
+  auto first = years_later(*from, years);
+  auto last = first;
+  // Only a date within a week of either end can overtake it.
+  const auto to = plan_date(end).value_or(*from);
+  for (std::chrono::days step{};
+       step <= std::min<std::chrono::days>(to - *from, std::chrono::weeks{1}); ++step) {
+    first = std::min(first, years_later(*from + step, years));
+    last = std::max(last, years_later(to - step, years));
   }
+  start = timetable::date_text(first);
+  if (!end.empty())
+    end = timetable::date_text(last);
+}
+
+void shift_date_ranges(date_range_list& ranges, std::chrono::years years) {
+  for (auto& x : ranges)
+    shift_period(*x.mutable_start(), *x.mutable_end(), years);
 }
 
 bool is_one_off(const DateRange& closed) {
@@ -288,13 +312,12 @@ Calendar working_calendar(const LeagueSeason& season) {
 }
 
 Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, int years) {
-  const std::chrono::days by = std::chrono::round<std::chrono::weeks>(std::chrono::years{years});
+  const std::chrono::years by{years};
   auto calendar = working_calendar(before);
   calendar.set_revision(season.calendar().revision());
   erase_from_list(*calendar.mutable_closed(), is_one_off);
   keep_remaining(season, calendar);
-  shift_date_text(*calendar.mutable_start(), by);
-  shift_date_text(*calendar.mutable_end(), by);
+  shift_period(*calendar.mutable_start(), *calendar.mutable_end(), by);
   shift_date_ranges(*calendar.mutable_closed(), by);
   for (auto& rule : *calendar.mutable_rules())
     shift_date_ranges(*rule.mutable_dates(), by);

@@ -15,8 +15,9 @@ namespace touchline::nodes {
 /// kick-off times, teams' own home days, the first and last date, and long gaps as closed dates.
 Calendar working_calendar(const LeagueSeason& season);
 
-/// The calendar of `before` for `season`, `years` later on the same weekdays. Leaves out short
-/// closures, which were postponements or movable holidays, and teams and divisions that are gone.
+/// The calendar of `before` for `season`, `years` later on the same weekdays; 24 December to
+/// 1 January keep their dates. Leaves out short closures, which were postponements or movable
+/// holidays, and teams and divisions that are gone.
 Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, int years);
 
 /// The working calendar of a season, or one from the latest earlier season if that has no dates.

@@ -1,6 +1,8 @@
 #include "server/seasons/clash_warnings.hpp"
 
 #include "messages/fixtures.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/pyramid.hpp"
 #include "server/seasons/clashes.hpp"
 #include "server/seasons/league_season.hpp"
 
@@ -24,6 +26,40 @@ uint32_t put_previewed(LeagueSeason& season, const ChangedMatch& change) {
   return next;
 }
 
+/// Takes a team's open matches out of the other divisions, and its ground along to the new one.
+void put_moved_team(LeagueSeason& season, const std::string& team, const std::string& to_league) {
+  auto& target = division_in(season, to_league);
+  for (auto& entry : *season.mutable_divisions()) {
+    if (&entry == &target || pyramid_of(entry.division().league()) != pyramid_of(to_league))
+      continue;
+    for (auto& x : *entry.mutable_list()->mutable_fixtures())
+      if (is_open(x) && (x.home() == team || x.away() == team))
+        x.set_state(VOID);
+    if (const auto home = entry.home_grounds().find(team); home != entry.home_grounds().end())
+      (*target.mutable_home_grounds())[team] = home->second;
+  }
+}
+
+using match_numbers = std::set<std::pair<std::string, uint32_t>>;
+
+/// A mistyped pitch would hide a double booking of the pitch that was meant.
+void add_unknown_pitches(const LeagueSeason& season, const match_numbers& numbers,
+                         std::vector<Clash>& warnings) {
+  for (const auto& entry : season.divisions())
+    for (const auto& x : entry.list().fixtures()) {
+      if (x.pitch().empty() || !is_scheduled(x)
+          || !numbers.contains({entry.division().league(), x.number()}))
+        continue;
+      const auto* ground = ground_of(season, entry, x);
+      if (ground == nullptr || ground->pitches().empty() || find_pitch(*ground, x.pitch()))
+        continue;
+      auto& text = *warnings.emplace_back().mutable_text();
+      text.append(ground->name()).append(" has no pitch called \"").append(x.pitch());
+      text.append("\". Check the pitch of ").append(match_title(entry.list().teams(), x));
+      text.append(".");
+    }
+}
+
 void add_to_answer(const message_info& info, const std::vector<Clash>& warnings,
                    std::string& reply) {
   const std::unique_ptr<google::protobuf::Message> added{
@@ -40,7 +76,11 @@ void add_to_answer(const message_info& info, const std::vector<Clash>& warnings,
 } // namespace
 
 std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& changed) {
-  std::set<std::pair<std::string, uint32_t>> numbers;
+  match_numbers numbers;
+  if (!changed.moved_team.empty())
+    put_moved_team(season, changed.moved_team, changed.divisions.front());
+  for (const auto& x : changed.closed)
+    *season.mutable_calendar()->add_closed() = x;
   for (const auto& x : changed.matches)
     numbers.emplace(x.league(), changed.is_preview ? put_previewed(season, x) : x.after().number());
   if (changed.is_preview)
@@ -54,6 +94,7 @@ std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& cha
            || std::ranges::count(changed.divisions, x.league()) > 0;
   };
   std::erase_if(out, [&](const Clash& x) { return std::ranges::none_of(x.matches(), is_changed); });
+  add_unknown_pitches(season, numbers, out);
   if (const auto all = out.size(); all > max_clash_warnings) {
     out.resize(max_clash_warnings);
     out.emplace_back().set_text("Not shown: " + std::to_string(all - max_clash_warnings)

@@ -13,7 +13,8 @@ namespace touchline::nodes {
 /// Warnings in one answer. When there are more, one last warning says how many.
 inline constexpr size_t max_clash_warnings = 20;
 
-/// The clashes of a season that involve the changed matches. Pure.
+/// The clashes of a season that involve the changed matches, and a warning for each of those
+/// matches that names a pitch that its ground does not have. Pure.
 std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& changed);
 
 /// Reads the season and finds those clashes. If it cannot be read, the only warning says so.

@@ -193,8 +193,8 @@ private:
     add(PITCH_CLASH, ground.name(), crowded);
     std::map<std::string, booked_matches> by_pitch;
     for (const auto* x : matches)
-      if (!x->match->pitch().empty())
-        by_pitch[x->match->pitch()].push_back(x);
+      if (const auto pitch = find_pitch(ground, x->match->pitch()))
+        by_pitch[ground.pitches(*pitch)].push_back(x);
     const std::set<const booked_match*> reported{crowded.begin(), crowded.end()};
     for (const auto& [pitch, own] : by_pitch)
       if (const auto both = over_capacity(own, 1, minutes_);
@@ -299,6 +299,14 @@ const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& d
     return ground_with_name(season, match.ground());
   const auto home = division.home_grounds().find(match.home());
   return home == division.home_grounds().end() ? nullptr : ground_with_id(season, home->second);
+}
+
+std::optional<int> find_pitch(const Ground& ground, const std::string& name) {
+  const auto& all = ground.pitches();
+  auto at = std::ranges::find(all, name);
+  if (at == all.end() && !name.empty())
+    at = std::ranges::find(all, actors::comparable_name(name), actors::comparable_name);
+  return at == all.end() ? std::nullopt : std::optional{static_cast<int>(at - all.begin())};
 }
 
 std::vector<Clash> find_clashes(const LeagueSeason& season) {

@@ -24,6 +24,10 @@ uint32_t match_minutes(const Calendar& calendar);
 const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
                         const Fixture& match);
 
+/// The place of a pitch among a ground's, whatever its case and punctuation. A match whose pitch is
+/// not found can be played on any of them.
+std::optional<int> find_pitch(const Ground& ground, const std::string& name);
+
 /// All double bookings and matches on closed dates, by date. A team plays once on a date, and a
 /// match without a kick-off time takes the whole date. Matches that have all been played do not
 /// clash.

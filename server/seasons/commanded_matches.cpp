@@ -60,6 +60,8 @@ maybe_changed answered_matches(league_access&, const Command& command, const std
   out.matches.assign(answer.matches().begin(), answer.matches().end());
   if constexpr (requires { command.preview(); })
     out.is_preview = command.preview();
+  if constexpr (requires { command.close(); })
+    out.closed.assign(command.close().begin(), command.close().end());
   return out;
 }
 
@@ -126,22 +128,31 @@ maybe_changed restored_season(league_access& access, const SeasonRestore& comman
   return out.matches.empty() ? std::nullopt : maybe_changed{std::move(out)};
 }
 
-maybe_changed restored_meetings(league_access&, const SeasonUpdate& command,
-                                const std::string& reply) {
-  auto out = in_season_of(command);
+/// The scheduled matches of an answer of the type Changes, to be checked as in a preview.
+maybe_changed with_listed_matches(changed_matches out, const std::string& league,
+                                  const std::string& reply) {
   for (const auto answer = parsed_reply<Changes>(reply); const auto& x : answer.matches())
     if (is_scheduled(x)) {
-      out.matches.emplace_back().set_league(command.league());
+      out.matches.emplace_back().set_league(league);
       *out.matches.back().mutable_after() = x;
     }
   out.is_preview = true;
-  return out.matches.empty() ? std::nullopt : maybe_changed{std::move(out)};
+  return out.matches.empty() && out.divisions.empty() ? std::nullopt
+                                                      : maybe_changed{std::move(out)};
 }
 
-maybe_changed moved_team(league_access&, const TeamMove& command, const std::string&) {
+maybe_changed updated_season(league_access&, const SeasonUpdate& command,
+                             const std::string& reply) {
+  return with_listed_matches(in_season_of(command), command.league(), reply);
+}
+
+maybe_changed moved_team(league_access&, const TeamMove& command, const std::string& reply) {
   auto out = in_season_of(command);
   out.divisions = {command.to_league()};
-  return command.preview() ? std::nullopt : maybe_changed{std::move(out)};
+  if (!command.preview())
+    return out;
+  out.moved_team = command.team();
+  return with_listed_matches(std::move(out), command.to_league(), reply);
 }
 
 template <class Command>
@@ -178,7 +189,7 @@ const std::map<uint32_t, match_reader>& booking_commands() {
     reader_for<DecisionUndo, restored_matches>(),
     reader_for<SeasonRestore, restored_season>(),
     reader_for<SeasonReopen, whole_division<SeasonReopen>>(),
-    reader_for<SeasonUpdate, restored_meetings>(),
+    reader_for<SeasonUpdate, updated_season>(),
     reader_for<TeamMove, moved_team>(),
     reader_for<SeasonNext, next_season<SeasonNext>>(),
     reader_for<RolloverConfirm, next_season<RolloverConfirm>>()};

@@ -24,6 +24,10 @@ struct changed_matches {
   std::vector<std::string> divisions = {};
   /// The command is about all matches of the league.
   bool is_about_all = false;
+  /// Dates that a previewed command would close.
+  std::vector<DateRange> closed = {};
+  /// A team that a previewed command would move to the first of `divisions`.
+  std::string moved_team = {};
 };
 
 /// Whether the command with this number can cause a double booking.

@@ -4,6 +4,7 @@
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
+#include "messages/runtime/text.hpp"
 #include "server/history/kick_off.hpp"
 #include "server/seasons/clashes.hpp"
 
@@ -95,6 +96,28 @@ scheduling::date today_in(const std::string& time_zone) {
   return in_utc;
 }
 
+std::vector<ScheduleProblem> unknown_team_problems(const LeagueSeason& season,
+                                                   std::set<std::string> known) {
+  for (const auto& entry : season.divisions())
+    for (const auto& x : entry.list().teams())
+      known.insert(team_id(season.league().pyramid(), entry.division().league(), x.team()));
+  std::vector<ScheduleProblem> out;
+  uint32_t number = 0;
+  for (const auto& rule : season.calendar().rules()) {
+    ++number;
+    const auto unknown
+      = std::ranges::find_if(rule.teams(), [&known](auto& id) { return !known.contains(id); });
+    if (unknown == rule.teams().end())
+      continue;
+    auto& added = out.emplace_back();
+    added.set_rule(number);
+    added.set_text("Scheduling rule " + std::to_string(number)
+                   + " names a team that is not in this season: \"" + excerpt(*unknown)
+                   + "\". Correct or remove the rule.");
+  }
+  return out;
+}
+
 planned_league::planned_league(const LeagueSeason& season,
                                const std::map<int, drafted_division>& drafted)
   : season_{season} {
@@ -184,9 +207,8 @@ void planned_league::add_matches(const LeagueSeason::Entry& entry,
     if (!ground)
       continue;
     added.ground = index_in(ground_by_id_, ground->ground_id());
-    const auto& pitches = ground->pitches();
-    if (const auto pitch = std::ranges::find(pitches, x.pitch()); pitch != pitches.end())
-      added.pitch = static_cast<scheduling::index>(pitch - pitches.begin());
+    if (const auto pitch = find_pitch(*ground, x.pitch()))
+      added.pitch = static_cast<scheduling::index>(*pitch);
   }
 }
 

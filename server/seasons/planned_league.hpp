@@ -6,6 +6,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,11 @@ std::string kick_off_text(scheduling::kick_off time);
 
 /// Today in a time zone; in UTC when the zone is empty or unknown.
 scheduling::date today_in(const std::string& time_zone);
+
+/// A problem for each scheduling rule that names a team which is neither in one of the season's
+/// divisions nor among the ids in `known`. A plan leaves such teams out of its constraints.
+std::vector<ScheduleProblem> unknown_team_problems(const LeagueSeason& season,
+                                                   std::set<std::string> known = {});
 
 /// The plan has the season's divisions, teams and grounds in the same order.
 class planned_league {

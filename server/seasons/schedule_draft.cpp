@@ -118,6 +118,18 @@ std::optional<std::string> check_draft_grounds(const DraftRequest& asked) {
 
 // -- the season as it will be ---------------------------------------------------------------------
 
+/// The ids by which the calendar's rules may name the drafted teams.
+std::set<std::string> drafted_team_ids(const std::string& pyramid, const draft_entries& entries) {
+  std::set<std::string> ids;
+  for (const auto& entry : entries) {
+    for (const auto& x : entry.teams())
+      ids.insert(team_id(pyramid, entry.league(), x.team()));
+    for (const auto& [team, id] : entry.present_ids())
+      ids.insert(id);
+  }
+  return ids;
+}
+
 /// Adds the request's grounds. Returns the id of each team's home ground, by the team's id.
 std::map<std::string, std::string> merge_home_grounds(const DraftRequest& asked,
                                                       LeagueSeason& season) {
@@ -303,6 +315,10 @@ tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
       out.add_problems()->set_text(x.division().name()
                                    + " already has fixtures this season, which a draft cannot "
                                      "replace. Rearrange them, or remove its season first.");
+  // Before the seating, which drops the divisions that will be drafted later.
+  for (auto& x :
+       unknown_team_problems(season, drafted_team_ids(season.league().pyramid(), entries)))
+    *out.add_problems() = std::move(x);
   seat_drafted_divisions(asked, entries, season);
   std::map<int, planned_league::drafted_division> drafted;
   for (int place = 0; const auto& x : entries)

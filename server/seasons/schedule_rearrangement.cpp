@@ -175,6 +175,8 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
   for (const auto& [number, moved] : found->moved)
     add_rearranged_match(planned, number, moved, out);
   add_rearrangement_problems(planned, *found, out);
+  for (auto& x : unknown_team_problems(season))
+    *out.add_problems() = std::move(x);
   return out;
 }
 

@@ -2,6 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/fixture_manager/undo.hpp"
 #include "tests/matches/two_divisions.hpp"
 
 #include <algorithm>
@@ -116,4 +117,64 @@ BOOST_AUTO_TEST_CASE(more_meetings_bring_back_no_match_of_a_team_that_has_withdr
   meet(league, 1);
   league.ask<TeamWithdraw>("team: 'd' results_stand: true").body<Changes>();
   BOOST_TEST(meet(league, 2).matches_size() == 3);
+}
+
+BOOST_AUTO_TEST_CASE(an_undo_is_refused_when_two_teams_would_meet_too_often) {
+  const std::string advice = "Undo the change of rules first";
+  two_divisions league;
+  const auto earlier = league.match(league.return_match_of(1));
+  const auto number = "number: " + std::to_string(earlier.number());
+  league.ask<FixturesChange>("matches { make_void: true " + number + " }").body();
+  meet(league, 1);
+  BOOST_TEST(league.ask<DecisionUndo>(number).is(CONFLICT, advice));
+  SeasonRestore restore;
+  auto& restored = *restore.add_matches()->mutable_fixture() = earlier;
+  restored.set_revision(league.match(earlier.number()).revision());
+  BOOST_TEST(league.to_division(restore).is(CONFLICT, advice));
+  meet(league, 2);
+  BOOST_TEST(league.to_division(restore).code == OK);
+}
+
+BOOST_AUTO_TEST_CASE(a_withdrawal_is_not_undone_across_a_change_of_meetings) {
+  for (const auto& [first, then] : {std::pair{2U, 1U}, {1U, 2U}}) {
+    two_divisions league;
+    const auto& season = league.divisions["town.1"];
+    meet(league, first);
+    const auto before = season.fixtures();
+    league.ask<TeamWithdraw>("team: 'd' results_stand: false").body<Changes>();
+    meet(league, then);
+    const auto undo = [&] {
+      SeasonRestore restore;
+      restore.set_withdrawn_team("d");
+      restore.set_revision(actors::rules_revision(season));
+      for (const auto& x : season.fixtures())
+        if (x.cause() == TEAM_WITHDREW)
+          (*restore.add_matches()->mutable_fixture() = before[static_cast<int>(x.number()) - 1])
+            .set_revision(x.revision());
+      return league.to_division(restore);
+    };
+    BOOST_TEST(undo().is(CONFLICT, "Undo the change of rules first"));
+    meet(league, first);
+    BOOST_TEST(undo().code == OK);
+    BOOST_TEST(season.needed() == 6 * first);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_extra_match_can_be_voided_and_restored_after_a_reduction) {
+  two_divisions league;
+  meet(league, 1);
+  league.ask<FixtureAdd>("home: 'a' away: 'b'").body<Fixture>();
+  league.ask<FixturesChange>("matches { number: 13 make_void: true }").body();
+  BOOST_TEST(league.ask<DecisionUndo>("number: 13").code == OK);
+}
+
+BOOST_AUTO_TEST_CASE(more_meetings_say_how_many_matches_are_missing) {
+  two_divisions league;
+  meet(league, 1);
+  BOOST_TEST(meet(league, 2, true).text().find("missing") == std::string::npos);
+  BOOST_TEST(meet(league, 3).text().find("Matches missing from the fixture list: 6.")
+             != std::string::npos);
+  league.ask<FixtureAdd>("home: 'a' away: 'b'").body<Fixture>();
+  BOOST_TEST(league.ask<DecisionUndo>("").code == OK);
+  BOOST_TEST(league.divisions["town.1"].needed() == 6U);
 }

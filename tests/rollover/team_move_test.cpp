@@ -109,3 +109,35 @@ BOOST_AUTO_TEST_CASE(a_team_returns_when_its_new_division_refuses_it_after_all) 
   BOOST_TEST(standing_of(world, "sun.1") == before);
   BOOST_TEST(world.registered("sun.1") == "ash bay cob dun");
 }
+
+BOOST_AUTO_TEST_CASE(a_moved_team_meets_every_opponent_before_any_return_match) {
+  auto world = sunday_league();
+  world.run<SeasonUpdate>(in_season("sun.2") + "rules { meetings: 2 } mask: 'meetings'");
+  world.run<TeamMove>(moving("ash", "sun.2"));
+  std::string order;
+  for (const auto list = world.list("sun.2"); const auto& x : list.fixtures())
+    if (x.cause() == TEAM_MOVED)
+      order.append(x.home() == "ash" ? " H " : " A ")
+        .append(x.home() == "ash" ? x.away() : x.home());
+  BOOST_TEST(order == " H elm A fig H gum A haw A elm H fig A gum H haw");
+}
+
+BOOST_AUTO_TEST_CASE(a_team_that_moves_back_meets_as_often_as_the_rules_say_by_then) {
+  auto world = sunday_league();
+  const auto meet = [&world](const char* times) {
+    world.run<SeasonUpdate>(in_season("sun.2") + "mask: 'meetings' rules { meetings: " + times
+                            + " }");
+  };
+  const auto matches_after_return = [&](const char* times) {
+    world.run<TeamMove>(moving("ash", "sun.1"));
+    meet(times);
+    world.run<TeamMove>(moving("ash", "sun.2"));
+    return std::ranges::count_if(world.list("sun.2").fixtures(), [](const Fixture& x) {
+      return x.state() != VOID && (x.home() == "ash" || x.away() == "ash");
+    });
+  };
+  meet("2");
+  world.run<TeamMove>(moving("ash", "sun.2"));
+  BOOST_TEST(matches_after_return("1") == 4);
+  BOOST_TEST(matches_after_return("2") == 8);
+}

@@ -69,3 +69,17 @@ BOOST_AUTO_TEST_CASE(next_seasons_calendar_is_a_year_later_without_what_is_gone)
   BOOST_TEST(next.rules(0).teams_size() == 1);
   BOOST_TEST(next.rules(0).dates(0).end() == "2027-09-19");
 }
+
+BOOST_AUTO_TEST_CASE(christmas_and_new_year_keep_their_dates_in_later_seasons) {
+  const auto moved = [](const DateRange& range, int years) {
+    auto before = league_of({4});
+    add_rule(before, MATCH_ON, {"a1", "a2"}, {range});
+    const auto next = nodes::calendar_after(before, league_of({4}), years).rules(0).dates(0);
+    return next.start() + ' ' + next.end();
+  };
+  BOOST_TEST(moved(dates("2026-12-26"), 1) == "2027-12-26 ");
+  BOOST_TEST(moved(dates("2026-12-24", "2027-01-01"), 1) == "2027-12-24 2028-01-01");
+  BOOST_TEST(moved(dates("2026-12-23"), 1) == "2027-12-22 ");
+  BOOST_TEST(moved(dates("2026-12-20", "2027-01-02"), 2) == "2028-12-17 2029-01-01");
+  BOOST_TEST(moved(dates("2026-12-23", "2027-01-03"), 3) == "2029-12-24 2030-01-06");
+}

@@ -160,6 +160,34 @@ BOOST_AUTO_TEST_CASE(a_named_match_gets_another_date_and_nothing_else_moves) {
   BOOST_TEST(mentions(refusal(asked).text, "not a valid date"));
 }
 
+BOOST_AUTO_TEST_CASE(an_agreed_date_stays_unless_a_team_cannot_play_on_it) {
+  auto season = league_of({6});
+  add_match(season, "a1", "a2", sunday(35));
+  add_match(season, "a3", "a4", sunday(4));
+  add_match(season, "a5", "a6", sunday(4));
+  *add_rule(season, HOME_DAY, {"a3"}).mutable_home_day() = match_day(5, {"19:45"});
+  BOOST_TEST(rearrange(season, sunday(0)).matches().empty());
+  add_rule(season, TEAM_UNAVAILABLE, {"a4"}, {dates(sunday(4))});
+  add_rule(season, NOT_AT_HOME, {"a5", "a-6"}, {dates(sunday(4))});
+  const auto found = rearrange(season, sunday(0));
+  BOOST_TEST(found.matches_size() == 2);
+  BOOST_TEST_REQUIRE(found.problems_size() == 1);
+  BOOST_TEST(found.problems(0).rule() == 3U);
+}
+
+BOOST_AUTO_TEST_CASE(a_pitch_in_another_case_is_the_same_pitch) {
+  auto season = league_of({2, 2});
+  auto& ground = share_ground(season, {"a1", "b1"});
+  ground.clear_pitches();
+  ground.add_pitches("Top");
+  ground.add_pitches("Low");
+  add_match(season, "a1", "a2", sunday(4)).set_pitch("Top");
+  add_match(season, "b1", "b2", sunday(4)).set_pitch("top");
+  const auto found = rearrange(season, sunday(0));
+  BOOST_TEST_REQUIRE(found.matches_size() == 1);
+  BOOST_TEST(found.matches(0).after().pitch() == "Low");
+}
+
 BOOST_AUTO_TEST_CASE(a_match_goes_to_the_date_that_a_rule_fixes) {
   auto season = league_of({2});
   add_match(season, "a1", "a2", sunday(4));

@@ -220,6 +220,19 @@ BOOST_AUTO_TEST_CASE(next_seasons_teams_keep_their_grounds_and_rules_under_new_k
   check_flawless(season, draft);
 }
 
+BOOST_AUTO_TEST_CASE(a_rule_with_an_unknown_team_is_reported) {
+  auto season = league_of({4, 4});
+  add_rule(season, TEAM_UNAVAILABLE, {"b1"}, {dates(sunday(0))});
+  add_rule(season, MATCH_ON, {"a1", "a-2"}, {dates(sunday(4))});
+  DraftRequest first;
+  first.add_divisions()->set_league("town.1");
+  const auto draft = accept_draft(season, first);
+  BOOST_TEST_REQUIRE(draft.problems_size() == 1);
+  BOOST_TEST(draft.problems(0).rule() == 2U);
+  BOOST_TEST(
+    mentions(draft.problems(0).text(), "names a team that is not in this season: \"a-2\""));
+}
+
 BOOST_AUTO_TEST_CASE(lists_are_ready_to_send) {
   auto season = league_of({4, 4});
   season.mutable_league()->mutable_settings()->set_time_zone("Europe/London");
