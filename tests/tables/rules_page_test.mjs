@@ -145,6 +145,21 @@ test('meeting only once voids the return matches of all divisions, after a previ
   ]);
 });
 
+test('meeting more often adds the missing matches without dates', async () => {
+  await makeDivision('more', 'Premier');
+  await ask('POST', pathOf('more') + '/withdrawals', { team: 'dale', results_stand: true });
+  const page = await phone('more', 'rules');
+  await page.selectOption('[name=meetings]', 'Twice');
+  await press(page, 'Save rules');
+  await sees(page, 'Premier: 6 matches will be added without dates.');
+  await press(page, 'Confirm and save');
+  await sees(page, '6 matches were added without dates.');
+  await sees(page, 'Find new dates');
+  const added = (await listOf('more')).fixtures.slice(6);
+  assert.deepEqual(added.map(x => `${x.away} ${x.home}`).sort(), [...pairs].sort());
+  for (const x of added) assert.equal(x.state, x.home === 'dale' ? 'VOID' : 'POSTPONED');
+});
+
 test('a finished division splits, with halved points rounded up and a deduction explained', async () => {
   await makeDivision('split', 'Premier');
   await ask('PUT', '/v1/pyramids/split/seasons/2022-23/calendar', {

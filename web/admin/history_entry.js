@@ -27,6 +27,11 @@ const pageSize = 50;
 /** More lines of details than this are folded away. */
 const mostOpenDetails = 3;
 
+/** The answer to undoing an import has its warnings among its notes. */
+const warningsOf = ({ warnings, notes }) =>
+  warnings ??
+  notes?.filter(x => x.startsWith('Warning: ')).map(x => ({ text: x.replace('Warning: ', '') }));
+
 /**
  * One page of a league's history, as `read` gives it.
  * @param {Record<string, string>} query Empty values are left out.
@@ -59,7 +64,7 @@ export class HistoryEntry extends Component {
       // The button stays disabled until the server's list no longer has this command.
       sent: outcome.ok ? undo : null,
       refused: outcome.ok ? '' : outcome.body.detail,
-      warnings: outcome.body.warnings
+      warnings: warningsOf(outcome.body)
     });
   }
 

@@ -4,13 +4,13 @@ import { a, button, Component, details, div, el, h2, li, p, summary, ul } from '
 import { loadStyle } from '../components/load_style.js';
 import { instead } from '../components/pieces.js';
 import { divisionHeading } from '../division_heading.js';
-import { isOpen } from '../match_rules.js';
 import { ask, send } from '../office/outbox.js';
 import { unsaved } from '../office/unsaved.js';
 import { go, leaguePath, toLeague } from '../route.js';
 import { dayOfSeason } from '../words.js';
 import { checkField, confirmation, Form, selectField } from './forms.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { addMatches, missingMatches } from './missing_matches.js';
 import {
   bonusFields,
   formatFields,
@@ -28,6 +28,9 @@ import { Warnings } from './warnings.js';
  * @property {import('./league_season.js').DivisionView} division
  * @property {Record<string, any>} changes Fields of SeasonRules.
  * @property {any[]} matches Those that it voids or restores, as they are afterwards.
+ * @property {import('./missing_matches.js').Pairing[]} missing Those to add without dates.
+ * @property {boolean} [splits] The division splits at once.
+ * @property {any[]} [warnings]
  */
 
 const refused = detail => ({ ok: false, status: 0, body: { detail } });
@@ -38,21 +41,23 @@ const restored = matches => matches.filter(x => x.state !== 'VOID');
 const fitsTeams = ({ sizes }, teams) =>
   sizes.length > 1 && sizes.every(x => x > 1) && sizes.reduce((x, y) => x + y) === teams;
 
-/** @param {RuleChange} change */
-function splitsAtOnce({ division, changes, matches }) {
-  const after = division.fixtures.map(x => matches.find(y => y.number === x.number) ?? x);
-  const isLeft = x => isOpen(x) && !x.decider;
-  const hasSplit = 'split' in changes ? changes.split : division.entry.list.rules.split;
-  return Boolean(hasSplit) && !division.entry.list.rules.groups.length && !after.some(isLeft);
+/**
+ * The change with what the server's answer says about it. Only a split brings new matches.
+ * @param {RuleChange} change
+ * @returns {RuleChange}
+ */
+function answered(change, { matches = [], warnings = [] }) {
+  const known = matches.filter(x => change.division.fixtures.some(y => y.number === x.number));
+  return { ...change, matches: known, splits: known.length < matches.length, warnings };
 }
 
 /** @param {RuleChange} change */
 function reviewOf(change) {
   const { name, names, where } = change.division;
   const words = texts.review;
-  const line = x =>
+  const line = (x, i) =>
     li(
-      { key: x.number },
+      { key: i },
       x.date && `${dayOfSeason(x.date)}: `,
       x.score
         ? `${names.get(x.home)} ${x.score.home}–${x.score.away} ${names.get(x.away)}`
@@ -69,7 +74,9 @@ function reviewOf(change) {
     { key: where.league, class: 'stack' },
     part(voided(change.matches), words.voided),
     part(restored(change.matches), words.restored),
-    splitsAtOnce(change) && p({}, words.splitsNow(name))
+    part(change.missing, words.added),
+    change.splits && p({}, words.splitsNow(name)),
+    el(Warnings, { clashes: change.warnings })
   );
 }
 
@@ -78,15 +85,33 @@ function savedText(plan) {
   const { saved } = texts;
   if (!plan.length) return saved.nothing;
   const matches = plan.flatMap(x => x.matches);
+  const added = plan.flatMap(x => x.missing).length;
   const changes = Object.assign({}, ...plan.map(x => x.changes));
   return [
     saved.for(plan.map(x => x.division.name)),
     ...Object.entries(changes).map(([name, value]) => saved[name](value)),
     voided(matches).length > 0 && saved.voided(voided(matches).length),
-    restored(matches).length > 0 && saved.restored(restored(matches).length)
+    restored(matches).length > 0 && saved.restored(restored(matches).length),
+    added > 0 && saved.added(added)
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/**
+ * @param {RuleChange[]} done
+ * @param {import('./league_season.js').Where} where
+ */
+function savedNotice(done, where) {
+  const clashes = done.flatMap(x => x.warnings ?? []);
+  const link = (text, ...page) => a({ class: 'button small', href: toLeague(where, ...page) }, text);
+  return confirmation(
+    savedText(done),
+    clashes.length > 0 || done.some(x => x.missing.length > 0)
+      ? link(texts.saved.findDates, 'schedule', 'rearrange')
+      : link(texts.saved.toTable, 'table'),
+    el(Warnings, { clashes })
+  );
 }
 
 /** Properties: `own` and `all` divisions, the `table` of its own, and the `calendar`. */
@@ -94,7 +119,7 @@ class RulesForm extends Component {
   constructor(properties) {
     super(properties);
     /** `edits` holds only what was changed, so the other fields follow the server. */
-    this.state = { edits: {}, toAll: false, review: null, saved: '', warnings: [], saves: 0, isEdited: false };
+    this.state = { edits: {}, toAll: false, review: null, done: null, saves: 0, isEdited: false };
   }
 
   stored() {
@@ -112,32 +137,37 @@ class RulesForm extends Component {
     const shared = { points, tie_breaks, results_stand_from };
     if ('meetings' in changes) Object.assign(shared, { meetings: changes.meetings });
     return (this.state.toAll ? all : [own])
-      .map(division => ({ division, changes: division === own ? changes : shared, matches: [] }))
+      .map(division => ({
+        division,
+        changes: division === own ? changes : shared,
+        matches: [],
+        missing: missingMatches(division, changes.meetings ?? 0)
+      }))
       .filter(x => Object.keys(x.changes).length > 0);
   }
 
   /** Every division is asked first, so that a refusal comes before anything is saved. */
   async check() {
-    const plan = this.plan();
-    for (const x of plan) {
+    const plan = [];
+    for (const x of this.plan()) {
       const { division, changes } = x;
       if (changes.split && !fitsTeams(changes.split, division.teams.length))
         return refused(texts.wrongSizes(division.teams.length));
       const body = { ...updateOf(changes), preview: true };
       const preview = await ask({ method: 'PATCH', path: pathOf(division), body });
       if (!preview.ok) return refused(texts.refusedIn(division.name, preview.body.detail));
-      x.matches = preview.body.matches ?? [];
+      plan.push(answered(x, preview.body));
     }
-    if (!plan.some(x => x.matches.length > 0 || splitsAtOnce(x))) return this.save(plan);
-    this.setState({ review: plan, saved: '' }, () => scrollTo(0, 0));
+    if (!plan.some(x => x.matches.length + x.missing.length > 0 || x.splits)) return this.save(plan);
+    this.setState({ review: plan, done: null }, () => scrollTo(0, 0));
     return undefined;
   }
 
   /** @param {RuleChange[]} plan */
   async save(plan) {
     const done = [];
-    const warnings = [];
-    for (const { division, changes } of plan) {
+    for (const x of plan) {
+      const { division, changes } = x;
       const outcome = await send({
         method: 'PATCH',
         path: pathOf(division),
@@ -145,20 +175,22 @@ class RulesForm extends Component {
         label: texts.label(division.name)
       });
       if (!outcome.ok) {
-        const before = done.length > 0 ? texts.partly(done.map(x => x.division.name)) : '';
+        const before = done.length > 0 ? texts.partly(done.map(y => y.division.name)) : '';
         return refused(texts.refusedIn(division.name, outcome.body.detail) + before);
       }
-      done.push({ division, changes, matches: outcome.body.matches ?? [] });
-      warnings.push(...(outcome.body.warnings ?? []));
+      done.push(answered(x, outcome.body));
+      // Taken out of the plan, so that saving again after a refusal does not add them twice.
+      const { missing } = x;
+      x.missing = [];
+      const failure = await addMatches(division, missing);
+      if (failure) return refused(texts.notAdded(division.name, failure));
     }
     const saves = this.state.saves + 1;
-    this.setState({ review: null, saved: savedText(done), warnings, saves, isEdited: false }, () =>
-      scrollTo(0, 0)
-    );
+    this.setState({ review: null, done, saves, isEdited: false }, () => scrollTo(0, 0));
     return { ok: true, status: 200, body: {} };
   }
 
-  render({ own, all }, { edits, toAll, review, saved, warnings, saves, isEdited }) {
+  render({ own, all }, { edits, toAll, review, done, saves, isEdited }) {
     if (review)
       return div(
         { class: 'card', ...unsaved(true) },
@@ -178,14 +210,10 @@ class RulesForm extends Component {
         )
       );
     const values = { ...this.stored(), ...edits };
-    const set = part => this.setState({ edits: { ...edits, ...part }, isEdited: true, saved: '' });
+    const set = part => this.setState({ edits: { ...edits, ...part }, isEdited: true, done: null });
     return div(
       unsaved(isEdited),
-      confirmation(
-        saved,
-        a({ class: 'button small', href: toLeague(own.where, 'table') }, texts.saved.toTable),
-        el(Warnings, { clashes: warnings })
-      ),
+      done && savedNotice(done, own.where),
       div(
         { class: 'card' },
         el(

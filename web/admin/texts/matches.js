@@ -201,7 +201,7 @@ export const texts = {
 
   rearrange: {
     title: 'Find new dates',
-    help: 'For matches that have no date, are double-booked or fall on a closed date. The calendar and its scheduling rules apply, and no other match moves.',
+    help: 'For matches that have no date, are double-booked, fall on a closed date or break a scheduling rule. Other matches stay, including those that you moved outside the season or off a home day.',
     helpSelected: count =>
       `For the ${matches(count)} that you selected. The calendar and its scheduling rules apply.`,
     start: 'Earliest date',

@@ -72,7 +72,7 @@ export const texts = {
   halving: { none: 'Keep all points', up: 'Halve and round up', down: 'Halve and round down' },
   start: 'Earliest date after the split',
   startNote:
-    "Optional. The matches get the division's usual day and kick-off time, and avoid the calendar's closed dates.",
+    "Optional. The matches get the division's usual day and kick-off time, and avoid the dates that the calendar closes now. Later closures and shared grounds show as clashes.",
   hasSplit: sizes => `The division has split into sections of ${listed(sizes)} teams.`,
 
   withdrawals: 'When a team withdraws',
@@ -87,11 +87,15 @@ export const texts = {
   label: name => `Rules of ${name}`,
   refusedIn: (name, why) => `${name}: ${why}`,
   partly: names => ` The rules of ${listed(names)} were saved.`,
+  newMatchIn: name => `New match in ${name}`,
+  notAdded: (name, why) =>
+    `The rules of ${name} were saved, but some matches could not be added. ${why} Add them under Fixtures.`,
 
   review: {
     title: 'Check before you save',
     voided: (name, count) => `${name}: ${matches(count)} will be void.`,
     restored: (name, count) => `${name}: ${matches(count)} will be restored.`,
+    added: (name, count) => `${name}: ${matches(count)} will be added without dates.`,
     show: 'Show the matches',
     splitsNow: name =>
       `${name} has no regular matches left to play, so it will split as soon as you save. A split cannot be undone.`,
@@ -121,6 +125,8 @@ export const texts = {
         : 'The division will not split.',
     voided: count => `${matches(count)} ${count === 1 ? 'is' : 'are'} now void.`,
     restored: count => `${matches(count)} ${count === 1 ? 'was' : 'were'} restored.`,
+    added: count => `${matches(count)} ${count === 1 ? 'was' : 'were'} added without dates.`,
+    findDates: 'Find new dates',
     toTable: 'Show table'
   },
 
