@@ -8,6 +8,7 @@
 #include "actors/team_manager/team_manager.pb.h"
 #include "actors/transfer_manager/transfer_manager.pb.h"
 #include "messages/joining.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
@@ -56,11 +57,12 @@ using load_result = tl::expected<void, std::string>;
 
 /// The state of an entity; an empty one when there is no such entity.
 template <class State>
-load_result load(const storage::store& from, const std::string& address, State& out) {
-  auto state = read_state_of<State>(from, address);
-  if (!state)
-    return tl::unexpected{state.error()};
-  out = std::move(*state);
+load_result load(const audit_source& from, const std::string& address, State& out) {
+  const auto bytes = from(address);
+  if (!bytes)
+    return tl::unexpected{bytes.error()};
+  if (!out.ParseFromString(*bytes))
+    return tl::unexpected{"The state of " + address + " is unreadable."};
   return {};
 }
 
@@ -68,7 +70,8 @@ load_result load(const storage::store& from, const std::string& address, State& 
 /// cluster each question takes a round trip to every partition.
 tl::expected<std::vector<std::string>, std::string> list_entities(const storage::store& from) {
   std::vector<std::string> all;
-  for (const auto* kind : {"pyramid/", "sponsor-manager/", "team/", "transfer-manager/"}) {
+  for (const auto* kind :
+       {"pyramid/", "sponsor-manager/", "team-manager/", "team/", "transfer-manager/"}) {
     auto addresses = addresses_with(from, kind);
     if (!addresses)
       return addresses;
@@ -77,7 +80,7 @@ tl::expected<std::vector<std::string>, std::string> list_entities(const storage:
   return all;
 }
 
-load_result load_teams(const storage::store& from, const std::vector<std::string>& entities,
+load_result load_teams(const audit_source& from, const std::vector<std::string>& entities,
                        stored_pyramid& out) {
   const auto prefix = out.team_address({});
   std::set<std::string> keys;
@@ -97,7 +100,7 @@ load_result load_teams(const storage::store& from, const std::vector<std::string
   return {};
 }
 
-load_result load_seasons(const storage::store& from, stored_pyramid& out) {
+load_result load_seasons(const audit_source& from, stored_pyramid& out) {
   // A map of Protobuf has another order in every process.
   const std::map<std::string, std::string> seasons{out.index.seasons().begin(),
                                                    out.index.seasons().end()};
@@ -109,7 +112,7 @@ load_result load_seasons(const storage::store& from, stored_pyramid& out) {
   return {};
 }
 
-tl::expected<stored_pyramid, std::string> load_pyramid(const storage::store& from,
+tl::expected<stored_pyramid, std::string> load_pyramid(const audit_source& from,
                                                        const std::vector<std::string>& entities,
                                                        const std::string& key,
                                                        const std::vector<open_step>& open) {
@@ -192,17 +195,20 @@ void audit_tiers(const stored_pyramid& x, pyramid_audit& out) {
                            + " is one that the team manager does not know.");
 }
 
-/// No team is in the fixture lists of two leagues in one season.
+/// No team plays in two leagues in one season. A team that was moved stays in its old fixture list.
 void audit_seasons(const stored_pyramid& x, pyramid_audit& out) {
   std::map<std::pair<std::string, std::string>, std::string> league_of;
   for (auto& season : x.seasons)
-    for (auto& team : season.teams())
+    for (auto& team : season.teams()) {
+      if (std::ranges::count(season.rules().moved(), team.team()) > 0)
+        continue;
       if (auto [at, added]
           = league_of.emplace(std::pair{season.season(), team.team()}, season.league());
           !added)
         out.problems.push_back("The team " + team.team() + " plays the season " + season.season()
                                + " in two leagues: " + at->second + " and " + season.league()
                                + '.');
+    }
 }
 
 // -- players --------------------------------------------------------------------------------------
@@ -388,6 +394,15 @@ void audit_money(const stored_pyramid& x, pyramid_audit& out) {
     complain_about_money(currency, money, out);
 }
 
+/// The leagues that a league has exchanged balances with, if any.
+void add_partners(const League& league, std::set<std::string>& out) {
+  if (!league.joined_to().empty())
+    out.insert(league.joined_to());
+  for (const auto& division : league.divisions())
+    for (const auto& key : division.former_keys())
+      out.emplace(pyramid_of(key));
+}
+
 /// The balances that left joined leagues have arrived in others, or are on their way.
 void audit_carried_money(const std::vector<open_step>& open, std::vector<pyramid_audit>& all) {
   std::map<std::string, int64_t> sums;
@@ -415,16 +430,23 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage:
 
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
   const storage::store& from, const std::vector<open_step>& open) {
-  auto managers = addresses_with(from, "team-manager/");
-  if (!managers)
-    return tl::unexpected{managers.error()};
   const auto entities = list_entities(from);
   if (!entities)
     return tl::unexpected{entities.error()};
+  return audit_states([&from](const std::string& address) { return read_state(from, address); },
+                      *entities, open);
+}
+
+tl::expected<std::vector<pyramid_audit>, std::string> audit_states(
+  const audit_source& from, const std::vector<std::string>& entities,
+  const std::vector<open_step>& open) {
   std::vector<pyramid_audit> result;
-  for (auto& address : *managers) {
+  std::set<std::string> partners;
+  for (const auto& address : entities) {
+    if (!address.starts_with("team-manager/"))
+      continue;
     auto key = address.substr(address.find('/') + 1);
-    auto stored = load_pyramid(from, *entities, key, open);
+    auto stored = load_pyramid(from, entities, key, open);
     if (!stored)
       return tl::unexpected{stored.error()};
     auto& out = result.emplace_back();
@@ -434,8 +456,13 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
     audit_seasons(*stored, out);
     audit_players(*stored, out);
     audit_money(*stored, out);
+    add_partners(stored->pyramid.league(), partners);
   }
-  audit_carried_money(open, result);
+  // A restore of one league has only one side of the balances that were carried.
+  for (const auto& x : result)
+    partners.erase(x.pyramid);
+  if (partners.empty())
+    audit_carried_money(open, result);
   return result;
 }
 

@@ -7,6 +7,7 @@
 #include <tl/expected.hpp>
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -66,5 +67,13 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage:
 /// The same for who knows already what is on its way: `open` is `read_open_steps` of the store.
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(
   const storage::store& from, const std::vector<open_step>& open);
+
+/// Gives the saved state of the entity at an address, which is empty if there is none.
+using audit_source = std::function<tl::expected<std::string, std::string>(const std::string&)>;
+
+/// The same for states that are not in a store. `entities` are their addresses, sorted.
+tl::expected<std::vector<pyramid_audit>, std::string> audit_states(
+  const audit_source& from, const std::vector<std::string>& entities,
+  const std::vector<open_step>& open);
 
 } // namespace touchline::nodes

@@ -14,6 +14,8 @@
 #include "messages/seasons.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
+#include "nodes/records/stored_flows.hpp"
+#include "server/history/audit.hpp"
 #include "server/seasons/rollover_preview.hpp"
 
 #include <google/protobuf/text_format.h>
@@ -117,6 +119,23 @@ public:
   tl::expected<RolloverPlan, refusal> preview(const RolloverRequest& request) {
     return nodes::plan_from_states([this](const std::string& x) { return entity_at(x).save(); },
                                    request);
+  }
+
+  /// What the audit finds wrong once everything has been delivered, one sentence after another.
+  std::string audit() {
+    settle();
+    std::vector<std::string> addresses;
+    for (const auto& [address, entity] : entities_)
+      if (!entity->save().empty())
+        addresses.push_back(address);
+    const auto all = nodes::audit_states(
+      [this](const std::string& x) { return entity_at(x).save(); }, addresses, {});
+    BOOST_TEST_REQUIRE(all.has_value());
+    std::string text;
+    for (const auto& pyramid : *all)
+      for (const auto& problem : pyramid.problems)
+        text.append(problem).append(" ");
+    return text;
   }
 
   /// Generates a season in which the teams meet once. A team's name is its key in capitals.

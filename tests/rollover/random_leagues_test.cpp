@@ -171,6 +171,7 @@ BOOST_AUTO_TEST_CASE(a_rollover_does_what_its_preview_showed_and_loses_no_team) 
   for (uint64_t seed = 1; seed <= leagues; ++seed) {
     BOOST_TEST_CONTEXT("seed " << seed) {
       random_league league{seed};
+      BOOST_TEST(league.world.audit() == "");
       const auto plan = league.world.preview(league.request);
       BOOST_TEST_REQUIRE((plan ? "" : plan.error().text) == "");
       check_each_team_is_planned_once(league, *plan);
@@ -190,6 +191,7 @@ BOOST_AUTO_TEST_CASE(a_rollover_does_what_its_preview_showed_and_loses_no_team) 
         check_division_is_as_planned(league, entry);
       league.world.settle();
       check_teams_and_clubs(league, *plan);
+      BOOST_TEST(league.world.audit() == "");
     }
   }
   BOOST_TEST(started > leagues / 3);
