@@ -128,6 +128,17 @@ std::vector<std::string> joined_pyramids(const League& league) {
   return {all.begin(), all.end()};
 }
 
+std::vector<std::string> member_pyramids(const League& league) {
+  std::set<std::string> all;
+  for (const auto& division : league.divisions()) {
+    all.emplace(pyramid_of(division.league()));
+    for (const auto& key : division.former_keys())
+      all.emplace(pyramid_of(key));
+  }
+  all.erase(league.pyramid());
+  return {all.begin(), all.end()};
+}
+
 DivisionTerms terms_of(const League& league, const Division& division) {
   DivisionTerms terms;
   terms.set_described(true);

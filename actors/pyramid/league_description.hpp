@@ -32,6 +32,9 @@ bool is_joined(const League& league, const Division& division);
 /// The separate leagues whose divisions have not been given new keys yet, in order.
 std::vector<std::string> joined_pyramids(const League& league);
 
+/// All leagues that have joined this one, including those whose divisions have new keys, in order.
+std::vector<std::string> member_pyramids(const League& league);
+
 /// What a division's seasons take from the league.
 DivisionTerms terms_of(const League& league, const Division& division);
 

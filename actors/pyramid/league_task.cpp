@@ -54,7 +54,7 @@ void league_task::start(PyramidTask task) {
   own.set_league(league_.pyramid());
   own.set_pyramid(league_.pyramid());
   ask(std::move(own));
-  for (const auto& key : joined_pyramids(league_)) {
+  for (const auto& key : member_pyramids(league_)) {
     PyramidSurvey joined;
     joined.set_league(key);
     joined.set_pyramid(league_.pyramid());

@@ -71,12 +71,22 @@ bool would_take_over(const PyramidUpdate& message, const TeamDirectory& known) {
          && !known.divisions().empty() && std::ranges::none_of(known.divisions(), is_listed);
 }
 
-/// A joined division may be dropped: it becomes a separate league again, with its teams.
+bool lists_league(const League& league, std::string_view pyramid) {
+  return std::ranges::count(member_pyramids(league), pyramid) > 0;
+}
+
+/// A joined league may be dropped as a whole: it becomes a separate league again, with its teams.
 std::optional<refusal> check_dropped_divisions(const League& before, const League& after,
-                                               const TeamDirectory& known) {
+                                               const LeagueFacts& facts) {
+  const auto& known = directory_of(facts, before.pyramid());
   for (const auto& division : before.divisions()) {
     if (find_division(after, division.league()))
       continue;
+    // Only a league that has joined reports its directory.
+    if (lists_league(after, directory_of(facts, division.league()).pyramid()))
+      return refusal{CONFLICT, division.name()
+                                 + " belongs to a joined league that has other divisions here. "
+                                   "Separate that league as a whole, or keep the division."};
     const auto plays_there = [&division](const TeamDirectory::Team& x) {
       return !x.former() && x.league() == division.league();
     };
@@ -119,6 +129,24 @@ void configure_changed_divisions(const League& before, const TeamDirectory& know
   }
 }
 
+/// Runs after their divisions have lost this league's terms, so that their own apply in the end.
+void release_dropped_leagues(league_task& work) {
+  for (const auto& directory : work.task().facts().directories()) {
+    const auto& key = directory.pyramid();
+    if (key == work.league().pyramid() || lists_league(work.league(), key))
+      continue;
+    PyramidJoin release;
+    release.set_pyramid(key);
+    work.send(std::move(release));
+    // Its answer confirms the release.
+    PyramidSurvey survey;
+    survey.set_league(key);
+    survey.set_pyramid(work.league().pyramid());
+    work.ask(std::move(survey));
+  }
+  work.enter(PyramidTask::FINISHING);
+}
+
 std::optional<refusal> check_can_join(const PyramidState& state, const PyramidJoin& message) {
   const auto league = league_of(state, message.pyramid());
   if (auto wrong = check_can_start(state, message.pyramid()))
@@ -145,6 +173,8 @@ std::optional<refusal> check_can_join(const PyramidState& state, const PyramidJo
 void continue_update(league_task& work) {
   if (work.task().step().stage() == PyramidTask::FINISHING)
     return work.finish(work.league());
+  if (work.task().step().stage() == PyramidTask::LEAVING)
+    return release_dropped_leagues(work);
   const auto before = work.league();
   const auto known = directory_of(work.task().facts(), before.pyramid());
   if (would_take_over(work.task().update(), known))
@@ -152,12 +182,12 @@ void continue_update(league_task& work) {
   auto league = updated_league(before, work.task().update(), known);
   if (!league)
     return work.fail(league.error());
-  if (auto wrong = check_dropped_divisions(before, *league, known))
+  if (auto wrong = check_dropped_divisions(before, *league, work.task().facts()))
     return work.fail(*wrong);
   if (!is_same_message(*league, before))
     work.describe(std::move(*league));
   configure_changed_divisions(before, known, work);
-  work.enter(PyramidTask::FINISHING);
+  work.enter(PyramidTask::LEAVING);
 }
 
 decided<PyramidEvent> pyramid::decide(const state& now, const PyramidUpdate& message,

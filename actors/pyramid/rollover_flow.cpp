@@ -105,17 +105,21 @@ void carry_joined_teams(const rollover_input& input, const RolloverPlan& plan, l
     for (const auto& team : entry.teams()) {
       if (team.from_league().empty() || pyramid_of(team.from_league()) == input.league.pyramid())
         continue;
-      const auto old
-        = std::ranges::find(entries, team.from_league(), &RolloverPlan::Entry::from_league);
       TeamCarry carry;
       carry.set_league(team.from_league());
       carry.set_team(team.from_team());
-      carry.set_season(
-        input.divisions[static_cast<size_t>(old - entries.begin())].outcome.season());
+      carry.set_season(seasons_in(input.facts, team.from_league()).season());
       carry.set_to_league(entry.league());
       carry.set_to_team(team.team());
       carry.set_name(team.name());
-      carry.set_successor(old->league());
+      // A team that comes a season late finds its old division taken over already.
+      const auto old
+        = std::ranges::find(entries, team.from_league(), &RolloverPlan::Entry::from_league);
+      if (old != entries.end()) {
+        carry.set_season(
+          input.divisions[static_cast<size_t>(old - entries.begin())].outcome.season());
+        carry.set_successor(old->league());
+      }
       work.ask(std::move(carry));
     }
 }

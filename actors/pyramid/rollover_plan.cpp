@@ -98,12 +98,29 @@ std::vector<const TeamDirectory::Team*> unlisted_teams(const rollover_draft& dra
   return unlisted;
 }
 
+bool start_in_same_year(const std::string& a, const std::string& b) {
+  const auto first = league::parse_season_label(a);
+  const auto second = league::parse_season_label(b);
+  return a == b || (first && second && first->start_year == second->start_year);
+}
+
+/// Whether this rollover has carried a joined league's teams before, and its seasons were removed.
+/// Those teams are then registered here, but are in no table of the season that is over.
+bool repeats_join(const rollover_input& input) {
+  return std::ranges::any_of(input.league.divisions(), [&input](const Division& x) {
+    return std::ranges::any_of(x.former_keys(), [&input](const std::string& key) {
+      return start_in_same_year(seasons_in(input.facts, key).season(), input.request.season());
+    });
+  });
+}
+
 void add_teams(rollover_draft& draft) {
   const auto& divisions = draft.input.divisions;
   for (size_t i = 0; i < divisions.size(); ++i)
     add_listed_teams(draft, i);
+  const auto keeps_all = repeats_join(draft.input);
   for (size_t i = 0; i < divisions.size(); ++i)
-    if (!has_played(divisions[i]))
+    if (keeps_all || !has_played(divisions[i]))
       for (const auto* x : unlisted_teams(draft, i))
         add_staying(draft, i, x->team(), x->name());
 }

@@ -121,11 +121,41 @@ private:
     give(team, free_key(team.planned.team(), name), name);
   }
 
+  bool is_in_draft(const TeamDirectory::Team& known) const {
+    return std::ranges::any_of(draft_.teams, [&known](const next_team& x) {
+      return x.planned.from_team() == known.team()
+             && pyramid_of(x.planned.from_league()) == pyramid_of(known.league());
+    });
+  }
+
+  /// Age groups often have teams of the same name.
+  bool is_of_other_age(const TeamDirectory::Team& known, const Division& to) const {
+    return std::ranges::any_of(league_.divisions(), [&](const Division& x) {
+      return x.age_group() != to.age_group()
+             && (x.league() == known.league()
+                 || std::ranges::count(x.former_keys(), known.league()) > 0);
+    });
+  }
+
+  /// A joined league's team of this name that no rollover has carried across.
+  const TeamDirectory::Team* left_behind(const std::string& name, const Division& to) const {
+    for (const auto& pyramid : member_pyramids(league_))
+      for (const auto& x : directory_of(draft_.input.facts, pyramid).teams())
+        if (x.name() == name && !is_in_draft(x) && !is_of_other_age(x, to))
+          return &x;
+    return nullptr;
+  }
+
   void name_new(next_team& team) {
     const auto& key = team.placement->team();
     const auto& name = team.placement->name();
     if (const auto* known = idle_namesake(name))
       return give(team, known->team(), name);
+    if (const auto* old = left_behind(name, draft_.input.divisions[*team.to].division)) {
+      team.planned.set_from_league(old->league());
+      team.planned.set_from_team(old->team());
+      return give(team, free_key(key.empty() ? old->team() : key, name), name);
+    }
     if (in_plan_.contains(key))
       draft_.add_issue(NAME_TAKEN, *team.to, true,
                        "The key of " + name + " belongs to another team. Choose another key.");

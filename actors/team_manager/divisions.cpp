@@ -36,6 +36,9 @@ TeamDirectory team_directory(const TeamManagerState& state, const std::string& p
   TeamDirectory directory;
   directory.set_pyramid(pyramid);
   for (const auto& x : state.teams()) {
+    // A carried team is in the directory of the league that it joined.
+    if (std::ranges::count(state.carried(), x.team(), &CarriedTeam::team) > 0)
+      continue;
     auto& team = *directory.add_teams();
     team.set_team(x.team());
     team.set_name(x.name());

@@ -36,7 +36,7 @@ public:
   actors::LeagueFacts facts(const League& league, const std::string& season) {
     actors::LeagueFacts facts;
     *facts.add_directories() = directory(league.pyramid());
-    for (const auto& key : actors::joined_pyramids(league))
+    for (const auto& key : actors::member_pyramids(league))
       if (read<actors::PyramidState>("pyramid", key).league().joined_to() == league.pyramid())
         *facts.add_directories() = directory(key);
     if (league.settings().separate_club_teams())

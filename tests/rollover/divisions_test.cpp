@@ -116,6 +116,24 @@ BOOST_AUTO_TEST_CASE(a_league_that_is_separated_again_has_its_own_name_and_rules
   BOOST_TEST(world.list("mon").rules().relegated() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(a_joined_league_is_dropped_as_a_whole_and_is_then_separate) {
+  auto world = sunday_league();
+  const std::string monday = "divisions { league: 'mon.1' name: 'Two' tier: 3 } ";
+  const auto both = monday + "divisions { league: 'mon.2' name: 'Three' tier: 4 }";
+  world.run<PyramidUpdate>("pyramid: 'mon' settings { name: 'Monday' } "
+                           "divisions { league: 'mon.1' name: 'Monday A' } "
+                           "divisions { league: 'mon.2' name: 'Monday B' }");
+  world.add_season("mon.1", {"ivy", "oak"});
+  world.run<PyramidUpdate>(two_divisions + both);
+  world.run<PyramidJoin>("pyramid: 'mon' joined_to: 'sun'");
+  BOOST_TEST(world.refusal_of<PyramidUpdate>(two_divisions + monday)
+               .starts_with("conflict: Three belongs to a joined league"));
+  world.ask<League>(from_text<PyramidUpdate>(two_divisions));
+  BOOST_TEST(world.league("mon").joined_to() == "");
+  world.settle();
+  BOOST_TEST(world.table("mon.1").league_name() == "Monday A");
+}
+
 BOOST_AUTO_TEST_CASE(an_automatic_league_is_read_as_divisions_that_stay_as_they_are) {
   league_world world;
   world.run<PyramidCreate>(small_pyramid().DebugString());

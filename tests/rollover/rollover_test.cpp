@@ -55,6 +55,17 @@ std::string next_teams(league_world& world, const std::string& league) {
   return league_world::keys_in(world.list(league, "2027-28").teams());
 }
 
+/// The league "mon" has joined as the third division. Nobody has played its matches yet.
+league_world with_joined_league() {
+  auto world = played_sunday_league();
+  world.add_season("mon", {"ivy", "oak", "rye", "yew"});
+  world.run<PyramidUpdate>(two_divisions
+                           + "divisions { league: 'mon' name: 'Two' tier: 3 "
+                             "promotion { league: 'sun.2' up: 1 down: 1 } }");
+  world.run<PyramidJoin>("pyramid: 'mon' joined_to: 'sun'");
+  return world;
+}
+
 } // namespace
 
 BOOST_AUTO_TEST_CASE(teams_change_divisions_with_their_money_and_suspensions) {
@@ -251,6 +262,54 @@ BOOST_AUTO_TEST_CASE(a_joined_league_gets_a_new_key_and_its_teams_are_carried) {
   BOOST_TEST(world.ask<Clubs>(from_text<ClubList>("pyramid: 'sun'")).clubs(0).teams(0) == "ash-2");
   BOOST_TEST(world.refusal_of<TableAdjust>(in_season("mon", "2026") + "team: 'oak' points: 1")
                .starts_with("conflict: The season 2027-28 has begun"));
+}
+
+BOOST_AUTO_TEST_CASE(a_joined_team_that_missed_a_season_is_carried_when_it_is_added_by_name) {
+  auto world = with_joined_league();
+  world.run<TeamCreate>("league: 'mon' team: 'late' name: 'Late' squad { name: 'Ann' } "
+                        "balance { minor_units: 500 currency: 'GBP' }");
+  world.run<PlayerAdd>("league: 'mon' team: 'rye' player { name: 'Bea' }");
+  world.run<TeamWithdraw>(in_season("mon") + "team: 'rye'");
+  world.play("mon");
+  world.run<RolloverConfirm>(this_season + "placements { name: 'Late' to_league: 'mon' }");
+  BOOST_TEST(world.team("sun.3", "late").squad_size() == 1);
+  BOOST_TEST_REQUIRE(world.team("sun.3", "late").balances_size() == 1);
+  BOOST_TEST(world.team("sun.3", "late").balances(0).minor_units() == 500);
+  for (const auto* division : {"sun.1", "sun.2", "sun.3"})
+    world.play(division, "2027-28");
+  world.run<RolloverConfirm>(
+    "pyramid: 'sun' season: '2027-28' placements { name: 'RYE' to_league: 'sun.3' }");
+  BOOST_TEST(world.team("sun.3", "rye").squad_size() == 1);
+  BOOST_TEST(world.audit() == "");
+}
+
+BOOST_AUTO_TEST_CASE(repeating_the_rollover_of_a_join_loses_no_team) {
+  auto world = with_joined_league();
+  world.play("mon");
+  world.run<RolloverConfirm>(this_season);
+  const auto divisions = {"sun.1", "sun.2", "sun.3"};
+  std::vector<std::string> before;
+  for (const auto* division : divisions) {
+    before.push_back(world.registered(division));
+    world.run<SeasonRemove>(in_season(division, "2027-28"));
+  }
+  world.run<RolloverConfirm>(this_season);
+  std::vector<std::string> after;
+  for (const auto* division : divisions) {
+    after.push_back(world.registered(division));
+    BOOST_TEST(world.list(division, "2027-28").teams_size() == 4);
+  }
+  BOOST_TEST(after == before, boost::test_tools::per_element());
+  BOOST_TEST(world.audit() == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_audit_passes_after_a_division_is_emptied_and_removed) {
+  auto world = played_sunday_league();
+  world.run<RolloverConfirm>(this_season + placed("sun.1", "dun", "sun.1")
+                             + placed("sun.2", "fig", "sun.1") + placed("sun.2", "gum", "")
+                             + placed("sun.2", "haw", ""));
+  world.run<PyramidUpdate>("pyramid: 'sun' divisions { league: 'sun.1' name: 'Premier' }");
+  BOOST_TEST(world.audit() == "");
 }
 
 BOOST_AUTO_TEST_CASE(season_next_gives_the_same_seasons_during_and_after_an_upgrade) {
