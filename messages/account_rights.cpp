@@ -1,7 +1,6 @@
 #include "messages/account_rights.hpp"
 
 #include "messages/joining.hpp"
-#include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -63,23 +62,40 @@ std::string carried_sponsor_key(std::string_view from, std::string_view sponsor)
 }
 
 void extend_rights(Grant& who, const std::vector<std::string>& joined,
-                   const CarriedTeams& carried) {
+                   const carried_places& carried) {
   const auto stored = who;
+  const auto own = std::string{tenant_of_account(stored.account())};
   for (const auto& pyramid : joined) {
     who.add_teams(extended_right(pyramid));
     for (const auto& id : stored.teams())
       if (id.starts_with(pyramid + '/'))
         who.add_teams(extension_mark + id);
   }
-  for (const auto& team : carried.teams()) {
-    const auto pyramid = pyramid_of(team.to_league());
-    if (has_subject(stored.teams(), team.team()))
-      who.add_teams(extended_right(pyramid, team.to_team()));
+  if (carried.empty())
+    return;
+  for (const auto& x : present_teams(stored, joined, carried))
+    add_subject(*who.mutable_teams(),
+                x.pyramid == own ? x.team : extended_right(x.pyramid, x.team));
+  if (const auto at = carried.lower_bound(own + '/');
+      at != carried.end() && at->first.starts_with(own + '/'))
     for (const auto& sponsor : stored.sponsors())
-      add_subject(
-        *who.mutable_sponsors(),
-        extended_right(pyramid, carried_sponsor_key(tenant_of_account(stored.account()), sponsor)));
+      who.add_sponsors(extended_right(at->second.pyramid, carried_sponsor_key(own, sponsor)));
+}
+
+std::vector<team_place> present_teams(const Grant& stored, const std::vector<std::string>& joined,
+                                      const carried_places& carried) {
+  const auto own = std::string{tenant_of_account(stored.account())};
+  std::vector<team_place> out;
+  for (const auto& id : stored.teams()) {
+    const auto slash = id.find('/');
+    const auto is_own = slash == std::string::npos;
+    const team_place named{is_own ? own : id.substr(0, slash), is_own ? id : id.substr(slash + 1)};
+    if (!is_own && std::ranges::count(joined, named.pyramid) == 0)
+      continue;
+    const auto at = carried.find(std::string{named.pyramid}.append("/").append(named.team));
+    out.push_back(at == carried.end() ? named : at->second);
   }
+  return out;
 }
 
 bool belongs_to(const Grant& who, std::string_view pyramid) {

@@ -8,6 +8,7 @@
 
 #include "messages/runtime/accounts.hpp"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,7 +16,6 @@
 
 namespace touchline {
 
-class CarriedTeams;
 class Rights;
 
 /// What is wrong with a team's id in an account, if anything. It is a key, or "OLD/KEY" for a team
@@ -25,9 +25,23 @@ std::optional<std::string> check_team_id(std::string_view id);
 /// The key of a sponsor of the league `from` after its deal was carried into another league.
 std::string carried_sponsor_key(std::string_view from, std::string_view sponsor);
 
+/// A team of any league.
+struct team_place {
+  std::string pyramid;
+  std::string team;
+};
+
+/// Where the teams that a rollover carried into another league are now, by "OLD/KEY".
+using carried_places = std::map<std::string, team_place>;
+
 /// Extends an account's rights to `joined`, the other leagues of its organisation, and to the new
-/// keys of its teams and sponsors that were `carried` out of its own league.
-void extend_rights(Grant& who, const std::vector<std::string>& joined, const CarriedTeams& carried);
+/// keys of its teams and sponsors that were `carried` out of any of them.
+void extend_rights(Grant& who, const std::vector<std::string>& joined,
+                   const carried_places& carried);
+
+/// Where the teams of a stored grant are now.
+std::vector<team_place> present_teams(const Grant& stored, const std::vector<std::string>& joined,
+                                      const carried_places& carried);
 
 /// Whether a league is the account's own, or joined with it.
 bool belongs_to(const Grant& who, std::string_view pyramid);

@@ -122,6 +122,14 @@ void offer_group_undo(history_entry& entry, const std::string& pyramid, const Cl
   };
   if (!before)
     return offer(ClubRemove{});
+  // No command of a club gives an account the teams that it had before it became an official.
+  if (!std::ranges::equal(before->officials(),
+                          (present ? *present : Club::default_instance()).officials())) {
+    entry.obstacle = present
+                       ? "It changed a club's officials. Change their teams under People."
+                       : "The club had officials. Create it again, and add them under People.";
+    return;
+  }
   if (!present) {
     ClubCreate command;
     command.set_name(before->name());

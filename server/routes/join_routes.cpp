@@ -1,6 +1,9 @@
 // Routes that join a separate league to another as its divisions, and separate it again.
 #include "server/routes/route_groups.hpp"
 
+#include "actors/league_values.hpp"
+#include "messages/clubs.hpp"
+#include "messages/grounds.hpp"
 #include "messages/joining.hpp"
 #include "messages/leagues.hpp"
 #include "messages/pyramid.hpp"
@@ -24,6 +27,48 @@ std::string display_name_of(const League& league) {
   if (!league.settings().name().empty())
     return league.settings().name();
   return league.divisions().empty() ? league.pyramid() : league.divisions(0).name();
+}
+
+/// The ids that the teams of a joining league's club or ground get in the host, except those that
+/// one of the host's `items` has already.
+template <class Item>
+actors::text_list unplaced_ids(const Item& item, const std::string& joining,
+                               const google::protobuf::RepeatedPtrField<Item>& items) {
+  actors::text_list ids;
+  for (const auto& team : item.teams())
+    if (team.find('/') == std::string::npos)
+      ids.Add(team_id({}, joining, team));
+  for (const auto& other : items)
+    actors::remove_all(ids, other.teams());
+  return ids;
+}
+
+template <class Item>
+const Item* find_namesake(const Item& item, const google::protobuf::RepeatedPtrField<Item>& items) {
+  const auto at = std::ranges::find(items, actors::comparable_name(item.name()), [](const Item& x) {
+    return actors::comparable_name(x.name());
+  });
+  return at == items.end() ? nullptr : &*at;
+}
+
+/// Both leagues describe the same place, so the host's address and pitches win.
+GroundUpdate merged_ground(const Ground& ours, const Ground& theirs) {
+  GroundUpdate command;
+  command.set_ground_id(ours.ground_id());
+  command.set_revision(ours.revision());
+  auto& ground = *command.mutable_ground() = ours;
+  if (ours.address().empty())
+    ground.set_address(theirs.address());
+  if (ours.pitches().empty())
+    *ground.mutable_pitches() = theirs.pitches();
+  for (const auto& range : theirs.closed())
+    if (std::ranges::none_of(ours.closed(), [&range](const DateRange& x) {
+          return x.start() == range.start() && x.end() == range.end();
+        }))
+      *ground.add_closed() = range;
+  for (const auto* field : {"address", "pitches", "closed", "teams"})
+    command.add_mask(field);
+  return command;
 }
 
 /// Joins and separates leagues for one caller. Blocks.
@@ -54,12 +99,13 @@ public:
     auto joined = send(update);
     if (!joined)
       return joined;
-    if (auto marked = set_joined_to(key, host->pyramid()); !marked) {
+    const auto marked = set_joined_to(key, host->pyramid());
+    if (const auto why = marked ? copy_grounds_and_clubs(key, host->pyramid()) : marked.error()) {
       auto restore = update_of(*host);
       restore.set_revision(joined->revision());
       // The first refusal is the one to report. If this fails too, the league can be separated.
       static_cast<void>(send(restore));
-      return marked;
+      return tl::unexpected{*why};
     }
     return joined;
   }
@@ -188,6 +234,72 @@ private:
     return std::nullopt;
   }
 
+  /// Merges by name. A second call changes nothing, even if the copies have been renamed.
+  std::optional<refusal> copy_grounds_and_clubs(const std::string& joining,
+                                                const std::string& host) {
+    nodes::optional_reads reads{services_.access};
+    const auto their_grounds = reads.of_league<Grounds, GroundList>(joining);
+    const auto our_grounds = reads.of_league<Grounds, GroundList>(host);
+    const auto their_clubs = reads.of_league<Clubs, ClubList>(joining);
+    const auto our_clubs = reads.of_league<Clubs, ClubList>(host);
+    if (reads.failure())
+      return reads.failure();
+    for (const auto& ground : their_grounds.grounds())
+      if (auto why = copy_ground(ground, joining, host, our_grounds))
+        return why;
+    for (const auto& club : their_clubs.clubs())
+      if (auto why = copy_club(club, joining, host, our_clubs))
+        return why;
+    return std::nullopt;
+  }
+
+  std::optional<refusal> copy_ground(const Ground& ground, const std::string& joining,
+                                     const std::string& host, const Grounds& ours) {
+    const auto teams = unplaced_ids(ground, joining, ours.grounds());
+    if (const auto* same = find_namesake(ground, ours.grounds())) {
+      auto command = merged_ground(*same, ground);
+      command.mutable_ground()->mutable_teams()->MergeFrom(teams);
+      return send_to(host, std::move(command));
+    }
+    if (teams.empty() && !ground.teams().empty())
+      return std::nullopt;
+    GroundCreate command;
+    // The joining league's matches name the ground by its key.
+    if (std::ranges::count(ours.grounds(), ground.ground_id(), &Ground::ground_id) == 0)
+      command.set_ground_id(ground.ground_id());
+    command.set_name(ground.name());
+    command.set_address(ground.address());
+    *command.mutable_pitches() = ground.pitches();
+    *command.mutable_closed() = ground.closed();
+    *command.mutable_teams() = teams;
+    return send_to(host, std::move(command));
+  }
+
+  /// Officials stay behind, because a club can only have accounts of its own league.
+  std::optional<refusal> copy_club(const Club& club, const std::string& joining,
+                                   const std::string& host, const Clubs& ours) {
+    const auto teams = unplaced_ids(club, joining, ours.clubs());
+    if (teams.empty())
+      return std::nullopt;
+    if (const auto* same = find_namesake(club, ours.clubs())) {
+      ClubUpdate command;
+      command.set_club(same->club());
+      *command.mutable_add_teams() = teams;
+      return send_to(host, std::move(command));
+    }
+    ClubCreate command;
+    command.set_name(club.name());
+    *command.mutable_teams() = teams;
+    return send_to(host, std::move(command));
+  }
+
+  template <class Command>
+  std::optional<refusal> send_to(const std::string& pyramid, Command command) {
+    command.set_pyramid(pyramid);
+    const auto reply = client_->ask(nodes::random_hex(id_bytes), command);
+    return reply.ok() ? std::nullopt : std::optional{refusal{reply.code, reply.text}};
+  }
+
   league_outcome set_joined_to(const std::string& key, const std::string& host) {
     PyramidJoin command;
     command.set_pyramid(key);
@@ -197,7 +309,6 @@ private:
 
   template <class Command>
   league_outcome send(const Command& command) {
-    constexpr size_t id_bytes = 16;
     const auto reply = client_->ask(nodes::random_hex(id_bytes), command);
     if (!reply.ok())
       return refuse(reply.code, reply.text);
@@ -206,6 +317,8 @@ private:
       return refuse(DAMAGED, "The league's answer cannot be read.");
     return league;
   }
+
+  static constexpr size_t id_bytes = 16;
 
   gateway& services_;
   const Grant& caller_;

@@ -1,21 +1,41 @@
 #include "server/routes/joined_leagues.hpp"
 
-#include "messages/account_rights.hpp"
+#include "actors/pyramid/league_description.hpp"
 #include "messages/joining.hpp"
 #include "messages/leagues.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/teams.hpp"
 #include "server/routes/shown_leagues.hpp"
 
-#include <set>
+#include <algorithm>
 #include <vector>
 
 namespace touchline::front {
 
+namespace {
+
+/// A failure gives an empty reply.
+template <class Reply, class Message>
+void read_for_rights(guarded_client& client, Message message,
+                     std::function<void(const Reply&)> then) {
+  client.ask("joined-leagues", *catalogue_data::find(number_of<Message>),
+             std::make_shared<Message>(std::move(message)),
+             [then = std::move(then)](const answer& x, int64_t) {
+               Reply reply;
+               then(x.ok() && reply.ParseFromString(x.body) ? reply : Reply{});
+             });
+}
+
+} // namespace
+
 struct joined_leagues::organisation {
   /// The leagues besides the one that was asked about.
   std::vector<std::string> joined;
-  CarriedTeams carried;
+  carried_places carried;
+  /// Whether pyramid.update has described it. In other leagues an account that a person was given
+  /// keeps its rights when its teams leave, as in release 0.2.
+  bool is_described = false;
   int64_t until_ms = 0;
 };
 
@@ -30,93 +50,129 @@ public:
   void start() {
     describe(own_, [this](const League& league) {
       if (league.joined_to().empty())
-        return check_divisions(own_, league);
-      describe(league.joined_to(), [this, head = league.joined_to()](const League& of_head) {
-        if (!other_leagues_in(head, of_head).contains(own_))
+        return check_divisions(league);
+      describe(league.joined_to(), [this](const League& head) {
+        if (std::ranges::count(actors::member_pyramids(head), own_) == 0)
           return done_({});
-        found_.joined.push_back(head);
-        auto list = std::make_shared<CarriedTeamList>();
-        list->set_league(own_);
-        read<CarriedTeams>(std::move(list), [this, head, of_head](const CarriedTeams& carried) {
-          found_.carried = carried;
-          check_divisions(head, of_head);
-        });
+        found_.joined.push_back(head.pyramid());
+        check_divisions(head);
       });
     });
   }
 
 private:
-  /// The separate leagues that the divisions of `head` are or were.
-  static std::set<std::string> other_leagues_in(const std::string& head, const League& league) {
-    std::set<std::string> out;
-    for (const auto& division : league.divisions()) {
-      out.emplace(pyramid_of(division.league()));
-      for (const auto& key : division.former_keys())
-        out.emplace(pyramid_of(key));
-    }
-    out.erase(head);
-    return out;
-  }
-
-  /// A failure gives an empty reply.
   template <class Reply, class Message>
-  void read(std::shared_ptr<Message> message, std::function<void(const Reply&)> then) {
-    client_.ask("joined-leagues", *catalogue_data::find(number_of<Message>), std::move(message),
-                [self = shared_from_this(), then = std::move(then)](const answer& x, int64_t) {
-                  Reply reply;
-                  then(x.ok() && reply.ParseFromString(x.body) ? reply : Reply{});
-                });
+  void read(Message message, std::function<void(const Reply&)> then) {
+    read_for_rights<Reply>(
+      client_, std::move(message),
+      [self = shared_from_this(), then = std::move(then)](const Reply& x) { then(x); });
   }
 
   void describe(const std::string& pyramid, std::function<void(const League&)> then) {
-    auto message = std::make_shared<PyramidDescribe>();
-    message->set_pyramid(pyramid);
+    PyramidDescribe message;
+    message.set_pyramid(pyramid);
     read<League>(std::move(message), std::move(then));
   }
 
-  void check_divisions(const std::string& head, const League& league) {
-    unchecked_ = other_leagues_in(head, league);
-    unchecked_.erase(own_);
-    check_next(head);
+  void check_divisions(const League& head) {
+    head_ = head.pyramid();
+    unchecked_ = actors::member_pyramids(head);
+    found_.is_described = !head.divisions().empty() && !head.automatic_rollover();
+    check_next();
   }
 
-  void check_next(const std::string& head) {
+  void check_next() {
     if (unchecked_.empty())
       return done_(std::move(found_));
-    const auto pyramid = unchecked_.extract(unchecked_.begin()).value();
-    describe(pyramid, [this, head, pyramid](const League& league) {
-      if (league.joined_to() == head)
-        found_.joined.push_back(pyramid);
-      check_next(head);
+    const auto pyramid = unchecked_.front();
+    unchecked_.erase(unchecked_.begin());
+    if (pyramid == own_)
+      return add_carried_teams(pyramid);
+    describe(pyramid, [this, pyramid](const League& league) {
+      if (league.joined_to() != head_)
+        return check_next();
+      found_.joined.push_back(pyramid);
+      add_carried_teams(pyramid);
+    });
+  }
+
+  void add_carried_teams(const std::string& pyramid) {
+    CarriedTeamList message;
+    message.set_league(pyramid);
+    read<CarriedTeams>(std::move(message), [this, pyramid](const CarriedTeams& carried) {
+      for (const auto& x : carried.teams())
+        found_.carried[team_id(head_, pyramid, x.team())]
+          = {std::string{pyramid_of(x.to_league())}, x.to_team()};
+      check_next();
     });
   }
 
   guarded_client& client_;
   const std::string own_;
   std::function<void(organisation)> done_;
-  std::set<std::string> unchecked_;
+  std::string head_;
+  std::vector<std::string> unchecked_;
   organisation found_;
 };
 
 joined_leagues::joined_leagues(guarded_client& client, const actors::clock& time)
   : client_{client},
     time_{time},
-    known_{max_shown_leagues} {}
+    known_{max_shown_leagues},
+    playing_until_ms_{max_remembered_grants} {}
 
 void joined_leagues::extend(Grant stored, grant_callback done) {
   const std::string own{tenant_of_account(stored.account())};
   if (own.empty())
     return done(std::move(stored));
-  find(own, [grant = std::move(stored), done = std::move(done)](const organisation& x) mutable {
-    extend_rights(grant, x.joined, x.carried);
-    done(std::move(grant));
-  });
+  find(own,
+       [this, grant = std::move(stored), done = std::move(done)](const organisation& x) mutable {
+         std::vector<team_place> teams;
+         if (x.is_described && grant.role() == TEAM_OWNER)
+           teams = present_teams(grant, x.joined, x.carried);
+         extend_rights(grant, x.joined, x.carried);
+         if (teams.empty())
+           return done(std::move(grant));
+         admit_if_any_plays(std::move(teams), std::move(grant), std::move(done));
+       });
+}
+
+void joined_leagues::admit_if_any_plays(std::vector<team_place> teams, Grant grant,
+                                        grant_callback done) {
+  if (teams.empty())
+    return done(tl::unexpected{wrong(
+      FORBIDDEN, "The account " + grant.account()
+                   + " has no rights: its teams have left the league. Ask an administrator.")});
+  TeamGet question;
+  question.set_league(teams.back().pyramid);
+  question.set_team(teams.back().team);
+  teams.pop_back();
+  const auto id = question.league() + '/' + question.team();
+  std::unique_lock guard{mutex_};
+  const auto* until_ms = playing_until_ms_.find(id);
+  const auto is_known = until_ms != nullptr && time_.steady_ms() < *until_ms;
+  guard.unlock();
+  if (is_known)
+    return done(std::move(grant));
+  read_for_rights<TeamDetails>(client_, std::move(question),
+                               [this, id, teams = std::move(teams), grant = std::move(grant),
+                                done = std::move(done)](const TeamDetails& team) mutable {
+                                 if (team.relegated())
+                                   return admit_if_any_plays(std::move(teams), std::move(grant),
+                                                             std::move(done));
+                                 {
+                                   const std::lock_guard lock{mutex_};
+                                   playing_until_ms_.put(id, time_.steady_ms() + shown_memory_ms);
+                                 }
+                                 done(std::move(grant));
+                               });
 }
 
 void joined_leagues::forget() {
   const std::lock_guard guard{mutex_};
   ++generation_;
   known_.erase_if([](const auto&) { return true; });
+  playing_until_ms_.erase_if([](const auto&) { return true; });
 }
 
 void joined_leagues::find(const std::string& pyramid, organisation_callback done) {

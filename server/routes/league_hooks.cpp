@@ -1,6 +1,10 @@
 #include "server/routes/league_hooks.hpp"
 
+#include "actors/pyramid/league_description.hpp"
 #include "messages/imports.hpp"
+#include "messages/joining.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/site.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/exports/accept_header.hpp"
@@ -8,6 +12,9 @@
 #include "server/routes/reading_links.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/seasons/clash_warnings.hpp"
+#include "server/seasons/optional_reads.hpp"
+
+#include <algorithm>
 
 namespace touchline::front {
 
@@ -19,6 +26,68 @@ bool link_applies(const nodes::identity_key& key, const exchange& x) {
     return false;
   return x.operation.ends_with(".ics") || has_scope(key, x.url_credential, link_scope::league)
          || !has_scope(key, x.url_credential, link_scope::calendars);
+}
+
+/// The copies of a person.hide for the leagues that are joined with its own, because each shows the
+/// seasons that were played under its keys. An administrator hides the name there, and an official
+/// hides it at the other address of their team. Blocks.
+tl::expected<std::vector<PersonHide>, refusal> hides_in_joined_leagues(gateway& services,
+                                                                       const Grant& caller,
+                                                                       const PersonHide& hide) {
+  nodes::optional_reads reads{services.access};
+  const std::string own{pyramid_of(hide.league())};
+  auto head = reads.of_league<League, PyramidDescribe>(own);
+  if (!head.joined_to().empty())
+    head = reads.of_league<League, PyramidDescribe>(head.joined_to());
+  std::vector<PersonHide> out;
+  const auto add = [&](const std::string& league, const std::string& team) {
+    auto& copy = out.emplace_back();
+    copy.set_league(league);
+    copy.set_name(hide.name());
+    copy.set_team(team);
+  };
+  for (const auto& key : actors::member_pyramids(head)) {
+    if (reads.of_league<League, PyramidDescribe>(key).joined_to() != head.pyramid())
+      continue;
+    const auto& other = key == own ? head.pyramid() : key;
+    if (sees_all(caller, own)) {
+      if (sees_all(caller, other))
+        add(other, {});
+      continue;
+    }
+    CarriedTeamList question;
+    question.set_league(key);
+    for (const auto carried = reads.read<CarriedTeams>(question); const auto& x : carried.teams())
+      if (own == key && x.team() == hide.team())
+        add(other, x.to_team());
+      else if (own == head.pyramid() && x.to_team() == hide.team())
+        add(other, x.team());
+  }
+  if (const auto& failure = reads.failure())
+    return tl::unexpected{*failure};
+  return out;
+}
+
+std::optional<refusal> forward_hide(league_services& services, const exchange& x) {
+  const auto copies
+    = hides_in_joined_leagues(services.base, *x.holder, static_cast<const PersonHide&>(*x.message));
+  if (!copies)
+    return copies.error();
+  for (const auto& copy : *copies) {
+    constexpr size_t id_bytes = 16;
+    const auto reply = services.base.client_for(x.sender())->ask(nodes::random_hex(id_bytes), copy);
+    if (!reply.ok())
+      return refusal{reply.code, reply.text};
+    services.published.note_command(*x.where.found->info, copy);
+  }
+  return std::nullopt;
+}
+
+/// Hiding a person twice changes nothing, so the caller can try again.
+problem hidden_in_part(const refusal& why) {
+  return wrong(why.code, "The person is hidden here, but perhaps not in the seasons of joined "
+                         "leagues. "
+                           + why.text);
 }
 
 } // namespace
@@ -105,6 +174,16 @@ void league_hooks::note_command(const exchange& x) {
 void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
                                  std::function<void(const answer&)> then) {
   const auto& info = *x->where.found->info;
+  if (info.number == number_of<PersonHide>) {
+    const auto forward = [this, x, reply, then] {
+      if (const auto why = forward_hide(services_, *x))
+        return x->refuse(hidden_in_part(*why));
+      conceal_answer(x, reply, then);
+    };
+    if (!services_.league_reader.post(forward))
+      x->refuse(hidden_in_part({UNAVAILABLE, "The server is busy. Try again."}));
+    return;
+  }
   if (!nodes::clash_review::applies_to(info))
     return conceal_answer(x, reply, std::move(then));
   const auto review = [this, x, &info, reviewed = reply, then]() mutable {

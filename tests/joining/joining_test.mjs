@@ -1,6 +1,7 @@
 // Leagues that release 0.2.0 stored separately are made public, joined, and taken into their second
 // season, on a real server.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { after, before, test } from 'node:test';
 import { eventually } from '../page/real_cluster.mjs';
 import { RealFront } from '../page/real_front.mjs';
@@ -103,6 +104,12 @@ test('nobody joins or reaches a league that they do not administer', async () =>
 });
 
 test('joined leagues share their administrators until they are separated', async () => {
+  const closed = [{ start: '2030-01-01', end: '', reason: '' }];
+  const create = (league, kind, body) => asOperator('POST', `/v1/pyramids/${league}/${kind}`, body);
+  await create('u14', 'grounds', { name: 'Mill Park', teams: ['elm'] });
+  await create('u16', 'grounds', { name: 'Mill park', pitches: ['A'], closed, teams: ['elm'] });
+  await create('u16', 'grounds', { name: 'The Rec', teams: ['oak'] });
+  await create('u16', 'clubs', { name: 'Woods', teams: ['elm', 'oak'] });
   const reach = async () => [
     await mayChange('u14/admin', 'u16', 'ash'),
     await mayChange('u16/admin', 'u14', 'ash'),
@@ -132,12 +139,32 @@ test('joined leagues share their administrators until they are separated', async
   assert.equal(await mayChange('u14/later', 'u16', 'ash'), true);
 });
 
+test('a league that joins twice brings its grounds and clubs once', async () => {
+  const { grounds } = await get('op', `${host}/grounds`);
+  assert.deepEqual(
+    grounds.map(x => [x.name, x.pitches, x.closed.length, x.teams]),
+    [
+      ['Mill Park', ['A'], 1, ['elm', 'u16/elm']],
+      ['The Rec', [], 0, ['u16/oak']]
+    ]
+  );
+  const { clubs } = await get('op', `${host}/clubs`);
+  assert.deepEqual(
+    clubs.map(x => [x.name, x.teams]),
+    [['Woods', ['u16/elm', 'u16/oak']]]
+  );
+});
+
 test('an official acts for the teams that the club has at the time', async () => {
   const change = body => server.must('u14/admin', 'PATCH', `${host}/clubs/yew`, body);
   await server.must('u14/admin', 'POST', `${host}/clubs`, { name: 'Yew', teams: ['yew', 'late'] });
   await addAccount(server, 'u14/admin', 'u14/jo', 'TEAM_OWNER', { teams: ['yew'] });
   await change({ add_officials: ['u14/jo'] });
   await eventually(() => mayChange('u14/jo', 'u14', 'late'), 'the club’s second team');
+  const { entries } = await get('op', `${host}/seasons/2026-27/history`);
+  const added = entries.find(x => x.kind === 'CLUB');
+  assert.ok(!added.undo, 'an undo could not take the official’s rights back');
+  assert.match(JSON.stringify(added), /Change their teams under People/);
   await change({ add_teams: ['u16/yew', 'pub/crown'], remove_teams: ['late'] });
   await eventually(() => mayChange('u14/jo', 'u16', 'yew'), 'a team in the joined division');
   assert.equal(await mayChange('u14/jo', 'u14', 'late'), false);
@@ -247,7 +274,27 @@ test('at the rollover a joined league’s teams move in with all that they have'
     assert.equal(await mayChange('u16/coach', league, keyOf('ash')), false);
     assert.equal(await mayChange('u16/ash', league, 'ash'), false);
     await eventually(() => mayChange('u14/jo', league, keyOf('yew')), 'the club’s official');
+    assert.equal(await mayChange('u14/guest', league, keyOf('elm')), true);
     assert.match((await server.ask('u16/ash', 'GET', ash)).text, /Quilla Hidden/);
+  });
+
+  await t.test('a player who is hidden now is hidden in the old league too', async () => {
+    const isShown = async () =>
+      /Sam V/.test((await server.ask(visitor, 'GET', '/v1/leagues/u16/teams/ash')).text);
+    const hide = (who, name) =>
+      server.must(who, 'POST', `/v1/leagues/${league}/hidden-people`, { name, team: keyOf('ash') });
+    assert.equal(await isShown(), true);
+    await hide('u16/ash', 'Sam Visible');
+    await eventually(async () => !(await isShown()), 'the old squad');
+    await hide('u14/admin', 'Kim Other');
+    const { hidden } = await u16('GET', 'hidden-people');
+    assert.deepEqual(
+      hidden.slice(-2).map(x => [x.name, x.team]),
+      [
+        ['Sam Visible', 'ash'],
+        ['Kim Other', '']
+      ]
+    );
   });
 
   await t.test('an official’s calendar link reads the new division', async () => {
@@ -263,10 +310,35 @@ test('at the rollover a joined league’s teams move in with all that they have'
     assert.equal(await mayChange('u16/admin', league, keyOf('ash')), true);
   });
 
+  await t.test('officials lose their rights when all their teams have left', async () => {
+    const season = `${host}/seasons/${plan.next_season}`;
+    for (const key of ['u14', league])
+      await asOperator('POST', `/v1/leagues/${key}/seasons/${plan.next_season}/end`, {
+        how: 'WITHOUT_RESULT'
+      });
+    const reads = who => statusOf(who, 'GET', `${host}/clubs`);
+    await asOperator('POST', `${season}/rollover`, {
+      placements: [
+        { from_league: 'u14', team: 'yew' },
+        ...['ash', 'yew'].map(x => ({ from_league: league, team: keyOf(x) }))
+      ]
+    });
+    for (const who of ['u16/ash', 'u14/jo'])
+      await eventually(async () => (await reads(who)) === 403, who);
+    assert.equal(await reads('u16/coach'), 200);
+  });
+
   await t.test('everything adds up', async () => {
     await front.kill();
     const { status, output, errors } = await front.run('', 'audit');
     assert.equal(status, 0, output + errors);
     assert.match(output, /carried between leagues/);
+  });
+
+  await t.test('one of the leagues can be restored alone', async () => {
+    const backup = `${front.folder}/backup`;
+    assert.equal((await front.run('', 'backup', backup)).status, 0);
+    const target = `${front.folder}/restored`;
+    execFileSync(front.program, ['restore', backup, '--data-dir', target, '--league', 'u14']);
   });
 });

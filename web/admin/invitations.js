@@ -62,16 +62,14 @@ export function clubsOf(season) {
 /** Whether an account acts for a team of a ClubView, under the key that it has or had. */
 export function actsFor(account, { pyramid, team }) {
   const own = pyramidOfAccount(account.account);
-  if (own === pyramid) return account.teams.includes(team);
-  if (account.role !== 'TEAM_OWNER') return false;
-  const carried = read(`/v1/leagues/${encodeURIComponent(own)}/carried-teams`).data?.teams ?? [];
-  return (
-    account.teams.includes(`${pyramid}/${team}`) ||
-    carried.some(
-      x =>
-        account.teams.includes(x.team) && x.to_team === team && pyramidOf(x.to_league) === pyramid
-    )
-  );
+  return account.teams.some(id => {
+    const [from, key] = id.includes('/') ? id.split('/') : [own, id];
+    if (from === pyramid) return key === team;
+    const carried = read(`/v1/leagues/${encodeURIComponent(from)}/carried-teams`).data?.teams ?? [];
+    return carried.some(
+      x => x.team === key && x.to_team === team && pyramidOf(x.to_league) === pyramid
+    );
+  });
 }
 
 /** Every team has an account from the start. Nobody has been given its link yet. */

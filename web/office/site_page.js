@@ -164,7 +164,7 @@ class People extends Sender {
     event.preventDefault();
     const { elements } = event.currentTarget;
     const name = elements.person.value.trim();
-    if (await this.send('hidden-people', { name, team: elements.team.value }, 'POST', { name }))
+    if (await this.send('hidden-people', { name, team: elements.team.value }, 'POST'))
       elements.person.value = '';
   }
 
@@ -292,7 +292,7 @@ export function SitePage({ where }) {
   const source = read(leagueOf(where) + 'site');
   const season = readLeagueSeason(where);
   const missing = instead(source.data ? season : source, texts.site.theSite, 6);
-  // Hiding a person or a text must cover the seasons that joined leagues played under their own keys.
+  // Hiding all names or a text must cover the seasons that joined leagues played under their own keys.
   const joined = season.data
     ? tenantsOf(season.data.league).filter(x => x !== pyramidOf(where.league))
     : [];
