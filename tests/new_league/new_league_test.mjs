@@ -267,9 +267,8 @@ test('the second season has two up and two down, and squads and grounds follow',
 });
 
 test('a past table marks the teams that really moved, and teams can meet less often', async () => {
-  const league = await accept(
-    await draftLeague('Juniors', 'U12 Division 1\nAsh\nBay\nElm\n\nU12 Division 2\nFir\nOak\nYew')
-  );
+  const teams = 'Division 1\nAsh\nBay\nElm\n\nDivision 2\nFir\nOak\nYew\n\nU12\nCubs\nColts';
+  const league = await accept(await draftLeague('Juniors', teams));
   const lower = league.replace('.1', '.2');
   assert.equal((await api('GET', `/v1/leagues/${league}/site`)).people, 'NO_NAMES');
   for (const { list } of (await secretary.season('juniors', first)).divisions)
@@ -280,8 +279,8 @@ test('a past table marks the teams that really moved, and teams can meet less of
       });
   const page = await secretary.phone(`/league/${league}/${first}/rollover`);
   for (const [team, division] of [
-    ['Fir', 'U12 Division 2'],
-    ['Oak', 'U12 Division 1']
+    ['Fir', 'Division 2'],
+    ['Oak', 'Division 1']
   ]) {
     await tap(page, `Change ${team}`);
     await enter(page, { division });
@@ -296,7 +295,8 @@ test('a past table marks the teams that really moved, and teams can meet less of
     next.divisions.map(({ list }) => [list.rules.meetings, list.fixtures.length]),
     [
       [2, 6],
-      [1, 3]
+      [1, 3],
+      [2, 2]
     ]
   );
   await page.goto(`${secretary.front.base}/league/${lower}/${first}/table`);
