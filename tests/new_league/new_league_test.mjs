@@ -300,7 +300,7 @@ test('a past table marks the teams that really moved, and teams can meet less of
     ]
   );
   await page.goto(`${secretary.front.base}/league/${lower}/${first}/table`);
-  await sees(page, 'Fir stayed in this division.');
+  await page.getByText('Fir stayed in this division.', { exact: true }).waitFor();
   await page.waitForSelector('tr.promoted >> text=Oak');
   assert.equal(await page.locator('tr.promoted').count(), 1);
   assert.equal(await page.innerText('.league-name'), 'Juniors');

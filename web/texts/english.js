@@ -4,7 +4,8 @@ import { common } from '../components/texts.js';
 
 const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
 
-const listed = all => `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;
+const listed = all =>
+  all.length > 1 ? `${all.slice(0, -1).join(', ')} and ${all.at(-1)}` : all.join('');
 
 const ordinal = n => {
   const tens = n % 100;

@@ -4,7 +4,8 @@ const matches = count => many(count, 'Spiel', 'Spiele');
 /** Behind "von" and its like. */
 const ofMatches = count => many(count, 'Spiel', 'Spielen');
 const points = count => many(count, 'Punkt', 'Punkte');
-const listed = all => `${all.slice(0, -1).join(', ')} und ${all.at(-1)}`;
+const listed = all =>
+  all.length > 1 ? `${all.slice(0, -1).join(', ')} und ${all.at(-1)}` : all.join('');
 
 export const german = {
   name: 'Deutsch',
