@@ -134,7 +134,7 @@ test('a squad is pasted with a preview, corrected, and a player is released', as
   assert.deepEqual(
     squad.map(x => [x.shirt_number, x.name, x.position, x.date_of_birth]),
     [
-      [1, 'Bo Ray', '', '2012-03-14'],
+      [1, 'Bo Ray', '', '1998-03-14'],
       [3, 'Cy Fox', '', '']
     ]
   );
