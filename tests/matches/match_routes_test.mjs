@@ -103,3 +103,14 @@ test('the importer asks its questions as data', async () => {
     { question: plan.questions[0], name: 'Ash Rovers', similar: ['Ash'] }
   ]);
 });
+
+test('undoing an import does not bring back a match that fewer meetings have voided', async () => {
+  const target = '/v1/imports?into=once&season=2099-00';
+  const csv = date => `Date,Home,Away\n2099-11-01,Oak,Yew\n${date},Yew,Oak\n`;
+  for (const date of ['2099-11-08', '2099-11-15'])
+    await ask('POST', target + '&file=once.csv', csv(date), 'text/csv');
+  await ask('PATCH', '/v1/leagues/once/seasons/2099-00', { rules: { meetings: 1 } });
+  assert.deepEqual((await ask('POST', target + '&undo=newest')).left_out, []);
+  const { date, state } = (await ask('GET', fixturesOf('once'))).fixtures[1];
+  assert.deepEqual([date, state], ['2099-11-08', 'VOID']);
+});
