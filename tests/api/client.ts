@@ -463,16 +463,16 @@ async function runDivisions(client: League) {
   const teamsOf = (letter: string) => [1, 2, 3].map(n => ({ team: letter + n, name: `Team ${letter}${n}` }));
   const divisions = keys.map((key, i) => ({ league: key, teams: teamsOf('ab'[i] ?? '') }));
   const draft = await done(client.POST(`${season}/draft`, { params, body: { divisions } }));
-  const village = { league: 'village', teams: teamsOf('c'), start: calendar.start, end: calendar.end };
+  const hamlet = { league: 'hamlet', league_name: 'Hamlet', teams: teamsOf('c'), start: calendar.start, end: calendar.end };
   const division = '/v1/leagues/{league}/seasons/{season}';
   const within = (key = '') => ({ path: { league: key, season: params.path.season } });
-  for (const body of [...(draft.lists ?? []), village]) {
+  for (const body of [...(draft.lists ?? []), hamlet]) {
     const { id } = await done(client.POST(`${division}/fixtures`, { params: within(body.league), body }));
     await endOf(client, id);
   }
   await done(client.GET(`${season}/calendar/proposal`, { params }));
 
-  const named = { path: { ...params.path, club: 'lions', ground_id: 'park', joined: 'village' } };
+  const named = { path: { ...params.path, club: 'lions', ground_id: 'park', joined: 'hamlet' } };
   await done(client.POST(`${league}/clubs`, { params, body: { name: 'Lions', teams: ['a1'] } }));
   await done(client.PATCH(`${league}/clubs/{club}`, { params: named, body: { add_teams: ['b1'] } }));
   const { clubs } = await done(client.GET(`${league}/clubs`, { params }));
@@ -482,9 +482,9 @@ async function runDivisions(client: League) {
   await done(client.PATCH(`${league}/grounds/{ground_id}`, { params: named, body: { ground } }));
   const { grounds } = await done(client.GET(`${league}/grounds`, { params }));
   await done(client.DELETE(`${league}/grounds/{ground_id}`, { params: named }));
-  await done(client.POST(`${league}/joined-leagues`, { params, body: { joining: 'village' } }));
+  await done(client.POST(`${league}/joined-leagues`, { params, body: { joining: 'hamlet' } }));
   const joined = await done(client.GET(season, { params }));
-  await done(client.GET('/v1/leagues/{league}/carried-teams', { params: within('village') }));
+  await done(client.GET('/v1/leagues/{league}/carried-teams', { params: within('hamlet') }));
   await done(client.DELETE(`${league}/joined-leagues/{joined}`, { params: named }));
 
   const first = within(keys[0]);
