@@ -7,7 +7,7 @@ import { offerLanguages, texts } from './components/language.js';
 import { leagueTable } from './league_table.js';
 import { wear } from './look.js';
 import { byDay, comingLine, matchLine } from './match_list.js';
-import { isOpen, needsDate } from './match_rules.js';
+import { isScheduled } from './match_rules.js';
 import { instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
 import { translations } from './texts/translations.js';
@@ -36,7 +36,7 @@ function Matches({ where }) {
   const own = source.data.fixtures
     .filter(x => !team || x.home === team || x.away === team)
     .sort(byDay);
-  const coming = own.filter(x => isOpen(x) && !needsDate(x)).slice(0, listed);
+  const coming = own.filter(isScheduled).slice(0, listed);
   const played = own
     .filter(x => x.score)
     .slice(-listed)

@@ -15,6 +15,12 @@ export const takesResult = match => isOpen(match) && match.state !== 'POSTPONED'
 /** Whether a match is open but has no date to be played on. An abandoned one keeps its old date. */
 export const needsDate = match => isOpen(match) && (!match.date || match.state === 'ABANDONED');
 
+/** Whether a match is open and has a date on which it will be played. */
+export const isScheduled = match => isOpen(match) && !needsDate(match);
+
+/** How often every two teams meet: twice, unless the rules say otherwise. */
+export const usualMeetings = rules => rules?.meetings || 2;
+
 /** Whether a team's results count for nobody. */
 const isExpelled = (rules, team) =>
   Boolean(

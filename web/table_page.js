@@ -7,7 +7,7 @@ import { texts } from './components/language.js';
 import { later, loadedOffice } from './lazy.js';
 import { leagueTable } from './league_table.js';
 import { byDay, comingLine, matchLine, teamNames } from './match_list.js';
-import { isOpen, needsDate } from './match_rules.js';
+import { isScheduled } from './match_rules.js';
 import { empty, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
@@ -43,7 +43,7 @@ export function TablePage({ where, site }) {
   const names = teamNames(where);
   const list = [...(fixtures.data?.fixtures ?? [])].sort(byDay);
   const news = list.filter(x => x.score).slice(-listed);
-  const coming = list.filter(x => isOpen(x) && !needsDate(x)).slice(0, listed);
+  const coming = list.filter(isScheduled).slice(0, listed);
   return div(
     { class: 'table-page' },
     divisionHeading(

@@ -110,10 +110,13 @@ const Division* find_division(const League& league, const std::string& key) {
   return at == league.divisions().end() ? nullptr : &*at;
 }
 
+bool has_key(const Division& division, const std::string& key) {
+  return division.league() == key || std::ranges::count(division.former_keys(), key) > 0;
+}
+
 bool lists_key(const League& league, const std::string& key) {
-  return std::ranges::any_of(league.divisions(), [&key](const Division& x) {
-    return x.league() == key || std::ranges::count(x.former_keys(), key) > 0;
-  });
+  return std::ranges::any_of(league.divisions(),
+                             [&key](const Division& x) { return has_key(x, key); });
 }
 
 bool is_joined(const League& league, const Division& division) {

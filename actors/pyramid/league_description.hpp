@@ -23,6 +23,9 @@ League league_of(const PyramidState& state, const std::string& pyramid);
 /// The division with this key; null if the league does not list one.
 const Division* find_division(const League& league, const std::string& key);
 
+/// Whether this is the division's key, or one that it had earlier.
+bool has_key(const Division& division, const std::string& key);
+
 /// Whether a division is or was listed under this key.
 bool lists_key(const League& league, const std::string& key);
 

@@ -131,9 +131,7 @@ private:
   /// Age groups often have teams of the same name.
   bool is_of_other_age(const TeamDirectory::Team& known, const Division& to) const {
     return std::ranges::any_of(league_.divisions(), [&](const Division& x) {
-      return x.age_group() != to.age_group()
-             && (x.league() == known.league()
-                 || std::ranges::count(x.former_keys(), known.league()) > 0);
+      return x.age_group() != to.age_group() && has_key(x, known.league());
     });
   }
 

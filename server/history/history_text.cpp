@@ -273,7 +273,7 @@ std::string suspension_sentence(const history_fact& fact) {
 
 std::string division_name(const League& league, const std::string& key) {
   for (const auto& x : league.divisions())
-    if (x.league() == key || std::ranges::count(x.former_keys(), key) > 0)
+    if (actors::has_key(x, key))
       return x.name();
   return key;
 }

@@ -24,6 +24,7 @@ import { money } from '../words.js';
 import { amountField, toMinorUnits } from './amounts.js';
 import { Form, numberField, pair, selectField, textField } from './forms.js';
 import { grouped, line, outcomeOf, whenOf } from './league_matches.js';
+import { refused } from './setup_pieces.js';
 import { texts } from './texts/discipline.js';
 
 /**
@@ -34,8 +35,6 @@ import { texts } from './texts/discipline.js';
  * @property {string} name
  * @property {import('./league_season.js').DivisionView} division
  */
-
-const refused = detail => ({ ok: false, status: 0, body: { detail } });
 
 /** Sends a command about a team's season. */
 const decide = (about, path, body, title) =>

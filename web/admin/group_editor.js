@@ -15,7 +15,8 @@ import { drawKey } from '../office/outbox.js';
 import { action, selectField, textField } from './forms.js';
 import { buttons, numberOptions, publishedName, teamChooser } from './setup_pieces.js';
 import { withGroup, withMembers, withoutGroup } from './team_groups.js';
-import { listed, texts as setupTexts } from './texts/setup.js';
+import { texts as setupTexts } from './texts/setup.js';
+import { listed } from './texts/shared.js';
 
 const texts = setupTexts.groups;
 const mostPitches = 32;

@@ -1,5 +1,5 @@
 // The matches that a division's fixture list lacks when its teams meet more often.
-import { isStruck } from '../match_rules.js';
+import { isStruck, usualMeetings } from '../match_rules.js';
 import { most, send } from '../office/outbox.js';
 import { leaguePath } from '../route.js';
 import { texts } from './texts/rules.js';
@@ -33,7 +33,7 @@ const pairingsOf = teams =>
  */
 export function missingMatches({ entry, teams, fixtures }, meetings) {
   const { rules } = entry.list;
-  if (meetings <= (rules.meetings || 2) || rules.ending !== 'PLAYED_OUT') return [];
+  if (meetings <= usualMeetings(rules) || rules.ending !== 'PLAYED_OUT') return [];
   const listed = fixtures.filter(x => !x.play_off && !x.decider && x.state !== 'REMOVED');
   const count = (home, away) => listed.filter(x => x.home === home && x.away === away).length;
   const missing = [];

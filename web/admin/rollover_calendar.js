@@ -1,4 +1,5 @@
 // Next season's calendar and draft, as they follow from a rollover's plan.
+import { usualMeetings } from '../match_rules.js';
 import { withKnownTeams } from './calendar_form.js';
 import { requestDraft } from './draft_summary.js';
 import { divisionsOf, teamId } from './league_season.js';
@@ -37,7 +38,7 @@ const closureRules = (season, since) =>
  */
 export function proposedCalendar(season, proposal, plan) {
   const teams = plan.divisions.flatMap(x => x.teams);
-  const rounds = playing(plan).map(x => roundsNeeded(x.teams.length, x.rules?.meetings || 2));
+  const rounds = playing(plan).map(x => roundsNeeded(x.teams.length, usualMeetings(x.rules)));
   const calendar = proposal.start ? proposal : usualCalendar('', Math.max(0, ...rounds), {});
   const nextId = id =>
     (teams.find(x => presentId(season.league.pyramid, x) === id) ?? teams.find(x => x.team === id))

@@ -4,6 +4,7 @@ import { a, Component, details, div, el, p, summary } from '../components/elemen
 import { read } from '../components/data.js';
 import { instead, notice } from '../components/pieces.js';
 import { refreshLeagueList } from '../league_data.js';
+import { usualMeetings } from '../match_rules.js';
 import { note } from '../office/audience.js';
 import { ask, send } from '../office/outbox.js';
 import { mayDiscard, unsaved } from '../office/unsaved.js';
@@ -76,7 +77,7 @@ class Rollover extends Component {
   /** The plan, with the chosen numbers of meetings. */
   planned() {
     const { plan, meetings } = this.state;
-    const rulesOf = x => ({ ...x.rules, meetings: meetings[x.league] ?? (x.rules?.meetings || 2) });
+    const rulesOf = x => ({ ...x.rules, meetings: meetings[x.league] ?? usualMeetings(x.rules) });
     return { ...plan, divisions: plan.divisions.map(x => ({ ...x, rules: rulesOf(x) })) };
   }
 

@@ -1,4 +1,5 @@
 // Between a division's rules as the server has them and the values of the rules form.
+import { usualMeetings } from '../match_rules.js';
 
 /**
  * The values of the form. Numbers are texts, as they are typed.
@@ -18,7 +19,7 @@ export function valuesOf(rules, table, teams) {
     shootout_loss: String(shootout_win ? shootout_loss : draw),
     bonuses: bonuses.map(x => ({ kind: x.kind, goals: String(x.goals), points: String(x.points) })),
     tieBreaks: table.tie_breaks,
-    meetings: String(rules.meetings || 2),
+    meetings: String(usualMeetings(rules)),
     hasSplit: Boolean(split),
     sizes: (split?.sizes ?? [Math.ceil(teams / 2), Math.floor(teams / 2)]).join(', '),
     splitMeetings: String(split?.meetings || 1),

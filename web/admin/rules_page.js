@@ -19,6 +19,7 @@ import {
   withdrawalFields
 } from './rule_fields.js';
 import { differences, rulesOf, updateOf, valuesOf } from './rule_values.js';
+import { refused } from './setup_pieces.js';
 import { texts } from './texts/rules.js';
 import { Warnings } from './warnings.js';
 
@@ -33,7 +34,6 @@ import { Warnings } from './warnings.js';
  * @property {any[]} [warnings]
  */
 
-const refused = detail => ({ ok: false, status: 0, body: { detail } });
 const pathOf = division => leaguePath(division.where).slice(0, -1);
 const voided = matches => matches.filter(x => x.state === 'VOID');
 const restored = matches => matches.filter(x => x.state !== 'VOID');

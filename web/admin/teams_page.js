@@ -32,7 +32,7 @@ import {
   showFromTop
 } from './setup_pieces.js';
 import { MoveForm, moveOf, NewTeamsForm, TeamForm } from './team_forms.js';
-import { listed } from './texts/setup.js';
+import { listed } from './texts/shared.js';
 import { texts } from './texts/teams.js';
 
 const noClub = { name: '', teams: [], revision: 0 };

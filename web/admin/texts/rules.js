@@ -1,7 +1,6 @@
 // The texts of the rules page and of the notice about ties.
-import { many } from './shared.js';
+import { listed, many } from './shared.js';
 
-const listed = all => (all.length > 1 ? `${all.slice(0, -1).join(', ')} and ${all.at(-1)}` : all[0]);
 const matches = count => many(count, 'match', 'matches');
 const times = count => ['once', 'twice', 'three times', 'four times'][count - 1];
 

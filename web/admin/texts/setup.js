@@ -1,9 +1,5 @@
 // Texts of the pages that set a league up: New league, and the forms that it shares with others.
-import { many } from './shared.js';
-
-/** "Ash, Bay and Elm". */
-export const listed = names =>
-  names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names.join('');
+import { listed, many } from './shared.js';
 
 export const texts = {
   title: 'New league',

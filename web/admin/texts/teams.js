@@ -1,6 +1,5 @@
 // Texts of Teams and clubs.
-import { listed } from './setup.js';
-import { many } from './shared.js';
+import { listed, many } from './shared.js';
 
 export const texts = {
   title: 'Teams and clubs',
