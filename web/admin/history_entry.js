@@ -27,11 +27,6 @@ const pageSize = 50;
 /** More lines of details than this are folded away. */
 const mostOpenDetails = 3;
 
-/** The answer to undoing an import has its warnings among its notes. */
-const warningsOf = ({ warnings, notes }) =>
-  warnings ??
-  notes?.filter(x => x.startsWith('Warning: ')).map(x => ({ text: x.replace('Warning: ', '') }));
-
 /**
  * One page of a league's history, as `read` gives it.
  * @param {Record<string, string>} query Empty values are left out.
@@ -64,11 +59,12 @@ export class HistoryEntry extends Component {
       // The button stays disabled until the server's list no longer has this command.
       sent: outcome.ok ? undo : null,
       refused: outcome.ok ? '' : outcome.body.detail,
-      warnings: warningsOf(outcome.body)
+      warnings: outcome.body.warnings,
+      notes: outcome.body.notes
     });
   }
 
-  render({ entry, context }, { isBusy, sent, refused, warnings }) {
+  render({ entry, context }, { isBusy, sent, refused, warnings, notes = [] }) {
     const isUndone = entry.state === 'UNDONE';
     const obstacle = !entry.undoes && (entry.obstacle || texts.obstacles[entry.state]);
     return li(
@@ -80,6 +76,7 @@ export class HistoryEntry extends Component {
         detailsOf(entry.details),
         p({ class: 'quiet' }, [...context, entry.undoes && texts.undoing].filter(Boolean).join(' · ')),
         obstacle && p({ class: 'quiet' }, obstacle),
+        ...notes.map(x => p({ role: 'status' }, x)),
         problem(refused)
       ),
       isUndone && span({ class: 'tag' }, texts.undone),
