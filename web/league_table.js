@@ -17,7 +17,6 @@ import {
 import { texts } from './components/language.js';
 import { crest, formMarks, movement } from './league_pieces.js';
 import { toLeague } from './route.js';
-import { actualMoves } from './table_moves.js';
 import { footnoteMarks, tableNotes } from './table_notes.js';
 import { positionText, prizesOf } from './table_positions.js';
 import { signed } from './words.js';
@@ -143,19 +142,18 @@ const groupHeading = (name, columns) =>
 
 /**
  * The rows of a table, what their colours mean, and its footnotes.
- * @param {{where: any, data: any, season?: any, stats?: any, positions?: any}} known `data` is the
- *   table, `season` the fixture list with the rules.
+ * @param {{where: any, data: any, season?: any, stats?: any, positions?: any, correct?: Function}} known
+ *   `data` is the table, `season` the fixture list with the rules. `correct` is `actualMoves`, for
+ *   pages that show past seasons.
  */
-export function leagueTable({ where, data, season, stats, positions }) {
+export function leagueTable({ where, data, season, stats, positions, correct }) {
   const { rows, league_name, results, fixtures: all } = data;
   const words = texts.table;
   const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
   const moved = movements(positions);
   const marks = footnoteMarks(rows);
-  const { zones, stayed } = actualMoves(
-    where,
-    new Map(rows.map(x => [x.team, prizesOf(data, x, season?.rules).certain[0]]))
-  );
+  const byPosition = new Map(rows.map(x => [x.team, prizesOf(data, x, season?.rules).certain[0]]));
+  const { zones, stayed } = correct?.(where, byPosition) ?? { zones: byPosition, stayed: [] };
   const zoneName = x => words.zones[x === 'champion' && !data.complete ? 'leader' : x];
   const columns = numberColumns(data);
   const round = positions?.rounds?.at(-1);

@@ -13,6 +13,7 @@ import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { number } from './components/formats.js';
+import { actualMoves } from './table_moves.js';
 
 const listed = 6;
 
@@ -68,7 +69,8 @@ export function TablePage({ where, site }) {
               data: source.data,
               season: fixtures.data,
               stats: stats.data,
-              positions: positions.data
+              positions: positions.data,
+              correct: actualMoves
             })
       ),
       div(
