@@ -10,8 +10,10 @@ import { heading } from './components/pieces.js';
 import { SignInPage } from './components/sign_in.js';
 
 /** A league's first account is an operator too, but on one machine it has no cluster to look after. */
-const runsCluster = who =>
-  who?.role === 'OPERATOR' && readOnce('/v1/cluster/nodes').data?.nodes.length > 1;
+const runsCluster = office =>
+  office?.me()?.role === 'OPERATOR' &&
+  office.readRights().data?.has_cluster &&
+  readOnce('/v1/cluster/nodes').data?.nodes.length > 1;
 
 export function AccountPage({ entered }) {
   const words = texts.account;
@@ -28,7 +30,7 @@ export function AccountPage({ entered }) {
     heading(words.title),
     accountCard(
       office?.me() && p({}, office.texts.roles[office.me().role]),
-      runsCluster(office?.me()) && p({}, a({ href: '#/cluster' }, words.machines))
+      runsCluster(office) && p({}, a({ href: '#/cluster' }, words.machines))
     ),
     office &&
       div(

@@ -1,4 +1,5 @@
 // Routes about a league's accounts, and about links, each of which is an account that only reads.
+#include "nodes/access/connect_access.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include "messages/joining.hpp"
@@ -80,11 +81,12 @@ http_response serve_account_list(gateway& services, const exchange& x) {
                        + " may not list accounts; an administrator lists those of his pyramid."));
 }
 
-void serve_own_rights(const shared_exchange& x) {
+void serve_own_rights(bool has_cluster, const shared_exchange& x) {
   if (x->path.field("account") != x->holder->account())
     return x->refuse(wrong(FORBIDDEN, "An account can only read its own rights."));
   auto rights = rights_of(*x->holder);
   rights.set_public_reads(x->config.public_reads);
+  rights.set_has_cluster(has_cluster);
   x->respond(read_response({answer_json(rights), "application/json"}, x->request, false));
 }
 
@@ -101,7 +103,8 @@ void add_league_account_routes(route_list& routes, league_services& services) {
               std::move(list)});
 
   routes.add({"GET", "/v1/accounts/{account}/rights", "account.rights", permission::signed_in,
-              serve_own_rights,
+              std::bind_front(serve_own_rights,
+                              dynamic_cast<nodes::cluster_access*>(&base.access) != nullptr),
               route_description{.summary = "The leagues, teams and sponsors that the signed-in "
                                            "account acts for, those of joined leagues included",
                                 .parameters = {{"account", "path", "The caller's own account"}},

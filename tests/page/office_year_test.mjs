@@ -348,7 +348,8 @@ test('the rules are changed, and what was decided stays', async () => {
   await checkPage(page, 'year-rules-phone', { whole: true });
   await save({});
   const { rules } = await list(x => x.rules.points);
-  assert.deepEqual([rules.points.win, rules.points.draw, rules.points.loss], [2, 1, 0]);
+  const unused = { shootout_win: 0, shootout_loss: 0, bonuses: [] };
+  assert.deepEqual(rules.points, { win: 2, draw: 1, loss: 0, ...unused });
   assert.equal(rules.adjustments.length, 1);
 });
 
@@ -466,6 +467,7 @@ test('the history undoes an added match, a withdrawal and an early end', async (
   await page.waitForSelector('text=The season was reopened');
   await tap('Show older entries');
   await page.getByText('The fixtures were created').waitFor();
+  assert.equal(await page.getByText('The fixtures were created').count(), 1);
   await checkPage(page, 'year-history-phone', { whole: true });
 });
 

@@ -65,9 +65,7 @@ export class RealBrowser {
     page.on('request', x => this.watched.hosts.add(new URL(x.url()).host));
     page.on('pageerror', x => this.watched.complaints.push(`${x.message}\n${x.stack}`));
     page.on('console', x => {
-      // The account page asks whether there is a cluster, and a single process answers 404.
-      const isProbe = x.location().url.endsWith('/v1/cluster/nodes') && x.text().includes('404');
-      if (['error', 'warning'].includes(x.type()) && !page.expectsRefusals && !isProbe)
+      if (['error', 'warning'].includes(x.type()) && !page.expectsRefusals)
         this.watched.complaints.push(`${page.url()}: ${x.text()} (${x.location().url})`);
     });
     return page;

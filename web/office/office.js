@@ -5,7 +5,7 @@ import { ClubPage } from './club_page.js';
 import { RefereePage } from './referee_page.js';
 import { SignedInPage } from './signed_in_page.js';
 
-export { homeOf, isOfficial, isReferee, may, me, ownTeam, usesTransfers } from './catalogue.js';
+export { homeOf, isOfficial, isReferee, may, me, ownTeam, readRights, usesTransfers } from './catalogue.js';
 export { FirstAccountPage, InvitationPage, PasswordForm } from './first_page.js';
 export { MailForm } from './mail.js';
 export { adminEntries, adminEntryOf } from './navigation.js';
