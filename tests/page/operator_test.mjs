@@ -96,7 +96,10 @@ test('a transfer is drawn as a flow', async () => {
 test('the list of events keeps only the newest', async () => {
   await openTab('Events', 'main :text("Live.")');
   for (let i = 0; i < 100; ++i) await send('POST', 'bob/deposits', { cents: 1 });
+  // Events of different accounts can overtake each other, so wait for the last one of each.
+  await send('POST', 'bob/deposits', { cents: 987654 });
   await send('PUT', 'cat');
+  await page.waitForSelector('.events pre:has-text("987654")', { state: 'attached' });
   await page.waitForSelector('.events summary:has-text("account/cat")');
   assert.equal(await page.locator('.events li').count(), 100);
 });
