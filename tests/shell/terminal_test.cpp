@@ -6,6 +6,9 @@
 
 #include <sys/stat.h>
 
+#include <chrono>
+#include <thread>
+
 using namespace touchline::testing;
 
 namespace {
@@ -139,6 +142,10 @@ BOOST_AUTO_TEST_CASE(a_node_that_dies_under_the_shell_is_named_and_another_one_t
 
 BOOST_AUTO_TEST_CASE(what_cannot_be_undone_asks_first) {
   operators_desk desk;
+  // For `balance_ms` after a cluster is founded, a partition returns to its preferred leader at
+  // once, so the transfer could not be seen. Nothing reports the end of that time.
+  constexpr std::chrono::seconds founding{2};
+  std::this_thread::sleep_for(founding);
   auto shell = desk.sit_down();
   shell.wait_for("/node-");
   auto leader = desk.cluster().leader(1);
