@@ -28,6 +28,6 @@ foreach(file IN LISTS runtime_files)
   list(FILTER lines EXCLUDE REGEX "[\"<](${allowed})/|^$")
   foreach(line IN LISTS lines)
     message(SEND_ERROR "${file} is part of the runtime and must not use the league: ${line}\n"
-      "Declare an extension for it instead (docs/architecture.md).")
+      "Declare an extension for it instead (docs/developer/architecture.md).")
   endforeach()
 endforeach()

@@ -1,4 +1,4 @@
-# Alerts on the metrics of Touchline's nodes and fronts (docs/front.md), for rule_files in prometheus.yml.
+# Alerts on the metrics of Touchline's nodes and fronts (docs/developer/api.md), for rule_files in prometheus.yml.
 groups:
   - name: cluster
     rules:
@@ -22,13 +22,13 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} takes no part, because its data directory lacks something."
-          description: "It gets everything anew when the others lead all partitions without it. If they cannot, see docs/cluster.md: touchline nodes."
+          description: "It gets everything anew when the others lead all partitions without it. If they cannot, see docs/operator/cluster.md: touchline nodes."
       - alert: CommittedEntriesConflict
         expr: max by (job) (touchline_troubles{trouble="conflict"}) > 0
         labels: {severity: page}
         annotations:
           summary: "Some nodes lack acknowledged commands, and partitions are stopped."
-          description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/cluster.md."
+          description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/operator/cluster.md."
       - alert: ReplicasDiffer
         expr: touchline_replicas_differ > 0
         for: 1m

@@ -1,4 +1,4 @@
-# Prometheus for the cluster of config/cluster-3.conf, for "prometheus --config.file=config/prometheus.yml" (docs/front.md).
+# Prometheus for the cluster of config/cluster-3.conf, for "prometheus --config.file=config/prometheus.yml" (docs/developer/api.md).
 # "promtool check config FILE" says what is wrong with it.
 global:
   scrape_interval: 5s

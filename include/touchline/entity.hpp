@@ -127,7 +127,7 @@ struct decision {
 
   /// Answers the command with a refusal that is recorded with the events: the same command again is
   /// refused again and has no further effect.
-  decision& refuse_with(ErrorCode code, std::string text) {
+  decision& refuse_with(ErrorCode code, phrase text) {
     refused = refusal{code, std::move(text)};
     return *this;
   }
@@ -148,7 +148,7 @@ struct decision {
   }
 
   /// Refuses a command that was deferred; ignored when it was not, or is answered already.
-  decision& refuse_later(std::string command, ErrorCode code, std::string text) {
+  decision& refuse_later(std::string command, ErrorCode code, phrase text) {
     late_answers.push_back({std::move(command), {code, std::move(text)}, {}});
     return *this;
   }
@@ -160,7 +160,7 @@ using decided = tl::expected<decision<Event>, refusal>;
 
 /// Refuses a message. A refused command is answered and not recorded. A refused message from
 /// another entity, and a refused timer, become dead letters.
-inline tl::unexpected<refusal> refuse(ErrorCode code, std::string text) {
+inline tl::unexpected<refusal> refuse(ErrorCode code, phrase text) {
   return tl::unexpected<refusal>{refusal{code, std::move(text)}};
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "touchline/errors.pb.h"
+#include "touchline/phrase.hpp"
 
 #include <google/protobuf/empty.pb.h>
 #include <google/protobuf/message.h>
@@ -18,7 +19,7 @@ namespace touchline {
 /// Why something was refused: a code for programs (touchline/errors.proto), a sentence for people.
 struct refusal {
   ErrorCode code = INVALID_ARGUMENT;
-  std::string text;
+  phrase text;
 };
 
 /// The messages that an entity handles.

@@ -1,4 +1,4 @@
-// The catalogue as a document for people: docs/catalogue.md is what this prints.
+// The catalogue as a document for people: docs/reference/catalogue.md is what this prints.
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
 // Revisions of an application. Each release that adds messages, fields or enum values has one, and
 // each addition declares it with `since`. Older nodes skip what they do not know, so a cluster uses
-// a revision only after `upgrade finish` (docs/upgrading.md).
+// a revision only after `upgrade finish` (docs/operator/upgrade.md).
 //
 // In the runtime's own .proto files `since` counts runtime revisions. Each revision of an
 // application names the runtime revision that it includes, so a cluster needs only one number.

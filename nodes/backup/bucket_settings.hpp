@@ -12,7 +12,7 @@ namespace touchline::nodes {
 bool is_bucket(std::string_view name);
 
 struct bucket_settings {
-  /// Reads the variables that AWS's own tools use; docs/backup.md lists them.
+  /// Reads the variables that AWS's own tools use; docs/operator/backup.md lists them.
   static tl::expected<bucket_settings, std::string> of(const std::string& name);
 
   /// As the user wrote it: "s3://BUCKET/PREFIX".

@@ -1,5 +1,5 @@
 // The file of a backup: two sections, what was copied and an index of it, in pieces with a checksum
-// each, encrypted when there is a key. docs/backup.md has the layout.
+// each, encrypted when there is a key. docs/operator/backup.md has the layout.
 #pragma once
 
 #include "nodes/backup/backup_error.hpp"

@@ -47,7 +47,7 @@ struct node_configuration {
   std::filesystem::path data_directory;
   /// The role `data_role()`: it has replicas of partitions.
   bool hosts_partitions = true;
-  /// The role "front": it serves HTTP, when the file has a section `front` (docs/front.md).
+  /// The role "front": it serves HTTP, when the file has a section `front` (docs/developer/api.md).
   bool front = true;
 
   std::string name() const { return node_name(id); }

@@ -66,11 +66,12 @@ json import_schema() {
 }
 
 json wishes_schema() {
-  return object_of({{"wishes", text("One in a line, as docs/fixtures.md explains them.")},
-                    {"teams", list_of(text("A name, unless the wishes have the teams."))},
-                    {"seed", number("The same seed gives the same list.")},
-                    {"seconds", number("How long to search, about: 1 to 10.")}},
-                   {"teams", "seed", "seconds"});
+  return object_of(
+    {{"wishes", text("One in a line, as docs/reference/scheduling.md explains them.")},
+     {"teams", list_of(text("A name, unless the wishes have the teams."))},
+     {"seed", number("The same seed gives the same list.")},
+     {"seconds", number("How long to search, about: 1 to 10.")}},
+    {"teams", "seed", "seconds"});
 }
 
 json draft_schema() {

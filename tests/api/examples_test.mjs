@@ -121,17 +121,17 @@ test('what is printed otherwise is noticed', () => {
 
 test('every example with curl is one that is run', () => {
   const pages = ['README.md', ...readdirSync(path.join(source, 'docs')).map(x => `docs/${x}`)];
-  // tests/library/guide_test.mjs runs those of docs/library.md.
-  for (const page of pages.filter(x => x.endsWith('.md') && x !== 'docs/library.md'))
+  // tests/library/guide_test.mjs runs those of docs/developer/actors.md.
+  for (const page of pages.filter(x => x.endsWith('.md') && x !== 'docs/developer/actors.md'))
     for (const { language, content } of blocksOf(readFileSync(path.join(source, page), 'utf8')))
       assert.ok(
-        !/\bcurl\b/.test(content) || (language === 'console' && page === 'docs/tutorial.md'),
+        !/\bcurl\b/.test(content) || (language === 'console' && page === 'docs/developer/tutorial.md'),
         `${page}\n${content}`
       );
 });
 
 test('the tutorial runs as it is written', { timeout: 300000 }, async () => {
-  const text = readFileSync(path.join(source, 'docs/tutorial.md'), 'utf8');
+  const text = readFileSync(path.join(source, 'docs/developer/tutorial.md'), 'utf8');
   const examples = blocksOf(text)
     .filter(x => x.language === 'console')
     .flatMap(x => commandsOf(withFreePorts(x.content)));

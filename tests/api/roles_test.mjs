@@ -1,5 +1,5 @@
 // Who may do what over HTTP: every operation of the document, as every role, about what is the
-// account's own and about what is not. What is right is in the table below, and docs/catalogue.md
+// account's own and about what is not. What is right is in the table below, and docs/reference/catalogue.md
 // says the same.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -547,9 +547,9 @@ test('the table has the operations of the document, and says which are open', ()
     assert.deepEqual(said.security, open.includes(name) ? [] : [{ token: [] }], name);
 });
 
-test('the table is the one in docs/catalogue.md', () => {
+test('the table is the one in docs/reference/catalogue.md', () => {
   const source = process.env.TOUCHLINE_SOURCE_DIR;
-  const text = readFileSync(path.join(source, 'docs/catalogue.md'), 'utf8');
+  const text = readFileSync(path.join(source, 'docs/reference/catalogue.md'), 'utf8');
   const [, section] = text.split('## Who may send what');
   const row = /^\| `([\w.]+)` \| `[A-Z]+ [^`]+` \|(.*)\|$/gm;
   const found = [...section.split('\n## ')[0].matchAll(row)].map(([, name, cells]) => [

@@ -1,11 +1,11 @@
-// docs/commands.md has every command that the program has, with all of its options. That it has no others is seen by
+// docs/reference/commands.md has every command that the program has, with all of its options. That it has no others is seen by
 // names_test.mjs.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { helpOf, optionsOf, subcommandsOf } from './program.mjs';
 import { read } from './pages.mjs';
 
-const sections = read('docs/commands.md').split(/^## /m);
+const sections = read('docs/reference/commands.md').split(/^## /m);
 const common = sections.find(x => x.startsWith('Options of most commands'));
 
 /** Commands that do something themselves, as lists of words. */

@@ -1,4 +1,4 @@
-// The examples of docs/fixtures.md: each block of wishes gives what the block after it says.
+// The examples of docs/reference/scheduling.md: each block of wishes gives what the block after it says.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { read } from './pages.mjs';
 
 const examples = [
-  ...read('docs/fixtures.md').matchAll(/^```wishes\n(.*?)^```$.*?^```text\n(.*?)^```$/gms)
+  ...read('docs/reference/scheduling.md').matchAll(/^```wishes\n(.*?)^```$.*?^```text\n(.*?)^```$/gms)
 ];
 
 test('there are four examples', () => assert.equal(examples.length, 4));

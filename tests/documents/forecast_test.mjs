@@ -1,4 +1,4 @@
-// The examples of docs/forecast.md: each command prints what the block after it says.
+// The examples of docs/reference/forecast.md: each command prints what the block after it says.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { read, source } from './pages.mjs';
 
 const examples = [
-  ...read('docs/forecast.md').matchAll(/^```\ntouchline (.*?)\n```$\n+^```text\n(.*?)^```$/gms)
+  ...read('docs/reference/forecast.md').matchAll(/^```\ntouchline (.*?)\n```$\n+^```text\n(.*?)^```$/gms)
 ];
 
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');

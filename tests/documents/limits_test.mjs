@@ -112,7 +112,7 @@ const shownIn = title =>
     .filter(x => x.titles[0].startsWith(title))
     .map(x => x.cells);
 
-test('limits in README.md are those of docs/limits.md', () => {
+test('limits in README.md are those of docs/reference/limits.md', () => {
   const shown = shownIn('Limit');
   assert.ok(shown.length >= 3);
   for (const [limit, value] of shown)

@@ -40,7 +40,7 @@ test('every link leads to a file, and to a heading of it', () => {
 test('README.md leads to every page', () => {
   const linked = linksOf('README.md').map(x => path.normalize(x.file));
   assert.deepEqual(
-    [...pages, 'docs/catalogue.md'].filter(x => x !== 'README.md' && !linked.includes(x)),
+    [...pages, 'docs/reference/catalogue.md'].filter(x => x !== 'README.md' && !linked.includes(x)),
     []
   );
 });

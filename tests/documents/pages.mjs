@@ -49,13 +49,13 @@ export const lineAt = (text, index) => text.slice(0, index).split('\n').length;
 /** Decisions are records of their time: what they name may be gone. Their links are to hold. */
 export const decisions = filesBelow('docs/adr');
 
-/** Every page that says how things are now. docs/catalogue.md is made by the program. */
+/** Every page that says how things are now. docs/reference/catalogue.md is made by the program. */
 export const pages = [
   'README.md',
   'CONTRIBUTING.md',
   'bench/README.md',
   ...filesBelow('docs').filter(
-    x => x.endsWith('.md') && !decisions.includes(x) && x !== 'docs/catalogue.md'
+    x => x.endsWith('.md') && !decisions.includes(x) && x !== 'docs/reference/catalogue.md'
   )
 ];
 

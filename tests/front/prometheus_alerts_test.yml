@@ -42,7 +42,7 @@ tests:
           - exp_labels: {job: touchline, instance: one, severity: page}
             exp_annotations:
               summary: "one takes no part, because its data directory lacks something."
-              description: "It gets everything anew when the others lead all partitions without it. If they cannot, see docs/cluster.md: touchline nodes."
+              description: "It gets everything anew when the others lead all partitions without it. If they cannot, see docs/operator/cluster.md: touchline nodes."
       - eval_time: 5m
         alertname: ReplicasDiffer
         exp_alerts:
@@ -189,7 +189,7 @@ tests:
           - exp_labels: {job: touchline, severity: page}
             exp_annotations:
               summary: "Some nodes lack acknowledged commands, and partitions are stopped."
-              description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/cluster.md."
+              description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/operator/cluster.md."
 
   - name: a second cluster of the same name pages at once
     interval: 15s

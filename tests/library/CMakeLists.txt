@@ -1,4 +1,4 @@
-# Touchline as a library: used from other projects, as docs/library.md describes.
+# Touchline as a library: used from other projects, as docs/developer/actors.md describes.
 foreach(suite bank fetch_content guide mistakes)
   touchline_node_test(library_${suite}_test library/${suite}_test.mjs LABELS library)
 endforeach()

@@ -1,4 +1,4 @@
-// The bank, built outside the tree against an installed Touchline, on three nodes: as docs/library.md describes.
+// The bank, built outside the tree against an installed Touchline, on three nodes: as docs/developer/actors.md describes.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

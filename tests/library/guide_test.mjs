@@ -1,4 +1,4 @@
-// Follows docs/library.md: its files are those of examples/counter, and its commands run as they are printed.
+// Follows docs/developer/actors.md: its files are those of examples/counter, and its commands run as they are printed.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ import { Installed } from '../packaging/installed.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { Project, attempt, skip, source, succeed } from './project.mjs';
 
-const guide = readFileSync(path.join(source, 'docs/library.md'), 'utf8');
+const guide = readFileSync(path.join(source, 'docs/developer/actors.md'), 'utf8');
 const example = path.join(source, 'examples/counter');
 
 test('the guide prints the files of the counter, which has at most 30 lines of C++', () => {

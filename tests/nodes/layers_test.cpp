@@ -1,6 +1,6 @@
-// The layers of docs/architecture.md. Their order is read from the CMake files, and the files from
-// the tree. The build itself checks that the runtime neither includes nor links the league
-// (cmake/runtime_boundary.cmake, links_alone.cmake).
+// The layers of docs/developer/architecture.md. Their order is read from the CMake files, and the
+// files from the tree. The build itself checks that the runtime neither includes nor links the
+// league (cmake/runtime_boundary.cmake, links_alone.cmake).
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 

@@ -158,7 +158,7 @@ step('backups by hand, by schedule and with a key', async () => {
   assert.match(type('backup', 'Back up and restore'), /Backup 1 has[^]*can be restored/);
   assert.match(type('backup', 'Encryption'), /Backup 1 has/);
   // The service adds to what root has begun.
-  const schedule = blocksOf(read('docs/backup.md')).find(x => x.content.startsWith('backup {'));
+  const schedule = blocksOf(read('docs/operator/backup.md')).find(x => x.content.startsWith('backup {'));
   const file = server.file('/etc/touchline/touchline.conf');
   const before = fs.readFileSync(file, 'utf8');
   fs.writeFileSync(file, before + schedule.content.replace('24h', '1s'));

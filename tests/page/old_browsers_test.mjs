@@ -70,6 +70,6 @@ test('newer features are recognised', () => {
 });
 
 test('the manual names the oldest supported Safari', () => {
-  const manual = readFileSync(new URL('../../docs/page.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../docs/developer/web.md', import.meta.url), 'utf8');
   assert.ok(manual.includes(`Safari ${oldestSafari}`));
 });

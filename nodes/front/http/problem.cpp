@@ -55,7 +55,7 @@ problem problem_of(const refusal& why) {
   return out;
 }
 
-problem wrong(ErrorCode code, std::string detail, std::string field) {
+problem wrong(ErrorCode code, phrase detail, std::string field) {
   problem out;
   out.code = code;
   out.detail = std::move(detail);

@@ -17,7 +17,7 @@ struct problem {
   unsigned status = 0;
   ErrorCode code = INVALID_ARGUMENT;
   /// One sentence that a person can act on.
-  std::string detail;
+  phrase detail;
   /// The field of the message, the parameter or the header that is wrong; empty for none.
   std::string field = {};
   /// When the same request may be sent again, in milliseconds; 0 to say nothing.
@@ -34,6 +34,6 @@ http_response response_of(const problem& what);
 problem problem_of(const refusal& why);
 
 /// A problem that a front finds itself; `field` is the one of the request that causes it.
-problem wrong(ErrorCode code, std::string detail, std::string field = {});
+problem wrong(ErrorCode code, phrase detail, std::string field = {});
 
 } // namespace touchline::front
