@@ -58,7 +58,7 @@ struct answer {
   std::string id;
   ErrorCode code = OK;
   /// One sentence for people when `code` is not OK.
-  std::string text;
+  phrase text;
   /// The reply's Protobuf bytes, of the type that the catalogue names; empty for none.
   std::string body;
   /// Stream position of the record that the answer rests on.

@@ -60,7 +60,7 @@ std::optional<std::string> check_field(const google::protobuf::Message& message,
                            ? reflection.GetRepeatedStringReference(message, &field, i, &scratch)
                            : reflection.GetStringReference(message, &field, &scratch);
       if (!count_code_points(text))
-        return "The field " + field.name() + " is not UTF-8.";
+        return "The field " + field.name() + " is not valid UTF-8.";
     }
   }
   return std::nullopt;
@@ -99,29 +99,38 @@ std::string excerpt(std::string_view text) {
   return result;
 }
 
-std::optional<std::string> check_name(std::string_view what, std::string_view name) {
+phrase field_name::to_phrase() const {
+  const std::string text{text_};
+  return code_ == nullptr ? phrase{text} : phrase{code_, text.c_str()};
+}
+
+std::optional<phrase> check_name(const field_name& what, std::string_view name) {
   auto length = count_code_points(name);
-  std::string subject{what};
   if (!length)
-    return subject + " is not UTF-8.";
+    return phrase("text.not-utf-8", "{field} is not valid UTF-8.", {{"field", what.to_phrase()}});
   if (*length > max_name_code_points)
-    return subject + " has " + std::to_string(*length) + " characters; at most "
-           + std::to_string(max_name_code_points) + " are allowed.";
+    return phrase(
+      "text.too-long", "{field} has {length} characters. The limit is {limit}.",
+      {{"field", what.to_phrase()}, {"length", *length}, {"limit", max_name_code_points}});
   if (std::ranges::any_of(name, is_control))
-    return subject + " has control characters in it; use letters, digits, spaces and punctuation.";
+    return phrase(
+      "text.control-characters",
+      "{field} contains control characters. Use only letters, digits, spaces and punctuation.",
+      {{"field", what.to_phrase()}});
   if (std::ranges::all_of(name, [](char c) { return c == ' '; }))
-    return subject + " is empty; give it at least one letter.";
+    return phrase("text.empty", "{field} must not be empty.", {{"field", what.to_phrase()}});
   return std::nullopt;
 }
 
-std::optional<std::string> check_key(std::string_view what, std::string_view key) {
+std::optional<phrase> check_key(const field_name& what, std::string_view key) {
   auto fits = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
   };
   if (!key.empty() && key.size() <= max_key_bytes && std::ranges::all_of(key, fits))
     return std::nullopt;
-  return std::string{what} + " must be 1 to " + std::to_string(max_key_bytes)
-         + " lower case letters, digits, hyphens and points.";
+  return phrase("text.invalid-key",
+                "{field} must be 1 to {limit} lower-case letters, digits, hyphens or dots.",
+                {{"field", what.to_phrase()}, {"limit", max_key_bytes}});
 }
 
 std::optional<std::string> check_text_fields(const google::protobuf::Message& message) {
