@@ -30,12 +30,14 @@ StoredAnswer to_stored(const answer& x) {
   StoredAnswer result;
   result.set_code(static_cast<uint32_t>(x.code));
   result.set_text(x.text);
-  result.set_body(x.body);
+  result.set_body(body_with_phrase(x));
   return result;
 }
 
 answer to_answer(const StoredAnswer& x, uint64_t position) {
-  return {{}, static_cast<ErrorCode>(x.code()), x.text(), x.body(), position, false};
+  answer out{{}, static_cast<ErrorCode>(x.code()), x.text(), x.body(), position, false};
+  take_phrase_from_body(out);
+  return out;
 }
 
 /// Whether the id of a command only repeats it for the account that sent it. Where there are

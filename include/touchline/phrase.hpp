@@ -47,6 +47,8 @@ public:
   /// The phrase whose `text` and `json()` were stored or sent.
   static phrase restored(std::string text, std::string json);
 
+  const std::string& text() const { return *this; }
+
   /// {"code": .., "pattern": .., "parameters": {..}}; empty for a text without a code.
   const std::string& json() const { return json_; }
 

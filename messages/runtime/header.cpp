@@ -2,10 +2,21 @@
 
 #include "messages/runtime/trace_context.hpp"
 
+#include <utility>
+
 namespace touchline {
 
 std::string header::message_id() const {
   return from_outside() ? id : from + '#' + std::to_string(sequence);
+}
+
+std::string body_with_phrase(const answer& x) {
+  return x.ok() || !x.body.empty() ? x.body : x.text.json();
+}
+
+void take_phrase_from_body(answer& x) {
+  if (!x.ok() && x.body.starts_with(R"({"code":)"))
+    x.text = phrase::restored(x.text, std::exchange(x.body, {}));
 }
 
 Origin to_stored(const origin& x) {

@@ -71,6 +71,13 @@ struct answer {
   bool ok() const noexcept { return code == OK; }
 };
 
+/// The body as it is stored and sent to other nodes. A refusal's otherwise empty body carries the
+/// code and parameters of its text, because released versions read no further field.
+std::string body_with_phrase(const answer& x);
+
+/// Reverses `body_with_phrase`.
+void take_phrase_from_body(answer& x);
+
 template <class Inspector>
 bool inspect(Inspector& f, answer& x) {
   auto get = [&x] { return static_cast<uint32_t>(x.code); };
@@ -80,9 +87,22 @@ bool inspect(Inspector& f, answer& x) {
     x.code = static_cast<ErrorCode>(code);
     return true;
   };
-  return f.object(x).fields(f.field("id", x.id), f.field("code", get, set), f.field("text", x.text),
-                            f.field("body", x.body), f.field("position", x.position),
-                            f.field("repeated", x.repeated), f.field("request", x.request));
+  const auto fields = [&](std::string& body) {
+    return f.object(x).fields(f.field("id", x.id), f.field("code", get, set),
+                              f.field("text", static_cast<std::string&>(x.text)),
+                              f.field("body", body), f.field("position", x.position),
+                              f.field("repeated", x.repeated), f.field("request", x.request));
+  };
+  if constexpr (Inspector::is_loading) {
+    const auto loaded = fields(x.body);
+    take_phrase_from_body(x);
+    return loaded;
+  } else {
+    if (x.text.json().empty())
+      return fields(x.body);
+    auto body = body_with_phrase(x);
+    return fields(body);
+  }
 }
 
 } // namespace touchline

@@ -31,14 +31,27 @@ json warnings_schema() {
   return out;
 }
 
+json phrase_schema() {
+  auto out = object_of(
+    {{"code", text("Identifies this particular error, and does not change between versions.")},
+     {"pattern", text("The English sentence, with a {placeholder} for each parameter.")},
+     {"parameters",
+      {{"type", "object"},
+       {"additionalProperties", true},
+       {"description", "Values by name: texts, numbers, other phrases, or lists of them."}}}});
+  out["description"] = "The parts of `detail`, for showing it in another language.";
+  return out;
+}
+
 json problem_schema() {
   auto out = object_of({{"type", text()},
                         {"title", text()},
                         {"status", number()},
                         {"detail", text()},
                         {"code", text()},
-                        {"field", text()}},
-                       {"field"});
+                        {"field", text()},
+                        {"phrase", phrase_schema()}},
+                       {"field", "phrase"});
   out["description"] = "RFC 9457; `code` is that of shell and logs, `field` what is wrong.";
   return out;
 }

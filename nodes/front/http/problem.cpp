@@ -30,10 +30,12 @@ http_response response_of(const problem& what) {
   nlohmann::json body{{"type", "urn:touchline:error:" + code},
                       {"title", title_of(code)},
                       {"status", out.status},
-                      {"detail", what.detail},
+                      {"detail", what.detail.text()},
                       {"code", code}};
   if (!what.field.empty())
     body["field"] = what.field;
+  if (auto parts = nlohmann::json::parse(what.detail.json(), nullptr, false); parts.is_object())
+    body["phrase"] = std::move(parts);
   // What a client sent may be quoted in it and need not be UTF-8.
   out.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   out.set("Content-Type", "application/problem+json");

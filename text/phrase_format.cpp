@@ -1,0 +1,122 @@
+#include "text/phrase_format.hpp"
+
+#include "text/trimmed.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+namespace touchline {
+
+namespace {
+
+/// Where the brace at `open` is closed; the end of the text if nowhere.
+size_t closing_brace(std::string_view text, size_t open) {
+  size_t depth = 0;
+  for (auto at = open; at < text.size(); ++at)
+    if (text[at] == '{')
+      ++depth;
+    else if (text[at] == '}' && --depth == 0)
+      return at;
+  return text.size();
+}
+
+/// Removes the text up to the first comma from `text`, and returns it.
+std::string_view take_word(std::string_view& text) {
+  const auto comma = std::min(text.find(','), text.size());
+  const auto word = trimmed(text.substr(0, comma));
+  text.remove_prefix(std::min(comma + 1, text.size()));
+  return word;
+}
+
+/// The first of the branches "a {..} b {..}" that is named `exact` or `kind`, or else "other".
+std::string_view chosen_branch(std::string_view branches, std::string_view exact,
+                               std::string_view kind) {
+  std::string_view other;
+  for (size_t at = 0, open = 0; (open = branches.find('{', at)) != std::string_view::npos;) {
+    const auto name = trimmed(branches.substr(at, open - at));
+    const auto close = closing_brace(branches, open);
+    const auto branch = branches.substr(open + 1, close - open - 1);
+    if (name == exact || name == kind)
+      return branch;
+    if (name == "other")
+      other = branch;
+    at = close + 1;
+  }
+  return other;
+}
+
+class phrase_formatter {
+public:
+  explicit phrase_formatter(const std::map<std::string, std::string>& patterns)
+    : patterns_{patterns} {}
+
+  /// `last_separator` stands before the last item of a list.
+  std::string text_of(const nlohmann::json& value, std::string_view last_separator = ", ") const {
+    if (value.is_string())
+      return value.get<std::string>();
+    if (value.is_object())
+      return filled(pattern_of(value.value("code", ""), value.value("pattern", "")),
+                    value.value("parameters", nlohmann::json::object()), "#");
+    if (!value.is_array())
+      return value.dump();
+    std::string out;
+    for (size_t i = 0; i < value.size(); ++i) {
+      if (i > 0)
+        out += i + 1 == value.size() ? last_separator : ", ";
+      out += text_of(value[i]);
+    }
+    return out;
+  }
+
+private:
+  std::string pattern_of(const std::string& code, const std::string& english) const {
+    const auto at = patterns_.find(code);
+    return at == patterns_.end() ? english : at->second;
+  }
+
+  /// `count` is what # stands for.
+  std::string filled(std::string_view pattern, const nlohmann::json& parameters,
+                     const std::string& count) const {
+    std::string out;
+    for (size_t at = 0; at < pattern.size(); ++at)
+      if (pattern[at] == '{') {
+        const auto close = closing_brace(pattern, at);
+        out += placeholder(pattern.substr(at + 1, close - at - 1), parameters, count);
+        at = close;
+      } else if (pattern[at] == '#') {
+        out += count;
+      } else {
+        out += pattern[at];
+      }
+    return out;
+  }
+
+  std::string placeholder(std::string_view rest, const nlohmann::json& parameters,
+                          const std::string& count) const {
+    const std::string name{take_word(rest)};
+    const auto kind = take_word(rest);
+    const auto value = parameters.find(name);
+    if (value == parameters.end())
+      return '{' + name + '}';
+    if (kind == "list")
+      return text_of(*value, ' ' + pattern_of("@and", "and") + ' ');
+    auto text = text_of(*value);
+    if (kind == "select")
+      return filled(chosen_branch(rest, text, text), parameters, count);
+    if (kind == "plural")
+      return filled(chosen_branch(rest, '=' + text, text == "1" || text == "-1" ? "one" : "other"),
+                    parameters, text);
+    return text;
+  }
+
+  const std::map<std::string, std::string>& patterns_;
+};
+
+} // namespace
+
+std::string format_phrase(const nlohmann::json& what,
+                          const std::map<std::string, std::string>& patterns) {
+  return phrase_formatter{patterns}.text_of(what);
+}
+
+} // namespace touchline
