@@ -3,9 +3,14 @@
 import { Component, div, el } from './components/elements.js';
 import { holder } from './components/account.js';
 import { read, redraw } from './components/data.js';
-import { texts } from './components/language.js';
+import { loadParts, texts } from './components/language.js';
 import { loadStyle } from './components/load_style.js';
+import { loadPhrases } from './components/phrases.js';
 import { heading } from './components/pieces.js';
+
+/** The texts of signed-in pages. They must be there before the pages' modules are imported. */
+export const loadSignedInTexts = () =>
+  Promise.all([loadParts({ de: () => import('./texts/german/parts.js') }), loadPhrases()]);
 
 /** After an upgrade the front has other files than this page asks for: then it is loaded anew. */
 const again = (asked, pauseMs = 2000) =>
@@ -66,7 +71,8 @@ let adminStyle;
 export const adminPart = (name, isPart) =>
   later(() => {
     adminStyle ??= loadStyle('/page/admin/matches.css');
-    return Promise.all([import('./admin/pages.js'), adminStyle]).then(([x]) => x[name]);
+    const pages = loadSignedInTexts().then(() => import('./admin/pages.js'));
+    return Promise.all([pages, adminStyle]).then(([x]) => x[name]);
   }, isPart);
 
 /** @type {typeof import('./office/office.js') | null} */
@@ -85,7 +91,8 @@ export function loadOffice() {
       read('/openapi.json');
       read('/v1/accounts/' + encodeURIComponent(holder().account));
     }
-    Promise.all([import('./office/office.js'), loadStyle('/page/office/office.css')]).then(
+    const code = loadSignedInTexts().then(() => import('./office/office.js'));
+    Promise.all([code, loadStyle('/page/office/office.css')]).then(
       ([found]) => {
         office = found;
         redraw();

@@ -13,10 +13,11 @@ namespace touchline::front {
 namespace {
 
 std::string_view content_type(std::string_view path) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 6> types{
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 7> types{
     {{".js", "text/javascript; charset=utf-8"},
      {".mjs", "text/javascript; charset=utf-8"},
      {".css", "text/css; charset=utf-8"},
+     {".json", "application/json"},
      {".svg", "image/svg+xml"},
      {".html", "text/html; charset=utf-8"},
      {"/", "text/html; charset=utf-8"}}};

@@ -1,5 +1,7 @@
 // Who uses the page: a token in no cookie, kept until the tab is closed, or on the device for
 // whoever asks for that.
+import { bodyOf } from './phrases.js';
+
 const key = 'touchline.token';
 const hour = 3600000;
 let now = null;
@@ -62,9 +64,8 @@ export async function postSecret(path, body, method = 'POST') {
     headers: { 'Content-Type': 'application/json', ...headers() },
     body: JSON.stringify(body)
   });
-  const answer = await reply.json().catch(() => ({}));
-  if (!reply.ok)
-    throw new Error(answer.detail ?? `The front answered ${reply.status}.`, { cause: reply.status });
+  const answer = await bodyOf(reply);
+  if (!reply.ok) throw new Error(answer.detail, { cause: reply.status });
   return answer;
 }
 

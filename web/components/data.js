@@ -2,6 +2,7 @@
 // with its ETag, when the front tells of a change or, when it cannot, every two seconds.
 import { forget, headers, holder } from './account.js';
 import { texts } from './language.js';
+import { bodyOf } from './phrases.js';
 import { abortAfter } from './timeout.js';
 
 /**
@@ -108,6 +109,9 @@ export function readOnce(url) {
   return x;
 }
 
+/** Every answer that is cached, the most recently shown first. */
+export const loadedData = () => [...known.values()].sort((x, y) => y.used - x.used).map(x => x.data);
+
 /** Everything is asked for anew: somebody signed in or out. */
 export function clear() {
   known.clear();
@@ -119,7 +123,7 @@ class Problem {
   constructor(status, body, retry) {
     this.status = status;
     this.code = body.code ?? '';
-    this.sentence = body.detail ?? texts.status(status);
+    this.sentence = body.detail;
     this.retryMs = retry;
   }
 }
@@ -150,11 +154,7 @@ async function load(x) {
       changed = true;
     } else {
       const seconds = Number(reply.headers.get('Retry-After')) || 0;
-      const problem = new Problem(
-        reply.status,
-        await reply.json().catch(() => ({})),
-        seconds * 1000
-      );
+      const problem = new Problem(reply.status, await bodyOf(reply), seconds * 1000);
       // Without the token what everybody may read goes on; the rest is not shown any more.
       const isOver = problem.status === 401 && token && token === holder()?.token;
       if (isOver) forget();
@@ -206,9 +206,7 @@ function lost(problem) {
     problem?.retryMs ?? 0,
     Math.min(longestPauseMs, 1000 * 2 ** Math.min(failures - 1, 4))
   );
-  connection.sentence = problem
-    ? texts.problem(problem.sentence, problem.status)
-    : texts.notReached;
+  connection.sentence = problem?.sentence ?? texts.notReached;
   connection.state = 'lost';
   connection.retry = Date.now() + pause;
   schedule(pause);

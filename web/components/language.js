@@ -45,6 +45,26 @@ export function offerLanguages(translations) {
   document.documentElement.lang = language;
 }
 
+/** @type {Record<string, any> | null} The texts of code that is loaded later, by part. */
+let parts = null;
+
+/**
+ * Loads the texts of the code that is about to be imported, which then calls `translated`.
+ * @param {Record<string, () => Promise<{parts: object}>>} loaders By language tag; none for English.
+ */
+export async function loadParts(loaders) {
+  parts ??= (await loaders[language]?.())?.parts ?? {};
+}
+
+/**
+ * A part's texts in the language of the page.
+ * @template T
+ * @param {string} part
+ * @param {T} english
+ * @returns {T}
+ */
+export const translated = (part, english) => parts?.[part] ?? english;
+
 /** Everything is said in another language from now on. */
 export function speak(tag) {
   language = tag;
@@ -54,6 +74,13 @@ export function speak(tag) {
     localStorage.setItem(key, tag);
   } catch {
     // Then it lasts until the page is loaded again.
+  }
+  // Modules that called `translated` keep their texts until they are loaded again.
+  if (parts) {
+    const address = new URL(location.href);
+    address.searchParams.delete('language');
+    history.replaceState(history.state, '', address);
+    location.reload();
   }
   dispatchEvent(new Event('touchline-language'));
 }

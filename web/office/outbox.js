@@ -3,6 +3,7 @@
 // Idempotency-Key.
 import { forget, headers, holder } from '../components/account.js';
 import { redraw } from '../components/data.js';
+import { bodyOf } from '../components/phrases.js';
 import { refreshLeague, refreshLeagueList } from '../league_data.js';
 import { abortAfter } from '../components/timeout.js';
 import { texts } from './texts.js';
@@ -183,7 +184,7 @@ async function request({ method, path, body, key, patience = patienceMs }) {
       signal: abortAfter(patience)
     });
     if (unknownStates.has(reply.status)) return null;
-    return { ok: reply.ok, status: reply.status, body: await reply.json().catch(() => ({})) };
+    return { ok: reply.ok, status: reply.status, body: await bodyOf(reply) };
   } catch {
     return null;
   }
@@ -240,7 +241,7 @@ function finish(entry, outcome) {
       if (x.about === entry.about && x.state === 'waiting')
         Object.assign(x, {
           state: 'refused',
-          sentence: outcome.body.detail ?? texts.outbox.status(outcome.status),
+          sentence: outcome.body.detail,
           code: outcome.body.code ?? ''
         });
   } else {

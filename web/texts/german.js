@@ -10,6 +10,7 @@ const listed = all =>
 export const german = {
   name: 'Deutsch',
   locale: 'de-DE',
+  phrases: '/page/texts/german/server.json',
   notRead:
     'Diese Übersetzung hat eine Maschine gemacht. Noch hat sie niemand gelesen, der Deutsch spricht.',
 

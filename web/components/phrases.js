@@ -1,0 +1,68 @@
+// The server's errors and other sentences, in the language of the page.
+import { language, texts } from './language.js';
+import { formatPhrase } from './phrase_format.js';
+import { abortAfter } from './timeout.js';
+
+/**
+ * @typedef {object} PhraseRules
+ * @property {import('./phrase_format.js').Kinds} kinds
+ * @property {import('./phrase_format.js').Phrase[]} general Replace the text of an error that has
+ *   no phrase of its own. Their codes are "error." and the error's code.
+ */
+
+const timeoutMs = 5000;
+
+/** @type {PhraseRules} */
+let rules = { kinds: {}, general: [] };
+/** @type {Map<string, Record<string, string>>} By language. */
+const patterns = new Map();
+
+/** @param {PhraseRules} own */
+export function setPhraseRules(own) {
+  rules = own;
+}
+
+/** Loads the patterns of the page's language, if it has any. Until they are there, English shows. */
+export async function loadPhrases() {
+  const tag = language;
+  if (!texts.phrases || patterns.has(tag)) return;
+  try {
+    const reply = await fetch(texts.phrases, { signal: abortAfter(timeoutMs) });
+    if (reply.ok) patterns.set(tag, await reply.json());
+  } catch {
+    // The next call tries again.
+  }
+}
+
+/**
+ * @param {string | import('./phrase_format.js').Phrase | undefined} phrase Or its JSON.
+ * @param {string} [fallback] The English text, for a sentence that has no phrase.
+ * @returns {string}
+ */
+export function phraseText(phrase, fallback = '') {
+  if (!phrase) return fallback;
+  const parsed = typeof phrase === 'string' ? JSON.parse(phrase) : phrase;
+  return formatPhrase(parsed, patterns.get(language), rules.kinds);
+}
+
+/**
+ * @param {{code?: string, detail?: string, phrase?: import('./phrase_format.js').Phrase}} problem
+ * @returns {string}
+ */
+export const problemText = problem =>
+  phraseText(
+    problem.phrase ?? rules.general.find(x => x.code === `error.${problem.code}`),
+    problem.detail
+  );
+
+/**
+ * The JSON of a reply. If the request failed, `detail` is what to tell the user.
+ * @param {Response} reply
+ * @returns {Promise<any>}
+ */
+export async function bodyOf(reply) {
+  const body = await reply.json().catch(() => ({}));
+  if (reply.ok) return body;
+  await loadPhrases();
+  return { ...body, detail: problemText(body) || texts.status(reply.status) };
+}
