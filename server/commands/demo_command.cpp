@@ -1,0 +1,90 @@
+#include "server/commands/demo_command.hpp"
+
+#include "nodes/access/embedded_access.hpp"
+#include "nodes/command_line/end_signals.hpp"
+#include "nodes/front/front.hpp"
+#include "server/demo/demo_league.hpp"
+
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <iostream>
+
+namespace touchline::nodes {
+
+namespace {
+
+void print_demo_address(const std::string& address) {
+  std::cout << fmt::format("The demo league is at http://{}/league/{}\n\n"
+                           "Sign in with the password \"{}\" as:\n",
+                           address, demo::top_division, demo::password);
+  for (const auto& x : demo::accounts)
+    std::cout << fmt::format("  {:<22}{}\n", x.account, x.part);
+  std::cout << "\nPress Ctrl-C to stop. The league and your changes are then deleted.\n"
+            << std::flush;
+}
+
+int serve_demo(const std::filesystem::path& directory, front::front_configuration page) {
+  const end_signals signals;
+  std::signal(SIGPIPE, SIG_IGN);
+  spdlog::set_level(spdlog::level::warn);
+  configuration config;
+  config.data_directory = directory;
+  const auto league = embedded_access::start(config);
+  if (!league)
+    return fail(league.error().text);
+  const auto key = (*league)->key();
+  if (!key)
+    return fail(key.error().text);
+  const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
+  if (const auto created = demo::create_league(**league, *key, today); !created)
+    return fail("The demo league could not be created. " + created.error().text);
+  const auto served = front::front::start(**league, *key, page);
+  if (!served)
+    return fail(served.error().text + " Choose another address with --listen HOST:PORT.");
+  page.server.listen.port = (*served)->port();
+  print_demo_address(to_string(page.server.listen));
+  constexpr int step_ms = 200;
+  while (!signals.wait(step_ms))
+    if (const auto why = (*league)->failure())
+      return fail(why->text);
+  (*served)->drain();
+  return 0;
+}
+
+int run_demo(const std::string& listen) {
+  front::front_configuration page;
+  page.public_reads = true;
+  const auto address = parse_host_port(listen);
+  if (!address)
+    return fail(address.error());
+  page.server.listen = *address;
+  if (front::check_exposure(page))
+    return fail("The demo's password is public, so it listens only on this machine. Use an address "
+                "such as 127.0.0.1:8080.");
+  std::error_code failed;
+  auto directory
+    = (std::filesystem::temp_directory_path(failed) / "touchline-demo-XXXXXX").string();
+  if (failed || ::mkdtemp(directory.data()) == nullptr)
+    return fail("Cannot create a temporary directory. Set TMPDIR to one that you can write to.");
+  const auto status = serve_demo(directory, page);
+  std::filesystem::remove_all(directory, failed);
+  return status;
+}
+
+} // namespace
+
+void add_demo_command(CLI::App& app, chosen_command& chosen) {
+  auto listen = std::make_shared<std::string>("127.0.0.1:8080");
+  auto* command = app.add_subcommand("demo", "Start a sample league to explore in the browser");
+  command->footer("The league is made up: three divisions in the middle of their season, with "
+                  "accounts for a secretary, a club and a referee. It is kept in a temporary "
+                  "directory, which is deleted when you stop the command.");
+  command->add_option("--listen", *listen, "HOST:PORT on this machine (default: 127.0.0.1:8080)");
+  command->callback([listen, &chosen] { chosen = [listen] { return run_demo(*listen); }; });
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,10 @@
+// touchline demo: serves a made-up league from a temporary directory.
+#pragma once
+
+#include "nodes/command_line/command_line.hpp"
+
+namespace touchline::nodes {
+
+void add_demo_command(CLI::App& app, chosen_command& chosen);
+
+} // namespace touchline::nodes

@@ -1,0 +1,21 @@
+// What has happened in the demo league's season so far.
+#pragma once
+
+#include "messages/fixtures.hpp"
+#include "server/seasons/season_client.hpp"
+
+#include <string>
+
+namespace touchline::demo {
+
+/// The scope of the demo's command ids.
+inline const std::string scope = "demo";
+
+/// The team of the account `official`.
+inline constexpr const char* own_team = "red-lion";
+
+/// Sends the results of a division up to the date `today`. In the top division it also leaves some
+/// work: missing results, a dispute, a postponed match, a request and referee appointments.
+void play_until(nodes::season_client& client, const FixtureList& list, const std::string& today);
+
+} // namespace touchline::demo
