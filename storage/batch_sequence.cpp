@@ -43,7 +43,7 @@ result<std::optional<std::string_view>> piece_reader::next() {
   const auto length = rest_.size() < piece_header_bytes ? 0 : read_length(rest_);
   if (rest_.size() < piece_header_bytes || length > rest_.size() - piece_header_bytes)
     return tl::make_unexpected(
-      storage_error{error_code::damaged, "a sequence of batches ends within a batch"});
+      storage_error{error_code::damaged, "a sequence of batches is truncated"});
   const auto piece = rest_.substr(piece_header_bytes, length);
   rest_.remove_prefix(piece_header_bytes + length);
   return piece;

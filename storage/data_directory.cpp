@@ -46,7 +46,7 @@ tl::expected<void, storage_error> make_directory(const fs::path& path) {
       return {};
     return tl::make_unexpected(
       storage_error{error_code::unwritable,
-                    "the data directory " + path.string() + " is a file; name a directory"});
+                    "the data directory " + path.string() + " is a file, not a directory"});
   }
   error = create_private_directory(path);
   if (error) {
@@ -94,7 +94,7 @@ data_directory::data_directory(fs::path path, file_descriptor lock) noexcept
 tl::expected<data_directory, storage_error> data_directory::take(const fs::path& path) {
   if (path.empty())
     return tl::make_unexpected(
-      storage_error{error_code::unwritable, "the data directory has no name; give a path"});
+      storage_error{error_code::unwritable, "the path of the data directory is empty"});
   if (auto made = make_directory(path); !made)
     return tl::make_unexpected(std::move(made.error()));
   const auto lock_path = path / lock_file_name;
@@ -104,9 +104,10 @@ tl::expected<data_directory, storage_error> data_directory::take(const fs::path&
   if (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK)
       return fail(errno, "lock", lock_path);
-    return tl::make_unexpected(storage_error{
-      error_code::in_use, "the data directory " + path.string() + " is in use by "
-                            + holder_of(lock.get()) + "; stop it or choose another directory"});
+    return tl::make_unexpected(
+      storage_error{error_code::in_use, "the data directory " + path.string() + " is in use by "
+                                          + holder_of(lock.get())
+                                          + "; stop that process or choose another directory"});
   }
   write_holder(lock.get());
   std::ignore = give_to_owner_of_parent(lock_path);
@@ -132,7 +133,7 @@ tl::expected<void, storage_error> set_aside(const fs::path& path) {
     if (!error && fs::exists(file))
       fs::rename(file, to / file.filename(), error);
   if (error)
-    return fail(error.value(), "set data aside in", to);
+    return fail(error.value(), "move the data aside to", to);
   return directory->sync();
 }
 

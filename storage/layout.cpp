@@ -166,7 +166,7 @@ std::string describe(table where, std::string_view key) {
     case table::commands:
       return "command " + printable(parts.suffix) + " of " + name;
     case table::outbox:
-      return "the outbox mark of " + name;
+      return "the outbox marker of " + name;
     case table::deadlines:
       return "the deadline of " + name;
     case table::log:
@@ -176,7 +176,8 @@ std::string describe(table where, std::string_view key) {
     case table::replicas:
       return "field " + printable(parts.suffix) + " of the replica of group " + name;
     case table::staged:
-      return numbered("piece", parts.suffix, "a piece") + " of the staged content of group " + name;
+      return numbered("piece", parts.suffix, "a piece") + " of the incoming snapshot of group "
+             + name;
     case table::dead_letters:
       return "dead letter " + printable(key);
     case table::meta:

@@ -102,16 +102,15 @@ result<lmdb_environment::reader> lmdb_environment::read() {
   auto& place = borrow();
   if (env_ == nullptr) {
     give_back(place);
-    return tl::make_unexpected(
-      storage_error{error_code::closed, "the store in " + directory_.path().string()
-                                          + " could not be opened "
-                                            "again after its disk was full; start the node again"});
+    return tl::make_unexpected(storage_error{
+      error_code::closed, "the store in " + directory_.path().string()
+                            + " could not be reopened after its disk filled up; restart the node"});
   }
   const auto rc = place.txn == nullptr ? mdb_txn_begin(env_, nullptr, MDB_RDONLY, &place.txn)
                                        : mdb_txn_renew(place.txn);
   reader borrowed{*this, place};
   if (rc != MDB_SUCCESS)
-    return tl::make_unexpected(error(rc, "begin to read"));
+    return tl::make_unexpected(error(rc, "start a read transaction on"));
   return borrowed;
 }
 
@@ -179,7 +178,7 @@ result<void> lmdb_environment::grow() {
   int rc = MDB_SUCCESS;
   without_readers([&] { rc = mdb_env_set_mapsize(env_, new_bytes); });
   if (rc != MDB_SUCCESS)
-    return tl::make_unexpected(error(rc, "grow the map"));
+    return tl::make_unexpected(error(rc, "grow the memory map of"));
   map_bytes_.store(new_bytes, std::memory_order_relaxed);
   growths_.fetch_add(1, std::memory_order_relaxed);
   return {};

@@ -219,8 +219,8 @@ result<void> lmdb_log::recover() {
       return tl::make_unexpected(storage_error{
         error_code::damaged, describe(table::log, storage::view(key)) + " of "
                                + env_.directory().data_file().string()
-                               + " is damaged; restore the directory from a copy, or let the node "
-                                 "join anew with an empty one"});
+                               + " is damaged; restore the data directory from a backup, or let "
+                                 "the node rejoin the cluster with an empty one"});
     learn(row, value, *frames);
   }
   if (rc != MDB_NOTFOUND)

@@ -142,8 +142,8 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
   if (report->fresh && redo_journal::holds_records(directory->journal_file()))
     loss = {error_code::damaged,
             "the data file " + file.string()
-              + " is missing or empty, although its journal is there: everything that it had is "
-                "missing; restore both of the same moment, or empty the data directory"};
+              + " is missing or empty although its journal exists, so all of its data is lost; "
+                "restore both files from the same point in time, or empty the data directory"};
   if (loss && !options.accept_loss)
     return tl::make_unexpected(std::move(*loss));
   if (report->fresh)
@@ -324,7 +324,7 @@ result<void> lmdb_store::commit(std::span<const write_batch> batches) {
   auto& self = *impl_;
   if (self.fatal)
     return tl::make_unexpected(storage_error{
-      error_code::closed, "the store writes no more since an earlier error: " + self.fatal->text});
+      error_code::closed, "the store is read-only after an earlier error: " + self.fatal->text});
   if (auto gathered = self.operations.gather(batches); !gathered || self.operations.empty())
     return gathered;
   auto done = self.write();

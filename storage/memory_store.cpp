@@ -14,7 +14,7 @@ using verb = write_batch::operation::verb;
 // What was taken into the journal can be written.
 void must(const result<void>& done) {
   if (!done)
-    throw std::logic_error{"the journal in memory: " + done.error().text};
+    throw std::logic_error{"in-memory journal: " + done.error().text};
 }
 
 } // namespace
@@ -25,7 +25,7 @@ result<void> memory_store::commit(std::span<const write_batch> batches) {
   const std::lock_guard lock{mutex_};
   if (closed_)
     return tl::make_unexpected(storage_error{
-      error_code::closed, "the store writes no more since an earlier error: the disk is broken"});
+      error_code::closed, "the store is read-only after an earlier error: the disk has failed"});
   if (auto gathered = operations_.gather(batches); !gathered || operations_.empty())
     return gathered;
   if (auto failed = failure(); failed)
@@ -55,10 +55,10 @@ std::optional<storage_error> memory_store::failure() {
   if (next_failure_)
     return std::exchange(next_failure_, std::nullopt);
   if (full_)
-    return storage_error{error_code::disk_full, "the disk is full; make room"};
+    return storage_error{error_code::disk_full, "the disk is full; free some space"};
   closed_ = broken_;
   if (broken_)
-    return storage_error{error_code::io_error, "the disk is broken"};
+    return storage_error{error_code::io_error, "the disk has failed"};
   return std::nullopt;
 }
 
@@ -115,7 +115,7 @@ result<std::uint64_t> memory_store::journal(std::span<const write_batch* const> 
     return 0;
   closed_ = broken_;
   if (broken_)
-    return tl::make_unexpected(storage_error{error_code::io_error, "the disk is broken"});
+    return tl::make_unexpected(storage_error{error_code::io_error, "the disk has failed"});
   journal_used_ += next.bytes;
   journal_.push_back(std::move(next));
   return ++last_record_;
@@ -181,7 +181,7 @@ std::uint64_t memory_store::transactions() const {
 // -- reading ------------------------------------------------------------------
 
 std::string memory_store::place() const {
-  return "the store in memory";
+  return "the in-memory store";
 }
 
 result<std::optional<std::string>> memory_store::get(table where, std::string_view key) const {

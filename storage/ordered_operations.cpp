@@ -72,14 +72,13 @@ std::optional<key_buffer> predecessor_of(std::string_view stream_key) noexcept {
 
 storage_error gap_error(const ordered_operation& op) {
   return {error_code::out_of_order,
-          describe(op.where, op.key)
-            + " does not continue its stream at the position after its last",
+          describe(op.where, op.key) + " does not directly follow the last record of its stream",
           op.batch};
 }
 
 storage_error conflict_error(const ordered_operation& op) {
   return {error_code::out_of_order,
-          describe(op.where, op.key) + " is in its stream already, with another content", op.batch};
+          describe(op.where, op.key) + " already exists with different contents", op.batch};
 }
 
 } // namespace touchline::storage

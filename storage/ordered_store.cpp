@@ -49,7 +49,7 @@ result<void> ordered_store::list(table where, std::string_view after, std::size_
                 if (!payload)
                   return tl::make_unexpected(payload.error());
                 if (!visit(key, *payload))
-                  return damaged(where, key, "has an impossible length");
+                  return damaged(where, key, "has an invalid length");
                 return ++visited < limit ? scan_step::next() : scan_step::stop();
               });
 }
@@ -164,7 +164,7 @@ result<std::optional<std::uint64_t>> ordered_store::find_command(
   if (!*payload)
     return std::nullopt;
   if ((*payload)->size() != position_bytes)
-    return damaged(table::commands, key.view(), "has an impossible length");
+    return damaged(table::commands, key.view(), "has an invalid length");
   return read_big_endian(**payload);
 }
 
@@ -378,8 +378,9 @@ result<content_piece> ordered_store::scan_content(const address_filter& filter,
                                                   const read_limits& limits, bool erasing) const {
   const auto begin = read_cursor(cursor);
   if (!begin)
-    return tl::make_unexpected(storage_error{
-      error_code::invalid, "the cursor of a copy of the content is none of ours; begin again"});
+    return tl::make_unexpected(
+      storage_error{error_code::invalid,
+                    "the cursor of the snapshot transfer is not valid; restart the transfer"});
   return content_scan{*this, filter, limits, erasing}.run(*begin);
 }
 

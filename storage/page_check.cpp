@@ -128,7 +128,8 @@ outcome checker::read(std::uint64_t offset, char* out, std::size_t size) {
       return tl::make_unexpected(
         system_error(errno, "read byte " + std::to_string(offset) + " of", path_));
     if (count == 0)
-      return damaged(offset / std::max<std::size_t>(page_bytes_, 1), "the file ends before it");
+      return damaged(offset / std::max<std::size_t>(page_bytes_, 1),
+                     "the file ends before this page");
     out += count;
     offset += static_cast<std::uint64_t>(count);
     size -= static_cast<std::size_t>(count);
@@ -138,10 +139,10 @@ outcome checker::read(std::uint64_t offset, char* out, std::size_t size) {
 
 outcome checker::claim(std::uint64_t first, std::uint64_t count) {
   if (first < 2 || first > last_page_ || count > last_page_ - first + 1)
-    return damaged(first, "there is no such page");
+    return damaged(first, "the page does not exist");
   for (auto page = first; page < first + count; ++page) {
     if (claimed_[page])
-      return damaged(page, "it is used twice");
+      return damaged(page, "the page is used twice");
     claimed_[page] = true;
   }
   report_.pages += count;
@@ -169,19 +170,19 @@ bool checker::is_interrupted_creation() {
 
 outcome checker::check_meta(std::uint64_t number, const meta_record& record) {
   if (record.magic_number != magic)
-    return damaged(number, "it is no LMDB meta page");
+    return damaged(number, "it is not an LMDB meta page");
   if (record.version != data_version)
     return tl::make_unexpected(
       storage_error{error_code::incompatible,
-                    path_.string() + " is in LMDB data version " + std::to_string(record.version)
-                      + "; this program reads " + std::to_string(data_version)});
+                    path_.string() + " uses LMDB data version " + std::to_string(record.version)
+                      + "; this program reads version " + std::to_string(data_version)});
   const auto size = record.free_tree.padding;
   if (size < smallest_page || size > largest_page || (size & (size - 1)) != 0)
-    return damaged(number, "its page size is impossible");
+    return damaged(number, "its page size is invalid");
   if (page_bytes_ != 0 && size != page_bytes_)
     return damaged(number, "its page size differs from the other meta page's");
   if (record.address != 0 || record.free_tree.flags != integer_keys || record.main_tree.flags != 0)
-    return damaged(number, "it has flags that no store of ours sets");
+    return damaged(number, "it has flags that Touchline never sets");
   // Both start with 0; afterwards even transactions are on page 0 and odd ones on page 1.
   if (record.transaction != 0 && record.transaction % 2 != number)
     return damaged(number, "its transaction belongs on the other meta page");
@@ -206,7 +207,7 @@ outcome checker::read_metas() {
   }
   const auto [older, newer] = std::minmax(metas_[0].transaction, metas_[1].transaction);
   if (newer != 0 && newer - older != 1)
-    return damaged(newer % 2, "the two meta pages are not of consecutive transactions");
+    return damaged(newer % 2, "the two meta pages do not belong to consecutive transactions");
   return {};
 }
 
@@ -216,7 +217,7 @@ outcome checker::check_seal(const meta_record& record) {
     if (!tables_.empty())
       return damaged(page, "the seal of the last transaction is missing");
     return tl::make_unexpected(
-      storage_error{error_code::incompatible, path_.string() + " holds no Touchline store"});
+      storage_error{error_code::incompatible, path_.string() + " is not a Touchline data file"});
   }
   const auto found = decode_seal(*seal_);
   if (!found)
@@ -224,11 +225,11 @@ outcome checker::check_seal(const meta_record& record) {
   if (found->format < oldest_format || found->format > store_format)
     return tl::make_unexpected(
       storage_error{error_code::incompatible,
-                    path_.string() + " is in store format " + std::to_string(found->format)
+                    path_.string() + " uses store format " + std::to_string(found->format)
                       + "; this program reads format " + std::to_string(store_format)});
   if (found->transaction != record.transaction)
-    return damaged(page, "it claims transaction " + std::to_string(record.transaction)
-                           + " but leads to transaction " + std::to_string(found->transaction));
+    return damaged(page, "it is marked as transaction " + std::to_string(record.transaction)
+                           + " but points to transaction " + std::to_string(found->transaction));
   return {};
 }
 
@@ -283,16 +284,16 @@ outcome checker::check_tree(const tree& which) {
   tally met;
   if (record.root != no_page) {
     if (record.depth == 0 || record.depth > max_depth)
-      return damaged(record.root, "the depth of its tree is impossible");
+      return damaged(record.root, "the depth of its tree is invalid");
     if (auto done = check_page(which, record.root, 1, {}, met); !done)
       return done;
   } else if (record.depth != 0) {
-    return damaged(0, "an empty tree has a depth");
+    return damaged(0, "an empty tree has a non-zero depth");
   }
   if (met.branch_pages != record.branch_pages || met.leaf_pages != record.leaf_pages
       || met.overflow_pages != record.overflow_pages || met.entries != record.entries)
     return damaged(record.root == no_page ? 0 : record.root,
-                   "the tree has other pages or entries than were counted");
+                   "the tree's pages or entries do not match its recorded counts");
   report_.entries += met.entries;
   current_ = nullptr;
   return {};
@@ -308,10 +309,10 @@ outcome checker::check_page(const tree& which, std::uint64_t number, unsigned le
     return done;
   const page_view page{{bytes.data(), bytes.size()}};
   if (page.header().number != number)
-    return damaged(number, "it carries another page's number");
+    return damaged(number, "it has the wrong page number");
   const auto is_leaf = level == which.record.depth;
   if (page.header().flags != (is_leaf ? page_kind::leaf : page_kind::branch))
-    return damaged(number, is_leaf ? "it should be a leaf" : "it should be a branch");
+    return damaged(number, is_leaf ? "it should be a leaf page" : "it should be a branch page");
   if (const auto* fault = page.find_layout_fault())
     return damaged(number, fault);
   if (auto done = check_order(which, page, range); !done)
@@ -339,7 +340,7 @@ outcome checker::check_order(const tree& which, const page_view& page, const key
   for (auto i = first; i < page.count(); ++i) {
     const auto key = page.at(i).key;
     if (!which.where && key.size() != sizeof(std::uint64_t))
-      return damaged(number, "a transaction number has an impossible length");
+      return damaged(number, "a transaction number has an invalid length");
     if (previous) {
       const auto order = compare(which, *previous, key);
       if (order > 0 || (order == 0 && i > first))
@@ -368,7 +369,7 @@ outcome checker::check_entry(const tree& which, std::uint64_t page, const node& 
   if (which.where == table::root)
     return check_main_entry(page, entry);
   if (entry.flags == node_kind::tree_value)
-    return damaged(page, "a value claims to be a tree");
+    return damaged(page, "a value is marked as a tree");
   auto value = entry.data;
   if (entry.flags == node_kind::overflow_value) {
     auto outside = read_overflow(which, entry, met);
@@ -389,12 +390,12 @@ outcome checker::check_main_entry(std::uint64_t page, const node& entry) {
     return {};
   }
   if (entry.flags != node_kind::tree_value || entry.data.size() != sizeof(tree_record))
-    return damaged(page, "it has an entry that is no table");
+    return damaged(page, "it has an entry that is not a table");
   const auto record = load<tree_record>(entry.data);
   if (!table_named(entry.key))
-    return damaged(page, "it has a table of an unknown name");
+    return damaged(page, "it has a table with an unknown name");
   if (record.flags != 0)
-    return damaged(page, "a table has flags that no store of ours sets");
+    return damaged(page, "a table has flags that Touchline never sets");
   tables_.emplace(entry.key, record);
   return {};
 }
@@ -402,7 +403,7 @@ outcome checker::check_main_entry(std::uint64_t page, const node& entry) {
 outcome checker::check_free_pages(std::uint64_t page, std::string_view list) {
   constexpr auto word = sizeof(std::uint64_t);
   if (list.size() < word || list.size() % word != 0)
-    return damaged(page, "a list of free pages has an impossible length");
+    return damaged(page, "a list of free pages has an invalid length");
   const auto count = load<std::uint64_t>(list);
   if (count > list.size() / word - 1)
     return damaged(page, "a list of free pages is longer than its entry");
@@ -428,7 +429,7 @@ tl::expected<std::string_view, storage_error> checker::read_overflow(const tree&
   if (first > last_page_ || needed > last_page_ || offset > file_bytes_
       || entry.value_bytes > file_bytes_ - offset)
     return damaged(first, describe(which.where.value_or(table::root), entry.key)
-                            + " runs over the end of the file");
+                            + " extends beyond the end of the file");
   overflow_.resize(sizeof(page_header) + entry.value_bytes);
   if (auto done = read(offset, overflow_.data(), overflow_.size()); !done)
     return tl::make_unexpected(std::move(done.error()));
@@ -436,7 +437,7 @@ tl::expected<std::string_view, storage_error> checker::read_overflow(const tree&
   const auto header = load<page_header>(bytes);
   const auto count = header.lower | (std::uint64_t{header.upper} << 16);
   if (header.number != first || header.flags != page_kind::overflow || count < needed)
-    return damaged(first, "it is not the overflow page that it should be");
+    return damaged(first, "it is not the expected overflow page");
   if (auto done = claim(first, count); !done)
     return tl::make_unexpected(std::move(done.error()));
   met.overflow_pages += count;

@@ -40,23 +40,23 @@ node page_view::at(std::size_t index) const noexcept {
 const char* page_view::find_layout_fault() const noexcept {
   if (header_.lower < sizeof(page_header) || header_.lower % 2 != 0 || header_.lower > header_.upper
       || header_.upper > bytes_.size())
-    return "its bounds of free space are impossible";
+    return "its free space bounds are invalid";
   if (count() == 0)
     return "it has no entries";
   std::size_t used = 0;
   for (std::size_t i = 0; i < count(); ++i) {
     const auto offset = offset_of(i);
     if (offset < header_.upper || offset % 2 != 0 || offset + sizeof(node_header) > bytes_.size())
-      return "an entry lies outside of it";
+      return "an entry lies outside the page";
     const auto head = load<node_header>(bytes_, offset);
     const auto size = node_bytes(head);
     if (size > bytes_.size() - offset)
-      return "an entry runs over its end";
+      return "an entry extends beyond the end of the page";
     if (!is_branch() && head.flags > tree_value)
-      return "an entry is of no known kind";
+      return "an entry has an unknown type";
     const auto may_be_empty = is_branch() && i == 0;
     if (head.key_bytes > max_key_bytes || (head.key_bytes == 0 && !may_be_empty))
-      return "a key has an impossible length";
+      return "a key has an invalid length";
     used += size;
   }
   if (used != bytes_.size() - header_.upper)

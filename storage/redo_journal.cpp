@@ -109,11 +109,11 @@ std::string in_words(std::int64_t time_ms) {
 tl::unexpected<storage_error> damaged(const fs::path& file, const std::string& what,
                                       const journal_mark* mark = nullptr) {
   return tl::make_unexpected(storage_error{
-    error_code::damaged,
-    "the journal " + file.string() + ' ' + what + ", and what was acknowledged "
-      + (mark ? "after " + in_words(mark->time_ms) : "last")
-      + " may be in it; restore it with the data.mdb of the same moment, or empty the data "
-        "directory"});
+    error_code::damaged, "the journal " + file.string() + ' ' + what + ", so "
+                           + (mark ? "writes acknowledged after " + in_words(mark->time_ms)
+                                   : "the last acknowledged writes")
+                           + " may be lost; restore it and data.mdb from the same point in time, "
+                             "or empty the data directory"});
 }
 
 /// Writes blocks in which no record is over all but the first.
@@ -136,11 +136,11 @@ std::string missing_by(const journal_mark& mark, std::uint64_t first, std::strin
                        std::string_view behind) {
   const auto block = behind.substr(0, redo_journal::block_bytes);
   if (!block.empty() && holds_only(block, '\0'))
-    return "has zeros where records were";
+    return "contains zeros in place of records";
   // One that was cut off is neither: part of it is there.
   const auto is_older
     = first != 0 ? first < mark.first : mark.first != 0 && holds_only(head, unused);
-  return is_older ? "is older than the data.mdb beside it" : "";
+  return is_older ? "is older than its data.mdb" : "";
 }
 
 result<std::string> read_file(const fs::path& file) {
@@ -171,7 +171,7 @@ result<std::vector<write_batch>> batches_of(std::string_view payload) {
     const auto size
       = payload.size() < length_bytes ? payload.size() : number_at<std::uint32_t>(payload);
     if (payload.size() < length_bytes || size > payload.size() - length_bytes)
-      return tl::make_unexpected(storage_error{error_code::damaged, "it ends within a batch"});
+      return tl::make_unexpected(storage_error{error_code::damaged, "a batch is truncated"});
     if (auto added = out.emplace_back().append_own(payload.substr(length_bytes, size)); !added)
       return tl::make_unexpected(std::move(added.error()));
     payload.remove_prefix(length_bytes + size);
@@ -238,7 +238,7 @@ result<std::vector<journal_record>> redo_journal::read(const fs::path& file, std
   const auto all = std::string_view{*bytes};
   const auto head = open_part(all, file_magic, id);
   if (!head || head->payload.size() != sizeof(std::uint64_t))
-    return damaged(file, "is not that of this store");
+    return damaged(file, "does not belong to this store");
   if (const auto wanted = number_at<std::uint64_t>(head->payload); all.size() != wanted)
     return damaged(file, "has " + std::to_string(all.size()) + " bytes instead of "
                            + std::to_string(wanted));
@@ -260,7 +260,7 @@ result<std::vector<journal_record>> redo_journal::read(const fs::path& file, std
     if (part->number > written) {
       if (part->number != written + out.size() + 1)
         return broken("begins with record " + std::to_string(part->number)
-                      + " and data.mdb ends with record " + std::to_string(written));
+                      + " but data.mdb ends with record " + std::to_string(written));
       auto batches = batches_of(part->payload);
       if (!batches)
         return broken("has an unreadable record " + std::to_string(part->number) + " ("
@@ -275,7 +275,7 @@ result<std::vector<journal_record>> redo_journal::read(const fs::path& file, std
   for (; offset < all.size(); offset += block_bytes)
     if (const auto part = open_part(all.substr(offset), record_magic, id);
         part && part->number > known)
-      return broken("lacks a record before record " + std::to_string(part->number));
+      return broken("is missing a record before record " + std::to_string(part->number));
   if (mark)
     if (const auto wrong = missing_by(*mark, first, all.substr(block_bytes, block_bytes), behind);
         !wrong.empty())

@@ -110,7 +110,7 @@ void write_batch::put_command(std::string_view address, std::string_view command
                               std::uint64_t position) {
   if (command_id.empty()) {
     refuse(error_code::invalid,
-           describe(table::commands, address) + " has no id; choose a unique one");
+           describe(table::commands, address) + " has no id; give it a unique id");
     return;
   }
   add(verb::put, table::commands, address, command_id, view(to_big_endian(position)), {});
@@ -247,10 +247,10 @@ bool write_batch::changes_groups_only() const noexcept {
 
 result<void> write_batch::append_checked(std::string_view bytes, std::span<const table> allowed) {
   if (bytes.size() < batch_header_bytes || number_at<std::uint8_t>(bytes) != batch_format)
-    return broken_batch("it does not begin as one of format " + std::to_string(batch_format));
+    return broken_batch("its header is not in format " + std::to_string(batch_format));
   const auto count = number_at<std::uint32_t>(bytes.substr(1));
   if (count > (bytes.size() - batch_header_bytes) / operation_bytes)
-    return broken_batch("it ends within its list of operations");
+    return broken_batch("its list of operations is truncated");
   auto place = bytes.substr(batch_header_bytes);
   const auto content = bytes.substr(batch_header_bytes + count * operation_bytes);
   const auto operations_before = operations_.size();
@@ -276,11 +276,11 @@ result<void> write_batch::append_checked(std::string_view bytes, std::span<const
     if (!take(operations_[operations_before + i])) {
       operations_.resize(operations_before);
       return broken_batch("operation " + std::to_string(i + 1) + " of " + std::to_string(count)
-                          + " is none that may be in it");
+                          + " is not valid");
     }
   if (offset != content.size()) {
     operations_.resize(operations_before);
-    return broken_batch("it is longer than its operations");
+    return broken_batch("it has extra bytes after its operations");
   }
   bytes_ += content;
   return {};

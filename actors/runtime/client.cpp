@@ -48,8 +48,12 @@ void client::post(std::string id, uint32_t number,
   if (!to)
     return done({id, to.error().code, to.error().text, {}, 0, false});
   if (ids_.contains(id))
-    return done(
-      {id, INVALID_ARGUMENT, "The command id \"" + id + "\" is under way already.", {}, 0, false});
+    return done({id,
+                 INVALID_ARGUMENT,
+                 "A command with the id \"" + id + "\" is already in progress.",
+                 {},
+                 0,
+                 false});
   sent_message x;
   x.number = number;
   x.body = std::move(body);
@@ -72,12 +76,13 @@ void client::retry(const DeadLetter& letter, answer_callback done) {
   x.body = parse_message(x.number, letter.body());
   auto id = retry_id(letter);
   if (letter.redacted())
-    return refuse_retry(CONFLICT, " held secrets, which are not kept; its sender has to send the "
-                                  "message again.");
+    return refuse_retry(
+      CONFLICT,
+      " contained secrets, which are not stored. Its sender must send the message again.");
   if (!x.body)
     return refuse_retry(DAMAGED, " cannot be read.");
   if (ids_.contains(id))
-    return refuse_retry(CONFLICT, " is being retried already.");
+    return refuse_retry(CONFLICT, " is already being retried.");
   x.head = cause;
   x.head.from.clear();
   x.head.sequence = 0;

@@ -27,15 +27,15 @@ std::optional<refusal> check_address(const std::string& to, const entity_kinds& 
   auto kind = kind_of(to);
   if (to.size() > max_address_bytes || kind.size() + 1 >= to.size() || has_control_characters(to))
     return refusal{INVALID_ARGUMENT,
-                   "An address is kind/key, as in identity/jane, with at most 200 bytes and "
-                   "no control characters."};
+                   "An address must have the form kind/key, such as identity/jane, with at most "
+                   "200 bytes and no control characters."};
   if (kinds.find(kind))
     return std::nullopt;
   auto contexts = catalogue_data::contexts();
   if (std::ranges::find(contexts, kind, &context_info::name) != contexts.end())
     return refusal{UNSUPPORTED,
-                   "The context " + std::string{kind} + " is not part of this version yet."};
-  return refusal{NOT_FOUND, "There is no kind of entity called \"" + std::string{kind} + "\"."};
+                   "The context " + std::string{kind} + " is not available in this version."};
+  return refusal{NOT_FOUND, "There is no entity type called \"" + std::string{kind} + "\"."};
 }
 
 } // namespace
@@ -48,25 +48,27 @@ std::optional<refusal> check_command(const entity_kinds& kinds, const header& he
   const auto& info = *catalogue_data::find(number);
   // Nodes send for their operators as if from outside.
   if (head.dead_letter.empty() && !info.is_sent_by("outside") && !info.is_sent_by("operations"))
-    return refusal{UNSUPPORTED,
-                   info.name + " is sent by " + info.senders.front() + " only, not from outside."};
+    return refusal{UNSUPPORTED, info.name + " is an internal message that only "
+                                  + info.senders.front() + " can send."};
   if (!kind.can_handle(number))
-    return refusal{UNSUPPORTED, info.name + " is not supported by " + kind.name + " yet."};
+    return refusal{UNSUPPORTED, info.name + " is not supported by " + kind.name + "."};
   if (info.mode != message_mode::read && (head.id.empty() || head.id.size() > max_command_id_bytes))
     return refusal{INVALID_ARGUMENT, "A command needs an id of 1 to "
                                        + std::to_string(max_command_id_bytes) + " bytes."};
   if (std::ranges::any_of(head.id, [](unsigned char x) { return x < ' ' || x == 0x7f; }))
-    return refusal{INVALID_ARGUMENT, "The id of a command has no control characters."};
+    return refusal{INVALID_ARGUMENT, "A command id cannot contain control characters."};
   if (head.dead_letter.empty() && is_reserved(head.id))
-    return refusal{INVALID_ARGUMENT, "Command ids that begin with deadline/ or retry/ are the "
-                                     "node's own; choose another one."};
+    return refusal{
+      INVALID_ARGUMENT,
+      "Command ids that begin with deadline/ or retry/ are reserved. Choose another id."};
   if (auto bytes = body.ByteSizeLong(); bytes > max_message_bytes)
-    return refusal{TOO_LARGE, "The message has " + std::to_string(bytes) + " bytes; at most "
-                                + std::to_string(max_message_bytes) + " are taken."};
+    return refusal{
+      TOO_LARGE, phrase("runtime.request-too-large",
+                        "The request is too large: it has {bytes} bytes, and the limit is {limit}.",
+                        {{"bytes", bytes}, {"limit", max_message_bytes}})};
   if (!head.traceparent.empty() && !is_traceparent(head.traceparent))
-    return refusal{INVALID_ARGUMENT,
-                   "This is no traceparent; one is 00-TRACE-SPAN-FLAGS with 32, 16 "
-                   "and 2 hex digits."};
+    return refusal{INVALID_ARGUMENT, "The traceparent is not valid. It must have the form "
+                                     "00-TRACE-SPAN-FLAGS, with 32, 16 and 2 hex digits."};
   if (auto wrong = check_text_fields(body))
     return refusal{INVALID_ARGUMENT, *wrong};
   return std::nullopt;

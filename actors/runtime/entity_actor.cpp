@@ -77,14 +77,14 @@ std::optional<refusal> check_letter(const storage::store& store, const header& h
   if (!stored)
     return to_refusal(stored.error());
   if (!*stored)
-    return refusal{NOT_FOUND, "There is no dead letter " + id + " any more."};
+    return refusal{NOT_FOUND, "The dead letter " + id + " no longer exists."};
   DeadLetter letter;
   if (!letter.ParseFromString(**stored))
-    return refusal{DAMAGED, "The dead letter " + id + " is unreadable."};
+    return refusal{DAMAGED, "The dead letter " + id + " cannot be read."};
   auto kept = parse_message(letter.cause().message(), letter.body());
   if (letter.to() != head.to || letter.cause().message() != number || !kept
       || !google::protobuf::util::MessageDifferencer::Equals(*kept, body))
-    return refusal{INVALID_ARGUMENT, "This is not the message of the dead letter " + id + '.'};
+    return refusal{INVALID_ARGUMENT, "The message does not match the dead letter " + id + '.'};
   return std::nullopt;
 }
 
@@ -144,8 +144,8 @@ tl::expected<void, refusal> entity_actor::activate() {
   if (*stored) {
     EntitySnapshot x;
     if (!x.ParseFromString((*stored)->bytes) || !entity_->load(x.state()))
-      return refuse(DAMAGED, "The snapshot of " + address_ + " is not one of a " + kind_.name
-                               + "; restore the data directory from a copy.");
+      return refuse(DAMAGED, "The snapshot of " + address_ + " is not valid for the entity type "
+                               + kind_.name + ". Restore the data directory from a backup.");
     position_ = snapshot_position_ = x.position();
     timers_.load(x);
     for (auto& mark : x.inbox())
@@ -174,12 +174,12 @@ tl::expected<void, refusal> entity_actor::replay(std::string_view bytes) {
   if (!x.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))
       || x.position() != position_ + 1)
     return refuse(DAMAGED, "Record " + std::to_string(position_ + 1) + " of " + address_
-                             + " is not a record; restore the data directory from a copy.");
+                             + " cannot be parsed. Restore the data directory from a backup.");
   for (auto& event : x.event())
     if (!entity_->apply(event))
       return refuse(DAMAGED, "Record " + std::to_string(x.position()) + " of " + address_
-                               + " holds an event that no " + kind_.name
-                               + " knows; restore the data directory from a copy.");
+                               + " has an event that the entity type " + kind_.name
+                               + " does not recognise. Restore the data directory from a backup.");
   position_ = x.position();
   timers_.apply(x);
   if (!x.cause().from().empty())
@@ -351,9 +351,10 @@ bool entity_actor::is_known_command(const header& head, uint32_t number,
       return true;
     }
     respond(outcome_kind::answered,
-            refused({CONFLICT, "The command id \"" + head.id
-                                 + "\" was used for another command; every command needs an id of "
-                                   "its own."},
+            refused({CONFLICT, phrase("runtime.command-id-reused",
+                                      "The command id \"{id}\" has already been used for a "
+                                      "different command. Send this command with a new id.",
+                                      {{"id", head.id}})},
                     first.position));
     return true;
   }
@@ -379,7 +380,7 @@ tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_acto
   Record x;
   if (!*bytes || !x.ParseFromString(**bytes))
     return refuse(DAMAGED, "Record " + std::to_string(**position) + " of " + address_
-                             + " is missing; restore the data directory from a copy.");
+                             + " is missing. Restore the data directory from a backup.");
   for (auto& late : x.late_answer())
     if (late.id() == id)
       return found_t{{x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
@@ -417,10 +418,12 @@ void entity_actor::record(const header& head, uint32_t number,
   address_messages(head, std::move(decided.messages), x, outcome.messages);
   if (outcome.messages.size() > max_messages_per_record
       || x.ByteSizeLong() > storage::max_value_bytes) {
-    record_dead_letter(head, number, body,
-                       {TOO_LARGE, "What follows from this message is larger than a record of 16 "
-                                   "MiB with 65,535 messages; split it."},
-                       1);
+    record_dead_letter(
+      head, number, body,
+      {TOO_LARGE, phrase("runtime.change-too-large",
+                         "This change is too large to save in one step (the limit is 16 MiB and "
+                         "65,535 messages). Split it into smaller changes.")},
+      1);
     return;
   }
   if (x.event_size() > 0)
@@ -486,13 +489,14 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
   // One that failed again stays the letter that it is.
   auto again = !head.dead_letter.empty();
   outcome.dead_letter = again ? head.dead_letter : address_ + '@' + std::to_string(position_ + 1);
-  outcome.reply
-    = {{},
-       why.code,
-       why.text + " The message was set aside as dead letter " + outcome.dead_letter + ".",
-       {},
-       position_ + 1,
-       false};
+  outcome.reply = {{},
+                   why.code,
+                   phrase::restored(why.text + " The message was set aside as dead letter "
+                                      + outcome.dead_letter + ".",
+                                    why.text.json()),
+                   {},
+                   position_ + 1,
+                   false};
   const auto* passed = as_timer(number, body);
   auto letter = earlier_letter(head);
   if (letter.id().empty()) {

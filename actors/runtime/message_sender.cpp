@@ -98,10 +98,10 @@ answer late_answer(const sent_message& message) {
   auto text = info.name + " to " + message.head.to + " was not answered within "
               + std::to_string(message.patience_ms) + " ms";
   if (info.mode != message_mode::read)
-    text += "; whether it took effect is unknown, send it again under the same id";
+    text += ". The command may or may not have taken effect; retry it with the same id";
   text += '.';
   if (!message.refusal.empty())
-    text += " The last refusal was: " + message.refusal;
+    text += " The last error was: " + message.refusal;
   else if (!message.sent_to)
     text += " Its partition has no leader.";
   return {message.head.id, DEADLINE_EXCEEDED, std::move(text), {}, 0, false, message.head.request};

@@ -13,7 +13,7 @@ void watch(const caf::actor& who, std::string name, std::shared_ptr<node_failure
     [name = std::move(name), failure = std::move(failure)](const caf::error& why) {
       if (!why || why == caf::exit_reason::user_shutdown || failure->get())
         return;
-      auto text = "The " + name + " ended: " + to_string(why) + '.';
+      auto text = "The " + name + " stopped unexpectedly: " + to_string(why) + '.';
       spdlog::critical("{}", text);
       failure->set({HANDLER_FAILED, std::move(text)});
     });

@@ -55,7 +55,7 @@ partition_actor::partition_actor(caf::actor_config& config, partition_environmen
     for (auto& [id, x] : slots_)
       if (x.actor && x.actor.address() == down.source) {
         entity_ended({id, x.incarnation, UNAVAILABLE,
-                      std::exchange(x.ended_by_operator, false) ? "an operator restarts it"
+                      std::exchange(x.ended_by_operator, false) ? "restarted by an operator"
                                                                 : to_string(down.reason),
                       false});
         return;
@@ -88,8 +88,8 @@ caf::behavior partition_actor::make_behavior() {
           },
           [this](const fail_request& x) {
             if (x.address.empty())
-              fail_upward(UNAVAILABLE,
-                          "Partition " + std::to_string(index_) + " was made to fail.");
+              fail_upward(UNAVAILABLE, "Partition " + std::to_string(index_)
+                                         + " failed because a fault was injected.");
             else if (auto at = slots_by_address_.find(x.address); at != slots_by_address_.end())
               send_exit(slots_.at(at->second).actor, caf::exit_reason::kill);
           }};
@@ -157,7 +157,8 @@ tl::expected<void, storage::storage_error> partition_actor::recover_messages_of(
       });
     // The entity cannot come into memory either, and says why; the others go on.
     if (!progress && progress.error().code == storage::error_code::damaged) {
-      spdlog::error("messages of {} cannot be delivered: {}", mark.address, progress.error().text);
+      spdlog::error("messages from {} cannot be delivered: {}", mark.address,
+                    progress.error().text);
       return {};
     }
     if (!progress)
@@ -198,7 +199,7 @@ void partition_actor::receive(caf::message content) {
   auto number = number_of_message(content);
   if (number == 0) {
     from.promise = make_response_promise();
-    from.refuse({}, {UNSUPPORTED, "This is no message of the catalogue."});
+    from.refuse({}, {UNSUPPORTED, "The message is not in the catalogue."});
     return;
   }
   const auto& head = content.get_as<header>(0);
@@ -236,11 +237,11 @@ void partition_actor::receive(caf::message content) {
 std::optional<refusal> partition_actor::check_room(uint32_t number) const {
   if (commands_ >= options_.max_in_flight_commands
       || slots_.size() >= size_t{2} * options_.max_active_entities)
-    return refusal{OVERLOADED, "Too many commands are under way; send it again a little later."};
+    return refusal{OVERLOADED, "Too many commands are in progress. Retry in a few seconds."};
   if (catalogue_data::find(number)->mode != message_mode::read
       && outbox_.size() >= options_.max_outbox_messages)
-    return refusal{OVERLOADED, "Too many messages wait for their receivers; send it again a little "
-                               "later."};
+    return refusal{OVERLOADED,
+                   "Too many messages are waiting to be delivered. Retry in a few seconds."};
   return std::nullopt;
 }
 
@@ -258,8 +259,8 @@ void partition_actor::deliver_to_entity(const header& head, waiting_message mess
       environment_.metrics->overloaded->inc();
       environment_.metrics->commands_in_flight->dec();
       --commands_;
-      message.from.refuse(head.id, {OVERLOADED, "Too many messages wait for " + x.address
-                                                  + "; send it again later."});
+      message.from.refuse(head.id, {OVERLOADED, "Too many messages are queued for " + x.address
+                                                  + ". Retry in a few seconds."});
     }
     return;
   }
@@ -413,8 +414,8 @@ void partition_actor::committed(const commit_notice& notice) {
   if (notice.error) {
     auto text = notice.error->text;
     if (notice.error->code == storage::error_code::disk_full)
-      text += "; what was not acknowledged is not recorded, make room and send it again under the "
-              "same id";
+      text += ". Unacknowledged commands were not recorded. Free some disk space, then retry with "
+              "the same id";
     fail_upward(to_refusal(*notice.error).code, text + '.');
     return;
   }
@@ -581,14 +582,14 @@ void partition_actor::give_up_waiting() {
   }
   // The command stays open: who sends it again waits for its answer once more.
   for (auto& [id, from] : deferred_.take_late(ticks_))
-    answer_one(from, {id,
-                      UNAVAILABLE,
-                      "The command " + id
-                        + " is still under way; send it again under the same id to wait for its "
-                          "answer.",
-                      {},
-                      0,
-                      false});
+    answer_one(from,
+               {id,
+                UNAVAILABLE,
+                "The command " + id
+                  + " is still in progress. Send it again with the same id to wait for the result.",
+                {},
+                0,
+                false});
 }
 
 void partition_actor::ask_aside(in_flight entry) {
@@ -599,7 +600,7 @@ void partition_actor::ask_aside(in_flight entry) {
     caf::anon_send(self, side_answer{read, std::move(result)});
   };
   if (!environment_.aside) {
-    done(refuse(UNSUPPORTED, "This node makes no answers beside its actors."));
+    done(refuse(UNSUPPORTED, "This node has no workers for long-running reads."));
   } else if (aside_.size() > max_side_reads) {
     environment_.metrics->overloaded->inc();
     done(tl::unexpected{too_many_side_reads()});
@@ -695,7 +696,7 @@ void partition_actor::report_overdue() {
   for (auto& x : late | std::views::take(max_overdue_lines)) {
     const auto* message = catalogue_data::find(x.number);
     log_context flow{x.correlation};
-    spdlog::warn("flow {} is overdue: it waits for {} to {}{}", x.correlation,
+    spdlog::warn("flow {} is overdue: waiting for {} to {}{}", x.correlation,
                  message ? message->name : "a message", x.to,
                  x.dead_letter.empty() ? "" : ", dead letter " + x.dead_letter);
   }
@@ -845,7 +846,7 @@ void partition_actor::entity_ended(const entity_failed& failure) {
   ++x->failures_in_a_row;
   ++x->restarts;
   environment_.metrics->entity_restarts->inc();
-  spdlog::warn("{} failed and is restarted: {}", x->address, failure.text);
+  spdlog::warn("{} failed and will be restarted: {}", x->address, failure.text);
   x->state = slot_state::waiting_for_commits;
   if (x->unapplied == 0)
     restart_when_possible(*x);
@@ -856,11 +857,11 @@ void partition_actor::entity_ended(const entity_failed& failure) {
 void partition_actor::restart_when_possible(slot& x) {
   auto delay = restarts_.note_failure(now_ms(), x.failures_in_a_row);
   if (!delay) {
-    fail_upward(UNAVAILABLE, "The entities of partition " + std::to_string(index_)
-                               + " failed more than " + std::to_string(options_.entities.intensity)
-                               + " times in " + std::to_string(options_.entities.period_ms)
-                               + " ms; the partition restarts. Send the command again under the "
-                                 "same id.");
+    fail_upward(UNAVAILABLE,
+                "The entities of partition " + std::to_string(index_) + " failed more than "
+                  + std::to_string(options_.entities.intensity) + " times in "
+                  + std::to_string(options_.entities.period_ms)
+                  + " ms, so the partition is restarting. Retry the command with the same id.");
     return;
   }
   x.state = slot_state::backing_off;

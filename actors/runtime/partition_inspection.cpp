@@ -59,7 +59,7 @@ partition_actor::slot* partition_actor::find_slot(const std::string& address) {
 answer partition_actor::restart_entity_now(const std::string& address) {
   auto* x = find_slot(address);
   if (!x || !x->actor)
-    return {{}, NOT_FOUND, address + " is not running: it comes into memory with its next message.",
+    return {{}, NOT_FOUND, address + " is not running. It will be activated by its next message.",
             {}, 0,         false};
   // What it has sent before its end comes first.
   x->ended_by_operator = true;
@@ -72,7 +72,7 @@ answer partition_actor::passivate_now(const std::string& address) {
   if (!x)
     return {{}, NOT_FOUND, address + " is not in memory.", {}, 0, false};
   if (!passivate(*x))
-    return {{}, UNAVAILABLE, address + " is busy; try again.", {}, 0, false};
+    return {{}, UNAVAILABLE, address + " is busy. Try again.", {}, 0, false};
   return {{}, OK, {}, {}, x->position, false};
 }
 

@@ -32,7 +32,8 @@ tl::expected<encoded_decision, refusal> decide_at_revision(const entity& x, uint
     return tl::unexpected{needs_finished_upgrade(unknown)};
   auto decided = decide(head);
   if (decided && !fits_revision(x, *decided, revision))
-    return tl::unexpected{needs_finished_upgrade("what this " + info.name + " would change")};
+    return tl::unexpected{
+      needs_finished_upgrade("the change that this " + info.name + " would make")};
   return decided;
 }
 

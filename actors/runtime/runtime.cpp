@@ -40,7 +40,7 @@ void runtime::host(runtime_setup setup, replicated_storage storage) {
   environment.aside = setup.aside;
   supervisor_ = system_.spawn<supervisor_actor>(std::move(environment), failure_,
                                                 std::move(storage.step_down));
-  watch(supervisor_, "supervisor of the partitions", failure_);
+  watch(supervisor_, "partition supervisor", failure_);
 }
 
 void runtime::lead(uint32_t index, uint64_t epoch) {
@@ -126,7 +126,8 @@ answer runtime::drop_dead_letter(const std::string& id) {
   self->request(partition, std::chrono::seconds{30}, drop_request{id})
     .receive([&result](const answer& x) { result = x; },
              [&result](const caf::error&) {
-               result.text = "Dropping " + result.id + " was not confirmed; look it up again.";
+               result.text = "Dropping " + result.id
+                             + " was not confirmed. Check whether the dead letter still exists.";
              });
   return result;
 }

@@ -28,28 +28,30 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
     refused[message.number - 1] = refused_family->get_or_add({{"message", message.name}});
   }
   records = counter("records", "Records committed.");
-  duplicates = counter("duplicates", "Messages that had been handled before.");
+  duplicates = counter("duplicates", "Duplicate messages, which had already been handled.");
   redeliveries = counter("redeliveries", "Messages delivered again.");
   early_answers
-    = counter("early-answers", "Commands over HTTP that were answered before all could read them.");
-  overloaded = counter("overloaded", "Commands refused because too much was under way.");
-  dead_letters = counter("dead-letters", "Messages set aside.");
-  deadlines = counter("deadlines", "Deadlines that entities were told of.");
-  overdue_flows = counter("overdue-flows", "Flows beyond their deadline.");
+    = counter("early-answers",
+              "HTTP commands that were answered before their result was visible to all readers.");
+  overloaded = counter("overloaded", "Commands refused because the node was overloaded.");
+  dead_letters = counter("dead-letters", "Messages set aside as dead letters.");
+  deadlines = counter("deadlines", "Expired deadlines delivered to entities.");
+  overdue_flows = counter("overdue-flows", "Flows that missed their deadline.");
   entity_restarts = counter("entity-restarts", "Entities restarted after a failure.");
   partition_restarts = counter("partition-restarts", "Partitions restarted after a failure.");
-  activations = counter("activations", "Entities brought into memory.");
-  passivations = counter("passivations", "Entities that left memory.");
+  activations = counter("activations", "Entities loaded into memory.");
+  passivations = counter("passivations", "Entities unloaded from memory.");
   active_entities = gauge("active-entities", "Entities in memory.");
-  commands_in_flight = gauge("commands-in-flight", "Commands from outside under way.");
-  waiting_messages = gauge("waiting-messages", "Messages that wait for their entity.");
-  outbox_messages = gauge("outbox-messages", "Messages not acknowledged by their receivers.");
-  oldest_outbox_wait_seconds = gauge("oldest-outbox-wait-seconds",
-                                     "Longest waits for an acknowledgement, of all partitions.");
+  commands_in_flight = gauge("commands-in-flight", "Client commands in progress.");
+  waiting_messages = gauge("waiting-messages", "Messages queued for their entity.");
+  outbox_messages = gauge("outbox-messages", "Messages not yet acknowledged by their receivers.");
+  oldest_outbox_wait_seconds = gauge(
+    "oldest-outbox-wait-seconds",
+    "Age of the oldest unacknowledged message in each partition, summed over the partitions.");
   durations_ = registry.histogram_family<double>(
     "touchline", "message-duration", {"message"},
     caf::span<const double>{duration_buckets.data(), duration_buckets.size()},
-    "From the arrival of a message at its partition until what it did is durable.", "seconds");
+    "Time from a message's arrival at its partition until its effects are durable.", "seconds");
 }
 
 void runtime_metrics::observe(uint32_t number, double seconds) {

@@ -34,7 +34,7 @@ struct side_read {
 
 /// What one is told for which there is no room.
 inline refusal too_many_side_reads() {
-  return {OVERLOADED, "Too many answers that take long are being made; ask again in a moment."};
+  return {OVERLOADED, "Too many long-running reads are in progress. Retry in a few seconds."};
 }
 
 /// Makes answers on a thread of its own.

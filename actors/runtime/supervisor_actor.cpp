@@ -48,7 +48,7 @@ void supervisor_actor::lead(uint32_t index, uint64_t epoch) {
   auto& x = children_[index];
   if (x.epoch == epoch)
     return;
-  follow(index, {UNAVAILABLE, "Partition " + std::to_string(index) + " begins anew."});
+  follow(index, {UNAVAILABLE, "Partition " + std::to_string(index) + " is restarting."});
   x.epoch = epoch;
   x.failures_in_a_row = 0;
   start(index);
@@ -95,7 +95,7 @@ void supervisor_actor::child_ended(const partition_failed& failure) {
   if (failure.code != DISK_FULL) {
     auto allowed = restarts_.note_failure(now, x.failures_in_a_row);
     if (!allowed && failure.code != STORAGE_FAILED && step_down_(failure.index)) {
-      spdlog::error("partition {} fails again and again and is handed to another node: {}",
+      spdlog::error("partition {} keeps failing and will be handed over to another node: {}",
                     failure.index, failure.text);
       x.epoch.reset();
       return;
@@ -107,7 +107,7 @@ void supervisor_actor::child_ended(const partition_failed& failure) {
     }
     delay = *allowed;
   }
-  spdlog::warn("partition {} failed and is restarted in {} ms: {}", failure.index, delay,
+  spdlog::warn("partition {} failed and will be restarted in {} ms: {}", failure.index, delay,
                failure.text);
   delayed_send(caf::actor{this}, std::chrono::milliseconds{delay},
                restart_partition{failure.index, x.incarnation});

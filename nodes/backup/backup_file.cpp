@@ -118,8 +118,8 @@ tl::expected<void, std::string> backup_file::write_index() {
       *index.add_entity() = std::move(x);
     }
     if (!is_sound)
-      return tl::unexpected{std::string{"What was read back is not what was written: the disk of "
-                                        "the backups is not to be relied on."}};
+      return tl::unexpected{std::string{"The backup read back differently from how it was written. "
+                                        "The backup disk may be faulty."}};
     if (index_bytes < backup_piece_bytes)
       continue;
     if (auto done = out_->add(index.SerializeAsString(), false); !done)
@@ -128,7 +128,8 @@ tl::expected<void, std::string> backup_file::write_index() {
     index_bytes = 0;
   }
   if (records != head_.records())
-    return tl::unexpected{std::string{"Not everything that was written could be read back."}};
+    return tl::unexpected{
+      std::string{"Some of the records written to the backup could not be read back."}};
   return out_->add(index.SerializeAsString(), true);
 }
 

@@ -26,10 +26,11 @@ tl::expected<void, std::string> read_backup_head(stored_backup& x, const optiona
     return tl::unexpected{first.error()};
   BackupPiece piece;
   if (!*first || !piece.ParseFromString(**first) || !piece.has_head())
-    return tl::unexpected{"The backup " + x.name + " is damaged: it does not say what it is."};
+    return tl::unexpected{"The backup " + x.name
+                          + " is damaged: its header is missing or unreadable."};
   if (piece.head().format() != backup_format)
     return tl::unexpected{"The backup " + x.name + " was made by a newer version of Touchline, "
-                          + piece.head().version() + "; read it with that."};
+                          + piece.head().version() + ". Use that version to read it."};
   x.head = std::move(*piece.mutable_head());
   return {};
 }

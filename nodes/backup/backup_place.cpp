@@ -29,11 +29,10 @@ public:
     auto taken = storage::data_directory::take(folder_);
     if (!taken && taken.error().code == storage::error_code::in_use)
       return backup_failure("Another backup is being written to " + name()
-                              + "; wait until it is done.",
+                              + ". Wait until it has finished.",
                             backup_error::kind::other_writer);
     if (!taken)
-      return backup_failure("There can be no backups in " + name() + ": " + taken.error().text
-                            + '.');
+      return backup_failure("Cannot store backups in " + name() + ": " + taken.error().text + '.');
     lock_.emplace(std::move(*taken));
     remove_unfinished();
     // Versions up to 0.2.0 left root's backups unreadable for the folder's owner.
@@ -50,7 +49,7 @@ public:
       if (at->path().extension() == backup_extension)
         out.push_back({at->path().filename().string(), at->file_size(ignored)});
     if (failed == std::errc::not_a_directory)
-      return backup_failure(name() + " is a file; name the folder of the backups.");
+      return backup_failure(name() + " is a file. Specify the backup folder instead.");
     if (failed && failed != std::errc::no_such_file_or_directory)
       return backup_failure("The folder " + name() + " cannot be read: " + failed.message() + '.');
     return out;

@@ -61,7 +61,7 @@ void backup_schedule::look() {
     const auto done = back_up_if_due();
     // Another writer is no failure: the next look finds its backup.
     if (!done && done.error().cause != backup_error::kind::other_writer && !ending_) {
-      spdlog::error("there is no new backup in {}: {}", what_.folder, done.error().text);
+      spdlog::error("the scheduled backup to {} failed: {}", what_.folder, done.error().text);
       ++failures_;
       patient_until_ms_ = now_ms() + std::min(patience_ms, what_.every_ms);
     }
@@ -117,7 +117,7 @@ backup_result<void> backup_schedule::back_up_if_due() {
     return {};
   if (const auto merged = merge_and_clean(place, key);
       !merged && merged.error().cause != backup_error::kind::other_writer && !ending_)
-    spdlog::error("the old backups in {} stay as they are: {}", what_.folder, merged.error().text);
+    spdlog::error("could not merge the old backups in {}: {}", what_.folder, merged.error().text);
   return {};
 }
 
@@ -144,7 +144,7 @@ backup_result<void> backup_schedule::merge_and_clean(backup_place& place, const 
     auto merged = merge_old_backups(place, old, key, stop_);
     series = read_complete_series(place, key);
     if (merged)
-      spdlog::info("{} old backups became one", old.size());
+      spdlog::info("merged {} old backups into one", old.size());
     // In a shared bucket another node may have merged and deleted them meanwhile.
     else if (!series || series->usable.empty() || series->usable.front().name == old.front().name)
       return merged;
@@ -160,13 +160,14 @@ backup_result<void> backup_schedule::merge_and_clean(backup_place& place, const 
       return {};
     if (auto sound = check_checksums({merged}, key, stop_); !sound)
       return backup_failure(sound.error() + " Delete " + merged.name
-                            + ": the backups that it replaces are still there.");
+                            + "; the backups that it replaces still exist.");
     verified_ = merged.name;
   }
   const auto removed = remove_leftovers(place, *series, key);
   if (!removed && !has_reported_leftovers_ && !ending_)
-    spdlog::warn("replaced backups stay in {}, which affects neither backups nor restores: {}",
-                 what_.folder, removed.error().text);
+    spdlog::warn(
+      "could not delete the merged backups in {}; backups and restores are not affected: {}",
+      what_.folder, removed.error().text);
   has_reported_leftovers_ = !removed;
   return {};
 }

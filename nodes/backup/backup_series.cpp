@@ -49,10 +49,10 @@ std::string why_not_next(const std::string& place, const std::vector<stored_back
   if (!before.empty() && (x.head.series() != before.back().head.series() || first < next))
     return "The backups " + before.back().file.filename().string() + " and "
            + x.file.filename().string() + " in " + place
-           + " do not belong together; move those of one of them elsewhere.";
+           + " belong to different series. Move one of the series elsewhere.";
   if (first != next)
-    return "Backup " + std::to_string(next) + " is missing in " + place
-           + ", and the later ones need it. Put it back, or use a new folder for new backups.";
+    return "Backup " + std::to_string(next) + " is missing from " + place
+           + ", and later backups depend on it. Put it back, or use a new folder for new backups.";
   return {};
 }
 
@@ -149,8 +149,9 @@ backup_result<void> remove_leftovers(backup_place& place, const backup_series& s
     if (!x && x.error().cause != backup_error::kind::unreadable_file)
       return tl::unexpected{x.error()};
     if (!x || x->head.series() != merged.head.series() || x->head.number() > merged.head.number())
-      out = backup_failure(place.name_of(file.name)
-                           + " cannot be read or belongs to other backups. Move it elsewhere.");
+      out = backup_failure(
+        place.name_of(file.name)
+        + " cannot be read or belongs to a different series of backups. Move it elsewhere.");
     // After one refusal the others would be refused too.
     else if (auto removed = place.remove(file.name); !removed)
       return removed;

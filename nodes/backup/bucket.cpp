@@ -70,7 +70,7 @@ backup_result<std::vector<bucket::object>> bucket::list() {
     const auto result = all.child("ListBucketResult");
     if (!is_whole || !result)
       return backup_failure("Cannot list " + settings.name + ": " + settings.endpoint
-                            + " does not answer as an S3 store does. Check AWS_ENDPOINT_URL.");
+                            + " did not respond like an S3 store. Check AWS_ENDPOINT_URL.");
     for (auto x : result.children("Contents")) {
       const std::string key = x.child_value("Key");
       if (key.starts_with(settings.prefix))
@@ -91,7 +91,7 @@ backup_result<std::string> bucket::read(const std::string& name, std::uint64_t b
     = read_body({.object = name, .range = std::to_string(begin) + '-' + std::to_string(end - 1)});
   if (out && out->size() != end - begin)
     return backup_failure("Cannot read " + name + " in " + connection_.settings().name
-                            + ": the store sent other bytes than were requested. Try again.",
+                            + ": the store did not return the requested byte range. Try again.",
                           backup_error::kind::unreadable_file);
   return out;
 }
@@ -116,7 +116,7 @@ backup_result<void> bucket::fetch(const std::string& name, const std::filesystem
   if (written && done)
     written = (*file)->finish();
   if (!written)
-    return backup_failure(written.error() + " TMPDIR names the folder for downloads from "
+    return backup_failure(written.error() + " Set TMPDIR to choose the folder for downloads from "
                           + connection_.settings().name + '.');
   if (!done)
     return tl::unexpected{done.error().error};
@@ -174,8 +174,9 @@ backup_result<void> bucket::store(const std::filesystem::path& from, const std::
   if (!sent)
     return backup_failure("Another process wrote " + name + " to " + where + " first. Try again.",
                           backup_error::kind::other_writer);
-  return backup_failure("What was read back of " + name + " in " + where
-                        + " is not what was written. Run `" + program_name() + " backup verify`.");
+  return backup_failure("The uploaded file " + name + " in " + where
+                        + " differs from what was sent. Run `" + program_name()
+                        + " backup verify`.");
 }
 
 backup_result<void> bucket::remove(const std::string& name) {

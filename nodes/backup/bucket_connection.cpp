@@ -94,7 +94,7 @@ struct bucket_connection::outcome {
 
   std::string advice(const bucket_settings& settings) const {
     if (result == CURLE_PEER_FAILED_VERIFICATION || result == CURLE_SSL_CACERT_BADFILE)
-      return " AWS_CA_BUNDLE names a file with the certificate authorities to trust.";
+      return " Set AWS_CA_BUNDLE to a file with the certificate authorities to trust.";
     if (result == CURLE_SSL_CONNECT_ERROR)
       return " For a store without TLS, begin AWS_ENDPOINT_URL with http://.";
     if (result != CURLE_OK)
@@ -106,8 +106,8 @@ struct bucket_connection::outcome {
     if (status / 100 == 3)
       return " Check AWS_REGION, which is " + settings.region + ", and AWS_ENDPOINT_URL.";
     if (code == "InvalidObjectState")
-      return " The object is in archive storage. Restore it to a storage class that can be read "
-             "at once, and exclude the backups from lifecycle rules.";
+      return " The object is in archive storage. Restore it to a storage class with immediate "
+             "access, and exclude the backups from lifecycle rules.";
     if (code == "ExpiredToken" || code == "InvalidToken")
       return " Renew the temporary credentials, including AWS_SESSION_TOKEN.";
     if (code == "InvalidAccessKeyId" || code == "SignatureDoesNotMatch")
@@ -248,9 +248,9 @@ bucket_failure bucket_connection::describe(const bucket_request& what, const out
     return {0, {text + "the request was stopped."}};
   text += settings_.endpoint;
   if (x.result != CURLE_OK)
-    text += std::string{" does not answer: "} + curl_easy_strerror(x.result);
+    text += std::string{" did not respond: "} + curl_easy_strerror(x.result);
   else
-    text += " refuses with status " + std::to_string(x.status)
+    text += " refused the request with status " + std::to_string(x.status)
             + (x.code.empty() ? "" : " (" + as_one_line(excerpt(x.code)) + ')')
             + (x.message.empty() ? "" : ": " + x.message);
   if (attempts > 1)

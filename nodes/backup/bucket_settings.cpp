@@ -36,7 +36,8 @@ tl::expected<bucket_settings, std::string> bucket_settings::of(const std::string
   const auto path = name.substr(bucket_scheme.size());
   const auto slash = std::min(path.find('/'), path.size());
   if (slash == 0)
-    return tl::unexpected{"A bucket is named as s3://BUCKET/FOLDER, not " + excerpt(name) + '.'};
+    return tl::unexpected{"A bucket must be given as s3://BUCKET/FOLDER, not " + excerpt(name)
+                          + '.'};
   bucket_settings out;
   out.name = name;
   out.bucket = path.substr(0, slash);

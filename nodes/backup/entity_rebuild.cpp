@@ -11,8 +11,8 @@ tl::expected<entity_rebuild, std::string> entity_rebuild::begin(std::string addr
   const auto& kinds = actors::installed_kinds();
   const auto* kind = kinds.find(kind_of(address));
   if (!kind)
-    return tl::unexpected{"This program has no entities such as " + address
-                          + "; use the version that wrote it."};
+    return tl::unexpected{"This program does not support the entity type of " + address
+                          + ". Use the version that wrote it."};
   entity_rebuild out;
   out.address_ = std::move(address);
   out.entity_ = kind->create();
@@ -22,9 +22,9 @@ tl::expected<entity_rebuild, std::string> entity_rebuild::begin(std::string addr
 tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::write_batch& to) {
   for (auto& event : x.event())
     if (!entity_->apply(event))
-      return tl::unexpected{"Record " + std::to_string(x.position()) + " of " + address_
-                            + " has an event that this program does not know; use the version that "
-                              "wrote it."};
+      return tl::unexpected{
+        "Record " + std::to_string(x.position()) + " of " + address_
+        + " has an event that this program does not recognise. Use the version that wrote it."};
   position_ = x.position();
   timers_.apply(x);
   const auto& cause = x.cause();

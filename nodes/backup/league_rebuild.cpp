@@ -100,7 +100,7 @@ private:
       = is_earlier(address) ? what_.until_ms : std::numeric_limits<std::int64_t>::max();
     for (BackupEntity part;;) {
       if (what_.stop())
-        return tl::unexpected{std::string{"It was stopped."}};
+        return tl::unexpected{std::string{"The rebuild was stopped."}};
       auto more = from.next_records(part);
       if (!more)
         return tl::unexpected{more.error()};
@@ -358,7 +358,7 @@ private:
     auto stored = notes_.read_snapshot(address);
     EntitySnapshot sent;
     if (!stored || !*stored || !sent.ParseFromString((*stored)->bytes))
-      return tl::unexpected{"What " + address + " sent cannot be read back."};
+      return tl::unexpected{"The messages that " + address + " sent cannot be read back."};
     std::uint64_t lowest = 0;
     for (auto& last : sent.inbox()) {
       auto handled = notes_.find_command(last.from(), address);

@@ -31,7 +31,7 @@ tl::expected<void, std::string> merged_backups::refill(source& x) {
     x.piece.Clear();
     x.at_end = !*bytes;
     if (*bytes && !x.piece.ParseFromString(**bytes))
-      return tl::unexpected{std::string{"A backup has a piece that makes no sense."}};
+      return tl::unexpected{std::string{"A backup contains a chunk that cannot be parsed."}};
   }
   return {};
 }
@@ -66,8 +66,8 @@ tl::expected<bool, std::string> merged_backups::next_records(BackupEntity& out) 
       continue;
     out = std::move(*x.piece.mutable_entity(x.next++));
     if (out.first() != position_ || out.last() < out.first())
-      return tl::unexpected{"Records " + std::to_string(position_) + " and on of " + address_
-                            + " are missing in the backups."};
+      return tl::unexpected{"Records " + std::to_string(position_) + " onwards of " + address_
+                            + " are missing from the backups."};
     position_ = out.last() + 1;
     return true;
   }

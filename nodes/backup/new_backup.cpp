@@ -200,8 +200,8 @@ private:
     if (reply->has_failure())
       return tl::unexpected{reply->failure().text() + '.'};
     if (reply->answer_case() != expected)
-      return tl::unexpected{"What partition " + std::to_string(partition)
-                            + " answered makes no sense."};
+      return tl::unexpected{"Partition " + std::to_string(partition)
+                            + " sent an unexpected reply."};
     if (from_.is_in_use)
       std::this_thread::sleep_for(std::min<std::chrono::steady_clock::duration>(
         std::chrono::steady_clock::now() - begun, longest_pause));
@@ -236,7 +236,7 @@ private:
       }
       if (!page.at_end() && page.looked_to() <= after)
         return tl::unexpected{"Partition " + std::to_string(partition)
-                              + " does not go on with its entities."};
+                              + " stopped making progress while listing its entities."};
       known_.forget_to(page.looked_to());
       after = std::move(*page.mutable_looked_to());
     }
@@ -282,10 +282,9 @@ private:
     }
     if (!is_recognised)
       return tl::unexpected{
-        "The cluster does not have what the backups in the folder have: " + entity.address()
-        + " had a record " + std::to_string(known.position)
-        + " that is another one now, or is missing. Name another folder for the backups of this "
-          "cluster as it is now."};
+        "The cluster's data no longer matches the backups in this folder: in " + entity.address()
+        + ", record " + std::to_string(known.position)
+        + " has changed or is missing. Use a new folder for further backups of this cluster."};
     return {};
   }
 
@@ -295,7 +294,7 @@ private:
     Record record;
     if (!record.ParseFromString(bytes) || record.position() != position)
       return tl::unexpected{"Record " + std::to_string(position) + " of " + address
-                            + " is damaged: there is no backup of that."};
+                            + " is damaged and cannot be backed up."};
     auto& head = out_.head();
     if (from_.is_in_use && record.handled_ms() > head.moment_ms())
       return false;
@@ -379,9 +378,9 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
     = *partitions ? static_cast<std::uint32_t>(std::stoul(**partitions)) : std::uint32_t{0};
   for (std::uint32_t i = 0; i < count; ++i)
     if (std::ranges::find(*groups, cluster::group_of(i)) == groups->end())
-      return tl::unexpected{"The data directory has no copy of partition " + std::to_string(i)
-                            + ": it belongs to a node of a larger cluster. Start the cluster, and "
-                              "name one of its nodes with --connect."};
+      return tl::unexpected{"The data directory has no replica of partition " + std::to_string(i)
+                            + ", because it belongs to one node of a larger cluster. Start the "
+                              "cluster, and specify one of its nodes with --connect."};
   if (count == 0 || !*kept || !map.ParseFromString((*kept)->bytes))
     return tl::unexpected{std::string{"The data directory has no data yet."}};
   return backup_source{std::make_shared<stored_channel>(std::move(stored), count), count,
@@ -394,8 +393,8 @@ backup_result<void> check_same_cluster(const backup_place& place,
   if (backups.empty() || backups.back().head.birth() == birth)
     return {};
   return backup_failure("The backups in " + place.name()
-                        + " are those of another cluster, or of this one before it was restored. "
-                          "Move them elsewhere, or name another folder.");
+                        + " belong to another cluster, or to this cluster before it was restored. "
+                          "Move them elsewhere, or use another folder.");
 }
 
 backup_result<stored_backup> make_backup(const backup_source& from, backup_place& place,
@@ -406,10 +405,11 @@ backup_result<stored_backup> make_backup(const backup_source& from, backup_place
     return tl::unexpected{same.error()};
   if (!earlier.empty() && earlier.back().head.partitions() != from.partitions)
     return backup_failure("The backups in " + place.name()
-                          + " are those of another cluster. Name another folder.");
+                          + " belong to another cluster. Use another folder.");
   if (earlier.size() >= max_backups)
     return backup_failure("There are " + std::to_string(earlier.size()) + " backups in "
-                          + place.name() + ", as many as a folder may have; name another one.");
+                          + place.name()
+                          + ", which is the limit for one folder. Use another folder.");
   auto known = known_entities::open(earlier, key);
   if (!known)
     return backup_failure(known.error());

@@ -56,16 +56,15 @@ tl::expected<backup_key, std::string> backup_key::read(const std::filesystem::pa
   in.read(content.data(), static_cast<std::streamsize>(content.size()));
   content.resize(static_cast<std::size_t>(in.gcount()));
   if (content.empty())
-    return tl::unexpected{"There is no key in " + file.string() + "; `head -c 32 /dev/urandom >"
-                          + file.string()
-                          + "` makes one. Keep a copy of it elsewhere: nobody reads the backups "
-                            "without it."};
+    return tl::unexpected{"There is no key in " + file.string()
+                          + ". Create one with `head -c 32 /dev/urandom >" + file.string()
+                          + "`. Keep a copy elsewhere: the backups cannot be read without it."};
   if (content.size() < least || content.size() > most)
-    return tl::unexpected{"The key file " + file.string() + " must have " + std::to_string(least)
-                          + " to " + std::to_string(most) + " bytes."};
+    return tl::unexpected{"The key file " + file.string() + " must be " + std::to_string(least)
+                          + " to " + std::to_string(most) + " bytes long."};
   backup_key out;
   if (sodium_init() < 0)
-    return tl::unexpected{std::string{"libsodium finds no source of chance."}};
+    return tl::unexpected{std::string{"libsodium cannot find a source of randomness."}};
   crypto_generichash(out.bytes_.data(), out.bytes_.size(), bytes_of(std::string_view{content}),
                      content.size(), nullptr, 0);
   return out;
@@ -210,7 +209,7 @@ tl::expected<std::string, std::string> piece_reader::read(std::size_t bytes) {
     return out;
   if (std::ferror(file_.get()) != 0)
     return tl::unexpected{"The backup " + name_ + " cannot be read: " + std::strerror(errno) + '.'};
-  return damaged("it ends too early");
+  return damaged("it is truncated");
 }
 
 tl::expected<piece_reader, std::string> piece_reader::open(const std::filesystem::path& file,
@@ -228,21 +227,21 @@ tl::expected<piece_reader, std::string> piece_reader::open(const std::filesystem
   ::posix_fadvise(descriptor, 0, 0, POSIX_FADV_SEQUENTIAL);
   auto head = out.read(head_bytes);
   if (!head || !head->starts_with(first_bytes))
-    return tl::unexpected{"The file " + name + " is no backup of Touchline."};
+    return tl::unexpected{"The file " + name + " is not a Touchline backup."};
   if ((*head)[first_bytes.size()] != layout)
-    return tl::unexpected{"The backup " + name
-                          + " was made by a newer version of Touchline; read it with that."};
+    return tl::unexpected{
+      "The backup " + name
+      + " was made by a newer version of Touchline. Use that version to read it."};
   const auto is_encrypted = head->back() == static_cast<char>(encryption::secretstream);
   if (is_encrypted && !key)
-    return tl::unexpected{"The backup " + name
-                          + " is encrypted; name the file with its key with --key."};
+    return tl::unexpected{"The backup " + name + " is encrypted. Specify its key file with --key."};
   if (!is_encrypted && key)
     return tl::unexpected{"The backup " + name
-                          + " is not encrypted, and --key names a key; leave that out, or choose "
-                            "another folder for encrypted backups."};
+                          + " is not encrypted, but --key was given. Omit --key, or use another "
+                            "folder for encrypted backups."};
   if (which == backup_section::index) {
     if (std::fseek(out.file_.get(), -static_cast<long>(tail_bytes), SEEK_END) != 0)
-      return out.damaged("it ends too early");
+      return out.damaged("it is truncated");
     auto tail = out.read(tail_bytes);
     if (!tail || !tail->ends_with(last_bytes))
       return out.damaged("its end is missing");
@@ -256,7 +255,7 @@ tl::expected<piece_reader, std::string> piece_reader::open(const std::filesystem
       return tl::unexpected{header.error()};
     out.cipher_ = std::make_unique<piece_cipher>();
     if (!out.cipher_->begin_reading(*key, *header))
-      return out.damaged("what its encryption begins with makes no sense");
+      return out.damaged("its encryption header is not valid");
   }
   return out;
 }
@@ -271,13 +270,13 @@ tl::expected<std::optional<std::string>, std::string> piece_reader::next() {
   const auto bytes = static_cast<std::size_t>(number >> length_shift);
   const auto is_last = (number & 1U) != 0;
   if (bytes > max_backup_piece_bytes)
-    return damaged("a piece of it has an impossible length");
+    return damaged("a chunk has an invalid length");
   auto piece = read(bytes);
   auto sum = piece ? read(storage::position_bytes) : piece;
   if (!sum)
     return tl::unexpected{sum.error()};
   if (storage::read_big_endian(*sum) != sum_of(*piece, next_piece_, is_last))
-    return damaged("the checksum of piece " + std::to_string(next_piece_ + 1) + " is wrong");
+    return damaged("the checksum of chunk " + std::to_string(next_piece_ + 1) + " is wrong");
   at_end_ = is_last;
   ++next_piece_;
   if (!cipher_)
@@ -285,7 +284,7 @@ tl::expected<std::optional<std::string>, std::string> piece_reader::next() {
   auto plain = cipher_->decrypt(*piece, is_last);
   if (!plain)
     return tl::unexpected{"The backup " + name_
-                          + " was encrypted with another key than --key names."};
+                          + " was encrypted with a different key from the one given with --key."};
   return std::move(*plain);
 }
 

@@ -80,7 +80,7 @@ std::string give_to_service_user(const fs::path& directory) {
   if (!failed)
     return {};
   return "The files in " + directory.string() + " still belong to root (" + failed.message()
-         + "). Give them to the user that runs the node, with chown -R.";
+         + "). Use chown -R to give them to the user that runs the node.";
 }
 
 } // namespace
@@ -89,9 +89,9 @@ tl::expected<void, std::string> check_vacant(const fs::path& directory) {
   std::error_code ignored;
   for (const auto* file : {"data.mdb", "journal"})
     if (fs::exists(directory / file, ignored))
-      return tl::unexpected{"There is data in " + directory.string()
-                            + " already, and it stays as it is: name a new folder with "
-                              "--data-dir, or move that one away."};
+      return tl::unexpected{"There is already data in " + directory.string()
+                            + ", and it has not been changed. Specify a new folder with "
+                              "--data-dir, or move the existing one away."};
   return {};
 }
 
@@ -136,7 +136,7 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   std::error_code failed;
   fs::rename(work / "data" / "data.mdb", taken->data_file(), failed);
   if (failed)
-    return tl::unexpected{"The data cannot be put into " + where.directory.string() + ": "
+    return tl::unexpected{"Cannot move the restored data into " + where.directory.string() + ": "
                           + failed.message() + '.'};
   folder.keep();
   out.warning = give_to_service_user(where.directory);

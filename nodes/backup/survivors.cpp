@@ -140,7 +140,7 @@ tl::expected<void, std::string> survivors::add(const fs::path& directory, const 
   // A directory that cannot be read is reported when it is copied.
   if (std::error_code failed; !fs::exists(directory / "data.mdb", failed) && !failed)
     return tl::unexpected{"There is no data in " + directory.string()
-                          + "; name the data directories of the nodes that are left."};
+                          + ". Specify the data directories of the surviving nodes."};
   survivor out;
   auto copied = directory_copy::make(directory, copy);
   if (!copied)
@@ -169,10 +169,11 @@ tl::expected<void, std::string> survivors::add(const fs::path& directory, const 
     map = kept;
   if (map.version() == 0 || partitions == 0)
     return tl::unexpected{"The data directory " + directory.string()
-                          + " was never one of a cluster that began."};
+                          + " has never been part of a running cluster."};
   if (!all_.empty() && (map.birth() != map_.birth() || partitions != partitions_))
-    return tl::unexpected{"The data directory " + directory.string()
-                          + " is of another cluster than those before it."};
+    return tl::unexpected{
+      "The data directory " + directory.string()
+      + " belongs to a different cluster from the directories listed before it."};
   partitions_ = partitions;
   if (map.version() > map_.version())
     map_ = map;
@@ -201,7 +202,7 @@ tl::expected<void, std::string> survivors::check_agreement(const survivor& added
           return tl::unexpected{
             "Nodes " + std::to_string(earlier.node) + " and " + std::to_string(added.node)
             + " disagree about committed entries of partition " + std::to_string(partition)
-            + ". Name only the directories of the side that you want to keep."};
+            + ". Specify only the directories of the side that you want to keep."};
   return {};
 }
 
@@ -215,9 +216,9 @@ tl::expected<void, std::string> survivors::compare() {
       if (is_further(x.reached[j], x.reached[x.best]))
         x.best = j;
     if (x.reached[x.best].index == 0)
-      return tl::unexpected{
-        "Partition " + std::to_string(i)
-        + " is in none of these directories. Name those of more nodes, or restore a backup."};
+      return tl::unexpected{"Partition " + std::to_string(i)
+                            + " is not in any of these directories. Add the directories of more "
+                              "nodes, or restore a backup."};
     for (auto& left : all_)
       for (auto& other : left.others)
         if (auto reach = reach_in(other, i);

@@ -93,7 +93,7 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_damaged(
   options.accept_loss = false;
   if (auto done = storage::set_aside(options.path); !done)
     return tl::unexpected{done.error()};
-  spdlog::warn("the damaged data are in {} now; this node gets everything from the others",
+  spdlog::warn("moved the damaged data to {}; this node will copy all data from the other nodes",
                storage::aside(options.path).string());
   return cluster::open_own_directory(options);
 }
@@ -140,8 +140,10 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
     store = open_damaged(options, store.error());
   else if (is_damaged && !config.accept_loss)
     return tl::unexpected<refusal>{
-      {DAMAGED, store.error().text + ". To go on without it, start once with --accept-loss."
-                  + advice_on_copies()}};
+      {DAMAGED,
+       store.error().text
+         + ". To continue without the damaged data, start the node once with --accept-loss."
+         + advice_on_copies()}};
   if (!store)
     return tl::unexpected{actors::to_refusal(store.error())};
   store_ = std::move(*store);
@@ -172,9 +174,9 @@ tl::expected<void, refusal> cluster_node::identify(const cluster_node_setup& set
   auto wanted = std::to_string(setup.config.runtime.partitions);
   if (*partitions && **partitions != wanted)
     return tl::unexpected<refusal>{{CONFLICT, "The data directory was created with " + **partitions
-                                                + " partitions and the configuration says " + wanted
-                                                + "; set touchline.partitions to " + **partitions
-                                                + "."}};
+                                                + " partitions, but the configuration specifies "
+                                                + wanted + ". Set touchline.partitions to "
+                                                + **partitions + "."}};
   storage::write_batch batch;
   if (!store_->meta(cluster::application_row).value_or(std::nullopt))
     cluster::put_directory_owner(batch);
@@ -190,9 +192,9 @@ tl::expected<void, refusal> cluster_node::identify(const cluster_node_setup& set
     if (slash == std::string::npos || id != std::to_string(self_->id()))
       return tl::unexpected<refusal>{
         {CONFLICT, "The data directory " + data_directory_.string() + " belongs to node " + id
-                     + (setup.id == 0 ? " of a cluster; work with it through --connect."
+                     + (setup.id == 0 ? " of a cluster. Use --connect to reach the cluster."
                                       : ", not to node " + std::to_string(self_->id())
-                                          + "; give every node a directory of its own.")}};
+                                          + ". Give each node its own data directory.")}};
     self_->set_incarnation(static_cast<uint32_t>(std::stoul((*node)->substr(slash + 1))));
   }
   if (!batch.empty())
@@ -209,7 +211,7 @@ tl::expected<void, refusal> cluster_node::look_for_loss(const cluster_node_setup
   loss_ = loss->value_or("");
   const auto accepts = setup.config.accept_loss;
   if (accepts && !loss_.empty()) {
-    spdlog::warn("goes on without what is missing: {}", std::exchange(loss_, {}));
+    spdlog::warn("continuing without the lost data: {}", std::exchange(loss_, {}));
     storage::write_batch batch;
     batch.put_meta(storage::loss_row, {});
     if (auto done = commit(*store_, std::move(batch)); !done)
@@ -237,8 +239,8 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   if (map.revision() > current_revision())
     return tl::unexpected<refusal>{
       {CONFLICT, "The data directory " + data_directory_.string()
-                   + " is in use by a newer version than " + self_->version()
-                   + ". Install the newer version again, or restore a backup of this version."}};
+                   + " has been used by a version newer than " + self_->version()
+                   + ". Reinstall the newer version, or restore a backup made by this version."}};
   auto name = setup.id == 0 ? std::string{} : setup.config.cluster->name;
   if (map.cluster() == name)
     return {};
@@ -246,8 +248,8 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
     return tl::unexpected<refusal>{
       {CONFLICT,
        "The data directory " + data_directory_.string() + " belongs to the cluster " + map.cluster()
-         + (setup.id == 0 ? "; work with it through --connect."
-                          : ", not to " + name + "; correct cluster.name or data-directory.")}};
+         + (setup.id == 0 ? ". Use --connect to reach the cluster."
+                          : ", not to " + name + ". Correct cluster.name or data-directory.")}};
   map.set_cluster(name);
   map.set_replicas(setup.config.cluster->replicas);
   map.set_version(map.version() + 1);
@@ -376,7 +378,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
     show_writer(*system_, writer_->statistics());
     if (auto facts = store_->statistics())
       show_gauge(*system_, "journal-used-bytes",
-                 "Bytes of the journal that LMDB does not have yet.", facts->journal_used_bytes);
+                 "Bytes in the journal that have not been written to LMDB yet.",
+                 facts->journal_used_bytes);
   };
   if (setup.id != 0) {
     const auto& limits = config.cluster->limits;
@@ -433,15 +436,15 @@ tl::expected<void, refusal> cluster_node::listen(const cluster_node_setup& setup
     return tl::unexpected<refusal>{
       {UNAVAILABLE,
        "The node cannot listen on " + to_string(where) + " (" + to_string(port.error())
-         + "): the port is taken, or the address is not this machine's; where others find the "
-           "node stands in host and port, and where it listens in listen."}};
+         + "). Either the port is in use or the address does not belong to this machine. Check the "
+           "node's host and port settings, or set listen to bind to a different address."}};
   port_ = *port;
   for (auto& other : config.nodes)
     if (other.id < setup.id)
       connector_->add({other.id, other.host, other.port});
   if (setup.join)
     connector_->add(*setup.join);
-  spdlog::info("{} of the cluster {} listens on {}{}", config.find(setup.id)->name(), config.name,
+  spdlog::info("{} of cluster {} is listening on {}{}", config.find(setup.id)->name(), config.name,
                to_string(where), tls_ ? " with TLS" : "");
   return {};
 }
@@ -458,7 +461,7 @@ tl::expected<void, refusal> cluster_node::wait_until_leading() {
     else if (actors::system_clock().steady_ms() > deadline)
       return tl::unexpected<refusal>{
         {UNAVAILABLE, "Partition " + std::to_string(i)
-                        + " of the data directory did not start; it may belong to a cluster."}};
+                        + " did not start. The data directory may belong to a cluster."}};
     else
       std::this_thread::sleep_for(std::chrono::microseconds{200});
   }
@@ -469,12 +472,12 @@ tl::expected<void, refusal> cluster_node::wait_until_leading() {
 void cluster_node::open_door() {
   auto port = caf::io::publish(node_, 0, "127.0.0.1");
   if (!port) {
-    spdlog::warn("other programs cannot reach this one: {}", to_string(port.error()));
+    spdlog::warn("other commands cannot connect to this process: {}", to_string(port.error()));
     return;
   }
   port_ = *port;
   if (auto written = write_node_door(data_directory_, port_); !written)
-    spdlog::warn("other programs cannot find this one: {}", written.error().text);
+    spdlog::warn("other commands cannot find this process: {}", written.error().text);
   has_door_ = true;
 }
 

@@ -5,6 +5,7 @@
 #include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/nearest_name.hpp"
+#include "text/counted.hpp"
 #include "text/program_name.hpp"
 
 #include <algorithm>
@@ -38,11 +39,11 @@ bool stands_for_every_address(const std::string& host) {
 void read_host(settings_section& from, node_configuration& out) {
   out.host = from.text("host");
   if (!is_host(out.host))
-    from.refuse("host", "must be a host's name or its IP address without port and brackets, not \""
+    from.refuse("host", "must be a host name or an IP address, without a port or brackets, not \""
                           + excerpt(out.host) + '"');
   else if (stands_for_every_address(out.host))
     from.refuse("host", "must be the address at which other nodes reach this one, not " + out.host
-                          + "; that can stand in listen");
+                          + "; to bind to all addresses, use listen");
 }
 
 void read_listen(settings_section& from, node_configuration& out) {
@@ -67,8 +68,8 @@ void read_roles(settings_section& from, node_configuration& out) {
     if (known_roles.contains(role))
       continue;
     auto nearest = nearest_name(role, known_roles);
-    from.refuse("roles", "has \"" + excerpt(role) + "\", which is no role; "
-                           + (nearest ? "the nearest that is one is \"" + *nearest + '"'
+    from.refuse("roles", "contains the unknown role \"" + excerpt(role) + "\"; "
+                           + (nearest ? "the closest match is \"" + *nearest + '"'
                                       : R"(the roles are ")" + data + R"(" and "front")"));
   }
   out.hosts_partitions = std::ranges::find(roles, data) != roles.end();
@@ -110,7 +111,7 @@ bool is_within(const std::filesystem::path& inner, const std::filesystem::path& 
 void compare_nodes(const node_configuration& earlier, const std::string& earlier_name,
                    const node_configuration& later, settings_section& section) {
   auto taken = [&](const char* key, const std::string& value) {
-    section.refuse(key, "is " + value + ", which " + earlier_name + " has already");
+    section.refuse(key, "is " + value + ", which is already used by " + earlier_name);
   };
   if (later.id == earlier.id && later.id != 0)
     taken("id", std::to_string(later.id));
@@ -128,9 +129,11 @@ void compare_nodes(const node_configuration& earlier, const std::string& earlier
   if (mine == other)
     taken("data-directory", mine.string());
   else if (is_within(mine, other))
-    section.refuse("data-directory", "is within that of " + earlier_name + ", " + other.string());
+    section.refuse("data-directory",
+                   "is inside the data directory of " + earlier_name + ", " + other.string());
   else if (is_within(other, mine))
-    section.refuse("data-directory", "holds that of " + earlier_name + ", " + other.string());
+    section.refuse("data-directory",
+                   "contains the data directory of " + earlier_name + ", " + other.string());
 }
 
 void read_nodes(settings_section& from, const std::filesystem::path& data_directory,
@@ -139,7 +142,8 @@ void read_nodes(settings_section& from, const std::filesystem::path& data_direct
   if (sections.empty())
     from.refuse("nodes", "must be a list of at least one node");
   if (sections.size() > max_cluster_nodes) {
-    from.refuse("nodes", "has " + std::to_string(sections.size()) + " nodes; a cluster has at most "
+    from.refuse("nodes", "has " + std::to_string(sections.size())
+                           + " nodes; a cluster can have at most "
                            + std::to_string(max_cluster_nodes));
     return;
   }
@@ -159,15 +163,17 @@ void read_replicas(settings_section& from, cluster_configuration& out) {
     return;
   auto text = std::to_string(out.replicas);
   if (hosts == 0)
-    from.refuse("nodes",
-                "has nobody with the role \"" + data_role() + "\", so that no node has partitions");
+    from.refuse("nodes", "has no node with the role \"" + data_role()
+                           + "\", so no node can hold partitions");
   // Three may be wanted before there are so many: the others join later.
   else if (hosts < int64_t{out.replicas} && out.replicas > default_replicas)
-    from.refuse("replicas", "is " + text + ", and there are only " + std::to_string(hosts)
-                              + " nodes with the role \"" + data_role() + '"');
+    from.refuse("replicas", "is " + text + ", but the cluster has only "
+                              + counted(static_cast<uint64_t>(hosts), "node") + " with the role \""
+                              + data_role() + '"');
   else if (out.replicas % 2 == 0)
-    from.warn("replicas", "is " + text + ", an even number, which bears the loss of no more nodes "
-                            + "than " + std::to_string(out.replicas - 1));
+    from.warn("replicas", "is " + text
+                            + ", an even number, which tolerates no more node failures than "
+                            + std::to_string(out.replicas - 1));
 }
 
 // -- times and bounds -----------------------------------------------------------------------------
@@ -186,16 +192,16 @@ void read_times(settings_section& from, cluster_configuration& out) {
   auto too_long = [&](const char* timeout, int64_t ms) {
     if (out.heartbeat_ms * heartbeats > ms)
       from.refuse("heartbeat", "is " + std::to_string(out.heartbeat_ms)
-                                 + "ms; it must be at most a " + "fifth of " + timeout
-                                 + ", which is " + std::to_string(ms) + "ms");
+                                 + "ms; it must be at most a fifth of " + timeout + ", which is "
+                                 + std::to_string(ms) + "ms");
   };
   too_long("election-timeout", out.election_timeout_ms);
   too_long("connection-timeout", out.connection_timeout_ms);
   if (out.reconnect_min_ms > out.reconnect_max_ms)
     from.refuse("reconnect-min", "must not be more than reconnect-max");
   if (out.request_deadline_ms < 2 * out.election_timeout_ms)
-    from.warn("request-deadline", "is less than two times election-timeout, so that requests end "
-                                  "before a new leader can be elected");
+    from.warn("request-deadline", "is less than twice election-timeout, so requests may time out "
+                                  "before a new leader is elected");
 }
 
 void read_limits(settings_section from, cluster_limits& out) {
@@ -227,11 +233,12 @@ void read_tls(settings_section from, cluster_configuration& out) {
     return out.nodes.size() > 1 && !path.empty() && path.string().find("{id}") == std::string::npos;
   };
   if (shared(tls.certificate))
-    from.refuse("certificate", "must have {id} in the place of a node's id, as every node has a "
-                               "certificate of its own");
+    from.refuse("certificate", "must contain {id}, which stands for the node's id, because each "
+                               "node has its own certificate");
   if (shared(tls.key))
-    from.refuse("key", "must have {id} in the place of a node's id, as every node has a key of its "
-                       "own");
+    from.refuse(
+      "key",
+      "must contain {id}, which stands for the node's id, because each node has its own key");
   from.refuse_others();
   out.tls = std::move(tls);
 }
@@ -241,29 +248,29 @@ void read_tls(settings_section from, cluster_configuration& out) {
 void check_exposure(settings_section& from, std::vector<settings_section> nodes,
                     const cluster_configuration& out) {
   constexpr auto option = "unsafe-plain-text-beyond-loopback";
-  const auto remedy = "make certificates with " + program_name()
-                      + " certs and name them there, or set cluster." + option
-                      + " = true where nobody else is on the network";
+  const auto remedy = "create certificates with `" + program_name()
+                      + " certs` and add them to cluster.tls, or set cluster." + option
+                      + " = true if nobody else can access the network";
   std::set<size_t> exposed;
   for (size_t i = 0; i < out.nodes.size(); ++i)
     if (!nodes[i].refused("host") && !is_loopback(out.nodes[i].host))
       exposed.insert(i);
     else if (out.nodes[i].listen && !is_loopback(out.nodes[i].listen->host) && !out.tls
              && !out.unsafe_plain_text_beyond_loopback)
-      nodes[i].refuse("listen", "is beyond loopback and there is no cluster.tls; " + remedy);
+      nodes[i].refuse("listen", "is not a loopback address, and cluster.tls is not set; " + remedy);
   for (size_t i = 0; i < out.nodes.size() && !exposed.empty(); ++i) {
     auto& host = out.nodes[i].host;
     if (is_loopback(host))
-      nodes[i].warn("host", "is " + host + ", which the nodes on other machines do not reach");
+      nodes[i].warn("host", "is " + host + ", which nodes on other machines cannot reach");
     else if (exposed.contains(i) && !out.tls && !out.unsafe_plain_text_beyond_loopback)
-      nodes[i].refuse("host", "is beyond loopback and there is no cluster.tls; " + remedy);
+      nodes[i].refuse("host", "is not a loopback address, and cluster.tls is not set; " + remedy);
   }
   if (out.unsafe_plain_text_beyond_loopback && out.tls)
-    from.warn(option, "has no effect next to cluster.tls");
+    from.warn(option, "has no effect when cluster.tls is set");
   else if (out.unsafe_plain_text_beyond_loopback)
-    from.warn(option, exposed.empty() ? "has no effect, as all nodes are on loopback"
-                                      : "is true: everybody on the network can read and change "
-                                        "everything");
+    from.warn(option, exposed.empty()
+                        ? "has no effect, as all nodes are on loopback"
+                        : "is true, so anyone on the network can read and change all data");
 }
 
 } // namespace
@@ -332,7 +339,7 @@ cluster_configuration read_cluster(settings_file& file, const std::filesystem::p
   cluster_configuration out;
   out.name = from.text("name");
   if (auto wrong = check_key("it", out.name))
-    from.refuse("name", "must be 1 to 64 lower case letters, digits, hyphens and points");
+    from.refuse("name", "must be 1 to 64 lower-case letters, digits, hyphens or dots");
   read_nodes(from, data_directory, out);
   read_replicas(from, out);
   read_times(from, out);

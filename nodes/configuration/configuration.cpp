@@ -50,8 +50,8 @@ void read_node(settings_file& file, configuration& out) {
   from.optional_path("data-directory", out.data_directory);
   out.node = from.text_or("node", out.node);
   if (check_key("", out.node))
-    from.refuse("node", "must be a name of 1 to 64 lower case letters, digits, hyphens and points "
-                        "in quotes");
+    from.refuse("node",
+                "must be a quoted name of 1 to 64 lower-case letters, digits, hyphens or dots");
   from.optional_number("partitions", 1, 256, runtime.partitions);
   from.optional_number("snapshot-every", 1, 1'000'000, runtime.snapshot_every);
   from.optional_time("idle-timeout", 1, a_day_ms, runtime.idle_ms);
@@ -74,8 +74,8 @@ void refuse_other_sections(settings_file& file) {
       continue;
     auto nearest = nearest_name(name, known);
     file.refuse(
-      name, "is no section; "
-              + (nearest ? "the nearest that is one is " + *nearest
+      name, "is not a known section; "
+              + (nearest ? "the closest match is " + *nearest
                          : fmt::format("the sections are {} and caf", fmt::join(listed, ", "))));
   }
 }
@@ -105,8 +105,9 @@ configuration read_configuration(settings_file& file, bool unsafe_plain_text) {
   const auto& log = result.log.file;
   if (result.cluster && result.cluster->nodes.size() > 1 && !log.empty()
       && log.string().find("{id}") == std::string::npos)
-    file.refuse("touchline.log.file", "must have {id} in the place of a node's id, as every node "
-                                      "has a log of its own");
+    file.refuse(
+      "touchline.log.file",
+      "must contain {id}, which stands for the node's id, because each node has its own log");
   auto caf = settings_section::of_file(file, "caf");
   check_scheduler(caf);
   result.caf = caf.entries();

@@ -13,7 +13,7 @@ tl::unexpected<std::string> wrong(std::string_view text, const std::string& what
   // A text of any length may be given; the sentence stays one.
   constexpr std::size_t shown_bytes = 80;
   auto shown = std::string{text.substr(0, shown_bytes)} + (text.size() > shown_bytes ? "…" : "");
-  return tl::unexpected{"\"" + shown + "\" is not HOST:PORT: " + what + '.'};
+  return tl::unexpected{"\"" + shown + "\" is not a valid HOST:PORT address: " + what + '.'};
 }
 
 bool is_host_name(std::string_view host) {
@@ -38,25 +38,26 @@ bool is_ipv6(std::string_view host) {
 tl::expected<host_port, std::string> parse_host_port(std::string_view text) {
   auto colon = text.rfind(':');
   if (colon == std::string_view::npos || text.ends_with(']'))
-    return wrong(text, "it has no port");
+    return wrong(text, "the port is missing");
   auto host = text.substr(0, colon);
   auto digits = text.substr(colon + 1);
   host_port result;
   auto [stop, error] = std::from_chars(digits.data(), digits.data() + digits.size(), result.port);
   auto bracketed = host.size() > 1 && host.starts_with('[') && host.ends_with(']');
   if (!bracketed && host.find(':') != std::string_view::npos)
-    return wrong(text, "an IPv6 address stands in brackets, as in [::1]:7401");
+    return wrong(text, "an IPv6 address must be in brackets, as in [::1]:7401");
   if (error != std::errc{} || stop != digits.data() + digits.size() || result.port == 0)
-    return wrong(text, "a port is a whole number from 1 to 65535");
+    return wrong(text, "the port must be a whole number from 1 to 65535");
   if (bracketed)
     host = host.substr(1, host.size() - 2);
   if (host.empty())
-    return wrong(text, "it has no host");
+    return wrong(text, "the host is missing");
   if (host.size() > max_host_bytes)
-    return wrong(text, "a host has at most " + std::to_string(max_host_bytes) + " bytes");
+    return wrong(text, "the host can be at most " + std::to_string(max_host_bytes) + " bytes long");
   if (bracketed ? !is_ipv6(host) : !is_host_name(host))
-    return wrong(text, bracketed ? "there is no IPv6 address in the brackets"
-                                 : "a host has letters, digits, hyphens and points only");
+    return wrong(text, bracketed
+                         ? "the brackets do not contain an IPv6 address"
+                         : "a host name can contain only letters, digits, hyphens and dots");
   result.host = host;
   return result;
 }
@@ -72,7 +73,7 @@ tl::expected<std::vector<host_port>, std::string> parse_host_ports(std::string_v
       result.push_back(std::move(*one));
     if (result.size() > max_host_ports)
       return tl::unexpected{"More than " + std::to_string(max_host_ports)
-                            + " addresses are given; a few nodes are enough."};
+                            + " addresses were given. List only a few of the nodes."};
     begin = end + 1;
   }
   return result;

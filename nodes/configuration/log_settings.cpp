@@ -113,7 +113,7 @@ private:
 };
 
 std::string cannot_be_written(const std::filesystem::path& file, const std::exception& why) {
-  return "The log " + file.string() + " cannot be written: " + why.what() + ".";
+  return "The log file " + file.string() + " cannot be written: " + why.what() + ".";
 }
 
 } // namespace

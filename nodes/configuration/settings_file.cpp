@@ -20,21 +20,21 @@ namespace {
 std::string syntax_error(const caf::error& error) {
   switch (static_cast<caf::pec>(error.code())) {
     case caf::pec::unexpected_eof:
-      return "it ends before every brace and bracket is closed";
+      return "unexpected end of file (a brace or bracket is still open)";
     case caf::pec::unexpected_character:
-      return "there is an unexpected character";
+      return "unexpected character";
     case caf::pec::unexpected_newline:
-      return "something is missing";
+      return "incomplete entry";
     case caf::pec::invalid_escape_sequence:
-      return "a backslash is followed by what it cannot escape";
+      return "invalid escape sequence";
     case caf::pec::timespan_overflow:
     case caf::pec::integer_overflow:
     case caf::pec::integer_underflow:
     case caf::pec::exponent_overflow:
     case caf::pec::exponent_underflow:
-      return "a number is out of all bounds";
+      return "number out of range";
     case caf::pec::fractional_timespan:
-      return "a time has a fraction";
+      return "fractional duration";
     default:
       return to_string(error);
   }
@@ -52,7 +52,7 @@ mistake not_in_syntax(const caf::error& error) {
     column = column_after > 1 ? " at column " + std::to_string(column_after - 1)
                               : " at the end of the line";
   }
-  result.text = "The configuration is not in CAF's syntax, one entry per line: "
+  result.text = "Syntax error (the file must be in CAF format, with one entry per line): "
                 + syntax_error(error) + column + '.';
   return result;
 }
@@ -62,21 +62,22 @@ std::optional<mistake> unreadable(const settings_lines& lines) {
   if (lines.too_deep_line == 0)
     return std::nullopt;
   return mistake{lines.too_deep_line, "",
-                 "Lists and sections are nested deeper than "
-                   + std::to_string(max_configuration_depth) + " levels.",
+                 "Lists and sections are nested more than "
+                   + std::to_string(max_configuration_depth) + " levels deep.",
                  false};
 }
 
 /// What CAF's parser takes without a word and forgets.
 std::optional<mistake> swallowed(const settings_lines& lines) {
   if (lines.dotted_line != 0)
-    return mistake{lines.dotted_line, "",
-                   "A key has a point in it; write the part before it as a section, NAME { ... }.",
-                   false};
+    return mistake{
+      lines.dotted_line, "",
+      "A key cannot contain a dot. Write the part before the dot as a section: NAME { ... }.",
+      false};
   if (lines.unclosed_line != 0)
     return mistake{lines.unclosed_line, "",
-                   "The configuration is not in CAF's syntax, one entry per line: the section or "
-                   "list that begins here is never closed.",
+                   "Syntax error (the file must be in CAF format, with one entry per line): the "
+                   "section or list that begins here is never closed.",
                    false};
   return std::nullopt;
 }
@@ -85,14 +86,14 @@ tl::expected<std::string, mistake> bytes_of(const std::filesystem::path& file) {
   std::ifstream in{file, std::ios::binary};
   std::error_code ignored;
   if (!in || std::filesystem::is_directory(file, ignored))
-    return tl::unexpected{
-      mistake{0, "", "The configuration cannot be read; name one that exists.", false}};
+    return tl::unexpected{mistake{
+      0, "", "The configuration file cannot be read. Check the path and its permissions.", false}};
   std::string text(max_configuration_bytes + 1, '\0');
   in.read(text.data(), static_cast<std::streamsize>(text.size()));
   text.resize(static_cast<size_t>(in.gcount()));
   if (text.size() > max_configuration_bytes)
     return tl::unexpected{mistake{0, "",
-                                  "The configuration has more than "
+                                  "The configuration file is larger than "
                                     + std::to_string(max_configuration_bytes) + " bytes.",
                                   false}};
   auto plain = read_text(text);
@@ -132,9 +133,10 @@ tl::expected<settings_file, mistake> settings_file::read(const std::filesystem::
   if (auto wrong = swallowed(result.lines_))
     return tl::unexpected{*wrong};
   for (auto& x : result.lines_.repetitions)
-    result.keep({x.line, x.key,
-                 x.key + " is set twice; line " + std::to_string(x.first_line) + " has it already.",
-                 false});
+    result.keep(
+      {x.line, x.key,
+       x.key + " is set twice; it was first set on line " + std::to_string(x.first_line) + ".",
+       false});
   return result;
 }
 

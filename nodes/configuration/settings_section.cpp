@@ -49,7 +49,7 @@ settings_section settings_section::of_file(settings_file& file, const std::strin
   const auto* entries = caf::get_if<caf::settings>(&at->second);
   settings_section result{name, entries ? *entries : no_settings, file};
   if (!entries) {
-    file.refuse(name, "must be a section, " + name + " { ... }");
+    file.refuse(name, "must be a section, written as " + name + " { ... }");
     result.silent_ = true;
   }
   return result;
@@ -86,14 +86,14 @@ void settings_section::refuse_others() {
     if (read_.contains(key))
       continue;
     auto nearest = nearest_name(key, read_);
-    refuse(excerpt(key), "is no setting; "
-                           + (nearest ? "the nearest that is one is " + *nearest
+    refuse(excerpt(key), "is not a known setting; "
+                           + (nearest ? "the closest match is " + *nearest
                                       : "the settings of " + name_ + " are " + known));
   }
 }
 
 std::string settings_section::text(const std::string& key) {
-  constexpr auto what = "must be a text in quotes";
+  constexpr auto what = "must be a quoted string";
   const auto* value = need(key, what);
   const auto* text = value ? caf::get_if<std::string>(value) : nullptr;
   if (!text || text->empty()) {
@@ -129,8 +129,8 @@ void settings_section::optional_time(const std::string& key, int64_t low_ms, int
     return;
   auto ms = milliseconds_of(*value);
   if (!ms || *ms < low_ms || *ms > high_ms)
-    refuse(key, "must be a time from " + time_text(low_ms) + " to " + time_text(high_ms)
-                  + ", in milliseconds or with a unit, as in 30s");
+    refuse(key, "must be a duration from " + time_text(low_ms) + " to " + time_text(high_ms)
+                  + ", in milliseconds or with a unit, such as 30s");
   else
     out = *ms;
 }
@@ -145,7 +145,7 @@ void settings_section::optional_part(const std::string& key, double& out) {
   if (part >= 0 && part <= 1)
     out = part;
   else
-    refuse(key, "must be a number from 0 to 1, as in 0.05");
+    refuse(key, "must be a number from 0 to 1, such as 0.05");
 }
 
 void settings_section::optional_flag(const std::string& key, bool& out) {
@@ -159,7 +159,7 @@ void settings_section::optional_flag(const std::string& key, bool& out) {
 }
 
 std::filesystem::path settings_section::path(const std::string& key) {
-  constexpr auto what = "must be a path in quotes";
+  constexpr auto what = "must be a quoted path";
   const auto* value = need(key, what);
   const auto* path = value ? caf::get_if<std::string>(value) : nullptr;
   if (!path || path->empty()) {
@@ -177,7 +177,7 @@ void settings_section::optional_path(const std::string& key, std::filesystem::pa
 }
 
 std::vector<std::string> settings_section::texts(const std::string& key) {
-  constexpr auto what = "must be a list of texts in quotes";
+  constexpr auto what = "must be a list of quoted strings";
   const auto* value = need(key, what);
   const auto* list = value ? caf::get_if<caf::config_value::list>(value) : nullptr;
   std::vector<std::string> result;
@@ -200,7 +200,7 @@ std::vector<std::string> settings_section::texts_or(const std::string& key,
 }
 
 settings_section settings_section::section(const std::string& key) {
-  const std::string what = "must be a section, " + key + " { ... }";
+  const std::string what = "must be a section, written as " + key + " { ... }";
   const auto* value = need(key, what);
   const auto* entries = value ? caf::get_if<caf::settings>(value) : nullptr;
   if (!entries)
@@ -217,7 +217,7 @@ settings_section settings_section::optional_section(const std::string& key) {
 }
 
 std::vector<settings_section> settings_section::sections(const std::string& key) {
-  constexpr auto what = "must be a list of sections, [ { ... }, { ... } ]";
+  constexpr auto what = "must be a list of sections, written as [ { ... }, { ... } ]";
   std::vector<settings_section> result;
   const auto* value = find(key);
   if (!value)

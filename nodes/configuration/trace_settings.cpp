@@ -24,8 +24,9 @@ bool is_endpoint(std::string_view text) {
 void read_tracing(settings_section from, trace_settings& out) {
   out.endpoint = from.text_or("endpoint", out.endpoint);
   if (!out.endpoint.empty() && !is_endpoint(out.endpoint))
-    from.refuse("endpoint", "must be the address of an OpenTelemetry collector, as in "
-                            "\"http://127.0.0.1:4318\"");
+    from.refuse(
+      "endpoint",
+      "must be the address of an OpenTelemetry collector, such as \"http://127.0.0.1:4318\"");
   from.optional_part("ratio", out.ratio);
   from.refuse_others();
 }

@@ -12,7 +12,7 @@ namespace touchline::nodes {
 namespace {
 
 std::string there_already(const std::filesystem::path& path) {
-  return "There is a file " + path.string() + " already; --force replaces it.";
+  return "The file " + path.string() + " already exists. Use --force to replace it.";
 }
 
 } // namespace
@@ -30,7 +30,7 @@ tl::expected<whole_file, std::string> whole_file::create(const std::filesystem::
   if (!replace && std::filesystem::exists(path, ignored))
     return tl::unexpected{there_already(path)};
   if (std::filesystem::is_directory(path, ignored))
-    return tl::unexpected{path.string() + " is a folder; name a file in it."};
+    return tl::unexpected{path.string() + " is a folder. Specify a file name."};
   auto partial = path;
   partial += ".part-" + std::to_string(::getpid());
   auto descriptor = ::open(partial.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
@@ -88,7 +88,7 @@ tl::expected<void, std::string> whole_file::finish() {
   if (renamed != 0 && errno == EINVAL && !replace_)
     renamed = ::link(written_.c_str(), path_.c_str());
   if (renamed != 0)
-    return tl::unexpected{errno == EEXIST ? there_already(path_) : sentence("be put in its place")};
+    return tl::unexpected{errno == EEXIST ? there_already(path_) : sentence("be moved into place")};
   return {};
 }
 

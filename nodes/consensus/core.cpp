@@ -48,7 +48,7 @@ std::string flaw_of(const stored_state& stored) {
       && (stored.snapshot->index == 0 || stored.snapshot->term == 0
           || !is_membership(stored.snapshot->members.servers)
           || stored.snapshot->members.index > stored.snapshot->index))
-    return "The stored snapshot is none.";
+    return "The stored snapshot is not valid.";
   auto first_allowed = stored.snapshot ? stored.snapshot->index + 1 : 1;
   if (!entries.empty()
       && (stored.first_index == 0 || stored.first_index > first_allowed
@@ -57,10 +57,10 @@ std::string flaw_of(const stored_state& stored) {
   uint64_t term = 1;
   for (auto& entry : entries) {
     if (entry.term < term || entry.term > stored.hard.term)
-      return "The terms of the stored log do not grow.";
+      return "The terms in the stored log are out of order.";
     term = entry.term;
     if (entry.type == entry_type::change && (!entry.data || !decode_membership(*entry.data)))
-      return "A stored change of membership cannot be read.";
+      return "A stored membership change cannot be read.";
   }
   return {};
 }
@@ -203,7 +203,7 @@ effects core::snapshot_installed(const snapshot_point& point, uint64_t now_ms) {
     return out;
   auto offered = self.offer->point;
   if (point.index < offered.index || !is_membership(point.members.servers)) {
-    self.fail("The state that was installed is not the one that was offered.");
+    self.fail("The installed snapshot is not the one that was offered.");
     return out;
   }
   self.offer.reset();

@@ -61,13 +61,12 @@ void effects::merge(effects&& later) {
 std::string_view to_string(propose_error error) {
   switch (error) {
     case propose_error::not_leader:
-      return "This replica does not lead its group; ask the leader.";
+      return "This replica is not the leader of its group. Send the request to the leader.";
     case propose_error::change_in_progress:
-      return "The group is not ready for a change of membership yet; try again.";
+      return "The group is not ready for a membership change yet. Try again.";
     case propose_error::invalid:
-      return "The wish makes no sense: nothing to do, an unknown server, no voter left, or more "
-             "than "
-             "one server changes.";
+      return "The membership change is not valid: it changes nothing, names an unknown server, "
+             "leaves no voter, or changes more than one server.";
   }
   return "Unknown error.";
 }

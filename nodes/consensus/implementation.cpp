@@ -190,7 +190,7 @@ void implementation::must(raft_event& event, effects& out, const std::vector<ent
                           uint64_t first_index) {
   if (auto result = step(event, out, entries, first_index); result != 0)
     fail(result == RAFT_SHUTDOWN
-           ? "the log of this replica contradicts what the others have committed"
+           ? "this replica's log conflicts with entries that the other replicas have committed"
            : std::string{"the consensus library stopped this replica: "} + raft_strerror(result));
 }
 
@@ -304,7 +304,7 @@ int implementation::step_submit(const std::vector<entry>& entries, effects& out)
 void implementation::step_configuration(uint64_t index, effects& out) {
   auto& change = members.at(index);
   if (change.index != index)
-    return fail("The consensus library names a change of membership that is not in the log.");
+    return fail("The consensus library refers to a membership change that is not in the log.");
   committed_change = std::max(committed_change, index);
   raft_event event{};
   event.type = RAFT_CONFIGURATION;
@@ -363,7 +363,8 @@ void implementation::begin_term_with_barrier(effects& out) {
 void implementation::append_barrier(effects& out) {
   if (auto result = step_submit({{library.current_term, entry_type::barrier, barrier_data}}, out);
       result != 0)
-    fail(std::string{"A leader could not append a barrier: "} + raft_strerror(result) + '.');
+    fail(std::string{"The leader could not append a barrier entry: "} + raft_strerror(result)
+         + '.');
 }
 
 void implementation::stand_if_waiting(effects& out) {
@@ -543,7 +544,7 @@ void implementation::collect_entries(const raft_update& update, effects& out,
   auto index = update.entries.index;
   if (index <= log.last()) {
     if (index <= commit_index)
-      return fail("A leader wants to replace entries that are committed.");
+      return fail("The leader tried to overwrite committed entries.");
     out.truncate_from = index;
     log.truncate(index);
     history.truncate(index);
@@ -629,7 +630,7 @@ void implementation::collect_entries_message(const raft_append_entries& append, 
     if (body.prev_index < last) {
       auto entries = log.read(body.prev_index + 1, last, options.max_message_bytes);
       if (entries.empty())
-        return fail("Entries of the log could not be read back from the disk.");
+        return fail("Log entries could not be read back from disk.");
       auto change = std::find_if(entries.begin() + 1, entries.end(),
                                  [](auto& entry) { return entry.type == entry_type::change; });
       entries.erase(change, entries.end());

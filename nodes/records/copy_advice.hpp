@@ -9,8 +9,8 @@ namespace touchline::nodes {
 
 /// Follows the error about a damaged data directory.
 inline std::string advice_on_copies() {
-  return " If it was copied while its node ran, it is no copy: `" + program_name()
-         + " backup` makes a good one.";
+  return " A copy taken while the node was running is not usable. Use `" + program_name()
+         + " backup` to copy a running node.";
 }
 
 } // namespace touchline::nodes

@@ -24,8 +24,8 @@ tl::expected<std::unique_ptr<directory_copy>, std::string> directory_copy::make(
     if (!failed && fs::exists(file, failed))
       fs::copy_file(file, to / file.filename(), failed);
   if (failed)
-    return tl::unexpected{"The data cannot be copied to " + to.string()
-                          + ", where they are read: " + failed.message() + '.'};
+    return tl::unexpected{"Cannot copy the data to " + to.string()
+                          + " for reading: " + failed.message() + '.'};
   return out;
 }
 

@@ -32,7 +32,7 @@ std::string names_of(const flow_summary& x) {
 }
 
 std::string waiting_text(const open_step& x) {
-  auto what = "waits for " + x.message + " to " + x.to;
+  auto what = "waiting for " + x.message + " to " + x.to;
   return x.dead_letter.empty() ? what : what + ", dead letter " + x.dead_letter;
 }
 
@@ -45,7 +45,7 @@ std::string lost_text(const lost_step& x) {
 std::string aside_text(const flow_story& story, const std::string& letter) {
   for (auto& x : story.summary.open)
     if (x.dead_letter == letter)
-      return "set aside as dead letter " + letter + "; it waits to be retried or dropped";
+      return "set aside as dead letter " + letter + "; waiting to be retried or dropped";
   for (auto& x : story.summary.lost)
     if (x.dead_letter == letter)
       return "set aside as dead letter " + letter + "; it was dropped";
@@ -61,7 +61,7 @@ size_t widest(const std::vector<flow_step>& steps, const std::string flow_step::
 
 void print_heading(std::ostream& out, const flow_summary& x, int64_t now_ms) {
   out << x.id << '\n'
-      << names_of(x) << ": " << name_of(x.state_at(now_ms)) << "\nbegan " << time_text(x.began_ms)
+      << names_of(x) << ": " << name_of(x.state_at(now_ms)) << "\nstarted " << time_text(x.began_ms)
       << " UTC, last step after " << x.ended_ms - x.began_ms << " ms, deadline "
       << time_text(x.deadline_ms) << '\n';
 }
@@ -101,7 +101,7 @@ void print_flow_list(std::ostream& out, const flow_counts& counts,
     out << right(std::to_string(count.lost), number) << '\n';
   }
   if (!listed.empty())
-    out << "\nstate      began (UTC)              flow                       id\n";
+    out << "\nstate      started (UTC)            flow                       id\n";
   for (const auto* x : listed) {
     out << padded(std::string{name_of(x->state_at(now_ms))}, 11)
         << padded(time_text(x->began_ms), 25) << padded(flow_name(x->message), name) << ' ' << x->id
@@ -118,7 +118,7 @@ void print_flow_story(std::ostream& out, const flow_story& story, int64_t now_ms
   print_heading(out, summary, now_ms);
   auto node = std::max<size_t>(4, widest(steps, &flow_step::node));
   auto message = std::max<size_t>(7, widest(steps, &flow_step::message));
-  out << "\nstep    by  time          " << padded("node", node) << "  "
+  out << "\nstep  from  time          " << padded("node", node) << "  "
       << padded("message", message) << "  handled by\n";
   std::string day;
   for (size_t i = 0; i < steps.size(); ++i) {

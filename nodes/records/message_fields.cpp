@@ -7,6 +7,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/needed_fields.hpp"
+#include "text/counted.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -42,7 +43,7 @@ bool is_place(std::string_view part) {
 
 tl::unexpected<std::string> wrong_value(const std::string& path, const FieldDescriptor& field,
                                         const std::string& value) {
-  return tl::unexpected{path + " is " + describe_value(field) + ", not \"" + excerpt(value)
+  return tl::unexpected{path + " must be " + describe_value(field) + ", not \"" + excerpt(value)
                         + "\"."};
 }
 
@@ -84,8 +85,8 @@ std::string unknown_field(const Descriptor& type, const std::string& name,
   for (int i = 0; i < type.field_count(); ++i)
     names.insert(type.field(i)->name());
   auto near = nearest_name(name, names);
-  return owner + " has no field \"" + excerpt(name) + "\"; "
-         + (near ? "did you mean " + *near + "?" : "it has " + names_of_fields(type) + ".");
+  return owner + " has no field \"" + excerpt(name) + "\". "
+         + (near ? "Did you mean " + *near + "?" : "It has " + names_of_fields(type) + ".");
 }
 
 // -- values ---------------------------------------------------------------------------------------
@@ -206,8 +207,9 @@ tl::expected<Message*, std::string> element(Message& message, const FieldDescrip
   auto index = parsed<uint64_t>(place);
   if (!index || *index > static_cast<uint64_t>(count)
       || *index >= static_cast<uint64_t>(max_list_elements))
-    return tl::unexpected{path + " is a list with " + std::to_string(count) + " elements so far: "
-                          + field.name() + '.' + std::to_string(count) + " is the next one."};
+    return tl::unexpected{
+      path + " is a list with " + counted(static_cast<uint64_t>(count), "element")
+      + " so far. The next element is " + field.name() + '.' + std::to_string(count) + '.'};
   if (*index == static_cast<uint64_t>(count))
     access.AddMessage(&message, &field);
   return access.MutableRepeatedMessage(&message, &field, static_cast<int>(*index));
@@ -226,7 +228,7 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
     if (i + 1 == parts.size())
       return put_value(*message, *field, path, value);
     if (field->cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE)
-      return tl::unexpected{field->name() + " of " + path + " has no parts; it is "
+      return tl::unexpected{field->name() + " in " + path + " has no subfields. It must be "
                             + describe_value(*field) + '.'};
     if (!field->is_repeated()) {
       message = message->GetReflection()->MutableMessage(message, field);
@@ -237,7 +239,7 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
       return tl::unexpected{found.error()};
     message = *found;
     if (i + 1 == parts.size())
-      return tl::unexpected{path + " needs a field behind the place, as " + path + '.'
+      return tl::unexpected{path + " needs a field name after the index, such as " + path + '.'
                             + first_field(*field->message_type()) + "=…."};
   }
 }
@@ -248,7 +250,7 @@ checked check_receiver(const message_info& info, const Message& message) {
   std::string all;
   for (auto& name : receiver_fields(info))
     all += (all.empty() ? "" : " ") + name + "=…";
-  return tl::unexpected{info.name + " needs " + all + ": these fields say whom it is for."};
+  return tl::unexpected{info.name + " needs " + all + ". These fields identify the receiver."};
 }
 
 } // namespace
@@ -258,9 +260,8 @@ std::string unknown_message(const std::string& name, const std::string& list_com
   for (auto& x : catalogue_data::messages())
     names.insert(x.name);
   auto near = nearest_name(name, names);
-  return "The catalogue has no message \"" + name + "\"; "
-         + (near ? "did you mean " + *near + "?"
-                 : '`' + list_command + "` lists those that it has.");
+  return "The catalogue has no message \"" + name + "\". "
+         + (near ? "Did you mean " + *near + "?" : '`' + list_command + "` lists all messages.");
 }
 
 bool may_be_typed(const message_info& info) {
@@ -307,7 +308,7 @@ std::string describe_value(const FieldDescriptor& field) {
                + (type.name() == "Timestamp"  ? "a time such as 2026-12-23T14:30:00Z"
                   : type.name() == "Duration" ? "seconds such as 1.5s"
                                               : describe_value(*type.field(0)));
-      return list + "made of " + names_of_fields(*field.message_type()) + " (" + field.name()
+      return list + "an object with " + names_of_fields(*field.message_type()) + " (" + field.name()
              + (field.is_repeated() ? ".0" : "") + '.' + first_field(*field.message_type())
              + "=…, or JSON)";
   }
@@ -376,11 +377,11 @@ tl::expected<std::unique_ptr<Message>, std::string> make_message(
   std::set<std::string> given;
   for (auto& text : fields) {
     if (!count_code_points(text))
-      return tl::unexpected{"The field \"" + excerpt(text) + "\" is not UTF-8."};
+      return tl::unexpected{"The field \"" + excerpt(text) + "\" is not valid UTF-8."};
     auto equals = text.find('=');
     if (equals == std::string::npos || equals == 0)
-      return tl::unexpected{"\"" + excerpt(text) + "\" is not FIELD=VALUE, as "
-                            + first_field(*info.descriptor) + "=…; " + info.name + " has "
+      return tl::unexpected{"\"" + excerpt(text) + "\" is not in the form FIELD=VALUE, such as "
+                            + first_field(*info.descriptor) + "=…. " + info.name + " has "
                             + names_of_fields(*info.descriptor) + '.'};
     auto path = text.substr(0, equals);
     const auto* field = find_field(*info.descriptor, path);

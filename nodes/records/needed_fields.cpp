@@ -72,9 +72,10 @@ public:
 
 private:
   static field_mistake missing(const FieldDescriptor& field, const std::string& prefix) {
-    return {prefix + field.name(), prefix + field.name() + " is missing; say it, also when it is "
+    return {prefix + field.name(), prefix + field.name()
+                                     + " is missing. It is required, even if it is "
                                      + (field.type() == FieldDescriptor::TYPE_BOOL ? "false."
-                                        : field.enum_type() ? "the usual one."
+                                        : field.enum_type() ? "the default value."
                                                             : "0.")};
   }
 
@@ -117,7 +118,7 @@ private:
     if (warnings_->size() < max_warnings)
       warnings_->push_back(std::move(text));
     else
-      warnings_->back() = "More numbers are missing and were read as 0.";
+      warnings_->back() = "More numeric fields are missing and were read as 0.";
   }
 
   std::vector<std::string>* warnings_;

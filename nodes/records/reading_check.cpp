@@ -24,15 +24,15 @@ bool is_known(const google::protobuf::Message& x) {
 std::string read_record(std::string_view bytes, actors::entity& entity) {
   Record record;
   if (!record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-    return "is no record";
+    return "cannot be parsed";
   if (!is_known(record))
-    return "has parts that this program does not know";
+    return "has fields that this program does not recognise";
   for (auto& event : record.event()) {
     auto message = entity.event_message(event);
     if (!message)
-      return "has an event that is none of such an entity";
+      return "has an event that does not belong to this entity type";
     if (!is_known(*message))
-      return "has an event that this program does not know";
+      return "has an event that this program does not recognise";
     if (!entity.apply(event))
       return "has an event that cannot be applied";
   }
@@ -46,7 +46,7 @@ tl::expected<std::string, std::string> read_entity(const storage::store& from,
                                                    uint64_t& records) {
   const auto* kind = kinds.find(kind_of(address));
   if (!kind)
-    return address + " is of a kind that this program does not have";
+    return address + " has an entity type that this program does not support";
   auto entity = kind->create();
   std::string wrong;
   auto done = read_whole_stream(from, address, 1, [&](uint64_t position, std::string_view bytes) {
@@ -66,7 +66,7 @@ tl::expected<std::string, std::string> read_entity(const storage::store& from,
   if (*snapshot
       && (!x.ParseFromString((*snapshot)->bytes) || !entity->load(x.state())
           || !is_known(entity->state_message())))
-    return "the snapshot of " + address + " has parts that this program does not know";
+    return "the snapshot of " + address + " has fields that this program does not recognise";
   return std::string{};
 }
 

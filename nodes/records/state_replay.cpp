@@ -3,6 +3,7 @@
 #include "actors/runtime/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
+#include "text/counted.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -33,7 +34,7 @@ tl::expected<std::unique_ptr<state_replay>, refusal> state_replay::begin(const s
   const auto* kind = kinds.find(kind_of(address));
   if (!kind)
     return tl::unexpected<refusal>{
-      {NOT_FOUND, "There is no kind of entity called \"" + std::string{kind_of(address)} + "\"."}};
+      {NOT_FOUND, "There is no entity type called \"" + std::string{kind_of(address)} + "\"."}};
   std::unique_ptr<state_replay> out{new state_replay{from, std::move(address), until, *kind}};
   auto snapshot = from.read_snapshot(out->address_);
   if (!snapshot)
@@ -69,9 +70,9 @@ tl::expected<bool, refusal> state_replay::step(size_t max_records) {
   if (until_ > 0 && position_ == until_)
     return true;
   if (progress->at_end && until_ > 0)
-    return tl::unexpected<refusal>{{NOT_FOUND, address_ + " has " + std::to_string(position_)
-                                                 + " records, not " + std::to_string(until_)
-                                                 + "."}};
+    return tl::unexpected<refusal>{
+      {NOT_FOUND, address_ + " has only " + counted(position_, "record")
+                    + ", so it has no position " + std::to_string(until_) + "."}};
   return progress->at_end;
 }
 
@@ -93,8 +94,8 @@ std::vector<Timer> state_replay::timers() const {
 }
 
 refusal state_replay::damaged() const {
-  return {DAMAGED,
-          "Snapshot or records of " + address_ + " are not those of a " + kind_.name + "."};
+  return {DAMAGED, "The snapshot or records of " + address_ + " are not valid for the entity type "
+                     + kind_.name + "."};
 }
 
 } // namespace touchline::nodes

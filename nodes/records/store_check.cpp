@@ -10,7 +10,7 @@ tl::expected<std::vector<std::string>, std::string> store_check::problems(
   if (!found)
     return tl::unexpected{found.error()};
   if (const auto more = found->unreadable - found->problems.size(); more > 0)
-    found->problems.push_back("more entities that cannot be read: " + std::to_string(more));
+    found->problems.push_back("further unreadable entities: " + std::to_string(more));
   return std::move(found->problems);
 }
 

@@ -13,7 +13,7 @@ tl::expected<void, std::string> check_stored(const configuration& config) {
                           + " cannot be read: " + failed.message()
                           + ". Run the command as the directory's owner."};
   return tl::unexpected{"There is no data in " + config.data_directory.string()
-                        + "; name a data directory with --data-dir."};
+                        + ". Specify a data directory with --data-dir."};
 }
 
 tl::expected<std::string, std::string> read_state(const storage::store& from,

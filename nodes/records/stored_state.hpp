@@ -32,7 +32,7 @@ tl::expected<State, std::string> read_state_of(const storage::store& from,
   if (!bytes)
     return tl::unexpected{bytes.error()};
   if (!state.ParseFromString(*bytes))
-    return tl::unexpected{"The state of " + address + " is unreadable."};
+    return tl::unexpected{"The state of " + address + " cannot be read."};
   return state;
 }
 

@@ -3,6 +3,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/security/certificate_chain.hpp"
 #include "nodes/security/readable_file.hpp"
+#include "text/counted.hpp"
 
 #include <array>
 #include <ctime>
@@ -28,12 +29,12 @@ public:
   std::vector<certificate_finding> check() {
     auto authority = there(where::ca, files_.ca) ? read_certificate(files_.ca) : nullptr;
     if (!authority)
-      find(where::ca, files_.ca.string() + " is no certificate in PEM");
+      find(where::ca, files_.ca.string() + " is not a PEM certificate");
     auto certificate = there(where::certificate, files_.certificate)
                          ? read_certificate(files_.certificate)
                          : nullptr;
     if (!certificate)
-      find(where::certificate, files_.certificate.string() + " is no certificate in PEM");
+      find(where::certificate, files_.certificate.string() + " is not a PEM certificate");
     check_key_file(certificate.get());
     if (certificate) {
       check_subject(*certificate);
@@ -68,24 +69,23 @@ private:
     struct stat about {};
     if (::stat(files_.key.c_str(), &about) == 0 && (about.st_mode & (S_IRWXG | S_IRWXO)) != 0)
       find(where::key, files_.key.string()
-                         + " may be read or written by others; take their rights away with chmod "
-                           "600");
+                         + " can be read or written by other users; restrict it with chmod 600");
     auto key = read_private_key(files_.key);
     if (!key)
-      find(where::key, files_.key.string() + " is no private key in PEM without a pass phrase");
+      find(where::key, files_.key.string() + " is not a PEM private key without a passphrase");
     else if (certificate && X509_check_private_key(certificate, key.get()) != 1)
-      find(where::key, files_.key.string() + " is not the key of " + files_.certificate.string());
+      find(where::key, files_.key.string() + " is not the key for " + files_.certificate.string());
   }
 
   void check_subject(const X509& certificate) {
     if (is_certificate_of(certificate, member_, cluster_, host_))
       return;
-    auto is_of = files_.certificate.string() + " is the certificate of ";
+    auto is_of = files_.certificate.string() + " was issued for ";
     if (auto name = subject_field(certificate, NID_commonName); name != member_)
-      find(where::certificate, is_of + '"' + excerpt(name) + "\", not of \"" + member_ + '"');
+      find(where::certificate, is_of + '"' + excerpt(name) + "\", not for \"" + member_ + '"');
     if (auto name = subject_field(certificate, NID_organizationName); name != cluster_)
       find(where::certificate,
-           is_of + "the cluster \"" + excerpt(name) + "\", not of \"" + cluster_ + '"');
+           is_of + "the cluster \"" + excerpt(name) + "\", not for \"" + cluster_ + '"');
   }
 
   void check_end(const X509& certificate) {
@@ -94,16 +94,19 @@ private:
     if (ASN1_TIME_diff(&days, &seconds, nullptr, X509_get0_notAfter(&certificate)) == 1 && days >= 0
         && seconds >= 0 && days < expiry_warning_days)
       find(where::certificate,
-           files_.certificate.string() + " expires in " + std::to_string(days) + " days", true);
+           files_.certificate.string() + " expires in "
+             + counted(static_cast<uint64_t>(days), "day"),
+           true);
   }
 
   void check_signature() {
     bio_object in{BIO_new_file(files_.certificate.c_str(), "r")};
     auto why = refused_by(files_.ca, read_chain(in.get()));
     if (!why)
-      find(where::ca, files_.ca.string() + " cannot be used as an authority");
+      find(where::ca, files_.ca.string() + " cannot be used as a certificate authority");
     else if (!why->empty())
-      find(where::certificate, files_.certificate.string() + " is not accepted by the authority "
+      find(where::certificate, files_.certificate.string()
+                                 + " cannot be verified against the certificate authority "
                                  + files_.ca.string() + ": " + *why);
   }
 

@@ -45,7 +45,7 @@ tl::expected<std::string, refusal> sign_challenge(const std::filesystem::path& k
     ERR_clear_error();
     return tl::unexpected<refusal>{
       {INVALID_ARGUMENT,
-       key.string() + " is no private key in PEM without a pass phrase that can sign."}};
+       key.string() + " is not a PEM private key that can sign without a passphrase."}};
   }
   std::string out(size, '\0');
   auto done = EVP_DigestSign(context.get(), reinterpret_cast<unsigned char*>(out.data()), &size,
@@ -62,21 +62,23 @@ tl::expected<certificate_holder, refusal> check_proof(const std::filesystem::pat
                                                       std::string_view challenge,
                                                       std::string_view signature) {
   if (authority.empty())
-    return unproven("This cluster has no TLS and knows no certificates; log in with an account.");
+    return unproven(
+      "This cluster does not use TLS, so it cannot accept certificates. Sign in with an account.");
   if (certificate.size() > max_certificate_bytes || signature.size() > max_signature_bytes)
     return unproven("The certificate or its signature is too large.");
   auto chain = parse_chain(certificate);
   auto& parsed = chain.first;
   if (!parsed)
-    return unproven("What was shown is no certificate in PEM.");
+    return unproven("The client certificate is not a PEM certificate.");
   auto why = refused_by(authority, chain, X509_PURPOSE_SSL_CLIENT)
-               .value_or("the node's authority cannot be read");
+               .value_or("the node's CA certificate cannot be read");
   if (!why.empty())
-    return unproven("The certificate is not accepted by the authority of the cluster: " + why
-                    + ".");
+    return unproven(
+      "The certificate cannot be verified against the cluster's certificate authority: " + why
+      + ".");
   auto name = subject_field(*parsed, NID_commonName);
   if (subject_field(*parsed, NID_organizationName) != cluster)
-    return unproven("The certificate of " + excerpt(name) + " is one of another cluster.");
+    return unproven("The certificate of " + excerpt(name) + " belongs to another cluster.");
   digest_object context{EVP_MD_CTX_new()};
   auto text = signed_text(challenge);
   if (!context
@@ -86,7 +88,7 @@ tl::expected<certificate_holder, refusal> check_proof(const std::filesystem::pat
       || EVP_DigestVerify(context.get(), bytes_of(signature), signature.size(), bytes_of(text),
                           text.size())
            != 1)
-    return unproven("The challenge was not signed with the key of the certificate of "
+    return unproven("The challenge was not signed with the key that matches the certificate of "
                     + excerpt(name) + ".");
   return certificate_holder{name, role_named(subject_field(*parsed, NID_organizationalUnitName))};
 }

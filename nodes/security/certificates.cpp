@@ -66,7 +66,7 @@ std::string openssl_error() {
 }
 
 tl::unexpected<std::string> openssl_failed(const std::string& what) {
-  return tl::unexpected{what + " cannot be made: " + openssl_error() + '.'};
+  return tl::unexpected{what + " cannot be created: " + openssl_error() + '.'};
 }
 
 // -- making ---------------------------------------------------------------------------------------
@@ -222,18 +222,20 @@ tl::expected<authority, std::string> read_authority(const certificate_request& r
   authority result{read_certificate(file), read_private_key(key)};
   ERR_clear_error();
   if (!result.certificate)
-    return tl::unexpected{file.string() + " is no certificate in PEM."};
+    return tl::unexpected{file.string() + " is not a PEM certificate."};
   if (!result.key)
-    return tl::unexpected{key.string() + " is no private key that can be read; without the key of "
-                          + file.string() + " nothing can be signed."};
+    return tl::unexpected{
+      key.string()
+      + " is not a readable private key. No certificates can be signed without the key for "
+      + file.string() + "."};
   if (X509_check_private_key(result.certificate.get(), result.key.get()) != 1)
-    return tl::unexpected{key.string() + " is not the key of " + file.string() + '.'};
+    return tl::unexpected{key.string() + " is not the key for " + file.string() + '.'};
   if (X509_cmp_current_time(X509_get0_notAfter(result.certificate.get())) < 0)
     return tl::unexpected{file.string() + " has expired."};
   auto cluster = subject_field(*result.certificate, NID_organizationName);
   if (!request.cluster.empty() && cluster != request.cluster)
-    return tl::unexpected{file.string() + " is the authority of the cluster \"" + excerpt(cluster)
-                          + "\", not of \"" + request.cluster + "\"."};
+    return tl::unexpected{file.string() + " is the certificate authority of the cluster \""
+                          + excerpt(cluster) + "\", not of \"" + request.cluster + "\"."};
   return result;
 }
 
@@ -255,26 +257,27 @@ std::vector<std::string> names_of(const certificate_request& request) {
 
 std::optional<std::string> check_request(const certificate_request& request) {
   if (request.nodes.empty() && request.clients.empty())
-    return "Name nodes or clients to make certificates for.";
+    return "Specify the nodes or clients to create certificates for.";
   if (request.nodes.size() + request.clients.size() > max_certificates)
-    return "At most " + std::to_string(max_certificates) + " certificates are made at once.";
+    return "At most " + std::to_string(max_certificates) + " certificates can be created at once.";
   if (!request.cluster.empty())
     if (auto wrong = check_key("The cluster's name", request.cluster))
       return wrong;
   for (auto id : request.nodes)
     if (id < 1 || id > max_node_id)
-      return "The id of a node is from 1 to " + std::to_string(max_node_id) + ", not "
+      return "A node id must be from 1 to " + std::to_string(max_node_id) + ", not "
              + std::to_string(id) + '.';
   for (auto& client : request.clients)
     if (auto wrong = check_key("The client's name", client))
       return wrong;
   for (auto& host : request.hosts)
     if (!is_host(host))
-      return '"' + excerpt(host) + "\" is neither a host's name nor an IP address.";
+      return '"' + excerpt(host) + "\" is not a valid host name or IP address.";
   if (!request.role.empty() && role_named(request.role) == ROLE_UNSPECIFIED)
-    return '"' + excerpt(request.role) + "\" is no role of an account.";
+    return '"' + excerpt(request.role) + "\" is not a valid account role.";
   if (request.days < 1 || request.days > max_certificate_days)
-    return "Certificates are made for 1 to " + std::to_string(max_certificate_days) + " days.";
+    return "A certificate must be valid for 1 to " + std::to_string(max_certificate_days)
+           + " days.";
   return std::nullopt;
 }
 
@@ -282,10 +285,10 @@ std::optional<std::string> check_files(const certificate_request& request) {
   std::set<std::string> seen;
   for (auto& name : names_of(request)) {
     if (!seen.insert(name).second)
-      return name + " is named twice.";
+      return name + " is listed twice.";
     for (auto& file : {certificate_file(request.folder, name), key_file(request.folder, name)})
       if (!request.force && fs::exists(file))
-        return file.string() + " is there already; --force replaces it.";
+        return file.string() + " already exists. Use --force to replace it.";
   }
   return std::nullopt;
 }
@@ -356,7 +359,7 @@ tl::expected<std::string, std::string> authority_code(const fs::path& folder) {
   unsigned char* bytes = nullptr;
   auto size = i2d_PrivateKey(there->key.get(), &bytes);
   if (size <= 0)
-    return openssl_failed("A code of " + key_file(folder, "ca").string());
+    return openssl_failed("A join code for " + key_file(folder, "ca").string());
   auto key = to_base64({reinterpret_cast<const char*>(bytes), static_cast<size_t>(size)});
   OPENSSL_clear_free(bytes, static_cast<size_t>(size));
   return subject_field(*there->certificate, NID_organizationName) + ':' + key;
@@ -375,7 +378,7 @@ tl::expected<std::string, std::string> accept_authority(const fs::path& folder,
   ERR_clear_error();
   if (!is_whole || check_key("It", cluster))
     return tl::unexpected<std::string>{
-      "This is not the whole code that the first server printed; copy its line once more."};
+      "The join code is incomplete or damaged. Copy the whole line from the first server again."};
   certificate_request request;
   request.folder = folder;
   if (has_authority(request)) {
@@ -384,8 +387,8 @@ tl::expected<std::string, std::string> accept_authority(const fs::path& folder,
       return tl::unexpected{there.error()};
     if (EVP_PKEY_eq(there->key.get(), key.get()) != 1)
       return tl::unexpected{certificate_file(folder, "ca").string()
-                            + " is the authority of another cluster; move the folder away if this "
-                              "server leaves that."};
+                            + " is the certificate authority of another cluster. If this server is "
+                              "leaving that cluster, move the folder away first."};
     return cluster;
   }
   auto made = issue_authority(cluster, std::move(key));

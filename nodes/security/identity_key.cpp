@@ -76,13 +76,13 @@ tl::expected<key_bytes, refusal> read(const std::filesystem::path& path, const o
   if (!S_ISREG(about.st_mode))
     return wrong("is not a file.");
   if ((about.st_mode & (S_IRWXG | S_IRWXO)) != 0)
-    return wrong("may be read or written by others; take their rights away with chmod 600.");
+    return wrong("can be read or written by other users. Restrict it with chmod 600.");
   key_bytes bytes;
   if (about.st_size != static_cast<off_t>(bytes.size()))
     return wrong("has " + std::to_string(about.st_size) + " bytes instead of "
                  + std::to_string(bytes.size())
-                 + "; restore it from a copy, or remove it to have a new one, which voids all "
-                   "tokens and invitations.");
+                 + ". Restore it from a copy, or delete it to generate a new key, which "
+                   "invalidates all tokens and invitations.");
   if (::read(in.get(), bytes.data(), bytes.size()) != static_cast<ssize_t>(bytes.size()))
     return failed(path, "read");
   return bytes;
@@ -110,7 +110,8 @@ std::optional<identity_key> identity_key::of_bytes(std::string_view bytes) {
 tl::expected<identity_key, refusal> identity_key::open(
   const std::filesystem::path& data_directory) {
   if (sodium_init() < 0)
-    return tl::unexpected<refusal>{refusal{UNAVAILABLE, "libsodium finds no source of chance."}};
+    return tl::unexpected<refusal>{
+      refusal{UNAVAILABLE, "libsodium cannot find a source of randomness."}};
   auto path = data_directory / identity_key_file;
   if (struct stat about{}; ::lstat(path.c_str(), &about) != 0 && errno == ENOENT) {
     key_bytes drawn;

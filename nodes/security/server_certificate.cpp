@@ -25,7 +25,8 @@ std::vector<certificate_finding> check_server_certificate(const std::filesystem:
   else if (!secret)
     found.push_back({file::key, key.string() + " is not a PEM private key without a passphrase."});
   else if (shown && X509_check_private_key(shown.get(), secret.get()) != 1)
-    found.push_back({file::key, key.string() + " is not the key of " + certificate.string() + '.'});
+    found.push_back(
+      {file::key, key.string() + " is not the key for " + certificate.string() + '.'});
   ERR_clear_error();
   return found;
 }

@@ -37,7 +37,8 @@ stored_records content_of(simulated_cluster& cluster, uint32_t node) {
   for (bool at_end = false; !at_end;) {
     auto piece = cluster.node(node).disk().copy_content([](auto) { return true; }, cursor, {});
     if (!piece) {
-      cluster.report("The content" + on_node(node) + " cannot be read: " + piece.error().text);
+      cluster.report("The replica state" + on_node(node)
+                     + " cannot be read: " + piece.error().text);
       return out;
     }
     for (auto& x : piece->batch.operations())
@@ -90,10 +91,10 @@ void check_commands(simulated_cluster& cluster, const streams& all,
     const auto& id = command.id;
     auto at = handled.find(id + " to " + command.address);
     if (at == handled.end())
-      cluster.report("The command " + id + ", which was acknowledged, has no record.");
+      cluster.report("The acknowledged command " + id + " has no record.");
     else if (!at->second.front()->deferred() && at->second.front()->position() != command.position)
       cluster.report("The command " + id + " was acknowledged at position "
-                     + std::to_string(command.position) + " and is at "
+                     + std::to_string(command.position) + " but is stored at position "
                      + std::to_string(at->second.front()->position()) + '.');
   }
 }
@@ -111,8 +112,9 @@ void check_messages(simulated_cluster& cluster, const streams& all) {
     }
   for (auto& [message, open] : balance)
     if (open != 0)
-      cluster.report("The message " + message
-                     + (open > 0 ? " was not handled." : " was handled and never sent, or twice."));
+      cluster.report(
+        "The message " + message
+        + (open > 0 ? " was not handled." : " was handled twice, or handled without being sent."));
 }
 
 std::string describe_letter(const std::string& id, const std::string& bytes) {

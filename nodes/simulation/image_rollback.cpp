@@ -86,7 +86,7 @@ public:
 
   bool run() {
     if (!becomes_whole()) {
-      cluster_.report("The cluster is not whole before a disk is copied.");
+      cluster_.report("The cluster was not healthy before the disk image was taken.");
       return false;
     }
     cluster_.expect_diverging_logs();
@@ -168,7 +168,7 @@ private:
               const auto& disk = cluster_.node(node).disk();
               return is_applied(disk, *x) || is_logged(disk, *x, partition_of(*x));
             }))
-          cluster_.report("The acknowledged command " + x->id + " is on no disk any more.");
+          cluster_.report("The acknowledged command " + x->id + " is no longer on any disk.");
   }
 
   /// As the manual says: on one node, and on the others if that is not enough.
@@ -187,7 +187,7 @@ private:
     if (std::ranges::any_of(last, [](auto& x) { return !x->acknowledged_us; }) || !becomes_whole()
         || !cluster_.run_until([this] { return is_at_rest(); }, recovery_us)
         || nodes_with_conflict() > 0) {
-      cluster_.report("The cluster does not recover after a node came back from an image.");
+      cluster_.report("The cluster did not recover after a node was restored from a disk image.");
       return;
     }
     check_survivors(after_cut_);
@@ -199,7 +199,7 @@ private:
     for (auto& x : sent)
       if (x->acknowledged_us && !is_applied(cluster_.node(imaged_).disk(), *x))
         cluster_.report("The acknowledged command " + x->id
-                        + " is gone after a node came back from an image, and nobody was told.");
+                        + " was silently lost after a node was restored from a disk image.");
   }
 
   /// Returns when all are acknowledged, or gives the rest up after `limit_us`.

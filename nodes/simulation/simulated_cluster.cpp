@@ -117,7 +117,7 @@ void simulated_cluster::run_actors() {
   auto& jobs = scheduler_->jobs;
   for (uint64_t steps = 0; !jobs.empty(); ++steps) {
     if (steps == max_steps_at_once) {
-      report("The actors do not come to rest while time stands still.");
+      report("The actors keep running without simulated time advancing.");
       return;
     }
     std::swap(jobs.front(), jobs[chance_.below(std::min(reach, jobs.size()))]);
@@ -141,7 +141,8 @@ void simulated_cluster::end_process(simulated_node& node, uint32_t loss_permille
   node.crash(loss_permille);
   run_actors();
   if (!node.runtime().ended())
-    report("Actors of node " + std::to_string(node.id()) + " outlive it.");
+    report("Actors of node " + std::to_string(node.id())
+           + " are still running after the node stopped.");
   node.bury();
 }
 
@@ -159,7 +160,7 @@ void simulated_cluster::begin_anew(uint32_t node) {
 void simulated_cluster::start_twin(uint32_t node, const storage::memory_store& image) {
   if (has_twin())
     return;
-  spdlog::info("{} us: somebody else claims to be node {}", now_us(), node);
+  spdlog::info("{} us: a duplicate of node {} starts", now_us(), node);
   around_.twin->pretend(*around_.nodes[node], image);
   around_.twin->start();
 }
@@ -219,7 +220,7 @@ void simulated_cluster::send(uint32_t node, header head, uint32_t number,
 // -- what is seen ---------------------------------------------------------------------------------
 
 void simulated_cluster::heard(uint32_t node, const cluster::replica_news& news) {
-  spdlog::info("{} us: for node {} partition {} is led by node {} in term {}{}", now_us(), node,
+  spdlog::info("{} us: node {} sees partition {} led by node {} in term {}{}", now_us(), node,
                news.partition, consensus::node_of(news.leader), news.term, news.failure);
   if (news.expelled)
     strangers_.emplace(node, news.partition);
@@ -240,8 +241,9 @@ void simulated_cluster::heard(uint32_t node, const cluster::replica_news& news) 
   auto [at, added] = leaders_[news.partition].emplace(news.term, leader);
   if (at->second != leader)
     report("Partition " + std::to_string(news.partition) + " has two leaders in term "
-           + std::to_string(news.term) + ": node " + std::to_string(at->second) + ", and for node "
-           + std::to_string(node) + " node " + std::to_string(leader) + '.');
+           + std::to_string(news.term) + ": node " + std::to_string(at->second)
+           + ", and according to node " + std::to_string(node) + ", node " + std::to_string(leader)
+           + '.');
 }
 
 uint32_t simulated_cluster::leader_of(uint32_t partition) const {
@@ -278,7 +280,7 @@ void simulated_cluster::check_kept(uint32_t node, uint32_t partition, uint64_t l
     return;
   auto& kept = kept_[{around_.nodes[node]->server(), partition}];
   if (kept > 0 && !has_committed(node, partition, kept))
-    report("Node " + std::to_string(node) + " has given up entry " + std::to_string(kept)
+    report("Node " + std::to_string(node) + " has discarded entry " + std::to_string(kept)
            + " of partition " + std::to_string(partition) + ", which is committed.");
   const auto& committed = committed_[partition];
   auto next = committed.upper_bound(last_index);
@@ -320,8 +322,8 @@ void simulated_cluster::note_committed(uint32_t node, uint32_t partition, uint64
   auto read = disk.read_log(group, from, limits, [&](uint64_t index, std::string_view bytes) {
     auto [at, added] = committed_[partition].emplace(index, trace::of(bytes));
     if (at->second != trace::of(bytes))
-      report("Entry " + std::to_string(index) + " of partition " + group
-             + " is another one on node " + std::to_string(node) + '.');
+      report("Entry " + std::to_string(index) + " of partition " + group + " differs on node "
+             + std::to_string(node) + '.');
     return true;
   });
   if (!read)

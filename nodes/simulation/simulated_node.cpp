@@ -169,7 +169,7 @@ cluster::Node simulated_node::self() const {
 }
 
 void simulated_node::put_in(std::unique_ptr<storage::memory_store> disk) {
-  spdlog::info("{} us: node {} gets an old disk", around_.time->now_us(), id_);
+  spdlog::info("{} us: node {} is restored from an old disk image", around_.time->now_us(), id_);
   disk_ = std::move(disk);
   has_old_disk_ = true;
 }
@@ -403,7 +403,7 @@ void simulated_node::take_command(header head, uint32_t number,
                                   std::function<void(const answer&)> reply) {
   auto to = life_->runtime->routes().find(head.to);
   if (!to) {
-    reply({head.id, UNAVAILABLE, "Nobody is known to lead the partition.", {}, 0, false, 0});
+    reply({head.id, UNAVAILABLE, "The partition has no known leader.", {}, 0, false, 0});
     return;
   }
   deliver(to, std::move(head), number, *body, std::move(reply));
@@ -463,7 +463,7 @@ void simulated_node::take_message(uint32_t peer, const caf::message& content, ui
   if (to)
     deliver(to, head, number_of_message(content), *body_of_message(content), reply);
   else
-    reply({head.id, UNAVAILABLE, "The partition is not led here.", {}, 0, false, 0});
+    reply({head.id, UNAVAILABLE, "This node is not the leader of the partition.", {}, 0, false, 0});
 }
 
 void simulated_node::acknowledge(uint32_t peer, const actors::acknowledgements& x) {

@@ -60,19 +60,19 @@ cluster_options drawn_options(uint64_t seed, uint32_t nodes) {
 
 void mend_and_check(simulated_cluster& cluster, workload& played) {
   if (!cluster.run_until([&] { return played.done(); }, calm_us)) {
-    cluster.report("The commands are not all acknowledged, long after everything was mended:"
+    cluster.report("Some commands are still unacknowledged long after the last fault was repaired:"
                    + played.open_commands());
     return;
   }
   if (!comes_to_rest(cluster)) {
-    cluster.report("The cluster does not come to rest, long after everything was mended.");
+    cluster.report("The cluster is still busy long after the last fault was repaired.");
     return;
   }
   // Marks of outboxes are cleared at the next upkeep.
   cluster.run_for(second);
   played.read_results(calm_us);
   if (!comes_to_rest(cluster))
-    cluster.report("The cluster does not come to rest after a read.");
+    cluster.report("The cluster is still busy long after a read.");
   // A leader that came in the meantime has delivered the marked messages again, and clears the
   // marks at its own next upkeep. One that stays for good is still found.
   for (int upkeeps = 0; upkeeps < 3 && has_outbox_marks(cluster); ++upkeeps) {

@@ -73,21 +73,21 @@ uint64_t connections_within(uint64_t files, uint64_t wanted) {
 std::string refusal_of(const process_limits& x) {
   if (x.address_bytes >= needed_address_bytes)
     return {};
-  return "This process may have addresses for " + mebibytes_of(x.address_bytes)
-         + ", and a node needs " + mebibytes_of(needed_address_bytes)
-         + ": raise the limit (ulimit -v).";
+  return "This process is limited to " + mebibytes_of(x.address_bytes)
+         + " of address space, but a node needs " + mebibytes_of(needed_address_bytes)
+         + ". Raise the limit (ulimit -v).";
 }
 
 std::vector<std::string> warnings_of(const process_limits& x) {
   std::vector<std::string> out;
   if (x.memory_bytes < needed_memory_bytes)
-    out.push_back("this node has " + mebibytes_of(x.memory_bytes) + " of memory and needs "
+    out.push_back("this node has " + mebibytes_of(x.memory_bytes) + " of memory but needs "
                   + mebibytes_of(needed_memory_bytes)
-                  + ": under load the system may kill it for want of memory");
+                  + "; under load, the operating system may kill it for running out of memory");
   if (x.files < 2 * reserved_files)
-    out.push_back("this node may open " + std::to_string(x.files) + " files and needs "
+    out.push_back("this node is limited to " + std::to_string(x.files) + " open files but needs "
                   + std::to_string(2 * reserved_files)
-                  + ": raise the limit (ulimit -n, LimitNOFILE)");
+                  + "; raise the limit (ulimit -n, LimitNOFILE)");
   return out;
 }
 

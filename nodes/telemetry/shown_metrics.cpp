@@ -22,7 +22,8 @@ void show_gauge(caf::actor_system& system, uint32_t partition, std::string_view 
 
 void show_trouble(caf::actor_system& system, std::string_view kind, int64_t count) {
   system.metrics()
-    .gauge_family("touchline", "troubles", {"trouble"}, "What the node finds wrong, by kind.")
+    .gauge_family("touchline", "troubles", {"trouble"},
+                  "Problems that the node currently detects, by kind.")
     ->get_or_add({{"trouble", std::string{kind}}})
     ->value(count);
 }
@@ -35,14 +36,16 @@ void show_total(caf::actor_system& system, std::string_view name, std::string_vi
 }
 
 void show_writer(caf::actor_system& system, const storage::writer_statistics& x) {
-  show_total(system, "syncs", "Transactions on disk, each with one sync.", x.transactions);
-  show_total(system, "journal-syncs", "Records of the journal, each with one sync.",
+  show_total(system, "syncs", "LMDB transactions written to disk, each with one sync.",
+             x.transactions);
+  show_total(system, "journal-syncs", "Journal records written to disk, each with one sync.",
              x.journal_records);
-  show_total(system, "synced-batches", "Batches that became durable; so many for each sync.",
-             x.batches);
-  show_total(system, "synced-bytes", "Bytes of keys and values that became durable.", x.bytes);
-  show_gauge(system, "queued-batches", "Batches that wait for the disk.", x.queued);
-  show_gauge(system, "largest-synced-group", "Most batches that shared one sync.", x.largest_group);
+  show_total(system, "synced-batches",
+             "Write batches made durable. Several batches can share one sync.", x.batches);
+  show_total(system, "synced-bytes", "Bytes of keys and values made durable.", x.bytes);
+  show_gauge(system, "queued-batches", "Write batches waiting to be written to disk.", x.queued);
+  show_gauge(system, "largest-synced-group",
+             "Largest number of write batches that shared one sync.", x.largest_group);
 }
 
 } // namespace touchline::nodes

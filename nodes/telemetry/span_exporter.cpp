@@ -115,10 +115,10 @@ public:
     curl_off_t wait_s = 0;
     curl_easy_getinfo(curl_.get(), CURLINFO_RETRY_AFTER, &wait_s);
     if (status < 200 || status >= 300)
-      return {false, may_try_again(status), "it answers with status " + std::to_string(status), 0,
+      return {false, may_try_again(status), "it responded with status " + std::to_string(status), 0,
               std::min(int64_t{wait_s}, longest_pause_ms / second_ms) * second_ms};
     auto [rejected, why] = rejected_by(answer_);
-    return {true, false, "it rejects " + std::to_string(rejected) + " of them: " + excerpt(why),
+    return {true, false, "it rejected " + std::to_string(rejected) + " of them: " + excerpt(why),
             rejected};
   }
 
@@ -136,10 +136,10 @@ span_exporter::span_exporter(caf::actor_system& system, trace_settings settings,
   : settings_{std::move(settings)},
     node_{std::move(node)},
     sent_{system.metrics().counter_singleton("touchline", "spans-sent",
-                                             "Spans that a collector took.", "1", true)},
+                                             "Spans accepted by the collector.", "1", true)},
     dropped_{system.metrics().counter_singleton(
-      "touchline", "spans-dropped", "Spans that were too many, or that no collector took.", "1",
-      true)},
+      "touchline", "spans-dropped",
+      "Spans dropped because the queue was full or the collector did not accept them.", "1", true)},
     thread_{[this] { run(); }} {}
 
 span_exporter::~span_exporter() {
@@ -179,9 +179,9 @@ void span_exporter::note(bool sent, const std::string& why) {
   if (std::exchange(failing_, !sent) == !sent)
     return;
   if (sent)
-    spdlog::info("the collector {} takes spans again", settings_.endpoint);
+    spdlog::info("the collector {} is accepting spans again", settings_.endpoint);
   else
-    spdlog::warn("spans are dropped, as the collector {} does not take them: {}",
+    spdlog::warn("dropping spans because the collector {} is not accepting them: {}",
                  settings_.endpoint, why);
 }
 
@@ -200,7 +200,7 @@ size_t span_exporter::send_batch(connection& to, const std::vector<actors::span>
         || !pause(std::max(some_of(wait_ms), outcome.wait_ms))) {
       note(outcome.sent, outcome.why);
       if (outcome.sent && outcome.rejected > 0 && !std::exchange(told_rejected_, true))
-        spdlog::warn("the collector {} does not keep all spans, which the metrics count: {}",
+        spdlog::warn("the collector {} rejects some spans, which are counted as dropped: {}",
                      settings_.endpoint, outcome.why);
       return outcome.sent ? batch.size() - std::min(batch.size(), outcome.rejected) : 0;
     }

@@ -42,13 +42,15 @@ std::optional<refusal> check_inviting(const AccountInvite& invite, const Authori
 credential_request<TokenIssue> credential_issuer::log_in(const std::string& log_in) const {
   TokenIssue issue;
   if (!issue.ParseFromString(log_in) || check_account(issue.account()).has_value())
-    return invalid("The question for a token is unreadable.");
+    return invalid("The token request cannot be parsed.");
   auto reply = [key = key_, account = issue.account(), token = issue.token()](const answer& x) {
     auto grant = read_identity<Grant>(x);
     if (!grant)
       return failed(grant.error());
     if (grant->account() != account || grant->token() != token)
-      return failed(DAMAGED, "The identity context granted something else than was asked for.");
+      return failed(
+        DAMAGED,
+        "The identity context granted a different account or token from the one requested.");
     return credential(nodes::sign_token(key, *grant));
   };
   return credential_question<TokenIssue>{nodes::random_hex(16), std::move(issue), reply};
@@ -60,7 +62,7 @@ credential_request<AccountActivate> credential_issuer::activate(const Activation
     return tl::unexpected{shown.error()};
   AccountActivate message;
   if (!message.ParseFromString(asked.activate()))
-    return invalid("The question for an activation is unreadable.");
+    return invalid("The activation request cannot be parsed.");
   message.set_account(shown->account);
   message.set_invitation(shown->number);
   auto reply = [account = shown->account](const answer& x) {
@@ -85,7 +87,7 @@ credential_request<AccountGet> credential_issuer::show_invitation(const std::str
     if (!details)
       return failed(details.error());
     if (details->invitation() == 0)
-      return failed(CONFLICT, "The account " + details->account() + " has no open invitation.");
+      return failed(CONFLICT, "The account " + details->account() + " has no pending invitation.");
     return credential(nodes::invitation_code(key, {details->account(), details->invitation()}));
   };
   return credential_question<AccountGet>{"read", std::move(get), reply};

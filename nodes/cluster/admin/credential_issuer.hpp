@@ -36,7 +36,8 @@ tl::expected<Answer, refusal> read_identity(const answer& reply) {
   if (!reply.ok())
     return tl::unexpected<refusal>{{reply.code, reply.text}};
   if (!out.ParseFromString(reply.body))
-    return tl::unexpected<refusal>{{DAMAGED, "The answer of the identity context is unreadable."}};
+    return tl::unexpected<refusal>{
+      {DAMAGED, "The reply from the identity context cannot be parsed."}};
   return out;
 }
 

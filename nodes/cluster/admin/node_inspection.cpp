@@ -18,8 +18,8 @@ namespace touchline::cluster {
 
 Reply no_leader(uint32_t partition) {
   return failed(UNAVAILABLE, "Partition " + std::to_string(partition)
-                               + " has no leader that this node reaches: an election is under "
-                                 "way, or no majority of its replicas is there.");
+                               + " has no leader that this node can reach. Either an election is "
+                                 "in progress or the partition has lost its quorum.");
 }
 
 std::string address_of(const AdminRequest& x) {
@@ -64,7 +64,7 @@ void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
       reply = set_log_level(x.log_level());
       break;
     default:
-      reply = failed(UNSUPPORTED, "This version of the node does not know the question.");
+      reply = failed(UNSUPPORTED, "This node's version does not support the request.");
   }
   then(std::move(reply));
 }
@@ -81,7 +81,7 @@ void node_inspection::show_status(const reply_callback& then) {
         then(std::move(reply));
       },
       [then](const caf::error&) {
-        then(failed(UNAVAILABLE, "The node is busy or stopping; ask again a little later."));
+        then(failed(UNAVAILABLE, "The node is busy or shutting down. Retry in a few seconds."));
       });
 }
 
@@ -219,7 +219,7 @@ void node_inspection::inspect(const InspectQuery& query, const reply_callback& t
           then(failed(ready));
       },
       [then](const caf::error&) {
-        then(failed(UNAVAILABLE, "The partition did not answer; ask again."));
+        then(failed(UNAVAILABLE, "The partition did not respond. Try again."));
       });
 }
 
@@ -294,8 +294,8 @@ void node_inspection::carry_out(const EntityOrder& order, const reply_callback& 
   auto here = routes().here(routes().index_of(order.address()));
   auto answered = [then](const answer& x) { then(x.ok() ? Reply{} : failed(x.code, x.text)); };
   auto lost = [then](const caf::error&) {
-    then(failed(DEADLINE_EXCEEDED, "The partition did not answer in time; whether it was done is "
-                                   "unknown, look it up."));
+    then(failed(DEADLINE_EXCEEDED, "The partition did not respond in time. Check whether the "
+                                   "operation took effect before you retry."));
   };
   if (order.what() == EntityOrder::RESTART)
     ask(here, actors::restart_request{order.address()}).then(answered, lost);
@@ -334,8 +334,9 @@ Reply node_inspection::set_log_level(const LogLevel& x) const {
   auto level = spdlog::level::from_str(x.level());
   // What it does not know it takes for "off".
   if (level == spdlog::level::off && x.level() != "off")
-    return failed(INVALID_ARGUMENT, "A level is trace, debug, info, warning, error or off, not \""
-                                      + x.level().substr(0, 32) + "\".");
+    return failed(INVALID_ARGUMENT,
+                  "The log level must be trace, debug, info, warning, error or off, not \""
+                    + x.level().substr(0, 32) + "\".");
   spdlog::set_level(level);
   return Reply{};
 }

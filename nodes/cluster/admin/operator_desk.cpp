@@ -113,7 +113,8 @@ caf::result<Reply> operator_desk::serve(serve_request& x) {
   // Connections learn what they may do in passing, and keep nobody from asking for more.
   auto most = x.body.admin().has_who_am_i() ? max_introductions : max_desk_tasks;
   if (tasks_ >= most)
-    return failed(OVERLOADED, "Too many operators ask this node; ask again a little later.");
+    return failed(OVERLOADED,
+                  "This node is handling too many operator requests. Retry in a few seconds.");
   if (auto wrong = wrong_with(x.body.admin()); !wrong.empty())
     return failed(INVALID_ARGUMENT, wrong);
   ++tasks_;
@@ -133,7 +134,8 @@ caf::result<Reply> operator_desk::serve(serve_request& x) {
         admit(it);
       },
       [this, it](const caf::error&) {
-        deliver(it, failed(UNAVAILABLE, "The node is busy or stopping; ask again a little later."));
+        deliver(it,
+                failed(UNAVAILABLE, "The node is busy or shutting down. Retry in a few seconds."));
       });
   return it->promise;
 }
@@ -148,7 +150,7 @@ void operator_desk::admit(const task_ptr& x) {
   }
   auto key = nodes::identity_key::of_bytes(x->map.identity_key());
   if (!key) {
-    deliver(x, failed(UNAVAILABLE, "This node does not know its cluster yet; ask again."));
+    deliver(x, failed(UNAVAILABLE, "This node has not joined its cluster yet. Try again."));
     return;
   }
   x->key = std::move(key);
@@ -221,13 +223,14 @@ void operator_desk::admit_account(const task_ptr& x) {
 void operator_desk::admit_nobody(const task_ptr& x) {
   // Its directory's owner shows that he can read the key; everybody else of the machine is nobody.
   if (environment_->alone) {
-    x->authority.set_note("This node is for who can read its data directory, and for accounts.");
+    x->authority.set_note(
+      "To use this node, you need an account or read access to its data directory.");
     admitted(x);
     return;
   }
   find_operators([this, x](const found_operators& found) {
     auto local = is_on_loopback(x->map);
-    auto why = found ? std::string{} : "Who the operators are cannot be read: " + found.error();
+    auto why = found ? std::string{} : "The list of operators cannot be read: " + found.error();
     if (!found && need_of(x->request.body) == need::act) {
       deliver(x, failed(UNAVAILABLE, why));
       return;
@@ -243,8 +246,8 @@ void operator_desk::admit_nobody(const task_ptr& x) {
       x->authority.set_role("operator");
       x->authority.set_may_look(true);
       x->authority.set_may_act(true);
-      x->authority.set_note("Anybody is an operator here: the cluster is on loopback and no "
-                            "account has the role operator.");
+      x->authority.set_note("Everyone has operator rights, because the cluster listens only on "
+                            "loopback and no account has the operator role.");
     }
     admitted(x);
   });
@@ -258,7 +261,7 @@ void operator_desk::find_operators(operators_callback then) {
   auto question = to_entity("operators", AuditGet{}, [this](const answer& reply) {
     tl::expected<AuditSummary, std::string> found;
     if (!reply.ok() || !found->ParseFromString(reply.body))
-      found = tl::unexpected{reply.ok() ? std::string{"the answer is unreadable"} : reply.text};
+      found = tl::unexpected{reply.ok() ? std::string{"the reply cannot be parsed"} : reply.text};
     else
       connections_->unguarded_ms = found->operators().empty() ? now_ms() : 0;
     for (auto& tell : std::exchange(waiting_for_operators_, {}))
@@ -298,8 +301,9 @@ void operator_desk::admitted(const task_ptr& x) {
     finish(x, failed(*refused));
   else if (x->request.body.admin().tail().open_only() && x->authority.name().empty()
            && !x->authority.unguarded())
-    finish(x,
-           failed(UNAUTHENTICATED, "This cluster has operators: log in, or show a certificate."));
+    finish(
+      x, failed(UNAUTHENTICATED,
+                "This cluster requires authentication. Sign in, or present a client certificate."));
   else if (x->request.body.admin().question_case() == AdminRequest::kInvitation)
     give_credential(x, credential_issuer{*x->key}.show_invitation(
                          x->request.body.admin().invitation(), x->authority));
@@ -316,7 +320,7 @@ void operator_desk::introduce(const task_ptr& x) {
   } else if (auto session = gate_.open(admin.proof(), *x->key, now)) {
     *reply.mutable_admin()->mutable_session() = std::move(*session);
   } else {
-    spdlog::warn("a client did not prove its certificate: {}", session.error().text);
+    spdlog::warn("a client failed certificate authentication: {}", session.error().text);
     reply = failed(session.error());
   }
   deliver(x, std::move(reply));
@@ -354,7 +358,7 @@ void operator_desk::perform(const task_ptr& x) {
       return;
     }
     case AdminRequest::QUESTION_NOT_SET:
-      finish(x, failed(UNSUPPORTED, "This version of the node does not know the question."));
+      finish(x, failed(UNSUPPORTED, "This node's version does not support the request."));
       return;
     default:
       gather(x);
@@ -431,7 +435,7 @@ void operator_desk::to_leader(const task_ptr& x, uint32_t partition) {
 
 void operator_desk::to_node(const task_ptr& x, const caf::actor& peer) {
   if (!peer) {
-    finish(x, failed(UNAVAILABLE, "The node is not connected; ask again a little later."));
+    finish(x, failed(UNAVAILABLE, "The node is not connected. Retry in a few seconds."));
     return;
   }
   auto onward = x->request.body;
@@ -440,8 +444,8 @@ void operator_desk::to_node(const task_ptr& x, const caf::actor& peer) {
   request(peer, std::chrono::milliseconds{2 * node_patience_ms}, peer_request{std::move(onward)})
     .then([this, x](Reply& reply) { finish(x, std::move(reply)); },
           [this, x](const caf::error&) {
-            finish(x, failed(DEADLINE_EXCEEDED, "The node did not answer in time; whether it was "
-                                                "done is unknown, look it up."));
+            finish(x, failed(DEADLINE_EXCEEDED, "The node did not respond in time. Check whether "
+                                                "the operation took effect before you retry."));
           });
 }
 
@@ -451,8 +455,8 @@ void operator_desk::to_own_node(const task_ptr& x) {
   request(node_, std::chrono::seconds{60}, std::move(admitted))
     .then([this, x](Reply& reply) { finish(x, std::move(reply)); },
           [this, x](const caf::error&) {
-            finish(x, failed(DEADLINE_EXCEEDED, "The node did not answer in time; whether it was "
-                                                "done is unknown, look it up."));
+            finish(x, failed(DEADLINE_EXCEEDED, "The node did not respond in time. Check whether "
+                                                "the operation took effect before you retry."));
           });
 }
 
@@ -516,7 +520,8 @@ void operator_desk::audit(const task_ptr& x, const Reply& reply,
   auto message = to_entity("audit/" + nodes::random_hex(16), record,
                            [once, what = record.what()](const answer& a) {
                              if (!a.ok())
-                               spdlog::error("the audit does not have \"{}\": {}", what, a.text);
+                               spdlog::error("could not record \"{}\" in the audit log: {}", what,
+                                             a.text);
                              once(a.ok());
                            });
   message.patience_ms = audit_patience_ms;
@@ -562,7 +567,7 @@ void operator_desk::chase() {
   for (auto& late : sender_.chase())
     late.done({late.head.id,
                DEADLINE_EXCEEDED,
-               late.head.to + " did not answer in time: its partition may have no leader.",
+               late.head.to + " did not respond in time. Its partition may have no leader.",
                {},
                0,
                false});

@@ -127,7 +127,7 @@ std::string describe(const Request& x) {
     case AdminRequest::kNote:
       return admin.note().what();
     default:
-      return "question " + std::to_string(admin.question_case());
+      return "request " + std::to_string(admin.question_case());
   }
 }
 
@@ -148,12 +148,11 @@ std::optional<refusal> check_authority(const Authority& who, need what) {
       || (what == need::act && who.may_act()))
     return std::nullopt;
   if (who.name().empty())
-    return refusal{UNAUTHENTICATED,
-                   "Only operators may do this; log in with an operator's account, or show a "
-                   "certificate of one."};
-  return refusal{FORBIDDEN, who.name() + " is "
-                              + (who.role().empty() ? "without a role" : "a " + who.role())
-                              + " and may not do this; it takes the role operator."};
+    return refusal{UNAUTHENTICATED, "Only operators can do this. Sign in with an operator account, "
+                                    "or present an operator certificate."};
+  return refusal{FORBIDDEN,
+                 who.name() + (who.role().empty() ? " has no role" : " has the role " + who.role())
+                   + ". Only operators can do this."};
 }
 
 // -- sessions -------------------------------------------------------------------------------------
@@ -179,7 +178,7 @@ bool is_session(std::string_view token) {
 tl::expected<nodes::certificate_holder, refusal> read_session(const nodes::identity_key& key,
                                                               std::string_view token,
                                                               int64_t now_ms) {
-  auto none = [] { return unauthenticated("This is no session of this cluster."); };
+  auto none = [] { return unauthenticated("The session is not valid for this cluster."); };
   auto point = token.rfind('.');
   if (token.size() > max_session_bytes || !is_session(token) || point < session_prefix.size())
     return none();
@@ -191,7 +190,7 @@ tl::expected<nodes::certificate_holder, refusal> read_session(const nodes::ident
       || !content.ParseFromString(*bytes) || !Role_IsValid(static_cast<int>(content.role())))
     return none();
   if (now_ms >= content.expires_ms())
-    return unauthenticated("The session is over; show the certificate again.");
+    return unauthenticated("The session has expired. Present the certificate again.");
   return nodes::certificate_holder{content.name(), static_cast<Role>(content.role())};
 }
 
@@ -219,12 +218,12 @@ tl::expected<Session, refusal> operator_gate::open(const CertificateProof& proof
       || crypto_auth_verify(bytes_of(challenge) + drawn_bytes, bytes_of(challenge), drawn_bytes,
                             key_.data())
            != 0)
-    return unauthenticated("The challenge is not one of this node; ask for another one.");
+    return unauthenticated("The challenge was not issued by this node. Request a new one.");
   uint64_t drawn_ms = 0;
   for (size_t i = 0; i < time_bytes; ++i)
     drawn_ms |= uint64_t{static_cast<unsigned char>(challenge[i])} << (8 * i);
   if (now_ms - static_cast<int64_t>(drawn_ms) > challenge_ms)
-    return unauthenticated("The challenge is too old; ask for another one.");
+    return unauthenticated("The challenge has expired. Request a new one.");
   auto holder
     = nodes::check_proof(authority_, cluster_, proof.certificate(), challenge, proof.signature());
   if (!holder)

@@ -104,7 +104,7 @@ uint32_t page_limit(const ActorsQuery& query) {
 std::string check_pattern(std::string_view pattern) {
   return pattern.size() <= max_pattern_bytes
            ? std::string{}
-           : "A pattern has at most " + std::to_string(max_pattern_bytes) + " bytes.";
+           : "A pattern can be at most " + std::to_string(max_pattern_bytes) + " bytes long.";
 }
 
 ActorRow passive_row(const std::string& address, uint64_t position, uint32_t partition,

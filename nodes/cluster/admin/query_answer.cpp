@@ -356,11 +356,12 @@ StoreReply answer_query(const storage::store& from, const StoreQuery& query,
                         std::uint32_t partition, std::uint32_t partitions,
                         const query_bounds& bounds) {
   if (partition >= partitions)
-    return invalid("There is no partition " + std::to_string(partition) + " of "
-                   + std::to_string(partitions));
+    return invalid("There is no partition " + std::to_string(partition)
+                   + "; the number of partitions is " + std::to_string(partitions));
   if (auto owner = partition_of(query, partitions); owner && *owner != partition)
-    return invalid("The partition " + std::to_string(partition)
-                   + " was asked for an entity of the partition " + std::to_string(*owner));
+    return invalid("Partition " + std::to_string(partition)
+                   + " was asked for an entity that belongs to partition "
+                   + std::to_string(*owner));
   switch (query.read_case()) {
     case StoreQuery::kSnapshot:
       return reply_of(from.read_snapshot(query.snapshot().address()));
@@ -377,7 +378,7 @@ StoreReply answer_query(const storage::store& from, const StoreQuery& query,
     case StoreQuery::kDeadLetter:
       return reply_of(from.read_dead_letter(query.dead_letter().id()));
     case StoreQuery::READ_NOT_SET:
-      return invalid("The query asks for nothing that this version knows");
+      return invalid("This version does not support the query");
     default:
       return list(from, query, partition, partitions, bounds);
   }

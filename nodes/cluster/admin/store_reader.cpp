@@ -33,14 +33,14 @@ caf::behavior store_reader::make_behavior() {
 caf::result<Reply> store_reader::serve(const store_question& x) {
   nodes::StoreQuery query;
   if (!query.ParseFromString(x.query))
-    return failed(INVALID_ARGUMENT, "The question about the store is unreadable.");
+    return failed(INVALID_ARGUMENT, "The store query cannot be parsed.");
   if (waiting_ == max_waiting_questions)
     return failed(OVERLOADED,
-                  "Too many questions wait for the store of this node; ask again a little later.");
+                  "Too many queries are waiting for this node's store. Retry in a few seconds.");
   auto replica = replicas_->at(x.partition);
   if (!replica)
-    return failed(UNAVAILABLE,
-                  "Partition " + std::to_string(x.partition) + " has left this node; ask again.");
+    return failed(UNAVAILABLE, "Partition " + std::to_string(x.partition)
+                                 + " is no longer on this node. Try again.");
   ++waiting_;
   auto promise = make_response_promise();
   constexpr std::chrono::seconds patience{30};
@@ -60,7 +60,7 @@ caf::result<Reply> store_reader::serve(const store_question& x) {
       },
       [this, promise](const caf::error&) mutable {
         --waiting_;
-        promise.deliver(failed(UNAVAILABLE, "The partition did not answer; ask again."));
+        promise.deliver(failed(UNAVAILABLE, "The partition did not respond. Try again."));
       });
   return promise;
 }

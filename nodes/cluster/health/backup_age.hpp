@@ -12,10 +12,9 @@ inline void show_backup_age(caf::actor_system& system, std::uint64_t age_s,
                             std::uint64_t interval_s, std::uint64_t failures = 0,
                             std::uint64_t retries = 0) {
   nodes::show_gauge(system, "backup-age-seconds",
-                    "Seconds since the moment up to which the newest backup has everything.",
-                    age_s);
+                    "Seconds since the point in time that the newest backup covers.", age_s);
   nodes::show_gauge(system, "backup-interval-seconds",
-                    "Seconds after which a backup is to be followed by the next one.", interval_s);
+                    "Configured interval between backups, in seconds.", interval_s);
   nodes::show_total(system, "backup-failures", "Scheduled backups that failed.", failures);
   nodes::show_total(system, "backup-request-retries", "Requests to the bucket that were retried.",
                     retries);

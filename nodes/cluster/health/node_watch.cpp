@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/security/certificate_check.hpp"
+#include "text/counted.hpp"
 
 #include <algorithm>
 
@@ -32,22 +33,23 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   find_lags(x, found);
   find_stalled(x, found);
   if (x.has_twin)
-    found.push_back(make_trouble(
-      twin_trouble, x.self, "two processes run as " + node_text(x.self) + ": stop one of them"));
+    found.push_back(
+      make_trouble(twin_trouble, x.self,
+                   "two processes are running as " + node_text(x.self) + "; stop one of them"));
   if (!x.other_cluster.empty())
     found.push_back(make_trouble(other_cluster_trouble, x.self, x.other_cluster));
   if (yields_)
-    found.push_back(make_trouble(disk_trouble, x.self,
-                                 "a write on the disk of " + node_text(x.self) + " takes "
-                                   + std::to_string(disk_.slow_ms())
-                                   + " ms, much more than on others: they lead what it led"));
+    found.push_back(make_trouble(
+      disk_trouble, x.self,
+      "a disk write on " + node_text(x.self) + " takes " + std::to_string(disk_.slow_ms())
+        + " ms, much longer than on the other nodes, so they take over as leaders"));
   for (auto& node : x.others)
     if (node.ahead_ms > tolerable_clock_ms)
       found.push_back(make_trouble(clock_trouble, node.id,
                                    "the clock of " + node_text(node.id) + " is "
                                      + std::to_string(node.ahead_ms / tolerable_clock_ms)
-                                     + " s ahead of that of " + node_text(x.self)
-                                     + ": one of them is wrong"));
+                                     + " s ahead of the clock of " + node_text(x.self)
+                                     + "; check time synchronisation on both"));
   find_old_certificates(x);
   found.insert(found.end(), old_certificates_.begin(), old_certificates_.end());
   return book_.update(std::move(found));
@@ -61,12 +63,12 @@ std::string node_watch::why_leaderless(const seen_cluster& x, uint32_t partition
         node != x.self && std::ranges::find(x.others, node, &seen_node::id) == x.others.end())
       missing.push_back(node);
   if (2 * (servers.size() - missing.size()) <= servers.size())
-    return "a majority of its replicas is missing, because " + enumerate("node", missing)
+    return "there is no quorum, because " + enumerate("node", missing)
            + (missing.size() == 1 ? " is" : " are") + " not connected";
   if (auto own = x.replicas.find(partition);
       own != x.replicas.end() && !own->second.failure.empty())
     return own->second.failure;
-  return "a majority of its replicas is connected and has not elected one yet";
+  return "a quorum is connected, but the election has not finished";
 }
 
 void node_watch::find_leaderless(const seen_cluster& x, std::vector<Trouble>& out) {
@@ -85,8 +87,9 @@ void node_watch::find_lags(const seen_cluster& x, std::vector<Trouble>& out) {
       partitions[node].push_back(partition);
   for (auto& [node, which] : partitions)
     out.push_back(make_trouble(behind_trouble, node,
-                               node_text(node) + " stays behind in " + enumerate("partition", which)
-                                 + ", which " + node_text(x.self) + " leads"));
+                               node_text(node) + " is lagging behind in "
+                                 + enumerate("partition", which) + ", which " + node_text(x.self)
+                                 + " leads"));
 }
 
 void node_watch::find_stalled(const seen_cluster& x, std::vector<Trouble>& out) {
@@ -94,10 +97,10 @@ void node_watch::find_stalled(const seen_cluster& x, std::vector<Trouble>& out) 
     return !find_node(x.map, node) || std::ranges::count(x.others, node, &seen_node::id) > 0;
   });
   for (auto node : stalled_)
-    out.push_back(make_trouble(
-      stalled_trouble, node,
-      "nothing moved in " + node_text(node)
-        + " when it was last heard: its disk hangs, or its processors are overloaded"));
+    out.push_back(make_trouble(stalled_trouble, node,
+                               node_text(node)
+                                 + " was stalled when it last reported: its disk is not "
+                                   "responding, or its CPUs are overloaded"));
 }
 
 /// They may have been replaced.
@@ -111,13 +114,13 @@ void node_watch::find_old_certificates(const seen_cluster& x) {
   for (auto& file : files_)
     if (auto end = nodes::certificate_end_ms(file);
         end && *end - x.now_ms < nodes::expiry_warning_days * day_ms)
-      old_certificates_.push_back(
-        make_trouble(certificate_trouble, x.self,
-                     file.string()
-                       + (*end < x.now_ms
-                            ? " has expired"
-                            : " expires in " + std::to_string((*end - x.now_ms) / day_ms) + " days")
-                       + ": replace it"));
+      old_certificates_.push_back(make_trouble(
+        certificate_trouble, x.self,
+        file.string()
+          + (*end < x.now_ms
+               ? " has expired"
+               : " expires in " + counted(static_cast<uint64_t>((*end - x.now_ms) / day_ms), "day"))
+          + "; replace it"));
 }
 
 } // namespace touchline::cluster

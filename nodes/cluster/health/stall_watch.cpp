@@ -49,15 +49,15 @@ void stall_watch::look(int64_t now_ms) {
   // Before the log, which may be on the disk that hangs.
   tell_(still);
   if (!still) {
-    spdlog::info("this node moves again");
+    spdlog::info("this node is no longer stalled");
     return;
   }
   constexpr uint64_t second_ms = 1'000;
   auto waiting = waiting_ms_();
-  spdlog::error("nothing moves in this node any more: {}",
+  spdlog::error("this node has stalled: {}",
                 waiting >= second_ms
-                  ? "its disk has not answered for " + std::to_string(waiting / second_ms) + " s"
-                  : std::string{"its disk does not answer, or its processors are overloaded"});
+                  ? "its disk has not responded for " + std::to_string(waiting / second_ms) + " s"
+                  : std::string{"its disk is not responding, or its CPUs are overloaded"});
 }
 
 } // namespace touchline::cluster

@@ -32,7 +32,7 @@ std::vector<trouble_book::line> trouble_book::update(std::vector<Trouble> found)
       out.push_back({true, x.text()});
   for (auto& x : now_)
     if (!has_trouble(found, x))
-      out.push_back({false, "this is over: " + x.text()});
+      out.push_back({false, "resolved: " + x.text()});
   now_ = std::move(found);
   return out;
 }

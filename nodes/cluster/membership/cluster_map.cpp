@@ -204,21 +204,20 @@ tl::expected<ClusterMap, refusal> with_node(ClusterMap map, const Node& node, bo
   for (auto& other : map.node())
     if (other.id() != node.id() && other.host() == node.host() && other.port() == node.port())
       return tl::unexpected<refusal>{
-        {CONFLICT, "Node " + std::to_string(other.id()) + " has the address " + node.host() + ":"
-                     + std::to_string(node.port()) + " already; give every node one of its own."}};
+        {CONFLICT, "Node " + std::to_string(other.id()) + " already uses the address " + node.host()
+                     + ":" + std::to_string(node.port()) + ". Give each node its own address."}};
   if (is_removed(map, node))
-    return tl::unexpected<refusal>{
-      {CONFLICT, "Node " + std::to_string(node.id())
-                   + " was removed from the cluster; empty its data directory to let it join as a "
-                     "new one."}};
+    return tl::unexpected<refusal>{{CONFLICT, "Node " + std::to_string(node.id())
+                                                + " was removed from the cluster. Empty its data "
+                                                  "directory to let it join as a new node."}};
   auto* known = find_node(map, node.id());
   if (!known) {
     *map.add_node() = node;
   } else if (known->incarnation() != node.incarnation() && !replaced) {
     return tl::unexpected<refusal>{
       {CONFLICT, "Node " + std::to_string(node.id())
-                   + " is there already, with another data directory; choose another id, or stop "
-                     "that node first."}};
+                   + " is already running with a different data directory. Choose another id, or "
+                     "stop that node first."}};
   } else {
     if (known->incarnation() != node.incarnation())
       remember_removed(map, *known);
@@ -244,10 +243,10 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
     map.node(), [&](auto& x) { return x.id() != wish.node() && x.hosts() && x.state() == ACTIVE; });
   if (wish.wish() != ChangeNode::UNDRAIN && node->hosts() && others == 0)
     return tl::unexpected<refusal>{
-      {CONFLICT, name + " is the last one that takes part; let another node join first."}};
+      {CONFLICT, name + " is the last active node that holds partitions. Add another node first."}};
   if (wish.wish() == ChangeNode::REMOVE && node->state() == ACTIVE && is_there(*node))
     return tl::unexpected<refusal>{
-      {CONFLICT, name + " is there and takes part; drain it first, or stop it."}};
+      {CONFLICT, name + " is still connected and active. Drain it or stop it first."}};
   if (wish.wish() == ChangeNode::REMOVE) {
     remember_removed(map, *node);
     auto* nodes = map.mutable_node();
@@ -300,8 +299,8 @@ tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const No
   for (const auto& node : map.node())
     if (revision_of_version(node.version()) < revision)
       return tl::unexpected<refusal>{
-        {CONFLICT, "Node " + std::to_string(node.id()) + " has version " + node.version()
-                     + "; upgrade it to " + newest.version() + " first, or remove it."}};
+        {CONFLICT, "Node " + std::to_string(node.id()) + " runs version " + node.version()
+                     + ". Upgrade it to " + newest.version() + " first, or remove it."}};
   if (map.revision() >= revision)
     return map;
   use_revision_of(map, newest);

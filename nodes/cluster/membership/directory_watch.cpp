@@ -27,8 +27,8 @@ constexpr int64_t rivalry_shown_ms = 60'000;
 
 /// Said of a quarantined node, whether or not the others can go on without it.
 std::string quarantine_advice() {
-  return "If the other nodes can lead every partition without it, it sets its data aside and "
-         "copies theirs. If they cannot, start any node that is down; failing that, run `"
+  return "If the other nodes can lead every partition without this node, it will move its data "
+         "aside and copy theirs. If they cannot, start any node that is down; failing that, run `"
          + program_name()
          + " recover` on the newest data directories, or restart this node with --accept-loss";
 }
@@ -72,9 +72,9 @@ bool directory_watch::hear(const peer_identity& from, const News& news, bool is_
   content_.hear(from.node, news);
   if (!news.turned_away().empty() || news.has_twin()) {
     auto what = news.has_twin()
-                  ? "another process claims to be this node, from a copy of its data directory; "
-                      + from.name() + " turned it away"
-                  : from.name() + " turned this node away: " + news.turned_away();
+                  ? "a duplicate of this node is running on a copy of its data directory; "
+                      + from.name() + " rejected the duplicate"
+                  : from.name() + " rejected this node: " + news.turned_away();
     if (std::exchange(rivalry_, what) != what || now_ms() - rivalry_ms_ > rivalry_shown_ms)
       spdlog::error("{}", what);
     rivalry_ms_ = now_ms();
@@ -90,11 +90,12 @@ bool directory_watch::hear(const peer_identity& from, const News& news, bool is_
   if (newer == news.known_life().end() || !why_apart_.empty())
     return false;
   const auto shorter = partition_with_less(own, *newer);
-  stand_apart("the data directory is older than it was: " + from.name()
-              + (shorter ? " knows that it had more of partition " + std::to_string(*shorter)
-                         : " knows of its start " + std::to_string(newer->number())
-                             + ", and this is another start " + std::to_string(own.number()))
-              + "; it comes from a copy, and lacks what was acknowledged since");
+  stand_apart("the data directory has been rolled back: " + from.name()
+              + (shorter ? " has seen it with more entries of partition " + std::to_string(*shorter)
+                         : " has seen it in epoch " + std::to_string(newer->number())
+                             + ", but it is now in a different epoch numbered "
+                             + std::to_string(own.number()))
+              + "; it is an old copy and lacks the writes acknowledged since the copy was made");
   return true;
 }
 
@@ -140,7 +141,7 @@ bool directory_watch::compare_content(size_t replicas) {
   compared_ms_ = now_ms();
   auto found = content_.look(environment_->replicas_of->marks->all(), replicas, now_ms());
   nodes::show_gauge(self_->home_system(), "replicas-differ",
-                    "Partitions of which this node holds something else than another one.",
+                    "Partitions whose data on this node differs from another node's.",
                     found.size());
   if (found.empty()) {
     difference_.clear();
@@ -149,12 +150,12 @@ bool directory_watch::compare_content(size_t replicas) {
   auto outvoted = std::ranges::find(found, true, &content_difference::is_outvoted);
   const auto& x = outvoted == found.end() ? found.front() : *outvoted;
   auto what = "at entry " + std::to_string(x.index) + " of partition " + std::to_string(x.partition)
-              + " this node holds something else than " + enumerate("node", x.others);
+              + " this node's data differs from that of " + enumerate("node", x.others);
   if (std::exchange(difference_, what).empty())
     spdlog::error("{}", what);
   if (outvoted == found.end() || !why_apart_.empty())
     return false;
-  stand_apart(what + ", who are the majority");
+  stand_apart(what + ", which form the majority");
   return true;
 }
 
@@ -163,13 +164,14 @@ void directory_watch::stand_apart(std::string why) {
     return;
   why_apart_ = std::move(why);
   apart_ms_ = now_ms();
-  spdlog::error("this node takes no part in its partitions: {}", trouble());
+  spdlog::error("this node is quarantined: {}", trouble());
   show_apart(1);
 }
 
 void directory_watch::show_apart(uint64_t value) {
   nodes::show_gauge(self_->home_system(), "node-apart",
-                    "1 while the node takes no part because its data directory lacks something.",
+                    "1 while the node is quarantined because its data directory is out of date or "
+                    "differs from the majority.",
                     value);
 }
 
@@ -215,8 +217,8 @@ void directory_watch::ask_leader(const caf::actor& leader, uint32_t partition) {
         if (round != asked_ms_ || x.code() != 0 || x.members().role() != "leader" || --open_ > 0
             || conflicts_.has_open())
           return;
-        spdlog::warn("the others lead every partition: this node sets its data aside and gets "
-                     "everything anew");
+        spdlog::warn("the other nodes lead every partition, so this node is moving its data aside "
+                     "and will copy theirs");
         environment_->wants_renewal->store(true);
       },
       [](const caf::error&) {});

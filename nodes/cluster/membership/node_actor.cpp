@@ -33,8 +33,8 @@ caf::behavior node_actor::make_behavior() {
   desk_ = spawn<operator_desk, caf::detached>(environment_, caf::actor{this});
   reader_ = spawn<store_reader, caf::detached>(environment_->connections, environment_->replicas,
                                                *environment_->store, environment_->partitions);
-  actors::watch(desk_, "operators' desk", environment_->failure);
-  actors::watch(reader_, "reader of the store", environment_->failure);
+  actors::watch(desk_, "operator request handler", environment_->failure);
+  actors::watch(reader_, "store reader", environment_->failure);
   start_stored_replicas();
   read_map();
   tick();

@@ -39,26 +39,27 @@ void node_actor::found_cluster() {
     // With --join the operator has said whom to call.
     if (!environment_->joins)
       connect_to(former_peers_.addresses());
-    say("the data directory is empty, but this node has had peers: waiting to join them. To start "
-        "a new, empty cluster instead, delete "
+    say("the data directory is empty, but this node used to have peers: waiting to rejoin them. To "
+        "start a new, empty cluster instead, delete "
         + former_peers_.file().string() + " and restart the node");
     return;
   }
   if (environment_->joins || !self.hosts()) {
-    say("waiting for a node of the cluster to answer");
+    say("waiting for a node of the cluster to respond");
     return;
   }
   auto lowest
     = std::ranges::all_of(environment_->founders, [&](uint32_t id) { return id > self.id(); });
   if (!lowest) {
-    say("waiting for the cluster: the node with the lowest id founds it when all are there");
+    say(
+      "waiting for the cluster: the node with the lowest id creates it once all nodes are running");
     return;
   }
   for (auto id : environment_->founders) {
     auto peer = std::ranges::find_if(peers_, [id](auto& x) { return x.who.node == id; });
     if (peer == peers_.end()) {
       say("waiting for node " + std::to_string(id)
-          + ": a cluster is founded when all nodes of its configuration are there");
+          + ": a new cluster is created only when all configured nodes are running");
       return;
     }
     // It will send the map.
@@ -77,7 +78,7 @@ void node_actor::found_cluster() {
   const auto failed_before = writer->statistics().failed;
   if (writer->submit(std::move(batch), 0) != storage::submitted::queued)
     return;
-  spdlog::debug("the cluster {} is founded", environment_->cluster);
+  spdlog::debug("created cluster {}", environment_->cluster);
   founding_ = founding{std::move(map), failed_before};
   finish_founding();
 }
@@ -123,7 +124,7 @@ void node_actor::join() {
             if (x.code() == static_cast<uint32_t>(UNAVAILABLE))
               next_join_ms_ = now_ms() + after_refusal_ms;
             else if (x.code() != 0)
-              spdlog::error("this node cannot join: {}", x.text());
+              spdlog::error("this node cannot join the cluster: {}", x.text());
           },
           [](const caf::error&) {});
       return;
@@ -133,10 +134,9 @@ void node_actor::join() {
 /// A node that was removed ends when it has given back what it had.
 void node_actor::end_when_removed() {
   if (is_removed(map_, environment_->self) && environment_->replicas->all().empty())
-    environment_->failure->set(
-      {CONFLICT, "Node " + std::to_string(environment_->self.id())
-                   + " was removed from the cluster; empty its data directory "
-                     "to let it join as a new one."});
+    environment_->failure->set({CONFLICT, "Node " + std::to_string(environment_->self.id())
+                                            + " was removed from the cluster. Empty its data "
+                                              "directory to let it join as a new node."});
 }
 
 } // namespace touchline::cluster

@@ -33,9 +33,8 @@ caf::result<Reply> node_actor::to_controller(const Request& x) {
   }
   auto controller = leaders_.empty() ? caf::actor{} : environment_->peers->at(leaders_[0].node);
   if (!controller || x.forwarded())
-    return failed(UNAVAILABLE,
-                  "Partition 0, which keeps the map of the cluster, has no leader that "
-                  "this node reaches; ask again a little later.");
+    return failed(UNAVAILABLE, "Partition 0, which stores the cluster map, has no leader that this "
+                               "node can reach. Retry in a few seconds.");
   auto onward = x;
   onward.set_forwarded(true);
   auto promise = make_response_promise();
@@ -43,7 +42,8 @@ caf::result<Reply> node_actor::to_controller(const Request& x) {
           peer_request{std::move(onward)})
     .then([promise](Reply& reply) mutable { promise.deliver(std::move(reply)); },
           [promise](const caf::error&) mutable {
-            promise.deliver(failed(UNAVAILABLE, "The controller did not answer; ask again."));
+            promise.deliver(
+              failed(UNAVAILABLE, "The cluster controller did not respond. Try again."));
           });
   return promise;
 }
@@ -61,10 +61,10 @@ caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next
   if (next->version() == map_.version())
     return Reply{};
   if (proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms)
-    return failed(UNAVAILABLE, "Another change of the cluster is under way; ask again.");
+    return failed(UNAVAILABLE, "Another cluster change is in progress. Try again.");
   auto replica = environment_->replicas->at(0);
   if (!replica)
-    return failed(UNAVAILABLE, "This node does not lead partition 0 any more; ask again.");
+    return failed(UNAVAILABLE, "This node is no longer the leader of partition 0. Try again.");
   storage::write_batch batch;
   batch.put_snapshot(map_address, next->version(), next->SerializeAsString());
   proposed_version_ = next->version();
@@ -81,8 +81,9 @@ void node_actor::answer_wishes() {
     if (at->version <= map_.version())
       at->promise.deliver(Reply{});
     else if (now > at->until_ms)
-      at->promise.deliver(failed(UNAVAILABLE, "The change was not confirmed in time; look whether "
-                                              "it happened, and ask again."));
+      at->promise.deliver(failed(
+        UNAVAILABLE,
+        "The change was not confirmed in time. Check whether it took effect before you retry."));
     else {
       ++at;
       continue;

@@ -20,8 +20,8 @@ namespace {
 std::string wrong_application(const std::string& application) {
   if (!nodes::check_application_name(application, {}))
     return {};
-  return "it belongs to the application \"" + excerpt(application) + "\" and this node to \""
-         + program_name() + "\"; correct the address";
+  return "it belongs to the application \"" + excerpt(application)
+         + "\", but this node belongs to \"" + program_name() + "\"; correct the address";
 }
 
 } // namespace
@@ -29,23 +29,24 @@ std::string wrong_application(const std::string& application) {
 /// What is wrong with somebody who introduces himself; empty when nothing is.
 std::string node_actor::why_not(uint32_t protocol, const peer_identity& x) const {
   if (protocol < protocol_version)
-    return "it speaks version " + std::to_string(protocol) + " of the protocol and this node "
+    return "it uses protocol version " + std::to_string(protocol) + ", but this node uses version "
            + std::to_string(protocol_version) + "; upgrade it";
   if (!x.cluster.empty() && x.cluster != environment_->cluster)
-    return "it belongs to the cluster " + x.cluster + " and this node to " + environment_->cluster
-           + "; correct cluster.name or the address";
+    return "it belongs to the cluster " + x.cluster + ", but this node belongs to "
+           + environment_->cluster + "; correct cluster.name or the address";
   if (x.node == environment_->self.id())
-    return "this node has the id " + std::to_string(x.node) + " as well; give one of them another";
+    return "this node also has the id " + std::to_string(x.node)
+           + "; give one of the two a different id";
   if (is_of_other_cluster(x.birth))
-    return "it belongs to another cluster of the same name, founded at another time; one of the "
-           "two "
-           "has data directories that are not its own";
+    return "it belongs to a different cluster with the same name, created at another time; one of "
+           "the two nodes has the wrong data directory";
   if (x.node != 0 && revision_of_version(x.version) < required_revision(map_))
-    return "it has version " + x.version + ", and the upgrade of the cluster is finished; install "
-           + environment_->self.version() + " there";
+    return "it runs version " + x.version + ", but the cluster has finished upgrading; install "
+           + environment_->self.version() + " on it";
   if (x.partitions != 0 && x.partitions != environment_->partitions)
-    return "it has " + std::to_string(x.partitions) + " partitions and this node "
-           + std::to_string(environment_->partitions) + "; set touchline.partitions to be the same";
+    return "it has " + std::to_string(x.partitions) + " partitions, but this node has "
+           + std::to_string(environment_->partitions)
+           + "; set touchline.partitions to the same value on both";
   return {};
 }
 
@@ -98,7 +99,7 @@ wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong) 
     note_rejection(who);
   }
   if (!out.refused.empty())
-    spdlog::warn("{} was turned away: {}", who.name(), out.refused);
+    spdlog::warn("{} was rejected: {}", who.name(), out.refused);
   // Without a connection it is a program that only wants to know who is there.
   else if (x.connection)
     out.connection = spawn<peer_actor>(
@@ -108,7 +109,7 @@ wire_welcome node_actor::welcome(const wire_hello& x, const std::string& wrong) 
 
 void node_actor::peer_came(const peer_up& x) {
   if (auto wrong = why_not(protocol_version, x.who); !wrong.empty()) {
-    spdlog::warn("{} was turned away: {}", x.who.name(), wrong);
+    spdlog::warn("{} was rejected: {}", x.who.name(), wrong);
     note_rejection(x.who);
     send_exit(x.connection, caf::exit_reason::user_shutdown);
     return;
@@ -176,9 +177,9 @@ void node_actor::settle_rivalries() {
 void node_actor::turn_away(known_peer& peer) {
   News news;
   news.set_turned_away("node " + std::to_string(peer.who.node)
-                       + " is there already, in another process with this data directory or a copy "
-                         "of it; stop one of the two");
-  spdlog::error("{} was turned away: {}", peer.who.name(), news.turned_away());
+                       + " is already running in another process, with this data directory or a "
+                         "copy of it; stop one of the two");
+  spdlog::error("{} was rejected: {}", peer.who.name(), news.turned_away());
   send(peer.connection, news_output{news.SerializeAsString()});
   peer.since_ms = now_ms();
   // After the news.
@@ -197,7 +198,7 @@ void node_actor::peer_went(const peer_down& x) {
   peers_.erase(at);
   if (x.who.node == 0 || waited)
     return;
-  spdlog::warn("{} is not connected any more: {}", x.who.name(), x.why);
+  spdlog::warn("lost the connection to {}: {}", x.who.name(), x.why);
   if (x.is_stalled)
     watch_.note_stalled(x.who.node);
   environment_->peers->set(x.who.node, nullptr);

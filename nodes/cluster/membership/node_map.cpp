@@ -30,7 +30,7 @@ void node_actor::take_map(ClusterMap map) {
   if (map.version() <= map_.version() || map.cluster() != environment_->cluster)
     return;
   if (static_cast<uint32_t>(map.placement_size()) != environment_->partitions) {
-    spdlog::error("the cluster has {} partitions and this node is configured for {}; set "
+    spdlog::error("the cluster has {} partitions, but this node is configured for {}; set "
                   "touchline.partitions to {}",
                   map.placement_size(), environment_->partitions, map.placement_size());
     return;

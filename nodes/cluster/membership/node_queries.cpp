@@ -58,13 +58,13 @@ caf::result<Reply> node_actor::serve(const serve_request& x) {
       return Reply{};
     case Request::kJoin:
       if (x.who.node == 0)
-        return failed(FORBIDDEN, "Nodes join, and programs do not.");
+        return failed(FORBIDDEN, "Only nodes can join a cluster; clients cannot.");
       return to_controller(x.body);
     case Request::kChange:
     case Request::kFinishUpgrade:
       return to_controller(x.body);
     default:
-      return failed(UNSUPPORTED, "This version of the node does not know the question.");
+      return failed(UNSUPPORTED, "This node's version does not support the request.");
   }
 }
 
@@ -72,8 +72,9 @@ caf::result<Reply> node_actor::serve_partition(const PartitionQuery& x) {
   auto replica = x.partition() < environment_->partitions
                    ? environment_->replicas->at(x.partition())
                    : caf::actor{};
-  auto nobody = failed(UNAVAILABLE, "This node does not lead partition "
-                                      + std::to_string(x.partition()) + "; ask the one that does.");
+  auto nobody
+    = failed(UNAVAILABLE, "This node is not the leader of partition "
+                            + std::to_string(x.partition()) + ". Send the request to the leader.");
   if (!replica)
     return nobody;
   // A message can be promised an answer once: whoever answers otherwise comes first.
@@ -88,7 +89,7 @@ caf::result<Reply> node_actor::serve_partition(const PartitionQuery& x) {
   auto promise = make_response_promise();
   constexpr std::chrono::seconds query_timeout{30};
   auto lost = [promise](const caf::error&) mutable {
-    promise.deliver(failed(UNAVAILABLE, "The partition did not answer; ask again."));
+    promise.deliver(failed(UNAVAILABLE, "The partition did not respond. Try again."));
   };
   auto refused_or_done = [promise](const refusal& why) mutable { promise.deliver(failed(why)); };
   switch (x.about_case()) {
@@ -115,7 +116,7 @@ caf::result<Reply> node_actor::serve_partition(const PartitionQuery& x) {
               lost);
       return promise;
     default:
-      promise.deliver(failed(UNSUPPORTED, "This version of the node does not know the question."));
+      promise.deliver(failed(UNSUPPORTED, "This node's version does not support the request."));
       return promise;
   }
 }

@@ -60,16 +60,16 @@ void node_actor::replica_said(const replica_news& x) {
 /// In the metrics. A replica that is gone, or takes no part, knows no leader.
 void node_actor::show(const replica_news& x) {
   nodes::show_gauge(system(), x.partition, "replica-leader",
-                    "The node that leads the partition; 0 for nobody.",
+                    "Id of the node that leads the partition, or 0 if it has no leader.",
                     consensus::node_of(x.leader));
   nodes::show_gauge(system(), x.partition, "replica-term",
-                    "The term that the replica of the partition is in.", x.term);
+                    "Current Raft term of the partition's replica.", x.term);
   auto known = replica_states_.find(x.partition);
   auto before = known == replica_states_.end() ? 0 : known->second.term;
   system()
     .metrics()
-    .counter_family("touchline", "elections", {"partition"},
-                    "Terms that began while the replica was known.", "1", true)
+    .counter_family("touchline", "elections", {"partition"}, "New Raft terms seen by this replica.",
+                    "1", true)
     ->get_or_add({{"partition", std::to_string(x.partition)}})
     ->inc(before > 0 && x.term > before ? static_cast<int64_t>(x.term - before) : 0);
 }

@@ -39,10 +39,11 @@ refusal node_actor::no_leader(uint32_t partition) const {
       return {DISK_FULL, x.failure + advice_on_full_disk};
     return {UNAVAILABLE, x.failure + '.'};
   }
-  return {UNAVAILABLE, "Partition " + std::to_string(partition) + " has no leader that node "
-                         + std::to_string(environment_->self.id())
-                         + " reaches: an election is under way, or no majority of its replicas is "
-                           "there."};
+  return {
+    UNAVAILABLE,
+    "Partition " + std::to_string(partition) + " has no leader that node "
+      + std::to_string(environment_->self.id())
+      + " can reach. Either an election is in progress or the partition has lost its quorum."};
 }
 
 /// A message for an entity whose partition has no leader: only somebody outside wants an answer.

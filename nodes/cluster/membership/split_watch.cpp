@@ -26,14 +26,15 @@ std::string split_watch::trouble() const {
   for (const auto& [node, when] : others_)
     nodes.push_back(node);
   return enumerate("node", nodes) + (nodes.size() == 1 ? " belongs" : " belong")
-         + " to another cluster of the same name, as after a restore. Decide which cluster to "
-           "keep, then restart the nodes of the other one with empty data directories";
+         + " to a different cluster with the same name, which can happen after a restore. Decide "
+           "which cluster to keep, then restart the other cluster's nodes with empty data "
+           "directories";
 }
 
 std::string split_watch::why_unready(size_t own_nodes) const {
   if (duplicate_ms_)
-    return "This node is not ready: another process already runs under its id. Stop one of the "
-           "two.";
+    return "This node is not ready: another process is already running with its id. Stop one of "
+           "the two.";
   if (!others_.empty() && others_.size() >= own_nodes)
     return "This node is not ready: " + trouble() + '.';
   return {};

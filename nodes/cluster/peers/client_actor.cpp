@@ -39,7 +39,7 @@ caf::behavior client_actor::make_behavior() {
           [](const serve_request&) {
             Reply reply;
             reply.set_code(static_cast<uint32_t>(UNSUPPORTED));
-            reply.set_text("This program is no node.");
+            reply.set_text("This process is a client, not a node.");
             return reply;
           },
           [this](const ask_leader& x) { return ask(way_to(x.partition), x.question); },
@@ -56,7 +56,7 @@ caf::behavior client_actor::make_behavior() {
             delayed_send(caf::actor{this}, renewal, renew_tick{});
             renew([](const Reply& x) {
               if (x.code() != 0)
-                spdlog::warn("this program's session is not renewed: {}", x.text());
+                spdlog::warn("could not renew this client's session: {}", x.text());
             });
           },
           [this](connected_query) {
@@ -189,13 +189,14 @@ caf::result<Reply> client_actor::ask(const caf::actor& peer, const Request& ques
 void client_actor::ask_then(const caf::actor& peer, const Request& question,
                             const reply_callback& then) {
   if (!peer) {
-    then(failed(UNAVAILABLE, "No node of the cluster is connected."));
+    then(failed(UNAVAILABLE, "Not connected to any node of the cluster."));
     return;
   }
   request(peer, std::chrono::seconds{20}, peer_request{question})
-    .then(
-      [then](Reply& reply) { then(std::move(reply)); },
-      [then](const caf::error&) { then(failed(UNAVAILABLE, "The node did not answer in time.")); });
+    .then([then](Reply& reply) { then(std::move(reply)); },
+          [then](const caf::error&) {
+            then(failed(UNAVAILABLE, "The node did not respond in time."));
+          });
 }
 
 // -- on whose behalf ------------------------------------------------------------------------------
@@ -264,7 +265,7 @@ void client_actor::announce(std::string token, const reply_callback& then) {
   credentials_.token = std::move(token);
   struct round {
     size_t open = 1;
-    Reply last = failed(UNAVAILABLE, "No node of the cluster is connected.");
+    Reply last = failed(UNAVAILABLE, "Not connected to any node of the cluster.");
     reply_callback then;
 
     void done(std::optional<Reply> x) {

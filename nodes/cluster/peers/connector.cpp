@@ -31,7 +31,7 @@ constexpr int64_t lived_ms = 5'000;
 std::string finish_connecting(int descriptor, int timeout_ms) {
   pollfd entry{descriptor, POLLOUT, 0};
   if (::poll(&entry, 1, timeout_ms) <= 0)
-    return "no answer within " + std::to_string(timeout_ms) + " ms";
+    return "no response within " + std::to_string(timeout_ms) + " ms";
   int error = 0;
   socklen_t size = sizeof error;
   ::getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &error, &size);
@@ -47,7 +47,7 @@ std::string probe(const node_address& where, int timeout_ms) {
   auto port = std::to_string(where.port);
   if (auto failed = ::getaddrinfo(where.host.c_str(), port.c_str(), &hints, &found); failed != 0)
     return ::gai_strerror(failed);
-  std::string why = "no address";
+  std::string why = "the host has no address";
   for (auto* x = found; x && !why.empty(); x = x->ai_next) {
     auto descriptor = ::socket(x->ai_family, x->ai_socktype | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (descriptor < 0)
@@ -79,11 +79,12 @@ tl::expected<caf::actor, std::string> reach(caf::actor_system& system, const nod
   const auto fail = [&](const caf::error& why) {
     auto reason = take_tls_failure();
     result = tl::unexpected{
-      !reason.empty() ? "no connection with TLS, one of the certificates does not fit: " + reason
+      !reason.empty()
+        ? "the TLS connection failed because a certificate was not accepted: " + reason
       : options.tls
-        ? "no connection with TLS, perhaps one of the certificates does not fit (" + to_string(why)
-            + ")"
-        : "it does not answer as a node does; perhaps it wants TLS (" + to_string(why) + ")"};
+        ? "the TLS connection failed, perhaps because a certificate was not accepted ("
+            + to_string(why) + ")"
+        : "it did not respond like a Touchline node; it may require TLS (" + to_string(why) + ")"};
   };
   constexpr std::chrono::milliseconds step{20};
   const auto deadline
@@ -94,7 +95,7 @@ tl::expected<caf::actor, std::string> reach(caf::actor_system& system, const nod
         if (there)
           result = caf::actor_cast<caf::actor>(there);
         else
-          result = tl::unexpected{std::string{"it is no node of Touchline"}};
+          result = tl::unexpected{std::string{"it is not a Touchline node"}};
       },
       [&](const caf::error& why) { fail(why); },
       caf::after(step) >>
@@ -168,7 +169,7 @@ void connector::note(const node_address& where, const std::string& error) {
   std::lock_guard guard{mutex_};
   auto text = nodes::to_string(nodes::host_port{where.host, where.port}) + ": " + error;
   if (std::exchange(last_error_, text) != text)
-    spdlog::debug("no connection to {}", text);
+    spdlog::debug("cannot connect to {}", text);
 }
 
 /// CAF's caller waits while it connects, and others with it. A program goes on with the connection

@@ -77,7 +77,7 @@ void known_peers::record(const ClusterMap& map, uint32_t self) {
   if (written != files_.end())
     file_ = *written;
   else
-    spdlog::warn("cannot write {}, so this node would found a new cluster if it lost its data "
+    spdlog::warn("cannot write {}, so this node would create a new cluster if it lost its data "
                  "directory. Make that folder writable, or list all nodes in cluster.nodes",
                  files_.front().string());
 }

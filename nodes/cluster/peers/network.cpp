@@ -34,7 +34,7 @@ void fetch(caf::event_based_actor* self, const caf::actor& peer, const caf::acto
       [self, replica, cursor = query.cursor()](const caf::error&) {
         Reply reply;
         reply.set_code(static_cast<uint32_t>(UNAVAILABLE));
-        reply.set_text("no answer");
+        reply.set_text("no response");
         self->send(replica, content_arrived{cursor, std::move(reply)});
       });
 }

@@ -20,8 +20,8 @@ bool passed_commands::is_receiver(const caf::actor_addr& actor) const {
 }
 
 std::vector<answer> passed_commands::lost_with(const caf::actor_addr& receiver) {
-  const refusal why{UNAVAILABLE, "The way to the leader has changed; whether the command took "
-                                 "effect is unknown, send it again under the same id."};
+  const refusal why{UNAVAILABLE, "The route to the leader has changed. The command may or may not "
+                                 "have taken effect; retry it with the same id."};
   std::vector<answer> out;
   std::erase_if(open_, [&](const auto& entry) {
     const auto& [request, x] = entry;

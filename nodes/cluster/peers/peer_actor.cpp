@@ -77,7 +77,7 @@ peer_actor::peer_actor(caf::actor_config& config,
 caf::behavior peer_actor::make_behavior() {
   set_down_handler([this](const caf::down_msg& down) {
     if (!passed_.is_receiver(down.source)) {
-      end("the connection has ended (" + to_string(down.reason) + ")");
+      end("the connection was closed (" + to_string(down.reason) + ")");
       return;
     }
     for (auto& x : passed_.lost_with(down.source))
@@ -85,7 +85,7 @@ caf::behavior peer_actor::make_behavior() {
   });
   set_exit_handler([this](caf::exit_msg& exit) {
     if (exit.reason == stalled_exit)
-      end("nothing moves in " + who_.name(), true);
+      end(who_.name() + " has stalled", true);
     else
       default_exit_handler(this, exit);
   });
@@ -138,7 +138,7 @@ caf::behavior peer_actor::make_behavior() {
 }
 
 void peer_actor::on_exit() {
-  end("this process ends the connection");
+  end("this process closed the connection");
   environment_->running->fetch_sub(1);
 }
 
@@ -151,7 +151,7 @@ void peer_actor::greet() {
   monitor(gateway_);
   request(gateway_, std::chrono::milliseconds{options_.handshake_ms}, hello_)
     .then([this](const wire_welcome& x) { welcomed(x); },
-          [this](const caf::error& why) { end("it does not answer (" + to_string(why) + ")"); });
+          [this](const caf::error& why) { end("it did not respond (" + to_string(why) + ")"); });
 }
 
 void peer_actor::welcomed(const wire_welcome& x) {
@@ -164,7 +164,7 @@ void peer_actor::welcomed(const wire_welcome& x) {
     return;
   }
   if (!x.refused.empty()) {
-    spdlog::warn("{} turned this process away: {}", who_.name(), x.refused);
+    spdlog::warn("{} rejected this process: {}", who_.name(), x.refused);
     // The connection never became active, so `end` tells nobody.
     if (hello_.node != 0)
       anon_send(environment_->owner, peer_down{who_, address(), x.refused});
@@ -172,7 +172,7 @@ void peer_actor::welcomed(const wire_welcome& x) {
     return;
   }
   if (!hello_.cluster.empty() && x.cluster != hello_.cluster) {
-    end(who_.name() + " belongs to the cluster " + x.cluster + ", this process to "
+    end(who_.name() + " belongs to the cluster " + x.cluster + ", but this process belongs to "
         + hello_.cluster);
     return;
   }
@@ -185,7 +185,7 @@ void peer_actor::welcomed(const wire_welcome& x) {
     if (auto wrong = wrong_certificate(who_.cluster, who_.node, host_, shown); wrong.empty()) {
       enter(remote);
     } else {
-      spdlog::warn("{} is not believed: {}", who_.name(), wrong);
+      spdlog::warn("{} failed authentication: {}", who_.name(), wrong);
       end(wrong);
     }
   });
@@ -200,7 +200,7 @@ void peer_actor::enter(const caf::actor& remote) {
 void peer_actor::begin(caf::actor remote) {
   remote_ = std::move(remote);
   if (!remote_) {
-    end("the other end gave no connection");
+    end("the peer did not complete the handshake");
     return;
   }
   monitor(remote_);
@@ -231,7 +231,7 @@ void peer_actor::end(const std::string& why, bool is_stalled) {
   for (const auto& receiver : passed_.receivers())
     demonitor(receiver);
   auto lost = "The connection to " + who_.name() + " was lost: " + why
-              + "; whether the command took effect is unknown, send it again under the same id.";
+              + ". The command may or may not have taken effect; retry it with the same id.";
   for (auto& [token, x] : std::exchange(commands_, {}))
     if (auto to = caf::actor_cast<caf::actor>(x.sender))
       send(to, refused(x.id, x.request, {UNAVAILABLE, lost}));
@@ -295,9 +295,9 @@ void peer_actor::forward(const caf::message& content) {
   const auto revision = revision_of_version(who_.version);
   if (auto why = unfit_for_revision(revision, *body_of_message(content), head.from_outside());
       !why.empty()) {
-    refuse(
-      from, head,
-      {UNSUPPORTED, who_.name() + " runs an older version, which " + why + "; upgrade it first."});
+    refuse(from, head,
+           {UNSUPPORTED,
+            who_.name() + " runs an older version, which " + why + ". Upgrade that node first."});
     return;
   }
   wire_message x{head, number, body_of_message(content)->SerializeAsString()};
@@ -309,7 +309,8 @@ void peer_actor::forward(const caf::message& content) {
   constexpr size_t share = 4;
   if (!outbox_.has_room(bytes, share) || commands_.size() >= options_.max_pending) {
     refuse(from, head,
-           {OVERLOADED, "Too much waits for " + who_.name() + "; send it again a little later."});
+           {OVERLOADED,
+            "Too many messages are queued for " + who_.name() + ". Retry in a few seconds."});
     return;
   }
   if (head.from_outside()) {
@@ -352,7 +353,8 @@ caf::result<Reply> peer_actor::ask(const peer_request& x) {
     return failed(UNAVAILABLE, "There is no connection to " + who_.name() + ".");
   auto bytes = x.body.SerializeAsString();
   if (!outbox_.has_room(bytes.size()) || requests_.size() >= options_.max_pending)
-    return failed(OVERLOADED, "Too much waits for " + who_.name() + "; ask again a little later.");
+    return failed(OVERLOADED,
+                  "Too many messages are queued for " + who_.name() + ". Retry in a few seconds.");
   auto promise = make_response_promise();
   requests_.emplace(++last_token_, pending_request{promise, now_ms() + options_.request_ms});
   outbox_.place(bytes.size() + overhead_bytes).requests.push_back({last_token_, std::move(bytes)});
@@ -381,7 +383,7 @@ void peer_actor::take(const wire_piece& x) {
     return;
   std::optional<wire_batch> whole;
   if (!pieces_.take(x, whole)) {
-    end("what it sent in pieces cannot be put together");
+    end("a message that it sent in chunks cannot be reassembled");
     return;
   }
   if (whole)
@@ -462,8 +464,7 @@ void peer_actor::take_message(wire_message& x) {
   const auto* info = catalogue_data::find(x.number);
   auto body = info ? parse_message(x.number, x.body) : nullptr;
   if (!info || !body) {
-    refuse_other_end(x.head,
-                     {INVALID_ARGUMENT, "The message is none of this version's catalogue."});
+    refuse_other_end(x.head, {INVALID_ARGUMENT, "The message is not in this version's catalogue."});
     return;
   }
   if (auto wrong = is_program ? check_sender(x.head, *info) : std::nullopt) {
@@ -474,8 +475,7 @@ void peer_actor::take_message(wire_message& x) {
   ask_for_rights();
   if (waits) {
     if (!rights_.hold(x))
-      refuse_other_end(x.head,
-                       {OVERLOADED, "Too much waits for this node; send it again a little later."});
+      refuse_other_end(x.head, {OVERLOADED, "This node is overloaded. Retry in a few seconds."});
     return;
   }
   if (auto wrong = is_program ? rights_.check_message(x.head, *info, *body) : std::nullopt) {
@@ -491,15 +491,14 @@ void peer_actor::take_message(wire_message& x) {
   if (routes)
     to = is_program ? routes->at(partition) : routes->here(partition);
   if (!to) {
-    refuse_other_end(
-      x.head, {UNAVAILABLE, "Partition " + std::to_string(partition)
-                              + " has no leader that this node knows of: an election is under "
-                                "way, or no majority of its replicas is there."});
+    refuse_other_end(x.head,
+                     {UNAVAILABLE, "Partition " + std::to_string(partition)
+                                     + " has no leader that this node knows of. Either an election "
+                                       "is in progress or the partition has lost its quorum."});
     return;
   }
   if (is_program && !view_.ask(x.head, *info, *body, now_ms())) {
-    refuse_other_end(x.head,
-                     {OVERLOADED, "Too much waits for this node; send it again a little later."});
+    refuse_other_end(x.head, {OVERLOADED, "This node is overloaded. Retry in a few seconds."});
     return;
   }
   if (x.head.from_outside() && passed_.note(x.head, to.address(), now_ms()))
@@ -529,7 +528,8 @@ void peer_actor::take_answer(answer& x) {
 void peer_actor::take_request(wire_call& x) {
   serve_request question{who_, {}};
   if (!question.body.ParseFromString(x.bytes)) {
-    respond(x.number, failed(INVALID_ARGUMENT, "The question is none of this version's."));
+    respond(x.number,
+            failed(INVALID_ARGUMENT, "This node's version does not support the request."));
     return;
   }
   if (who_.node == 0) {
@@ -541,7 +541,7 @@ void peer_actor::take_request(wire_call& x) {
     ask_for_rights();
     if (waits) {
       if (!rights_.hold(x))
-        respond(x.number, failed(OVERLOADED, "Too much waits for this node; ask again later."));
+        respond(x.number, failed(OVERLOADED, "This node is overloaded. Retry in a few seconds."));
       return;
     }
     if (body.who().token().empty())
@@ -567,7 +567,8 @@ void peer_actor::serve(uint64_t number, serve_request question) {
         respond(number, reply);
       },
       [this, number, learn](const caf::error&) {
-        auto busy = failed(UNAVAILABLE, "The node is busy or stopping; ask again a little later.");
+        auto busy
+          = failed(UNAVAILABLE, "The node is busy or shutting down. Retry in a few seconds.");
         learn(busy);
         respond(number, busy);
       });
@@ -578,7 +579,8 @@ void peer_actor::respond(uint64_t number, const Reply& reply) {
     return;
   auto bytes = reply.SerializeAsString();
   if (!outbox_.has_room(bytes.size()))
-    bytes = failed(OVERLOADED, "Too much waits for " + who_.name() + "; ask again a little later.")
+    bytes = failed(OVERLOADED,
+                   "Too many messages are queued for " + who_.name() + ". Retry in a few seconds.")
               .SerializeAsString();
   outbox_.place(bytes.size() + overhead_bytes).replies.push_back({number, std::move(bytes)});
   added();
@@ -590,7 +592,7 @@ void peer_actor::take_reply(const wire_call& x) {
     return;
   Reply reply;
   if (!reply.ParseFromString(x.bytes))
-    reply = failed(DAMAGED, "The answer of " + who_.name() + " is unreadable.");
+    reply = failed(DAMAGED, "The reply from " + who_.name() + " cannot be parsed.");
   at->second.promise.deliver(std::move(reply));
   requests_.erase(at);
 }
@@ -611,8 +613,8 @@ void peer_actor::expire() {
     if (auto to = caf::actor_cast<caf::actor>(x.sender))
       send(to, refused(x.id, x.request,
                        {UNAVAILABLE,
-                        "The answer of " + who_.name()
-                          + " did not come in time; send the command again under the same id."}));
+                        "The reply from " + who_.name()
+                          + " did not arrive in time. Retry the command with the same id."}));
     return true;
   });
   for (auto at = requests_.begin(); at != requests_.end();) {
@@ -620,7 +622,7 @@ void peer_actor::expire() {
       ++at;
       continue;
     }
-    at->second.promise.deliver(failed(UNAVAILABLE, who_.name() + " did not answer in time."));
+    at->second.promise.deliver(failed(UNAVAILABLE, who_.name() + " did not respond in time."));
     at = requests_.erase(at);
   }
   // Also before it is active: a handshake may take longer than a tick.
@@ -642,7 +644,7 @@ void peer_actor::ask_for_rights() {
   };
   request(environment_->owner, std::chrono::milliseconds{options_.request_ms}, std::move(question))
     .then(learn, [learn](const caf::error&) {
-      learn(failed(UNAVAILABLE, "The node is busy or stopping; ask again later."));
+      learn(failed(UNAVAILABLE, "The node is busy or shutting down. Retry in a few seconds."));
     });
 }
 

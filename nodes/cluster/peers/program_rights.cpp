@@ -30,11 +30,11 @@ std::optional<refusal> check_sender(const header& head, const message_info& info
   for (auto* text : {&head.to, &head.id, &head.correlation, &head.causation, &head.traceparent,
                      &head.dead_letter})
     if (text->size() > max_field_bytes)
-      return refusal{INVALID_ARGUMENT, "A field of the message's header has more than "
+      return refusal{INVALID_ARGUMENT, "A field in the message header is longer than "
                                          + std::to_string(max_field_bytes) + " bytes."};
   // Nodes send for their operators, and programs do not.
   if (info.is_sent_by("operations"))
-    return refusal{UNSUPPORTED, "This message is not sent from outside."};
+    return refusal{UNSUPPORTED, "Clients cannot send this message."};
   return std::nullopt;
 }
 
@@ -150,7 +150,7 @@ std::optional<refusal> program_rights::check_message(const header& head, const m
   };
   if (catalogue_data::first_address_of(info, body) != head.to && !(rights_.all && may_choose()))
     return refusal{INVALID_ARGUMENT,
-                   info.name + " of this content does not go to " + excerpt(head.to) + '.'};
+                   info.name + " with these fields cannot be sent to " + excerpt(head.to) + '.'};
   if (auto own = check_own_account(info, body))
     return own;
   // They come before a token, and bear their own proof.
@@ -161,8 +161,8 @@ std::optional<refusal> program_rights::check_message(const header& head, const m
     auto wrong = check_permission(rights_.grant, info, body);
     return wrong ? wrong : policy().check_audience(rights_.grant, info, body);
   }
-  return refusal{UNAUTHENTICATED, "This cluster has operators: " + info.name
-                                    + " is taken from those who log in or show a certificate."};
+  return refusal{UNAUTHENTICATED, "This cluster requires authentication. To send " + info.name
+                                    + ", sign in or present a client certificate."};
 }
 
 /// Whoever voids his own password may be the last one who can give him another.
@@ -179,25 +179,24 @@ std::optional<refusal> program_rights::check_question(const Request& x) const {
   if (!x.has_partition())
     return std::nullopt;
   if (x.partition().about_case() == PartitionQuery::kContent)
-    return refusal{FORBIDDEN, "The content of partitions is for nodes, and not for programs."};
+    return refusal{FORBIDDEN, "Only nodes can fetch partition snapshots; clients cannot."};
   if (x.partition().about_case() != PartitionQuery::kStore)
     return std::nullopt;
   nodes::StoreQuery query;
   auto is_readable = query.ParseFromString(x.partition().store());
   // The map has the key that nodes sign with.
   if (is_readable && is_for_nodes(entity_of(query)))
-    return refusal{FORBIDDEN, "The map of the cluster is for nodes, and not for programs."};
+    return refusal{FORBIDDEN, "Only nodes can read the cluster map; clients cannot."};
   // Whole entities come with those of accounts.
   if (rights_.all
       || (rights_.look && is_readable && !query.has_entities()
           && !is_for_operators(entity_of(query))))
     return std::nullopt;
   if (rights_.grant.account().empty())
-    return refusal{UNAUTHENTICATED,
-                   "This cluster has operators: what it has stored is read by those "
-                   "who log in or show a certificate."};
+    return refusal{UNAUTHENTICATED, "This cluster requires authentication. To read its data, sign "
+                                    "in or present a client certificate."};
   return refusal{FORBIDDEN, "The account " + rights_.grant.account()
-                              + " may not read this; it takes the role operator."};
+                              + " is not allowed to read this. It needs the operator role."};
 }
 
 } // namespace touchline::cluster

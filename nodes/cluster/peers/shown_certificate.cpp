@@ -32,16 +32,16 @@ std::string wrong_certificate(const std::string& cluster, uint32_t node, const s
                               const std::optional<certified_peer>& shown) {
   auto name = nodes::node_name(node);
   if (!shown || !shown->certificate)
-    return "the certificate of its connection is gone; the connection may have ended already";
+    return "its certificate is no longer available; the connection may already have closed";
   if (nodes::is_certificate_of(*shown->certificate, name, cluster, host))
     return {};
-  auto out = "it shows the certificate of \"" + excerpt(shown->name) + "\" of the cluster \""
-             + excerpt(shown->cluster) + "\" and says that it is " + name + " of " + cluster;
+  auto out = "it presented the certificate of \"" + excerpt(shown->name) + "\" of the cluster \""
+             + excerpt(shown->cluster) + "\" but claims to be " + name + " of " + cluster;
   if (shown->cluster == cluster)
-    return out + "; give every node the certificate that is its own";
+    return out + "; give each node its own certificate";
   if (host.empty())
     return out + ", whose host this node does not know; add it to the configuration";
-  return out + "; give every node a certificate that is its own, or one for its host, " + host;
+  return out + "; give each node its own certificate, or one issued for its host, " + host;
 }
 
 } // namespace touchline::cluster

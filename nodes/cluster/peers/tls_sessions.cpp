@@ -183,7 +183,8 @@ void note_alert(const SSL* ssl, bool ours, int value) {
     reason += std::string{" ("} + X509_verify_cert_error_string(verified) + ')';
   else if (ours && known && !known->error.empty())
     reason += " (" + known->error + ')';
-  explain(ssl, (ours ? "was turned away by TLS: " : "ended the TLS handshake: ") + reason);
+  explain(ssl, (ours ? "was rejected during the TLS handshake: " : "ended the TLS handshake: ")
+                 + reason);
 }
 
 /// What OpenSSL tells while it shakes hands.
@@ -196,9 +197,11 @@ void note(const SSL* ssl, int where, int value) {
     note_alert(ssl, (where & SSL_CB_WRITE) != 0, value);
   else if (where == SSL_CB_ACCEPT_EXIT && value <= 0 && ERR_peek_last_error() != 0)
     // Bytes that are no TLS are answered with none.
-    explain(ssl, std::string{"was turned away: it speaks without TLS, or with one that this node "
-                             "does not know ("}
-                   + newest_error() + ')');
+    explain(
+      ssl,
+      std::string{
+        "was rejected: it does not use TLS, or uses a version that this node does not support ("}
+        + newest_error() + ')');
 }
 
 /// With the end of a connection.
@@ -214,7 +217,7 @@ void forget(void* parent, void* data, CRYPTO_EX_DATA*, int, long, void*) {
     established_sessions().remove(known->address);
   else if (known->called && !known->explained
            && std::chrono::steady_clock::now() - known->began > longest_probe)
-    spdlog::warn("{} was turned away: it called without TLS, or did not answer", known->address);
+    spdlog::warn("{} was rejected: it connected without TLS, or did not respond", known->address);
 }
 
 /// CAF makes a context for each connection and gives nobody a chance to prepare it; OpenSSL tells

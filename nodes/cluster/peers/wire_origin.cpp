@@ -70,11 +70,11 @@ std::string unfit_for_revision(uint32_t revision, const google::protobuf::Messag
     return {};
   if (auto unknown = is_command ? unknown_at(revision, body) : unknown_effect_at(revision, body);
       !unknown.empty())
-    return "does not know " + unknown;
+    return "does not support " + unknown;
   const auto* update
     = runtime_revision_of(revision) == 1 ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
   return update && !update->has_suspended()
-           ? "would end the account's suspension unless the message says whether it is suspended"
+           ? "would lift the account's suspension unless the message sets `suspended`"
            : "";
 }
 

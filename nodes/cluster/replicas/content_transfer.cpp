@@ -80,7 +80,7 @@ tl::expected<transfer_step, std::string> content_transfer::take(const std::strin
   if (fetch_->is_refused)
     return {};
   if (auto sound = storage::write_batch::decode(piece.operations()); !sound)
-    return tl::unexpected{"a piece of the content is damaged: " + sound.error().text};
+    return tl::unexpected{"a chunk of the snapshot is damaged: " + sound.error().text};
   if (fetch_->pieces == 0)
     fetch_->applied = piece.applied();
   transfer_step out{transfer_next::ask, {}};

@@ -73,9 +73,9 @@ std::string describe_open(const std::vector<LogConflict>& conflicts) {
          + " stopped because some nodes lack acknowledged commands, probably after a disk image "
            "was restored. "
          + details + (count > described_conflicts ? "The log lists more. " : "")
-         + "To keep what the minority has, run `" + program_name()
-         + " recover` on its data directories. To keep what the majority has, restart one node "
-           "with --accept-loss";
+         + "To keep the minority's data, run `" + program_name()
+         + " recover` on its data directories. To keep the majority's data, restart one node with "
+           "--accept-loss";
 }
 
 } // namespace
@@ -201,8 +201,9 @@ LogConflict* log_conflicts::learn(const LogConflict& conflict, bool accepts) {
   if (!known->accepted() && (accepts || conflict.accepted())) {
     known->set_accepted(true);
     is_changed_ = true;
-    spdlog::warn("partition {}: an operator accepted the loss of what the majority lacks: {}",
-                 known->partition(), known->text());
+    spdlog::warn(
+      "partition {}: an operator accepted the loss of the entries that the majority lacks: {}",
+      known->partition(), known->text());
   }
   return &*known;
 }

@@ -25,8 +25,8 @@ constexpr size_t probe_bytes = size_t{256} << 10;
 
 refusal led_elsewhere(uint32_t partition) {
   return {UNAVAILABLE, "Partition " + std::to_string(partition)
-                         + " is not led by this node any more; whether the command took effect is "
-                           "unknown, send it again under the same id."};
+                         + " is no longer led by this node. The command may or may not have taken "
+                           "effect; retry it with the same id."};
 }
 
 } // namespace
@@ -67,7 +67,7 @@ caf::behavior replica_actor::make_behavior() {
             upkeep();
             plan_upkeep();
           },
-          [this](try_again) { restart("the disk may have room again"); },
+          [this](try_again) { restart("checking whether the disk has free space again"); },
           [this](const disk_failure& x) {
             if (!disk_failed_)
               stop({storage::error_code::io_error, x.why});
@@ -103,7 +103,7 @@ caf::behavior replica_actor::make_behavior() {
 
 void replica_actor::on_exit() {
   environment_->marks->forget(partition_);
-  leave_core({UNAVAILABLE, "The node is stopping; send the command again under the same id."});
+  leave_core({UNAVAILABLE, "The node is shutting down. Retry the command with the same id."});
   environment_->running->fetch_sub(1);
 }
 
@@ -130,10 +130,10 @@ void replica_actor::load() {
     return;
   }
   if (state->stored.snapshot && state->stored.snapshot->index > applied_) {
-    stop({storage::error_code::damaged,
-          "the content of partition " + group_
-            + " ends before its log begins; empty the data directory, the node gets everything "
-              "from the others again"});
+    stop(
+      {storage::error_code::damaged, "the stored state of partition " + group_
+                                       + " ends before its log begins; empty the data directory, "
+                                         "and the node will copy all data from the other nodes"});
     return;
   }
   start_core(std::move(state->stored));
@@ -190,7 +190,7 @@ void replica_actor::leave_core(const refusal& why) {
 }
 
 void replica_actor::restart(const std::string& why) {
-  spdlog::info("partition {}: the replica begins anew: {}", partition_, why);
+  spdlog::info("partition {}: restarting the replica: {}", partition_, why);
   leave_core(led_elsewhere(partition_));
   environment_->writer->forgive(static_cast<uint8_t>(partition_));
   storage::write_batch batch;
@@ -210,11 +210,11 @@ void replica_actor::stop(const storage::storage_error& why) {
   leave_core({replicated ? UNAVAILABLE : actors::to_refusal(why).code, why.text + full});
   if (why.code == storage::error_code::disk_full) {
     if (first)
-      spdlog::error("partition {}: the replica takes no part until there is room: {}", partition_,
-                    why.text);
+      spdlog::error("partition {}: the replica is paused until the disk has free space: {}",
+                    partition_, why.text);
     delayed_send(caf::actor{this}, std::chrono::milliseconds{options_.disk_retry_ms}, try_again{});
   } else {
-    spdlog::error("partition {}: the replica takes no part any more: {}", partition_, why.text);
+    spdlog::error("partition {}: the replica has stopped: {}", partition_, why.text);
   }
   tell();
 }
@@ -441,7 +441,7 @@ void replica_actor::lost_peer(uint32_t node) {
   if (at == voters.end())
     return;
   auto rank = (static_cast<size_t>(at - voters.begin()) + partition_) % voters.size();
-  spdlog::info("partition {}: node {}, which led, is gone", partition_, node);
+  spdlog::info("partition {}: lost the leader, node {}", partition_, node);
   delayed_send(caf::actor{this},
                std::chrono::milliseconds{options_.stagger_ms * static_cast<int64_t>(rank)},
                stand_now{core_->term()});
@@ -483,8 +483,9 @@ void replica_actor::maintain_history() {
   publish_history();
   const auto refused = core_->refused_leader();
   if (std::exchange(refused_leader_, refused) != refused && refused != 0)
-    spdlog::error("partition {}: this node does not follow node {}, which lacks committed entries",
-                  partition_, consensus::node_of(refused));
+    spdlog::error(
+      "partition {}: this node refuses to follow node {}, which lacks committed entries",
+      partition_, consensus::node_of(refused));
   storage::write_batch batch;
   add_commit_index(batch);
   if (!batch.empty())
@@ -633,9 +634,8 @@ void replica_actor::apply() {
   while (due && applying_ < apply_up_to() && applying_bytes_ < options_.max_applying_bytes) {
     auto entries = core_->entries(applying_ + 1, apply_up_to(), options_.max_entry_bytes);
     if (entries.empty()) {
-      stop({storage::error_code::io_error, "entry " + std::to_string(applying_ + 1)
-                                             + " of partition " + group_
-                                             + ", which is committed, cannot be read"});
+      stop({storage::error_code::io_error, "committed entry " + std::to_string(applying_ + 1)
+                                             + " of partition " + group_ + " cannot be read"});
       return;
     }
     storage::write_batch batch;
@@ -771,7 +771,7 @@ void replica_actor::compact(bool at_once) {
 }
 
 void replica_actor::begin_fetch(const consensus::snapshot_offer& offer) {
-  spdlog::info("partition {}: fetches the content from node {}", partition_,
+  spdlog::info("partition {}: fetching a snapshot from node {}", partition_,
                consensus::node_of(offer.from));
   transfer_.fetch(offer, core_->term());
   ask_piece();
@@ -784,9 +784,10 @@ void replica_actor::go_on_fetching() {
   auto is_there = environment_->network->connected(source);
   auto patience = is_there ? options_.fetch_timeout_ms : options_.lost_source_ms;
   if (core_->term() != transfer_.term())
-    restart("node " + std::to_string(source) + ", whose content it copied, leads no more");
+    restart("node " + std::to_string(source)
+            + ", which was sending the snapshot, is no longer the leader");
   else if (transfer_.is_overdue(time, patience))
-    restart("node " + std::to_string(source) + " does not send its content");
+    restart("node " + std::to_string(source) + " has stopped sending the snapshot");
   else if (is_there && transfer_.must_ask_again(time, options_.ask_again_ms))
     ask_piece();
 }
@@ -803,7 +804,7 @@ void replica_actor::take_piece(content_arrived& x) {
   const auto source = to_history(x.reply.content().history()).value_or(consensus::log_history{});
   if (keeps_history() && transfer_.is_fetching()
       && consensus::first_difference(source, core_->history().committed_part())) {
-    restart("the snapshot that it copied lacks entries that are committed here");
+    restart("the received snapshot lacks entries that are committed on this node");
     return;
   }
   auto step = transfer_.take(x.cursor, x.reply);
@@ -845,7 +846,7 @@ void replica_actor::unpacked() {
   environment_->marks->forget(partition_);
   applied_ = applying_ = what.applied;
   ahead_to_ = what.ahead_to;
-  spdlog::info("partition {}: has the content up to entry {}", partition_, applied_);
+  spdlog::info("partition {}: installed a snapshot up to entry {}", partition_, applied_);
   if (core_) {
     perform(core_->snapshot_installed(what.point, now()));
     settle();
@@ -857,10 +858,10 @@ void replica_actor::unpacked() {
 /// Everything goes: the content first, then the log and what the replica knows of itself, of which
 /// a restart in between would begin with a group that does not know this server.
 void replica_actor::dissolve_all() {
-  spdlog::info("partition {}: the replica leaves this node", partition_);
+  spdlog::info("partition {}: removing the replica from this node", partition_);
   environment_->reaches->forget(partition_);
   stopped_by_conflict_ = false;
-  leave_core({UNAVAILABLE, "Partition " + group_ + " has left this node."});
+  leave_core({UNAVAILABLE, "Partition " + group_ + " is no longer on this node."});
   environment_->histories->forget(partition_);
   transfer_.dissolve();
   unpack();
@@ -881,15 +882,15 @@ void replica_actor::show_gauges(bool is_gone) const {
     nodes::show_gauge(system(), partition_, name, help, is_gone ? 0 : value);
   };
   show("replica-commit-index",
-       "Entries of the log that are committed, as far as the replica knows.",
+       "Index of the last log entry that this replica knows to be committed.",
        core_ ? core_->commit_index() : 0);
-  show("replica-applied-index", "Entries of the log that can be read here.", applied_);
-  show("replica-log-bytes", "Bytes of the log that are kept.", log_.bytes());
+  show("replica-applied-index", "Index of the last log entry applied on this replica.", applied_);
+  show("replica-log-bytes", "Size of the retained log in bytes.", log_.bytes());
 }
 
 Reply replica_actor::give_content(const ContentQuery& query) {
   if (!leading_ || core_->term() != query.term())
-    return failed(UNAVAILABLE, "this node does not lead the partition, or in another term");
+    return failed(UNAVAILABLE, "this node is not the partition's leader in the requested term");
   served_ms_ = environment_->time->steady_ms();
   auto reply = transfer_.give(query, applied_);
   if (reply.content().at_end() && keeps_history())
@@ -908,8 +909,8 @@ void replica_actor::wait_for_content(caf::response_promise promise) {
     return;
   }
   if (readers_.size() >= max_readers) {
-    promise.deliver(refusal{OVERLOADED, "Too many readers wait for partition " + group_
-                                          + "; ask again a little later."});
+    promise.deliver(refusal{OVERLOADED, "Too many reads are waiting for partition " + group_
+                                          + ". Retry in a few seconds."});
     return;
   }
   readers_.push_back({core_->commit_index(), std::move(promise)});
@@ -1035,14 +1036,14 @@ void replica_actor::prefer_leader() {
 
 refusal replica_actor::hand_leadership(uint32_t node) {
   if (!leading_)
-    return {UNAVAILABLE, "This node does not lead partition " + group_ + "."};
+    return {UNAVAILABLE, "This node is not the leader of partition " + group_ + "."};
   if (node == consensus::node_of(environment_->self))
     return {OK, "Node " + std::to_string(node) + " already leads partition " + group_ + "."};
   auto to = successor_in(view(), node);
   if (to == 0)
     return {UNAVAILABLE, node == 0 ? "No other voter of partition " + group_ + " is connected."
                                    : "Node " + std::to_string(node)
-                                       + " is no connected voter of partition " + group_ + "."};
+                                       + " is not a connected voter of partition " + group_ + "."};
   auto begun = core_->transfer(to, now());
   if (!begun)
     return {UNAVAILABLE, std::string{consensus::to_string(begun.error())}};
@@ -1053,7 +1054,7 @@ refusal replica_actor::hand_leadership(uint32_t node) {
 
 void replica_actor::abdicate_now() {
   if (leading_ && hand_leadership(0).code != OK)
-    restart("its entities fail again and again");
+    restart("its entities keep failing");
 }
 
 ReplicaStatus replica_actor::status() const {

@@ -37,8 +37,8 @@ struct consensus_input {
 };
 
 /// Behind the error of a full disk, where nobody else takes over.
-inline constexpr auto advice_on_full_disk
-  = "; what was not acknowledged is not recorded, make room and send it again under the same id.";
+inline constexpr auto advice_on_full_disk = ". Unacknowledged commands were not recorded. Free "
+                                            "some disk space, then retry with the same id.";
 
 /// From the writer: the replica's writes up to `number` are durable, or `number` failed.
 struct written_notice {

@@ -51,9 +51,9 @@ std::optional<entry> decode_entry(std::string_view bytes, bool with_bytes) {
 
 tl::unexpected<storage::storage_error> damaged(const std::string& group, const std::string& what) {
   return tl::make_unexpected(storage::storage_error{
-    storage::error_code::damaged, "The replica of partition " + group + " is damaged: " + what
-                                    + "; empty the data directory, the node gets everything from "
-                                      "the others again"});
+    storage::error_code::damaged,
+    "The replica of partition " + group + " is damaged: " + what
+      + "; empty the data directory, and the node will copy all data from the other nodes"});
 }
 
 storage::result<void> read_rows(const storage::store& from, const std::string& group,
@@ -69,7 +69,7 @@ storage::result<void> read_rows(const storage::store& from, const std::string& g
       return tl::make_unexpected(row->error());
   if (*vote) {
     if ((*vote)->size() != 2 * storage::position_bytes)
-      return damaged(group, "term and vote are unreadable");
+      return damaged(group, "its term and vote are unreadable");
     out.stored.hard
       = {storage::read_big_endian(**vote), storage::read_big_endian((*vote)->substr(8))};
   }
@@ -99,7 +99,7 @@ storage::result<void> read_rows(const storage::store& from, const std::string& g
   if (*install) {
     PendingInstall x;
     if (!x.ParseFromString(**install))
-      return damaged(group, "what it was installing is unreadable");
+      return damaged(group, "the record of its unfinished snapshot transfer is unreadable");
     out.install = pending_install{to_point(x.point()), x.applied(), x.pieces(), x.erased()};
   }
   return {};
@@ -293,7 +293,7 @@ storage::result<void> append_frames(std::string_view entry, storage::write_batch
       size |= uint32_t{static_cast<unsigned char>(entry[i])} << (8 * i);
     if (entry.size() < length_bytes || entry.size() - length_bytes < size)
       return tl::make_unexpected(storage::storage_error{
-        storage::error_code::damaged, "an entry of the log ends in the middle of a batch"});
+        storage::error_code::damaged, "a log entry ends in the middle of a batch"});
     // A barrier has nothing in it.
     if (size > 0)
       if (auto done = out.append_encoded(entry.substr(length_bytes, size)); !done)

@@ -63,7 +63,7 @@ public:
   storage::submitted submit(uint64_t epoch, storage::write_batch&& batch,
                             storage::commit_token token) override;
   bool is_shared(uint32_t partition) const override { return queues_->at[partition].is_shared; }
-  std::string last_error() const override { return "the replica has ended"; }
+  std::string last_error() const override { return "the replica has stopped"; }
 
 private:
   std::shared_ptr<const replica_table> replicas_;

@@ -66,8 +66,8 @@ tl::expected<std::shared_ptr<const storage::store>, std::string> with_logs(
     auto install = stored->read_replica(group, install_field);
     if (install && *install)
       return tl::unexpected{"Partition " + group
-                            + " was being copied from another node when this one ended: start the "
-                              "node, or read the data directory of another one."};
+                            + " was still being copied from another node when this node stopped. "
+                              "Start the node, or read another node's data directory."};
     auto done = install ? add_log(*stored, group, *out)
                         : storage::result<void>{tl::unexpected{install.error()}};
     if (!done)

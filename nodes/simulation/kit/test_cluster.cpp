@@ -106,7 +106,7 @@ answer test_cluster::exchange(const header& head, const outgoing_message& messag
   if (is_answered())
     return *x->outcome;
   const auto& name = catalogue_data::find(message.number)->name;
-  auto text = fmt::format("{} has deferred its answer to {} and has not given it.", head.to, name);
+  auto text = fmt::format("{} deferred its answer to {} and never gave it.", head.to, name);
   if (!watchers_.request.is_deferred()) {
     text = fmt::format("{} did not answer {}. {}", head.to, name, x->last_failure);
     cluster_.report(text);
