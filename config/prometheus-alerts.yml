@@ -1,4 +1,4 @@
-# Alerts on the metrics of Touchline's nodes and fronts (docs/developer/api.md), for rule_files in prometheus.yml.
+# Prometheus alerts for Touchline (see docs/operator/monitoring.md). List this file under rule_files in prometheus.yml.
 groups:
   - name: cluster
     rules:
@@ -7,135 +7,135 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not answer."
-          description: "Its process has ended, hangs or is cut off. While a majority of its replicas is there, a partition goes on: touchline nodes."
+          summary: "{{ $labels.instance }} is not responding."
+          description: "The process has exited, is hung or is cut off from the network. Partitions keep working as long as they have a quorum. Run `touchline nodes`. See docs/operator/monitoring.md#nodedown"
       - alert: PartitionWithoutLeader
         expr: max by (job, partition) (touchline_replica_leader) == 0
         for: 10s
         labels: {severity: page}
         annotations:
-          summary: "Nobody leads partition {{ $labels.partition }}."
-          description: "No majority of its replicas is there, or they do not reach one another: touchline partitions."
+          summary: "Partition {{ $labels.partition }} has no leader."
+          description: "A majority of its replicas are down or cannot reach each other. Run `touchline partitions`. See docs/operator/monitoring.md#partitionwithoutleader"
       - alert: NodeApart
         expr: touchline_node_apart > 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} takes no part, because its data directory lacks something."
-          description: "It gets everything anew when the others lead all partitions without it. If they cannot, see docs/operator/cluster.md: touchline nodes."
+          summary: "{{ $labels.instance }} is quarantined because its data is out of date or differs from the majority."
+          description: "The node will copy the other nodes' data once they lead every partition without it. If they cannot, you must intervene. Run `touchline nodes`. See docs/operator/monitoring.md#nodeapart"
       - alert: CommittedEntriesConflict
         expr: max by (job) (touchline_troubles{trouble="conflict"}) > 0
         labels: {severity: page}
         annotations:
-          summary: "Some nodes lack acknowledged commands, and partitions are stopped."
-          description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/operator/cluster.md."
+          summary: "Partitions are stopped because some nodes lack acknowledged commands."
+          description: "Run `touchline nodes` to see which entries are missing on which nodes. Then choose between `touchline recover` and --accept-loss. See docs/operator/monitoring.md#committedentriesconflict"
       - alert: ReplicasDiffer
         expr: touchline_replicas_differ > 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} holds something else than another node."
-          description: "Whoever differs from a majority gets everything anew. Without a majority nothing is changed: touchline nodes."
+          summary: "The data on {{ $labels.instance }} differs from another node's."
+          description: "A node that differs from the majority replaces its data with a copy of theirs. If there is no majority, nothing is changed. Run `touchline nodes`. See docs/operator/monitoring.md#replicasdiffer"
       - alert: LeadersChange
         expr: max by (job, partition) (changes(touchline_replica_term[15m])) > 10
         labels: {severity: ticket}
         annotations:
-          summary: "Partition {{ $labels.partition }} has had {{ $value }} elections in a quarter of an hour."
-          description: "Nodes restart, or a network or disks are slower than cluster.election-timeout: touchline nodes."
+          summary: "Partition {{ $labels.partition }} has had {{ $value }} elections in 15 minutes."
+          description: "Nodes are restarting, or network or disk delays exceed cluster.election-timeout. Run `touchline nodes`. See docs/operator/monitoring.md#leaderschange"
       - alert: ReplicaBehind
         expr: touchline_troubles{trouble="behind"} > 0
         for: 10s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} leads members that stay behind."
-          description: "Without them one failure more can stop partitions: touchline nodes says which node it is."
+          summary: "Followers of {{ $labels.instance }} are lagging behind."
+          description: "One more failure could stop the affected partitions. Run `touchline nodes` to see which node is lagging. See docs/operator/monitoring.md#replicabehind"
       - alert: SlowDisk
         expr: touchline_troubles{trouble="slow-disk"} > 0
         for: 10s
         labels: {severity: ticket}
         annotations:
-          summary: "The disk of {{ $labels.instance }} is much slower than those of others."
-          description: "Other nodes lead what it led; the log of the node says how long a write takes."
+          summary: "The disk of {{ $labels.instance }} is much slower than the other nodes' disks."
+          description: "Other nodes take over as leaders. The node's log shows how long a write takes. See docs/operator/monitoring.md#slowdisk"
       - alert: NodeStalled
         expr: max by (job) (touchline_troubles{trouble="stalled"}) > 0
         for: 5s
         labels: {severity: page}
         annotations:
-          summary: "Nothing moves in a node: its disk hangs, or its processors are overloaded."
-          description: "Other nodes lead what it led; touchline nodes says which node it is."
+          summary: "A node has stalled: its disk is not responding, or its CPUs are overloaded."
+          description: "Other nodes take over as leaders. Run `touchline nodes` to see which node has stalled. See docs/operator/monitoring.md#nodestalled"
       - alert: NodeTwice
         expr: touchline_troubles{trouble="twin"} > 0
         labels: {severity: page}
         annotations:
-          summary: "Two processes run as the node {{ $labels.instance }}."
-          description: "The second one is turned away. Stop it; it runs on a copy of the data directory."
+          summary: "Two processes are running as the node {{ $labels.instance }}."
+          description: "The second process is running on a copy of the data directory and has been rejected. Stop it. See docs/operator/monitoring.md#nodetwice"
       - alert: TwoClusters
         expr: touchline_troubles{trouble="other-cluster"} > 0
         labels: {severity: page}
         annotations:
-          summary: "Peers of {{ $labels.instance }} belong to another cluster of the same name."
-          description: "touchline nodes says which. Restart the nodes of the cluster you do not want with empty data directories."
+          summary: "Some peers of {{ $labels.instance }} belong to a different cluster with the same name."
+          description: "Run `touchline nodes` to see which. Restart the nodes of the unwanted cluster with empty data directories. See docs/operator/monitoring.md#twoclusters"
       - alert: ClocksDiffer
         expr: touchline_troubles{trouble="clocks-differ"} > 0
         for: 10s
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} sees a node whose clock is more than a second ahead."
-          description: "Deadlines and tokens end too early or too late; touchline nodes says which clock it is."
+          summary: "Another node's clock is more than a second ahead of the clock of {{ $labels.instance }}."
+          description: "Deadlines and tokens may expire too early or too late. Run `touchline nodes` to see which clocks differ. See docs/operator/monitoring.md#clocksdiffer"
       - alert: BackupTooOld
         expr: touchline_backup_age_seconds > 2 * (touchline_backup_interval_seconds > 0)
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "The last good backup that {{ $labels.instance }} knows is {{ $value | humanizeDuration }} old."
-          description: "The log of the node says why there is no newer one; touchline backup verify reads those that are there."
+          summary: "The last successful backup known to {{ $labels.instance }} is {{ $value | humanizeDuration }} old."
+          description: "The node's log shows why newer backups failed. Run `touchline backup verify` to check the existing backups. See docs/operator/monitoring.md#backuptooold"
       - alert: CertificateExpires
         expr: touchline_troubles{trouble="certificate"} > 0
         labels: {severity: ticket}
         annotations:
-          summary: "A certificate of {{ $labels.instance }} expires within two weeks, or has expired."
-          description: "touchline nodes says which file it is. Replace it and send the node SIGHUP."
+          summary: "A certificate of {{ $labels.instance }} has expired or will expire within two weeks."
+          description: "Run `touchline nodes` to see which file is affected. Replace it and send SIGHUP to the node. See docs/operator/monitoring.md#certificateexpires"
   - name: league
     rules:
       - alert: DeadLetters
         expr: increase(touchline_dead_letters_total[15m]) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has set messages aside."
-          description: "touchline dead-letters list shows them; the flow that each belongs to waits until it is retried or dropped."
+          summary: "{{ $labels.instance }} has set messages aside as dead letters."
+          description: "Run `touchline dead-letters list` to see them. Each message's flow is blocked until you retry or drop the message. See docs/operator/monitoring.md#deadletters"
       - alert: OverdueFlows
         expr: increase(touchline_overdue_flows_total[15m]) > 0
         labels: {severity: page}
         annotations:
-          summary: "Flows on {{ $labels.instance }} are beyond their deadline."
-          description: "touchline flows shows what each waits for."
+          summary: "Flows on {{ $labels.instance }} have missed their deadline."
+          description: "Run `touchline flows` to see what each flow is waiting for. See docs/operator/monitoring.md#overdueflows"
       - alert: PartitionRestarts
         expr: increase(touchline_partition_restarts_total[10m]) > 2
         labels: {severity: page}
         annotations:
-          summary: "Partitions on {{ $labels.instance }} fail again and again."
-          description: "supervisors in touchline shell shows the failures."
+          summary: "Partitions on {{ $labels.instance }} keep failing and restarting."
+          description: "Run `supervisors` in `touchline shell` to see the failures. See docs/operator/monitoring.md#partitionrestarts"
       - alert: EntityRestarts
         expr: rate(touchline_entity_restarts_total[10m]) > 0.1
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "Entities on {{ $labels.instance }} fail more often than once in ten seconds."
-          description: "supervisors in touchline shell shows the failures."
+          summary: "Entities on {{ $labels.instance }} are failing more than once every ten seconds."
+          description: "Run `supervisors` in `touchline shell` to see the failures. See docs/operator/monitoring.md#entityrestarts"
       - alert: MessagesNotAcknowledged
         expr: touchline_oldest_outbox_wait_seconds > 30
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "Messages of {{ $labels.instance }} have waited for {{ $value | humanizeDuration }} to be acknowledged."
-          description: "A partition has no leader, or a context does not handle what it gets: touchline partitions, touchline flows."
+          summary: "Messages from {{ $labels.instance }} have been unacknowledged for {{ $value | humanizeDuration }}."
+          description: "A partition has no leader, or a receiver is not handling its messages. Run `touchline partitions` and `touchline flows`. See docs/operator/monitoring.md#messagesnotacknowledged"
       - alert: Overloaded
         expr: rate(touchline_overloaded_total[5m]) > 1
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} refuses commands because too much is under way."
-          description: "More nodes share the partitions; touchline.limits.commands-in-flight bounds what is under way."
+          summary: "{{ $labels.instance }} is overloaded and is refusing commands."
+          description: "Add nodes to spread the partitions, or raise touchline.limits.commands-in-flight. See docs/operator/monitoring.md#overloaded"
   - name: front
     rules:
       - alert: RequestsFail
@@ -145,8 +145,8 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail."
-          description: "The log of the node and the operations in touchline_front_requests_total say which."
+          summary: "{{ $value | humanizePercentage }} of requests to {{ $labels.instance }} are failing."
+          description: "Check the node's log and the operation label of touchline_front_requests_total to see which requests fail. See docs/operator/monitoring.md#requestsfail"
       - alert: RequestsSlow
         expr: >-
           histogram_quantile(0.99, sum by (instance, le)
@@ -154,31 +154,31 @@ groups:
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "One of a hundred requests to {{ $labels.instance }} takes longer than a second."
-          description: "Leaders far away, slow disks or too few nodes: touchline nodes."
+          summary: "More than 1% of requests to {{ $labels.instance }} take longer than a second."
+          description: "Likely causes are distant leaders, slow disks or too few nodes. Run `touchline nodes`. See docs/operator/monitoring.md#requestsslow"
       - alert: BreakerOpen
         expr: touchline_front_breaker_state > 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not ask the context {{ $labels.context }} any more, which does not answer."
-          description: "Its partitions have no leader, or it hangs: touchline partitions."
+          summary: "The circuit breaker on {{ $labels.instance }} is open because the context {{ $labels.context }} is not responding."
+          description: "The context's partitions have no leader, or the context is hung. Run `touchline partitions`. See docs/operator/monitoring.md#breakeropen"
       - alert: ConnectionsTurnedAway
         expr: increase(touchline_front_connections_turned_away_total[5m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has no room for connections."
-          description: "front.limits.connections, or more fronts."
+          summary: "{{ $labels.instance }} has reached its connection limit."
+          description: "Raise front.limits.connections, or add more HTTP gateways. See docs/operator/monitoring.md#connectionsturnedaway"
       - alert: StreamsTurnedAway
         expr: increase(touchline_front_streams_turned_away_total[5m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has no room for streams of live events."
-          description: "front.limits.streams, or more fronts; a single account may have front.limits.streams-per-caller."
+          summary: "{{ $labels.instance }} has reached a limit on live event streams."
+          description: "Raise front.limits.streams, or add more HTTP gateways. Each account is also limited by front.limits.streams-per-caller. See docs/operator/monitoring.md#streamsturnedaway"
       - alert: EventsCannotBeRead
         expr: rate(touchline_front_stream_looks_failed_total[5m]) > 0
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} cannot read what the league commits, and its streams show nothing new."
-          description: "touchline nodes and touchline partitions show where it is stuck."
+          summary: "{{ $labels.instance }} cannot read new records, so its live event streams are not updating."
+          description: "Run `touchline nodes` and `touchline partitions` to find the cause. See docs/operator/monitoring.md#eventscannotberead"

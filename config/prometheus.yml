@@ -1,5 +1,5 @@
-# Prometheus for the cluster of config/cluster-3.conf, for "prometheus --config.file=config/prometheus.yml" (docs/developer/api.md).
-# "promtool check config FILE" says what is wrong with it.
+# Prometheus for the cluster in config/cluster-3.conf (see docs/operator/monitoring.md). Start it with
+# "prometheus --config.file=config/prometheus.yml". Check the file with "promtool check config FILE".
 global:
   scrape_interval: 5s
   evaluation_interval: 5s
@@ -8,11 +8,11 @@ rule_files:
   - prometheus-alerts.yml
 
 scrape_configs:
-  # Every front; the alerts go by the name of this job.
+  # List every HTTP gateway here. The alerts rely on the name of this job.
   - job_name: touchline
     static_configs:
       - targets: ["127.0.0.1:8081", "127.0.0.1:8082", "127.0.0.1:8083"]
-  # HAProxy, as config/haproxy.cfg has it: add it when it is there.
+  # Uncomment this job if you run HAProxy with config/haproxy.cfg.
   # - job_name: haproxy
   #   static_configs:
   #     - targets: ["127.0.0.1:8404"]

@@ -21,8 +21,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: touchline, instance: two, severity: page}
             exp_annotations:
-              summary: "two does not answer."
-              description: "Its process has ended, hangs or is cut off. While a majority of its replicas is there, a partition goes on: touchline nodes."
+              summary: "two is not responding."
+              description: "The process has exited, is hung or is cut off from the network. Partitions keep working as long as they have a quorum. Run `touchline nodes`. See docs/operator/monitoring.md#nodedown"
       - {eval_time: 7m, alertname: NodeDown, exp_alerts: []}
 
   - name: a node stands apart, or differs from another, for more than a minute
@@ -41,15 +41,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: touchline, instance: one, severity: page}
             exp_annotations:
-              summary: "one takes no part, because its data directory lacks something."
-              description: "It gets everything anew when the others lead all partitions without it. If they cannot, see docs/operator/cluster.md: touchline nodes."
+              summary: "one is quarantined because its data is out of date or differs from the majority."
+              description: "The node will copy the other nodes' data once they lead every partition without it. If they cannot, you must intervene. Run `touchline nodes`. See docs/operator/monitoring.md#nodeapart"
       - eval_time: 5m
         alertname: ReplicasDiffer
         exp_alerts:
           - exp_labels: {job: touchline, instance: two, severity: page}
             exp_annotations:
-              summary: "two holds something else than another node."
-              description: "Whoever differs from a majority gets everything anew. Without a majority nothing is changed: touchline nodes."
+              summary: "The data on two differs from another node's."
+              description: "A node that differs from the majority replaces its data with a copy of theirs. If there is no majority, nothing is changed. Run `touchline nodes`. See docs/operator/monitoring.md#replicasdiffer"
 
   - name: a node that makes backups has had none for twice as long as it should
     interval: 1m
@@ -69,8 +69,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: touchline, instance: one, severity: page}
             exp_annotations:
-              summary: "The last good backup that one knows is 2h 6m 0s old."
-              description: "The log of the node says why there is no newer one; touchline backup verify reads those that are there."
+              summary: "The last successful backup known to one is 2h 6m 0s old."
+              description: "The node's log shows why newer backups failed. Run `touchline backup verify` to check the existing backups. See docs/operator/monitoring.md#backuptooold"
 
   - name: a partition has no leader when none of its replicas knows one
     interval: 15s
@@ -91,8 +91,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: touchline, partition: 0, severity: page}
             exp_annotations:
-              summary: "Nobody leads partition 0."
-              description: "No majority of its replicas is there, or they do not reach one another: touchline partitions."
+              summary: "Partition 0 has no leader."
+              description: "A majority of its replicas are down or cannot reach each other. Run `touchline partitions`. See docs/operator/monitoring.md#partitionwithoutleader"
       - {eval_time: 5m, alertname: PartitionWithoutLeader, exp_alerts: []}
 
   - name: elections that go on are told, those of a restart are not
@@ -108,8 +108,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: touchline, partition: 0, severity: ticket}
             exp_annotations:
-              summary: "Partition 0 has had 12 elections in a quarter of an hour."
-              description: "Nodes restart, or a network or disks are slower than cluster.election-timeout: touchline nodes."
+              summary: "Partition 0 has had 12 elections in 15 minutes."
+              description: "Nodes are restarting, or network or disk delays exceed cluster.election-timeout. Run `touchline nodes`. See docs/operator/monitoring.md#leaderschange"
 
   - name: troubles that last are told, each by its own alert
     interval: 15s
@@ -130,23 +130,23 @@ tests:
         exp_alerts:
           - exp_labels: {instance: one, trouble: behind, severity: ticket}
             exp_annotations:
-              summary: "one leads members that stay behind."
-              description: "Without them one failure more can stop partitions: touchline nodes says which node it is."
+              summary: "Followers of one are lagging behind."
+              description: "One more failure could stop the affected partitions. Run `touchline nodes` to see which node is lagging. See docs/operator/monitoring.md#replicabehind"
       - {eval_time: 4m, alertname: SlowDisk, exp_alerts: []}
       - eval_time: 4m
         alertname: ClocksDiffer
         exp_alerts:
           - exp_labels: {instance: two, trouble: clocks-differ, severity: ticket}
             exp_annotations:
-              summary: "two sees a node whose clock is more than a second ahead."
-              description: "Deadlines and tokens end too early or too late; touchline nodes says which clock it is."
+              summary: "Another node's clock is more than a second ahead of the clock of two."
+              description: "Deadlines and tokens may expire too early or too late. Run `touchline nodes` to see which clocks differ. See docs/operator/monitoring.md#clocksdiffer"
       - eval_time: 4m
         alertname: CertificateExpires
         exp_alerts:
           - exp_labels: {instance: one, trouble: certificate, severity: ticket}
             exp_annotations:
-              summary: "A certificate of one expires within two weeks, or has expired."
-              description: "touchline nodes says which file it is. Replace it and send the node SIGHUP."
+              summary: "A certificate of one has expired or will expire within two weeks."
+              description: "Run `touchline nodes` to see which file is affected. Replace it and send SIGHUP to the node. See docs/operator/monitoring.md#certificateexpires"
 
   - name: a stalled node pages once however many see it, and a twin at once
     interval: 15s
@@ -163,15 +163,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: touchline, severity: page}
             exp_annotations:
-              summary: "Nothing moves in a node: its disk hangs, or its processors are overloaded."
-              description: "Other nodes lead what it led; touchline nodes says which node it is."
+              summary: "A node has stalled: its disk is not responding, or its CPUs are overloaded."
+              description: "Other nodes take over as leaders. Run `touchline nodes` to see which node has stalled. See docs/operator/monitoring.md#nodestalled"
       - eval_time: 15s
         alertname: NodeTwice
         exp_alerts:
           - exp_labels: {instance: two, trouble: twin, severity: page}
             exp_annotations:
-              summary: "Two processes run as the node two."
-              description: "The second one is turned away. Stop it; it runs on a copy of the data directory."
+              summary: "Two processes are running as the node two."
+              description: "The second process is running on a copy of the data directory and has been rejected. Stop it. See docs/operator/monitoring.md#nodetwice"
 
   - name: a conflict pages at once, and once for all nodes
     interval: 15s
@@ -188,8 +188,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: touchline, severity: page}
             exp_annotations:
-              summary: "Some nodes lack acknowledged commands, and partitions are stopped."
-              description: "touchline nodes shows what is missing where. Choose between touchline recover and --accept-loss: docs/operator/cluster.md."
+              summary: "Partitions are stopped because some nodes lack acknowledged commands."
+              description: "Run `touchline nodes` to see which entries are missing on which nodes. Then choose between `touchline recover` and --accept-loss. See docs/operator/monitoring.md#committedentriesconflict"
 
   - name: a second cluster of the same name pages at once
     interval: 15s
@@ -202,8 +202,8 @@ tests:
         exp_alerts:
           - exp_labels: {instance: one, trouble: other-cluster, severity: page}
             exp_annotations:
-              summary: "Peers of one belong to another cluster of the same name."
-              description: "touchline nodes says which. Restart the nodes of the cluster you do not want with empty data directories."
+              summary: "Some peers of one belong to a different cluster with the same name."
+              description: "Run `touchline nodes` to see which. Restart the nodes of the unwanted cluster with empty data directories. See docs/operator/monitoring.md#twoclusters"
 
   - name: messages set aside page somebody, and old ones do not
     interval: 15s
@@ -218,8 +218,8 @@ tests:
         exp_alerts:
           - exp_labels: {instance: one, severity: page}
             exp_annotations:
-              summary: "one has set messages aside."
-              description: "touchline dead-letters list shows them; the flow that each belongs to waits until it is retried or dropped."
+              summary: "one has set messages aside as dead letters."
+              description: "Run `touchline dead-letters list` to see them. Each message's flow is blocked until you retry or drop the message. See docs/operator/monitoring.md#deadletters"
       - {eval_time: 25m, alertname: DeadLetters, exp_alerts: []}
 
   - name: messages that nobody acknowledges page somebody after two minutes
@@ -236,8 +236,8 @@ tests:
         exp_alerts:
           - exp_labels: {instance: one, severity: page}
             exp_annotations:
-              summary: "Messages of one have waited for 3m 0s to be acknowledged."
-              description: "A partition has no leader, or a context does not handle what it gets: touchline partitions, touchline flows."
+              summary: "Messages from one have been unacknowledged for 3m 0s."
+              description: "A partition has no leader, or a receiver is not handling its messages. Run `touchline partitions` and `touchline flows`. See docs/operator/monitoring.md#messagesnotacknowledged"
 
   - name: one failure of the server in a hundred requests pages somebody, refusals do not
     interval: 15s
@@ -256,8 +256,8 @@ tests:
         exp_alerts:
           - exp_labels: {instance: one, severity: page}
             exp_annotations:
-              summary: "3% of the requests to one fail."
-              description: "The log of the node and the operations in touchline_front_requests_total say which."
+              summary: "3% of requests to one are failing."
+              description: "Check the node's log and the operation label of touchline_front_requests_total to see which requests fail. See docs/operator/monitoring.md#requestsfail"
 
   - name: a context that is not asked any more pages somebody
     interval: 15s
@@ -272,5 +272,5 @@ tests:
         exp_alerts:
           - exp_labels: {instance: one, context: team-manager, severity: page}
             exp_annotations:
-              summary: "one does not ask the context team-manager any more, which does not answer."
-              description: "Its partitions have no leader, or it hangs: touchline partitions."
+              summary: "The circuit breaker on one is open because the context team-manager is not responding."
+              description: "The context's partitions have no leader, or the context is hung. Run `touchline partitions`. See docs/operator/monitoring.md#breakeropen"
