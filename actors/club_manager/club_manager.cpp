@@ -22,16 +22,17 @@ void change_list(text_list& list, const text_list& removed, const text_list& add
       *list.Add() = x;
 }
 
-std::string too_many_officials() {
-  return "A club can have at most " + std::to_string(max_club_officials) + " officials.";
+phrase too_many_officials() {
+  return phrase("club.too-many-officials", "A club can have at most {limit} officials.",
+                {{"limit", max_club_officials}});
 }
 
-std::optional<std::string> check_officials(const ClubUpdate& message, const Club& changed) {
+std::optional<phrase> check_officials(const ClubUpdate& message, const Club& changed) {
   for (const auto& account : message.add_officials())
     if (check_account(account) || tenant_of_account(account) != message.pyramid())
-      return std::string{"\""}
-        .append(excerpt(account))
-        .append("\" is not an account of this league.");
+      return phrase("club.foreign-account",
+                    "The account \"{account}\" does not belong to this league.",
+                    {{"account", excerpt(account)}});
   if (changed.officials_size() > max_club_officials)
     return too_many_officials();
   return std::nullopt;

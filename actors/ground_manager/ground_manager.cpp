@@ -2,6 +2,7 @@
 
 #include "actors/team_groups.hpp"
 #include "messages/field_mask.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 
 #include <set>
@@ -17,28 +18,33 @@ grounds grounds_of(const GroundManagerState& present) {
   return {present.grounds(), "ground"};
 }
 
-std::optional<std::string> check_pitches(const Ground& ground) {
+std::optional<phrase> check_pitches(const Ground& ground) {
   if (ground.pitches_size() > max_pitches)
-    return "A ground can have at most " + std::to_string(max_pitches) + " pitches.";
+    return phrase("ground.too-many-pitches", "A ground can have at most {limit} pitches.",
+                  {{"limit", max_pitches}});
   std::set<std::string> names;
   for (const auto& pitch : ground.pitches()) {
-    if (auto wrong = check_name("A pitch's name", pitch))
+    if (auto wrong = check_name(field_names::pitch_name, pitch))
       return wrong;
     if (!names.insert(comparable_name(pitch)).second)
-      return "Two pitches are called " + pitch + ". Give each its own name.";
+      return phrase("ground.pitch-twice",
+                    "Two pitches are called {pitch}. Give them different names.",
+                    {{"pitch", pitch}});
   }
   return std::nullopt;
 }
 
-std::optional<std::string> check_ground(const Ground& ground) {
+std::optional<phrase> check_ground(const Ground& ground) {
+  constexpr field_name address{"ground.address", "The address"};
   if (ground.closed_size() > max_ground_closures)
-    return "A ground can have at most " + std::to_string(max_ground_closures)
-           + " ranges of closed dates. Remove some that are in the past.";
+    return phrase("ground.too-many-closures",
+                  "A ground can have at most {limit} closures. Remove some that are in the past.",
+                  {{"limit", max_ground_closures}});
   for (const auto& range : ground.closed())
     if (auto wrong = check_date_range(range))
       return wrong;
   if (!ground.address().empty())
-    if (auto wrong = check_name("The address", ground.address()))
+    if (auto wrong = check_name(address, ground.address()))
       return wrong;
   return check_pitches(ground);
 }

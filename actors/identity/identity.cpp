@@ -19,7 +19,7 @@ namespace {
 
 using event = IdentityEvent;
 
-constexpr const char* not_logged_in = "The account or its password is wrong.";
+constexpr field_name account_subject{"account.subject", "This account"};
 
 // -- hashes ---------------------------------------------------------------------------------------
 
@@ -49,32 +49,29 @@ bool proof_fits(const IdentityState& now, const std::string& proof) {
 // -- checks ---------------------------------------------------------------------------------------
 
 refusal no_such_account(const std::string& account) {
-  return {NOT_FOUND, "There is no account " + excerpt(account) + "."};
+  return {NOT_FOUND, phrase("account.unknown", "There is no account called {account}.",
+                            {{"account", excerpt(account)}})};
 }
 
-/// "MEMBER, VIEWER and OPERATOR".
-std::string role_names() {
-  std::string names;
-  const auto roles = policy().roles();
-  for (const auto& x : roles) {
-    if (!names.empty())
-      names += &x == &roles.back() ? " and " : ", ";
-    names += Role_Name(x.role);
-  }
+std::vector<std::string> role_names() {
+  std::vector<std::string> names;
+  for (const auto& x : policy().roles())
+    names.push_back(Role_Name(x.role));
   return names;
 }
 
-std::optional<std::string> check_rights(const std::string& account, const AccountRights& rights) {
+std::optional<phrase> check_rights(const std::string& account, const AccountRights& rights) {
+  constexpr field_name holder{"account.holder-name", "The account holder's name"};
+  constexpr field_name contact{"account.contact", "The contact information"};
   if (auto wrong = check_account(account))
     return wrong;
-  if (auto wrong = check_name("The account holder's name", rights.name()))
+  if (auto wrong = check_name(holder, rights.name()))
     return wrong;
-  if (auto wrong = rights.contact().empty()
-                     ? std::nullopt
-                     : check_name("How to reach the account holder", rights.contact()))
+  if (auto wrong = rights.contact().empty() ? std::nullopt : check_name(contact, rights.contact()))
     return wrong;
   if (!policy().find_role(rights.role()))
-    return "An account has one of the roles " + role_names() + '.';
+    return phrase("account.invalid-role", "The account must have one of these roles: {roles}.",
+                  {{"roles", role_names()}});
   return policy().check_rights(account, rights.role(), rights.teams(), rights.sponsors());
 }
 
@@ -82,8 +79,8 @@ std::optional<refusal> check_proof(const std::string& account, const std::string
   if (auto wrong = check_account(account))
     return refusal{INVALID_ARGUMENT, *wrong};
   if (proof.size() != proof_bytes)
-    return refusal{INVALID_ARGUMENT, "A proof has " + std::to_string(proof_bytes) + " bytes, not "
-                                       + std::to_string(proof.size()) + "."};
+    return refusal{INVALID_ARGUMENT, "The password proof must be " + std::to_string(proof_bytes)
+                                       + " bytes long, not " + std::to_string(proof.size()) + "."};
   return std::nullopt;
 }
 
@@ -99,16 +96,16 @@ std::optional<refusal> check_new_password(const std::string& account, const std:
 std::optional<std::string> check_token_request(const TokenIssue& message) {
   auto is_digit = [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); };
   if (message.token().size() != token_id_digits || !std::ranges::all_of(message.token(), is_digit))
-    return "A token's id has " + std::to_string(token_id_digits)
-           + " hexadecimal digits in lower case.";
+    return "The token ID must be " + std::to_string(token_id_digits)
+           + " lower-case hexadecimal digits.";
   if (message.lifetime_ms() < 0 || message.lifetime_ms() > max_token_lifetime_ms)
-    return "A token is good for at most " + std::to_string(max_token_lifetime_ms / 86'400'000)
-           + " days.";
+    return "The token's lifetime must be between 0 and "
+           + std::to_string(max_token_lifetime_ms / 86'400'000) + " days.";
   return std::nullopt;
 }
 
 /// Puts an address into the rights of an account, tidied; what is wrong with it, if anything.
-std::optional<std::string> set_mail(AccountRights& rights, const std::string& typed) {
+std::optional<phrase> set_mail(AccountRights& rights, const std::string& typed) {
   rights.set_mail(tidy_mail_address(typed));
   return rights.mail().empty() ? std::nullopt : check_mail_address(rights.mail());
 }
@@ -154,10 +151,16 @@ std::optional<refusal> check_lock(const IdentityState& now, const header& head) 
 /// Why a holder who proved who he is may still not come in.
 std::optional<refusal> check_standing(const IdentityState& now, const std::string& account) {
   if (now.rights().suspended())
-    return refusal{FORBIDDEN, "The account " + account + " is suspended; ask an administrator."};
-  if (now.team_left())
     return refusal{FORBIDDEN,
-                   "The account " + account + " has no rights: its team left the pyramid."};
+                   phrase("sign-in.suspended",
+                          "The account {account} is suspended. Contact an administrator.",
+                          {{"account", account}})};
+  if (now.team_left())
+    return refusal{
+      FORBIDDEN,
+      phrase("sign-in.team-left",
+             "The account {account} can no longer be used, because its team has left the league.",
+             {{"account", account}})};
   return std::nullopt;
 }
 
@@ -183,7 +186,10 @@ decided<event> count_failure(const header& head) {
   fact.mutable_wrong_password()->set_time_ms(head.time_ms);
   fact.mutable_wrong_password()->set_from(head.by.from);
   decision<event> result;
-  return std::move(result.record(std::move(fact)).refuse_with(UNAUTHENTICATED, not_logged_in));
+  return std::move(
+    result.record(std::move(fact))
+      .refuse_with(UNAUTHENTICATED,
+                   phrase("sign-in.wrong-password", "The account name or password is incorrect.")));
 }
 
 AccountDetails details_of(const IdentityState& now, const std::string& account) {
@@ -352,19 +358,27 @@ decided<event> identity::change_mail(const state& now, const std::string& accoun
 refusal too_many_guesses(int64_t wait_ms) {
   constexpr int64_t second_ms = 1'000;
   return {TOO_MANY_ATTEMPTS,
-          "Too many wrong passwords for this account came from where you are; try again in "
-            + std::to_string((wait_ms + second_ms - 1) / second_ms) + " s."};
+          phrase("sign-in.too-many-attempts",
+                 "Too many incorrect passwords have been entered for this account from your IP "
+                 "address. Try again in {seconds, plural, one {# second} other {# seconds}}.",
+                 {{"seconds", (wait_ms + second_ms - 1) / second_ms}})};
+}
+
+refusal token_expired() {
+  return {
+    UNAUTHENTICATED,
+    phrase("sign-in.expired", "Your sign-in token has expired or been revoked. Sign in again.")};
 }
 
 std::optional<std::string> check_password_parameters(const PasswordParameters& x) {
   if (x.salt().size() != salt_bytes)
-    return "A password's salt has " + std::to_string(salt_bytes) + " bytes, not "
+    return "The password salt must be " + std::to_string(salt_bytes) + " bytes long, not "
            + std::to_string(x.salt().size()) + ".";
   if (x.operations() < min_password_operations || x.operations() > max_password_operations)
-    return "A password is derived with " + std::to_string(min_password_operations) + " to "
+    return "Password hashing must use " + std::to_string(min_password_operations) + " to "
            + std::to_string(max_password_operations) + " operations.";
   if (x.memory_bytes() < min_password_memory || x.memory_bytes() > max_password_memory)
-    return "A password is derived with " + std::to_string(min_password_memory) + " to "
+    return "Password hashing must use " + std::to_string(min_password_memory) + " to "
            + std::to_string(max_password_memory) + " bytes of memory.";
   return std::nullopt;
 }
@@ -384,14 +398,17 @@ decided<event> identity::decide(const state& now, const AccountCreate& message, 
   if (auto wrong = check_rights(message.account(), rights))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (exists(now))
-    return refuse(ALREADY_EXISTS, "There is an account " + message.account() + " already.");
+    return refuse(ALREADY_EXISTS,
+                  phrase("account.name-taken",
+                         "An account called {account} already exists. Choose another name.",
+                         {{"account", message.account()}}));
   return record_and_show(now, message.account(), std::move(fact));
 }
 
 decided<event> identity::decide(const state& now, const AccountUpdate& message, const header&) {
   if (!exists(now))
     return tl::unexpected{no_such_account(message.account())};
-  if (auto stale = check_seen_revision(message, content_revision(now.rights()), "This account"))
+  if (auto stale = check_seen_revision(message, content_revision(now.rights()), account_subject))
     return tl::unexpected{*stale};
   auto rights = now.rights();
   if (!message.name().empty())
@@ -437,7 +454,9 @@ decided<event> identity::decide(const state& now, const AccountActivate& message
   if (auto wrong = check_new_password(message.account(), message.proof(), message.parameters()))
     return tl::unexpected{*wrong};
   if (!sets_password(now, message.invitation(), head.time_ms))
-    return refuse(CONFLICT, "This invitation is used or void; ask an administrator for a new one.");
+    return refuse(CONFLICT, phrase("sign-in.invitation-used",
+                                   "This invitation has already been used or is no longer valid. "
+                                   "Ask an administrator for a new one."));
   if (now.rights().suspended())
     return tl::unexpected{*check_standing(now, message.account())};
   decision<event> result;
@@ -496,7 +515,7 @@ decided<event> identity::decide(const state& now, const TokenIssue& message, con
   if (auto wrong = check_standing(now, message.account()))
     return tl::unexpected{*wrong};
   if (find_grant(now, message.token(), head.time_ms))
-    return refuse(CONFLICT, "The token's id is in use; draw another one.");
+    return refuse(CONFLICT, "This token ID is already in use. Generate a new one.");
   event fact;
   auto& open = *fact.mutable_granted();
   open.set_token(message.token());
@@ -513,8 +532,12 @@ decided<event> identity::decide(const state& now, const TokenRevoke& message, co
   if (!exists(now))
     return tl::unexpected{no_such_account(message.account())};
   if (!message.token().empty() && !find_grant(now, message.token(), head.time_ms))
-    return refuse(NOT_FOUND, "The account " + message.account() + " has no open token "
-                               + excerpt(message.token()) + "; it expired or is revoked.");
+    return refuse(
+      NOT_FOUND,
+      phrase(
+        "account.unknown-token",
+        "The account {account} has no active token {token}. It may have expired or been revoked.",
+        {{"account", message.account()}, {"token", excerpt(message.token())}}));
   event fact;
   fact.mutable_revoked()->set_token(message.token());
   return decision<event>{}.record(std::move(fact));
@@ -523,7 +546,7 @@ decided<event> identity::decide(const state& now, const TokenRevoke& message, co
 decided<event> identity::decide(const state& now, const TokenCheck& message, const header& head) {
   const auto* open = find_grant(now, message.token(), head.time_ms);
   if (!open || check_standing(now, message.account()))
-    return refuse(UNAUTHENTICATED, "The token is expired or revoked; log in again.");
+    return tl::unexpected{token_expired()};
   return decision<event>{}.answer_with(grant_of(now, message.account(), *open));
 }
 

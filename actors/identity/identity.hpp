@@ -55,6 +55,9 @@ std::optional<std::string> check_password_parameters(const PasswordParameters& p
 /// The refusal of a password from a place that has to wait.
 refusal too_many_guesses(int64_t wait_ms);
 
+/// The refusal of a token that has expired or been revoked.
+refusal token_expired();
+
 /// The context "identity". An application can register an entity type of the same kind that derives
 /// from it and handles more messages.
 struct identity {

@@ -89,7 +89,7 @@ decided<event> follow_team(const IdentityState& now, const Message& message,
     return std::move(result.record(notice(message.name() + " left the league.")));
   result.record(moved_to(to));
   result.record(notice(message.league() + ' ' + message.season() + ": " + message.name()
-                       + (to.empty() ? " left the pyramid; the rights of this account end."
+                       + (to.empty() ? " left the league, so this account no longer has access."
                                      : ' ' + what + " to " + to + '.')));
   return with_mail(now, owner_of_team(message), std::move(result));
 }
@@ -109,9 +109,9 @@ decided<event> league_accounts::decide(const state& now, const InfoTeamCreated& 
     return result;
   }
   if (!is_owner(now, message.team()))
-    return std::move(
-      result.record(notice(message.league() + ": the team " + message.name()
-                           + " was created; this account has its name but does not own it.")));
+    return std::move(result.record(
+      notice(message.league() + ": the team " + message.name()
+             + " was created. This account has the same name but does not own the team.")));
   auto rights = now.rights();
   rights.set_name(message.name());
   if (rights.name() != now.rights().name())
@@ -120,7 +120,7 @@ decided<event> league_accounts::decide(const state& now, const InfoTeamCreated& 
     result.record(moved_to(message.league()));
   if (now.team_left())
     result.record(notice(message.league() + ": " + message.name()
-                         + " is back; the rights of this account as well."));
+                         + " rejoined the league, so this account has access again."));
   return with_mail(now, owner_of_team(message), std::move(result));
 }
 

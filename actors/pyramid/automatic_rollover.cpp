@@ -1,6 +1,7 @@
 // Leagues that pyramid.create made, which start each season when all divisions have completed the
 // last one.
 #include "actors/pyramid/league_description.hpp"
+#include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/pyramid.hpp"
 #include "actors/pyramid/pyramid_plan.hpp"
 #include "actors/pyramid/rollover_messages.hpp"
@@ -54,17 +55,17 @@ std::optional<std::string> check_completed(const state& now, int tier,
   const auto& teams = now.tiers(tier).teams();
   auto is_listed = [&](auto& x) { return contains(message.teams(), x.team()); };
   if (message.teams_size() != teams.size() || !std::ranges::all_of(teams, is_listed))
-    return "The final table of " + message.league() + " in " + message.season()
-           + " is not one of the teams that the pyramid has in it.";
+    return "The " + message.season() + " final table of " + message.league()
+           + " does not list the teams that the league has in that division.";
   auto both = message.promoted();
   both.MergeFrom(message.relegated());
   auto up = going_up(now.created(), tier);
   auto down = going_down(now.created(), tier);
   if (!are_movers(message.promoted(), up, message.teams())
       || !are_movers(both, up + down, message.teams()))
-    return "The season " + message.season() + " of " + message.league() + " must end with "
-           + std::to_string(up) + " promoted and " + std::to_string(down)
-           + " relegated teams of its own, none of them twice.";
+    return "The " + message.season() + " season of " + message.league() + " must end with "
+           + std::to_string(up) + " of its teams promoted and " + std::to_string(down)
+           + " relegated, with no team listed twice.";
   return std::nullopt;
 }
 
@@ -264,12 +265,14 @@ decided<event> pyramid::decide(const state& now, const PyramidCreate& message, c
   if (now.has_created()) {
     if (now.created().SerializeAsString() == message.SerializeAsString())
       return result;
-    return refuse(CONFLICT, "The pyramid " + message.pyramid()
-                              + " exists already, with other leagues, teams or rules.");
+    return refuse(
+      CONFLICT,
+      phrase("league.exists-with-other-plan",
+             "The league \"{key}\" already exists with different divisions, teams or rules.",
+             {{"key", message.pyramid()}}));
   }
   if (now.has_league() || now.has_task())
-    return refuse(CONFLICT, "A league with the key \"" + message.pyramid()
-                              + "\" already exists. Choose another key.");
+    return refuse(CONFLICT, league_phrases::key_taken(message.pyramid()));
   if (auto wrong = check_pyramid(message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!head.allows(2) && message.rule_set() == "standard")
@@ -284,7 +287,7 @@ decided<event> pyramid::decide(const state& now, const PyramidCreate& message, c
 
 decided<event> pyramid::decide(const state& now, const PyramidGet& message, const header&) {
   if (!now.has_created())
-    return refuse(NOT_FOUND, "There is no pyramid \"" + message.pyramid() + "\".");
+    return refuse(NOT_FOUND, league_phrases::unknown_league(message.pyramid()));
   PyramidDetails reply;
   reply.set_pyramid(now.created().pyramid());
   reply.set_name(now.created().name());

@@ -2,9 +2,11 @@
 
 #include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
+#include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/pyramid_plan.hpp"
 #include "actors/season_rules.hpp"
 #include "league/fixture_list.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/text.hpp"
@@ -42,48 +44,57 @@ void add_ladder(const PyramidCreate& created, League& league) {
   }
 }
 
-std::optional<std::string> check_league_settings(const LeagueSettings& settings) {
+std::optional<phrase> check_league_settings(const LeagueSettings& settings) {
   if (auto wrong = check_time_zone(settings.time_zone()))
     return wrong;
+  constexpr field_name sender_name{"league.sender-name", "The sender's name"};
   if (!settings.sender_name().empty())
-    if (auto wrong = check_name("The sender's name", settings.sender_name()))
+    if (auto wrong = check_name(sender_name, settings.sender_name()))
       return wrong;
   return settings.sender_address().empty() ? std::nullopt
                                            : check_mail_address(settings.sender_address());
 }
 
-std::optional<std::string> check_division_values(const Division& division) {
-  if (auto wrong = check_name("A division's name", division.name()))
+std::optional<phrase> check_division_values(const Division& division) {
+  constexpr field_name age_group{"league.age-group", "The age group"};
+  if (auto wrong = check_name(field_names::division_name, division.name()))
     return wrong;
-  if (auto wrong = check_key("The key of " + division.name(), division.league()))
-    return wrong;
+  auto wrong = check_key(field_names::division_key, division.league());
+  if (!wrong && !division.age_group().empty())
+    wrong = check_name(age_group, division.age_group());
+  if (wrong)
+    return league_phrases::in_division(division.name(), *wrong);
   if (division.tier() < 1 || division.tier() > max_division_tier)
-    return "The tier of " + division.name() + " must be from 1 to "
-           + std::to_string(max_division_tier) + '.';
-  return division.age_group().empty()
-           ? std::nullopt
-           : check_name("The age group of " + division.name(), division.age_group());
+    return phrase("league.invalid-tier", "The tier of {division} must be between 1 and {limit}.",
+                  {{"division", division.name()}, {"limit", max_division_tier}});
+  return std::nullopt;
 }
 
 /// Every path leads to a smaller tier, so there can be no cycle.
-std::optional<std::string> check_promotion_path(const League& league, const Division& division) {
+std::optional<phrase> check_promotion_path(const League& league, const Division& division) {
   const auto& path = division.promotion();
   const auto* upper = find_division(league, path.league());
   if (!upper)
-    return "Promotion from " + division.name() + " leads to \"" + excerpt(path.league())
-           + "\", which is not one of the league's divisions. Choose a division above it.";
+    return phrase("league.promotion-to-unknown",
+                  "Promotion from {division} leads to \"{key}\", which is not one of the league's "
+                  "divisions. Choose a division above it.",
+                  {{"division", division.name()}, {"key", excerpt(path.league())}});
   if (upper->tier() >= division.tier())
-    return "Promotion from " + division.name() + " must lead to a higher tier, and " + upper->name()
-           + " is not above it.";
+    return phrase(
+      "league.promotion-not-upwards",
+      "Promotion from {division} must lead to a higher tier, and {upper} is not above it.",
+      {{"division", division.name()}, {"upper", upper->name()}});
   if (upper->age_group() != division.age_group())
-    return division.name() + " and " + upper->name()
-           + " are in different age groups, so teams cannot be promoted between them.";
+    return phrase("league.promotion-across-ages",
+                  "{division} and {upper} are in different age groups, so teams cannot be promoted "
+                  "between them.",
+                  {{"division", division.name()}, {"upper", upper->name()}});
   if (!is_play_off_size(path.play_offs()))
-    return "The play-offs of " + division.name() + " must have 0, 2, 4 or 8 teams, not "
-           + std::to_string(path.play_offs()) + '.';
+    return league_phrases::invalid_play_offs(division.name(), path.play_offs());
   if (path.up() > league::max_teams || path.down() > league::max_teams)
-    return "At most " + std::to_string(league::max_teams) + " teams can move between "
-           + division.name() + " and " + upper->name() + '.';
+    return phrase(
+      "league.too-many-moves", "At most {limit} teams can move between {division} and {upper}.",
+      {{"limit", league::max_teams}, {"division", division.name()}, {"upper", upper->name()}});
   return std::nullopt;
 }
 
@@ -174,15 +185,16 @@ void division_keys::skip(const std::string& key) {
     last_ = std::max<uint64_t>(last_, number_in_key(key));
 }
 
-std::optional<std::string> check_league(const League& league) {
+std::optional<phrase> check_league(const League& league) {
   // An old league that lists no divisions is named after its highest one.
   if (!league.settings().name().empty() || !league.divisions().empty())
-    if (auto wrong = check_name("The league's name", league.settings().name()))
+    if (auto wrong = check_name(field_names::league_name, league.settings().name()))
       return wrong;
   if (auto wrong = check_league_settings(league.settings()))
     return wrong;
   if (league.divisions_size() > max_divisions)
-    return "A league has at most " + std::to_string(max_divisions) + " divisions.";
+    return phrase("league.too-many-divisions", "A league can have at most {limit} divisions.",
+                  {{"limit", max_divisions}});
   std::set<std::string> keys;
   std::set<std::pair<std::string, std::string>> names;
   for (const auto& x : league.divisions())
@@ -191,9 +203,13 @@ std::optional<std::string> check_league(const League& league) {
     if (auto wrong = check_division_values(x))
       return wrong;
     if (!keys.insert(x.league()).second)
-      return "The key of " + x.name() + " belongs to another division. List each division once.";
+      return phrase("league.division-key-twice",
+                    "{division} has the same key as another division. List each division once.",
+                    {{"division", x.name()}});
     if (!names.emplace(x.age_group(), x.name()).second)
-      return "Two divisions are called " + x.name() + ". Give each a name of its own.";
+      return phrase("league.division-name-twice",
+                    "Two divisions are called {division}. Give them different names.",
+                    {{"division", x.name()}});
   }
   for (const auto& x : league.divisions())
     if (auto wrong = x.has_promotion() ? check_promotion_path(league, x) : std::nullopt)

@@ -59,7 +59,7 @@ private:
 /// What is wrong with a league, if anything: a name, time zone or address; too many divisions, or
 /// two with one key or name; a path that does not lead up, within an age group, to a listed
 /// division.
-std::optional<std::string> check_league(const League& league);
+std::optional<phrase> check_league(const League& league);
 
 /// A division that pyramid.update has not described: one of an older release, or one that an import
 /// or fixturelist.generate made.

@@ -2,6 +2,7 @@
 
 #include "actors/pyramid/league_description.hpp"
 #include "actors/pyramid/pyramid.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -121,17 +122,23 @@ void league_task::end() {
 }
 
 std::optional<refusal> check_can_start(const PyramidState& state, const std::string& pyramid) {
-  if (auto wrong = check_key("The league's key", pyramid))
+  if (auto wrong = check_key(field_names::league_key, pyramid))
     return refusal{INVALID_ARGUMENT, *wrong};
   if (pyramid_of(pyramid) != pyramid)
-    return refusal{INVALID_ARGUMENT, '"' + pyramid + "\" is the key of a division. Its league is \""
-                                       + std::string{pyramid_of(pyramid)} + "\"."};
+    return refusal{
+      INVALID_ARGUMENT,
+      phrase("league.key-of-division",
+             "\"{key}\" is a division's key. Use the league's key, \"{league}\", instead.",
+             {{"key", pyramid}, {"league", pyramid_of(pyramid)}})};
   if (const auto& other = state.league().joined_to(); !other.empty())
     return refusal{CONFLICT,
-                   "This league has joined the league \"" + other + "\". Make the change there."};
+                   phrase("league.has-joined",
+                          "This league is now part of {league, league}. Make the change there.",
+                          {{"league", other}})};
   if (state.has_task())
-    return refusal{CONFLICT,
-                   "Another change to the league is being saved. Try again in a few seconds."};
+    return refusal{
+      CONFLICT, phrase("league.busy",
+                       "Another change to the league is being saved. Try again in a few seconds.")};
   return std::nullopt;
 }
 
@@ -162,8 +169,8 @@ decided<PyramidEvent> pyramid::decide(const state& now, const timer_fired&, cons
     return decision<event>{};
   league_task work{now, head.key(), head};
   const auto stage = now.task().step().stage();
-  const refusal why{UNAVAILABLE,
-                    "Part of the league did not answer, and nothing was changed. Try again."};
+  const refusal why{UNAVAILABLE, phrase("league.timed-out",
+                                        "The change timed out, and nothing was saved. Try again.")};
   if (stage != PyramidTask::GATHERING && stage != PyramidTask::CHECKING)
     work.enter(stage);
   else if (now.task().has_rollover() || now.task().has_next())

@@ -1,6 +1,7 @@
 // Changing and reading a league's settings and divisions, and joining another league.
 #include "actors/pyramid/league_description.hpp"
 #include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/league_task.hpp"
 #include "actors/pyramid/pyramid.hpp"
 #include "messages/field_mask.hpp"
@@ -48,17 +49,18 @@ tl::expected<League, refusal> updated_league(const League& before, const Pyramid
   }
   if (before.automatic_rollover()
       && !std::ranges::equal(league.divisions(), before.divisions(), is_same_message))
-    return refuse(CONFLICT, before.settings().name()
-                              + " starts each season automatically, so its divisions cannot be "
-                                "changed.");
+    return refuse(
+      CONFLICT,
+      phrase("league.automatic-divisions",
+             "{league} starts each season automatically, so its divisions cannot be changed.",
+             {{"league", before.settings().name()}}));
   if (auto wrong = check_league(league))
     return refuse(INVALID_ARGUMENT, *wrong);
   return league;
 }
 
 refusal league_exists(const std::string& pyramid) {
-  return {ALREADY_EXISTS,
-          "A league with the key \"" + pyramid + "\" already exists. Choose another key."};
+  return {ALREADY_EXISTS, league_phrases::key_taken(pyramid)};
 }
 
 /// Revision 0 is also that of an old league that was never described. A sender who knows that
@@ -84,20 +86,27 @@ std::optional<refusal> check_dropped_divisions(const League& before, const Leagu
       continue;
     // Only a league that has joined reports its directory.
     if (lists_league(after, directory_of(facts, division.league()).pyramid()))
-      return refusal{CONFLICT, division.name()
-                                 + " belongs to a joined league that has other divisions here. "
-                                   "Separate that league as a whole, or keep the division."};
+      return refusal{
+        CONFLICT,
+        phrase("league.remove-joined-division",
+               "{division} cannot be removed on its own, because it joined together with other "
+               "divisions from the same league. Separate that whole league, or keep the division.",
+               {{"division", division.name()}})};
     const auto plays_there = [&division](const TeamDirectory::Team& x) {
       return !x.former() && x.league() == division.league();
     };
     if (std::ranges::any_of(known.teams(), plays_there))
-      return refusal{CONFLICT, division.name()
-                                 + " still has teams. Move them to other divisions, now or when "
-                                   "you start the next season, and then remove it."};
+      return refusal{CONFLICT, phrase("league.remove-division-with-teams",
+                                      "{division} still has teams. Move them to other divisions, "
+                                      "now or when you start the next season, and then remove it.",
+                                      {{"division", division.name()}})};
     if (!division.former_keys().empty())
-      return refusal{CONFLICT, division.name()
-                                 + " holds the history of a league that has joined, so it cannot "
-                                   "be removed. A division without teams gets no new season."};
+      return refusal{
+        CONFLICT,
+        phrase("league.remove-division-with-history",
+               "{division} cannot be removed, because it holds the past seasons of a league that "
+               "joined this one. If you leave it empty, it will not run next season.",
+               {{"division", division.name()}})};
   }
   return std::nullopt;
 }
@@ -154,17 +163,20 @@ std::optional<refusal> check_can_join(const PyramidState& state, const PyramidJo
   if (auto wrong = check_can_start({}, message.joined_to()))
     return wrong;
   if (message.joined_to() == message.pyramid())
-    return refusal{INVALID_ARGUMENT, "A league cannot join itself."};
+    return refusal{INVALID_ARGUMENT, phrase("league.join-itself", "A league cannot join itself.")};
   if (league.automatic_rollover())
-    return refusal{CONFLICT, league.settings().name()
-                               + " starts each season automatically, so it cannot join another "
-                                 "league."};
+    return refusal{
+      CONFLICT,
+      phrase("league.join-automatic",
+             "{league} starts each season automatically, so it cannot join another league.",
+             {{"league", league.settings().name()}})};
   const auto has_joined
     = [&league](const Division& x) { return is_joined(league, x) || !x.former_keys().empty(); };
   if (std::ranges::any_of(league.divisions(), has_joined))
-    return refusal{CONFLICT, "Other leagues have joined " + league.settings().name()
-                               + ", so it cannot join one itself. Let the other league join it "
-                                 "instead."};
+    return refusal{CONFLICT, phrase("league.join-has-members",
+                                    "Other leagues have joined {league}, so it cannot join another "
+                                    "league itself. Add the other league to {league} instead.",
+                                    {{"league", league.settings().name()}})};
   return std::nullopt;
 }
 
@@ -198,7 +210,8 @@ decided<PyramidEvent> pyramid::decide(const state& now, const PyramidUpdate& mes
   if (message.has_revision() && message.revision() == 0 && league.has_settings()
       && league.revision() > 0)
     return tl::unexpected{league_exists(message.pyramid())};
-  if (auto wrong = check_seen_revision(message, league.revision(), "The league"))
+  constexpr field_name subject{"league.subject", "The league"};
+  if (auto wrong = check_seen_revision(message, league.revision(), subject))
     return tl::unexpected{*wrong};
   if (auto checked = updated_league(league, message, {}); !checked)
     return tl::unexpected{checked.error()};

@@ -38,17 +38,15 @@ struct rollover_draft {
     return input.divisions[division].division.name();
   }
 
-  void add_issue(RolloverIssueKind kind, size_t division, bool blocks, std::string text) {
+  void add_issue(RolloverIssueKind kind, size_t division, bool blocks, const phrase& text) {
     auto& issue = *plan.add_issues();
     issue.set_kind(kind);
     issue.set_league(input.divisions[division].division.league());
     issue.set_blocks(blocks);
-    issue.set_text(std::move(text));
+    issue.set_text(text);
+    issue.set_phrase(text.json());
   }
 };
-
-/// "Ash", "Ash and Bay", "Ash, Bay and Cob"; of many, the first ones "and 3 more".
-std::string names_in_words(const std::vector<std::string>& names);
 
 /// Promotes and relegates by the final tables. A team with a placement keeps its destination, and
 /// still takes up the place that it has earned.

@@ -6,6 +6,7 @@
 #include "league/fixture_list.hpp"
 #include "league/rules.hpp"
 #include "league/season_label.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -41,64 +42,71 @@ uint32_t most_qualifiers(const planned_tiers& all) {
   return most == all.end() ? 0 : most->play_offs();
 }
 
-std::string tier_name(int tier) {
-  return "Tier " + std::to_string(tier + 1);
-}
-
-std::optional<std::string> check_identity(const PyramidCreate& plan, int tier) {
+std::optional<phrase> check_identity(const PyramidCreate& plan, int tier) {
   const auto& x = plan.tiers(tier);
   auto key = plan.pyramid() + '.' + std::to_string(tier + 1);
   if (x.league() != key)
-    return tier_name(tier) + " must have the key \"" + key + "\", not \"" + excerpt(x.league())
-           + "\".";
-  if (auto wrong = check_key("The league's key", x.league()))
+    return phrase("league.tier-key", "Tier {tier} must have the key \"{expected}\", not \"{key}\".",
+                  {{"tier", tier + 1}, {"expected", key}, {"key", excerpt(x.league())}});
+  if (auto wrong = check_key(field_names::division_key, x.league()))
     return wrong;
-  return check_name("The league's name", x.name());
+  return check_name(field_names::division_name, x.name());
 }
 
-std::optional<std::string> check_size(const PyramidCreate& plan, int tier) {
+std::optional<phrase> check_size(const PyramidCreate& plan, int tier) {
   auto teams = plan.tiers(tier).teams_size();
   if (teams < static_cast<int>(league::min_league_teams)
       || teams > static_cast<int>(league::max_teams))
-    return tier_name(tier) + " must have 2 to " + std::to_string(league::max_teams)
-           + " teams; it has " + std::to_string(teams) + ".";
+    return phrase("league.tier-size",
+                  "Tier {tier} must have 2 to {limit} teams, but it has {teams}.",
+                  {{"tier", tier + 1}, {"limit", league::max_teams}, {"teams", teams}});
   return std::nullopt;
 }
 
-std::optional<std::string> check_moves(const PyramidCreate& plan, int tier) {
+std::optional<phrase> check_moves(const PyramidCreate& plan, int tier) {
   const auto& x = plan.tiers(tier);
   if (!is_play_off_size(x.play_offs()))
-    return "The play-offs of tier " + std::to_string(tier + 1)
-           + " must have 0, 2, 4 or 8 teams, not " + std::to_string(x.play_offs()) + ".";
+    return phrase("league.tier-play-offs",
+                  "The play-offs in tier {tier} must have 0, 2, 4 or 8 teams, not {teams}.",
+                  {{"tier", tier + 1}, {"teams", x.play_offs()}});
   if (tier == 0 && (x.promoted() > 0 || x.play_offs() > 0))
-    return "Nobody goes up from tier 1, which is the highest.";
+    return phrase("league.top-tier-promotion",
+                  "Tier 1 is the highest, so it cannot have promotion places or play-offs.");
   auto below = tier + 1 < plan.tiers_size() ? uint64_t{going_down(plan, tier)} : 0;
   if (x.promoted() + uint64_t{x.play_offs()} + below > static_cast<uint64_t>(x.teams_size()))
-    return tier_name(tier) + " has " + std::to_string(x.teams_size()) + " teams, too few for "
-           + std::to_string(x.promoted()) + " to go up, " + std::to_string(x.play_offs())
-           + " to play off and " + std::to_string(below) + " to go down.";
+    return phrase("league.tier-too-small",
+                  "Tier {tier} has {teams} teams, which is too few for {promoted} to be promoted, "
+                  "{play_offs} to enter the play-offs and {relegated} to be relegated.",
+                  {{"tier", tier + 1},
+                   {"teams", x.teams_size()},
+                   {"promoted", x.promoted()},
+                   {"play_offs", x.play_offs()},
+                   {"relegated", below}});
   return std::nullopt;
 }
 
-std::optional<std::string> check_teams(const PyramidCreate& plan) {
+std::optional<phrase> check_teams(const PyramidCreate& plan) {
   std::set<std::string> keys;
   std::set<std::string> names;
   for (auto& tier : plan.tiers())
     for (auto& x : tier.teams()) {
-      if (auto wrong = check_key("A team's key", x.team()))
+      if (auto wrong = check_key(field_names::team_key, x.team()))
         return wrong;
-      if (auto wrong = check_name("A team's name", x.name()))
+      if (auto wrong = check_name(field_names::team_name, x.name()))
         return wrong;
       if (!keys.insert(x.team()).second || !names.insert(x.name()).second)
-        return "The team " + x.name() + " is in the pyramid twice.";
+        return phrase("league.team-twice",
+                      "The team {team} is listed twice. Give each team a different name and key.",
+                      {{"team", x.name()}});
     }
   return std::nullopt;
 }
 
-std::optional<std::string> check_tiers(const PyramidCreate& plan) {
+std::optional<phrase> check_tiers(const PyramidCreate& plan) {
   if (plan.tiers_size() < 1 || plan.tiers_size() > max_tiers)
-    return "A pyramid has 1 to " + std::to_string(max_tiers) + " tiers; this one has "
-           + std::to_string(plan.tiers_size()) + ".";
+    return phrase("league.tier-count",
+                  "A league must have 1 to {limit} tiers, but this one has {tiers}.",
+                  {{"limit", max_tiers}, {"tiers", plan.tiers_size()}});
   for (int tier = 0; tier < plan.tiers_size(); ++tier)
     for (auto check : {check_identity, check_size, check_moves})
       if (auto wrong = check(plan, tier))
@@ -109,22 +117,30 @@ std::optional<std::string> check_tiers(const PyramidCreate& plan) {
 }
 
 /// A season that is long enough in common years is so in leap years.
-std::optional<std::string> check_days(const PyramidCreate& plan) {
+std::optional<phrase> check_days(const PyramidCreate& plan) {
   for (auto& text : {plan.start(), plan.end()})
     if (!day_in(text, common_year))
-      return "The first and last day of a season must be MM-DD and in every year, not \""
-             + excerpt(text) + "\".";
+      return phrase("league.invalid-season-day",
+                    "\"{text}\" is not a valid start or end date for a season. Use the format "
+                    "MM-DD, and not 29 February.",
+                    {{"text", excerpt(text)}});
   if (!days_of_season(plan, plan.first_year()))
-    return "The first season must lie in the years 1 to " + std::to_string(max_year)
-           + "; it starts in " + std::to_string(plan.first_year()) + ".";
+    return phrase(
+      "league.invalid-first-year",
+      "The first season starts in {year}, but it must fall within the years 1 to {limit}.",
+      {{"year", std::to_string(plan.first_year())}, {"limit", std::to_string(max_year)}});
   auto days = days_in(plan, common_year);
   auto length = (std::chrono::sys_days{days->end} - std::chrono::sys_days{days->start}).count() + 1;
   for (auto& tier : plan.tiers())
     if (auto rounds = league::round_count(static_cast<uint32_t>(tier.teams_size()));
         length < rounds)
-      return "A season from " + plan.start() + " to " + plan.end()
-             + " is too short: " + std::to_string(tier.teams_size()) + " teams play "
-             + std::to_string(rounds) + " rounds and need at least as many days.";
+      return phrase("league.season-too-short",
+                    "A season from {start} to {end} is too short: {teams} teams play {rounds} "
+                    "rounds and need at least that many days.",
+                    {{"start", plan.start()},
+                     {"end", plan.end()},
+                     {"teams", tier.teams_size()},
+                     {"rounds", rounds}});
   return std::nullopt;
 }
 
@@ -186,10 +202,10 @@ FixtureListGenerate list_of_tier(const PyramidCreate& plan, int32_t year, int ti
   return list;
 }
 
-std::optional<std::string> check_pyramid(const PyramidCreate& plan) {
-  if (auto wrong = check_key("The pyramid's key", plan.pyramid()))
+std::optional<phrase> check_pyramid(const PyramidCreate& plan) {
+  if (auto wrong = check_key(field_names::league_key, plan.pyramid()))
     return wrong;
-  if (auto wrong = check_name("The pyramid's name", plan.name()))
+  if (auto wrong = check_name(field_names::league_name, plan.name()))
     return wrong;
   if (auto wrong = check_tiers(plan))
     return wrong;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/fixtures.hpp"
+#include "touchline/phrase.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -43,6 +44,6 @@ std::string key_of_season(const PyramidCreate& plan, int32_t year);
 FixtureListGenerate list_of_tier(const PyramidCreate& plan, int32_t year, int tier);
 
 /// What is wrong with a pyramid, if anything, as a sentence.
-std::optional<std::string> check_pyramid(const PyramidCreate& plan);
+std::optional<phrase> check_pyramid(const PyramidCreate& plan);
 
 } // namespace touchline::actors

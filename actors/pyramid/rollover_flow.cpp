@@ -6,6 +6,7 @@
 #include "actors/pyramid/pyramid.hpp"
 #include "actors/pyramid/rollover_input.hpp"
 #include "actors/pyramid/rollover_messages.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -28,6 +29,7 @@ SeasonFollowed refusal_of_next(const SeasonNext& request, const std::string& com
   auto answer = answer_to_next(request, command);
   answer.set_code(static_cast<uint32_t>(why.code));
   answer.set_text(why.text);
+  answer.set_phrase(why.text.json());
   return answer;
 }
 
@@ -153,8 +155,9 @@ std::optional<refusal> plan_and_move(league_task& work) {
   const auto& task = work.task();
   const auto confirmation = task.has_next() ? confirmation_of(task.next()) : task.rollover();
   if (!confirmation.fingerprint().empty() && confirmation.fingerprint() != plan->fingerprint())
-    return refusal{CONFLICT, "A table or a division has changed since the preview. Check the "
-                             "preview again, and then confirm."};
+    return refusal{CONFLICT, phrase("rollover.preview-out-of-date",
+                                    "A table or a division has changed since the preview. Check "
+                                    "the preview again, and then confirm.")};
   auto lists = fixture_lists(*input, *plan, confirmation, {});
   if (!lists)
     return lists.error();
@@ -264,7 +267,7 @@ decided<PyramidEvent> pyramid::decide(const state& now, const RolloverConfirm& m
                                       const header& head) {
   if (auto wrong = check_can_start(now, message.pyramid()))
     return tl::unexpected{*wrong};
-  if (auto wrong = check_key("The season's key", message.season()))
+  if (auto wrong = check_key(field_names::season_key, message.season()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_not_automatic(league_of(now, message.pyramid())))
     return tl::unexpected{*wrong};

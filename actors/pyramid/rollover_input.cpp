@@ -2,6 +2,7 @@
 
 #include "actors/pyramid/league_description.hpp"
 #include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/league_phrases.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -46,9 +47,11 @@ std::optional<refusal> check_can_roll_over(const League& league, const LeagueFac
     return wrong;
   for (const auto& x : league.divisions())
     if (is_joined(league, x) && directory_of(facts, x.league()).pyramid().empty())
-      return refusal{CONFLICT, x.name()
-                                 + " belongs to a league that has not joined this one. Join that "
-                                   "league, or remove the division."};
+      return refusal{CONFLICT,
+                     phrase("rollover.league-not-joined",
+                            "{division} belongs to a league that has not joined this one. Finish "
+                            "joining the two leagues, or remove the division.",
+                            {{"division", x.name()}})};
   return std::nullopt;
 }
 
@@ -74,8 +77,9 @@ tl::expected<rollover_input, refusal> input_for_ladder(const League& league,
   for (const auto& key : divisions_named(message)) {
     const auto* outcome = find_outcome(facts, key, message.season());
     if (!has_teams(outcome))
-      return refuse(NOT_FOUND,
-                    "The league " + excerpt(key) + " has no season " + message.season() + '.');
+      return refuse(NOT_FOUND, phrase("rollover.division-without-season",
+                                      "The division {division, division} has no season {season}.",
+                                      {{"division", excerpt(key)}, {"season", message.season()}}));
     Division division;
     division.set_league(key);
     division.set_name(outcome->summary().league_name());
@@ -125,9 +129,11 @@ const rollover_division& model_for(const rollover_input& input, size_t division)
 
 std::optional<refusal> check_not_automatic(const League& league) {
   if (league.automatic_rollover())
-    return refusal{CONFLICT, league.settings().name()
-                               + " starts each season automatically, when all its divisions are "
-                                 "over."};
+    return refusal{
+      CONFLICT,
+      phrase("rollover.automatic",
+             "{league} starts each season automatically, once all its divisions have finished.",
+             {{"league", league.settings().name()}})};
   return std::nullopt;
 }
 
@@ -159,7 +165,7 @@ tl::expected<rollover_input, refusal> input_for_league(const League& league,
     return x.season() == request.season() && has_teams(&x);
   };
   if (std::ranges::none_of(facts.outcomes(), has_season))
-    return refuse(NOT_FOUND, "The league has no season " + excerpt(request.season()) + '.');
+    return refuse(NOT_FOUND, league_phrases::unknown_season(request.season()));
   std::vector<undescribed_division> undescribed;
   for (auto& key : undescribed_keys(league, facts))
     if (const auto* x = find_outcome(facts, key, request.season()); has_teams(x))
@@ -201,7 +207,9 @@ tl::expected<rollover_input, refusal> input_for_next(const League& league, const
   for (const auto* teams : {&message.stay(), &message.leave()})
     for (const auto& team : *teams)
       if (!place_named_team(*input, team, teams == &message.stay()))
-        return refuse(NOT_FOUND, "No team \"" + excerpt(team) + "\" plays in these leagues.");
+        return refuse(NOT_FOUND, phrase("rollover.unknown-team",
+                                        "There is no team \"{team, team}\" in these divisions.",
+                                        {{"team", excerpt(team)}}));
   for (const auto& x : message.join()) {
     auto& placement = *input->request.add_placements();
     placement.set_team(x.team());

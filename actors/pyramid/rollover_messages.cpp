@@ -3,6 +3,7 @@
 #include "actors/calendar.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/next_teams.hpp"
 #include "league/fixture_list.hpp"
 #include "messages/pyramid.hpp"
@@ -48,13 +49,18 @@ std::optional<refusal> check_given_lists(const RolloverPlan& plan,
     const auto entry
       = std::ranges::find(plan.divisions(), given.league(), &RolloverPlan::Entry::league);
     if (entry == plan.divisions().end() || (entry->teams().empty() && !given.fixtures().empty()))
-      return refusal{INVALID_ARGUMENT, "There are fixtures for \"" + excerpt(given.league())
-                                         + "\", which is not one of next season's divisions."};
+      return refusal{INVALID_ARGUMENT, phrase("rollover.fixtures-for-unknown",
+                                              "There are fixtures for \"{division, division}\", "
+                                              "which is not one of next season's divisions.",
+                                              {{"division", excerpt(given.league())}})};
     if (given.meetings() > league::max_meetings)
       return refusal{INVALID_ARGUMENT,
-                     "Teams can meet at most " + std::to_string(league::max_meetings) + " times."};
+                     phrase("rollover.too-many-meetings", "Teams can meet at most {limit} times.",
+                            {{"limit", league::max_meetings}})};
     if (!seen.insert(given.league()).second)
-      return refusal{INVALID_ARGUMENT, "There are two fixture lists for " + entry->name() + '.'};
+      return refusal{INVALID_ARGUMENT, phrase("rollover.two-fixture-lists",
+                                              "There are two fixture lists for {division}.",
+                                              {{"division", entry->name()}})};
   }
   return std::nullopt;
 }
@@ -136,29 +142,31 @@ tl::expected<std::vector<FixtureListGenerate>, refusal> fixture_lists(
     list.set_season(plan.next_season());
     if (const auto possible = fixture_manager::decide({}, list, head); !possible)
       return refuse(possible.error().code,
-                    std::string{entry.name()}.append(": ").append(possible.error().text));
+                    league_phrases::in_division(entry.name(), possible.error().text));
     lists.push_back(std::move(list));
   }
   return lists;
 }
 
 Changes rollover_summary(const RolloverPlan& plan) {
-  Changes reply;
-  auto& text = *reply.mutable_text();
-  text = "The season " + plan.next_season() + " has begun:";
-  for (const auto& x : plan.divisions()) {
-    if (x.teams().empty())
-      continue;
-    text.append(reply.changed() == 0 ? " " : ", ").append(x.name()).append(" with ");
-    text.append(std::to_string(x.teams_size())).append(" teams");
-    reply.set_changed(reply.changed() + 1);
-  }
-  text += '.';
+  std::vector<phrase> divisions;
+  for (const auto& x : plan.divisions())
+    if (!x.teams().empty())
+      divisions.push_back(phrase("rollover.division-size", "{division} with {teams} teams",
+                                 {{"division", x.name()}, {"teams", x.teams_size()}}));
+  auto text = phrase("rollover.started", "The {season} season has started: {divisions}.",
+                     {{"season", plan.next_season()}, {"divisions", divisions}});
   std::vector<std::string> gone;
   for (const auto& x : plan.leaving())
     gone.push_back(x.name());
   if (!gone.empty())
-    text += ' ' + names_in_words(gone) + " have left the league.";
+    text = league_phrases::joined(text, phrase("rollover.teams-left",
+                                               "{teams, list} have left the league.",
+                                               {{"teams", league_phrases::short_list(gone)}}));
+  Changes reply;
+  reply.set_changed(static_cast<uint32_t>(divisions.size()));
+  reply.set_text(text);
+  reply.set_phrase(text.json());
   return reply;
 }
 

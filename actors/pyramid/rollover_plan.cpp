@@ -2,9 +2,11 @@
 
 #include "actors/pyramid/league_description.hpp"
 #include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/next_teams.hpp"
 #include "league/fixture_list.hpp"
 #include "league/season_label.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/text.hpp"
@@ -23,16 +25,22 @@ tl::expected<std::string, refusal> key_of_next_season(const RolloverRequest& req
   if (request.next_season().empty()) {
     const auto label = league::parse_season_label(request.season());
     if (!label)
-      return refuse(INVALID_ARGUMENT, "The season after \"" + excerpt(request.season())
-                                        + "\" needs a name. Give it as next_season, such as "
-                                          "2027-28.");
+      return refuse(INVALID_ARGUMENT,
+                    phrase("rollover.season-needs-name",
+                           "The season after \"{season}\" cannot be named automatically. Enter a "
+                           "name for it (next_season), such as 2027-28.",
+                           {{"season", excerpt(request.season())}}));
     const auto spans_years = label->text.find('-') != std::string::npos;
     const auto first = label->start_year + 1;
     return league::label_of_years(first, spans_years ? first + 1 : first).text;
   }
   if (request.next_season() == request.season())
-    return refuse(INVALID_ARGUMENT, "The next season needs a key of its own.");
-  if (auto wrong = check_key("The next season's key", request.next_season()))
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase("rollover.same-season",
+             "The next season cannot have the same name as this one. Choose another name."));
+  constexpr field_name next_season_key{"rollover.next-season-key", "The next season's key"};
+  if (auto wrong = check_key(next_season_key, request.next_season()))
     return refuse(INVALID_ARGUMENT, *wrong);
   return request.next_season();
 }
@@ -133,17 +141,18 @@ tl::expected<std::optional<size_t>, refusal> destination_of(const RolloverPlan& 
   for (int i = 0; i < plan.divisions_size(); ++i)
     if (plan.divisions(i).league() == key || plan.divisions(i).from_league() == key)
       return static_cast<size_t>(i);
-  return refuse(NOT_FOUND, "The league has no division \"" + excerpt(key) + "\".");
+  return refuse(NOT_FOUND, league_phrases::unknown_division(key));
 }
 
-std::optional<std::string> check_placement(const Placement& placement) {
+std::optional<phrase> check_placement(const Placement& placement) {
   const auto is_new = placement.from_league().empty();
   if (is_new || !placement.name().empty())
-    if (auto wrong = check_name("A team's name", placement.name()))
+    if (auto wrong = check_name(field_names::team_name, placement.name()))
       return wrong;
   if (is_new && placement.to_league().empty())
-    return "Choose a division for " + placement.name() + '.';
-  return is_new && !placement.team().empty() ? check_key("A team's key", placement.team())
+    return phrase("rollover.needs-division", "Choose a division for {team}.",
+                  {{"team", placement.name()}});
+  return is_new && !placement.team().empty() ? check_key(field_names::team_key, placement.team())
                                              : std::nullopt;
 }
 
@@ -166,10 +175,16 @@ std::optional<refusal> add_placement(rollover_draft& draft, const Placement& pla
            && x.planned.from_team() == placement.team();
   });
   if (team == draft.teams.end())
-    return refusal{NOT_FOUND, "No team \"" + excerpt(placement.team()) + "\" plays in \""
-                                + excerpt(placement.from_league()) + "\"."};
+    return refusal{NOT_FOUND,
+                   phrase("rollover.team-not-in-division",
+                          "There is no team \"{team, team}\" in {division, division} this season.",
+                          {{"team", excerpt(placement.team())},
+                           {"division", excerpt(placement.from_league())}})};
   if (team->placement)
-    return refusal{INVALID_ARGUMENT, team->planned.name() + " are placed twice."};
+    return refusal{INVALID_ARGUMENT,
+                   phrase("rollover.placed-twice",
+                          "{team} are listed twice. Choose one division for them.",
+                          {{"team", team->planned.name()}})};
   team->placement = &placement;
   team->to = *to;
   team->planned.set_move(!team->to ? LEAVES : team->to == team->from ? STAYS : MOVED);
@@ -230,45 +245,59 @@ void check_season_is_over(rollover_draft& draft, size_t division) {
   const auto& known = seasons_in(draft.input.facts, own.division.league());
   const auto& next = draft.plan.next_season();
   if (!outcome.next_season().empty() || known.season() == next || known.earlier_season() == next)
-    return draft.add_issue(ALREADY_STARTED, division, true,
-                           "The season "
-                             + (outcome.next_season().empty() ? next : outcome.next_season())
-                             + " of " + name + " has already started.");
+    return draft.add_issue(
+      ALREADY_STARTED, division, true,
+      phrase("rollover.already-started", "The {season} season has already started in {division}.",
+             {{"season", outcome.next_season().empty() ? next : outcome.next_season()},
+              {"division", name}}));
   if (!has_played(own) || outcome.complete())
     return;
-  const auto missing = outcome.missing_results();
-  draft.add_issue(SEASON_NOT_OVER, division, true,
-                  "The season " + outcome.season() + " of " + name + " is not over: "
-                    + (missing == 0   ? "its play-offs are not finished"
-                       : missing == 1 ? "1 result is missing"
-                                      : std::to_string(missing) + " results are missing")
-                    + ". Enter the remaining results, or end the season early.");
+  draft.add_issue(
+    SEASON_NOT_OVER, division, true,
+    phrase(
+      "rollover.season-not-over",
+      "The {season} season is not over in {division}: {missing, plural, =0 {the play-offs are not "
+      "finished} one {# result is missing} other {# results are missing}}. Enter the remaining "
+      "results, or end the season early.",
+      {{"season", outcome.season()}, {"division", name}, {"missing", outcome.missing_results()}}));
 }
 
 void check_division_size(rollover_draft& draft, size_t division) {
   const auto& entry = draft.plan.divisions(static_cast<int>(division));
   const auto& rules = entry.rules();
   const auto teams = static_cast<uint64_t>(entry.teams_size());
-  const auto has
-    = entry.name() + " would have " + std::to_string(teams) + (teams == 1 ? " team" : " teams");
   const auto goes_up = uint64_t{rules.promoted()} + rules.play_offs();
   const auto is_empty = [](const RolloverPlan::Entry& x) { return x.teams().empty(); };
   if (teams == 0)
     draft.add_issue(TOO_FEW_TEAMS, division, std::ranges::all_of(draft.plan.divisions(), is_empty),
-                    entry.name() + " has no teams, so it gets no season.");
+                    phrase("rollover.no-teams",
+                           "{division} has no teams, so it will not run next season.",
+                           {{"division", entry.name()}}));
   else if (teams < league::min_league_teams)
     draft.add_issue(TOO_FEW_TEAMS, division, true,
-                    has + ". Add another, or move that one to another division.");
+                    phrase("rollover.one-team",
+                           "{division} would have only one team. Add another, or move that team to "
+                           "a different division.",
+                           {{"division", entry.name()}}));
   else if (teams > league::max_teams)
-    draft.add_issue(TOO_MANY_TEAMS, division, true,
-                    has + ". A division has at most " + std::to_string(league::max_teams) + '.');
+    draft.add_issue(
+      TOO_MANY_TEAMS, division, true,
+      phrase("rollover.too-many-teams",
+             "{division} would have {teams} teams. The limit is {limit}, so move some to another "
+             "division.",
+             {{"division", entry.name()}, {"teams", teams}, {"limit", league::max_teams}}));
   else if ((goes_up > 0 || draft.input.divisions[division].is_described)
            && goes_up + rules.relegated() > teams)
     draft.add_issue(TOO_FEW_TEAMS, division, true,
-                    has + ", too few for " + std::to_string(rules.promoted()) + " to go up, "
-                      + std::to_string(rules.play_offs()) + " to play off and "
-                      + std::to_string(rules.relegated())
-                      + " to go down. Add teams, or change promotion and relegation.");
+                    phrase("rollover.too-few-teams",
+                           "{division} would have {teams} teams, which is too few for {promoted} "
+                           "to be promoted, {play_offs} to enter the play-offs and {relegated} to "
+                           "be relegated. Add teams, or change promotion and relegation.",
+                           {{"division", entry.name()},
+                            {"teams", teams},
+                            {"promoted", rules.promoted()},
+                            {"play_offs", rules.play_offs()},
+                            {"relegated", rules.relegated()}}));
 }
 
 void check_duplicates(rollover_draft& draft, size_t division) {
@@ -282,8 +311,10 @@ void check_duplicates(rollover_draft& draft, size_t division) {
     // `name_teams` has checked new teams.
     if (x.from && (!keys.insert(x.planned.team()).second || !names.insert(x.planned.name()).second))
       draft.add_issue(NAME_TAKEN, division, true,
-                      x.planned.name() + " would be in " + draft.name_of(division)
-                        + " twice. Let one of the two leave, or choose another division.");
+                      phrase("rollover.team-twice",
+                             "{team} would be in {division} twice. Remove one of the two, or move "
+                             "it to another division.",
+                             {{"team", x.planned.name()}, {"division", draft.name_of(division)}}));
     if (x.club)
       clubs[x.club->club()].push_back(&x);
   }
@@ -293,11 +324,11 @@ void check_duplicates(rollover_draft& draft, size_t division) {
       mates.push_back(x->planned.name());
     if (mates.size() > 1)
       draft.add_issue(CLUB_TWICE_IN_DIVISION, division, true,
-                      names_in_words(mates)
-                        .append(" would play in ")
-                        .append(draft.name_of(division))
-                        .append(" together, but this league keeps a club's teams in separate "
-                                "divisions. Move one of them."));
+                      phrase("rollover.club-twice",
+                             "{teams, list} would play in {division} together, but this league "
+                             "keeps a club's teams in separate divisions. Move one of them.",
+                             {{"teams", league_phrases::short_list(mates)},
+                              {"division", draft.name_of(division)}}));
   }
 }
 
@@ -307,18 +338,23 @@ void check_unlisted(rollover_draft& draft, size_t division) {
     names.push_back(x->name());
   if (!names.empty())
     draft.add_issue(TEAM_NOT_INCLUDED, division, false,
-                    names_in_words(names) + " are registered in " + draft.name_of(division)
-                      + " but did not play this season. To include a team, add it by name.");
+                    phrase("rollover.team-not-included",
+                           "{teams, list} are registered in {division} but did not play this "
+                           "season. To include a team, add it by name.",
+                           {{"teams", league_phrases::short_list(names)},
+                            {"division", draft.name_of(division)}}));
 }
 
 } // namespace
 
 tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input) {
   if (std::ranges::none_of(input.divisions, has_played))
-    return refuse(NOT_FOUND, "The league has no season " + excerpt(input.request.season()) + '.');
+    return refuse(NOT_FOUND, league_phrases::unknown_season(input.request.season()));
   if (input.request.placements_size() > max_placements)
     return refuse(INVALID_ARGUMENT,
-                  "A rollover has at most " + std::to_string(max_placements) + " placements.");
+                  phrase("rollover.too-many-placements",
+                         "You can place at most {limit} teams by hand when you start a season.",
+                         {{"limit", max_placements}}));
   auto next_season = key_of_next_season(input.request);
   if (!next_season)
     return tl::unexpected{next_season.error()};
@@ -352,7 +388,7 @@ std::optional<refusal> check_plan(const RolloverPlan& plan) {
   return refusal{kind == ALREADY_STARTED ? ALREADY_EXISTS
                  : is_conflict           ? CONFLICT
                                          : INVALID_ARGUMENT,
-                 issue->text()};
+                 phrase::restored(issue->text(), issue->phrase())};
 }
 
 League with_next_keys(League league, const RolloverPlan& plan) {

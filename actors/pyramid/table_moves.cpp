@@ -1,4 +1,5 @@
 // Promotion and relegation.
+#include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/next_teams.hpp"
 
 #include <algorithm>
@@ -112,10 +113,13 @@ private:
       return;
     if (!to && !team.placement && !team.has_withdrawn)
       draft_.add_issue(NO_DIVISION_TO_GO_TO, *team.from, false,
-                       team.planned.name() + (kind == PROMOTED ? " are promoted" : " are relegated")
-                         + " from " + draft_.name_of(*team.from)
-                         + ", but the league has no division for them. They leave unless you "
-                           "choose one.");
+                       phrase("rollover.no-division-to-go-to",
+                              "{team} are {promoted, select, true {promoted} other {relegated}} "
+                              "from {division}, but there is no division for them to go to. They "
+                              "will leave the league unless you choose one.",
+                              {{"team", team.planned.name()},
+                               {"promoted", kind == PROMOTED},
+                               {"division", draft_.name_of(*team.from)}}));
     team.to = to;
     team.order = order;
     team.planned.set_move(to ? kind : LEAVES);
@@ -134,10 +138,14 @@ private:
       if (team->has_withdrawn)
         continue;
       if (const auto* mate = club_mate(*team, upper)) {
-        draft_.add_issue(PROMOTION_PASSED_ON, division, false,
-                         team->planned.name() + " cannot be promoted, because "
-                           + mate->planned.name() + " will play in " + draft_.name_of(*upper)
-                           + ". The place goes to the next eligible team.");
+        draft_.add_issue(
+          PROMOTION_PASSED_ON, division, false,
+          phrase("rollover.promotion-passed-on",
+                 "{team} cannot be promoted, because {other}, from the same club, will play in "
+                 "{division}. The place goes to the next eligible team.",
+                 {{"team", team->planned.name()},
+                  {"other", mate->planned.name()},
+                  {"division", draft_.name_of(*upper)}}));
         barred_.insert(team);
         continue;
       }
@@ -145,7 +153,7 @@ private:
       chosen.push_back(team);
     }
     if (outcome_in(division).summary().rules().play_offs() == 0)
-      note_tie(division, chosen, "promotion");
+      note_tie(division, chosen, PROMOTED);
   }
 
   void relegate(size_t division) {
@@ -160,7 +168,7 @@ private:
                     lower);
     for (size_t i = 0; i < chosen.size(); ++i)
       move(*chosen[i], take_place(*chosen[i], places), RELEGATED, i);
-    note_tie(division, chosen, "relegation");
+    note_tie(division, chosen, RELEGATED);
   }
 
   /// The division that the secretary chose, else the first without another team of its club.
@@ -184,7 +192,7 @@ private:
   }
 
   /// Warns when a team that moves is level with one that does not.
-  void note_tie(size_t division, const team_pointers& chosen, const char* what) {
+  void note_tie(size_t division, const team_pointers& chosen, MoveKind at_stake) {
     if (!outcome_in(division).complete())
       return;
     std::set<uint32_t> places;
@@ -204,13 +212,15 @@ private:
         is_decided = is_decided || team.placement != nullptr;
       }
       if (is_split && !is_decided)
-        draft_.add_issue(UNDECIDED_TIE, division, false,
-                         names_in_words(names)
-                           .append(" are level in ")
-                           .append(draft_.name_of(division))
-                           .append(", and their order decides ")
-                           .append(what)
-                           .append(". Add a decider, or check where each of them plays."));
+        draft_.add_issue(
+          UNDECIDED_TIE, division, false,
+          phrase("rollover.undecided-tie",
+                 "{teams, list} are level in {division}, and their order decides {promotion, "
+                 "select, true {promotion} other {relegation}}. Add a deciding match, or check "
+                 "which division each of them will play in.",
+                 {{"teams", league_phrases::short_list(names)},
+                  {"division", draft_.name_of(division)},
+                  {"promotion", at_stake == PROMOTED}}));
     }
   }
 

@@ -2,10 +2,12 @@
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/pyramid/league_description.hpp"
 #include "actors/pyramid/league_facts.hpp"
+#include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/league_task.hpp"
 #include "actors/pyramid/pyramid.hpp"
 #include "actors/pyramid/rollover_messages.hpp"
 #include "league/fixture_list.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -55,9 +57,10 @@ private:
            || request_.season() == seasons.season();
   }
 
-  std::string name_of(const std::string& division) const {
-    const auto* listed = find_division(work_.league(), division);
-    return listed ? listed->name() : '"' + excerpt(division) + '"';
+  phrase name_of(const std::string& division) const {
+    if (const auto* listed = find_division(work_.league(), division))
+      return listed->name();
+    return phrase("division.by-key", "{division, division}", {{"division", excerpt(division)}});
   }
 
   std::optional<refusal> check_divisions() const {
@@ -65,23 +68,27 @@ private:
       const auto is_own = pyramid_of(key) == request_.pyramid();
       if (!key.empty() && !find_division(work_.league(), key)
           && (!is_own || seasons_in(facts_, key).season().empty()))
-        return refusal{NOT_FOUND, "The league has no division " + name_of(key) + '.'};
+        return refusal{NOT_FOUND, league_phrases::unknown_division(key)};
     }
     if (!request_.from_league().empty()
         && pyramid_of(request_.from_league()) != pyramid_of(request_.to_league()))
-      return refusal{CONFLICT, name_of(request_.from_league()) + " and "
-                                 + name_of(request_.to_league())
-                                 + " began this season as separate leagues. Teams can move "
-                                   "between them when you start the next season."};
+      return refusal{CONFLICT, phrase("team.move-between-leagues",
+                                      "{from} and {to} began this season as separate leagues. "
+                                      "Teams can move between them when you start the next season.",
+                                      {{"from", name_of(request_.from_league())},
+                                       {"to", name_of(request_.to_league())}})};
     return std::nullopt;
   }
 
   std::optional<refusal> check_team() const {
     if (!registered_ || registered_->former())
-      return refusal{NOT_FOUND, "The league has no team \"" + excerpt(request_.team()) + "\"."};
+      return refusal{NOT_FOUND, league_phrases::unknown_team(request_.team())};
     if (registered_->league() != request_.from_league())
-      return refusal{CONFLICT, registered_->name() + " play in " + name_of(registered_->league())
-                                 + ", not in " + name_of(request_.from_league()) + '.'};
+      return refusal{CONFLICT,
+                     phrase("team.in-other-division", "{team} play in {actual}, not in {division}.",
+                            {{"team", registered_->name()},
+                             {"actual", name_of(registered_->league())},
+                             {"division", name_of(request_.from_league())}})};
     const auto is_other_season = [this](const std::string& division) {
       return !plays_season(division) && seasons_in(facts_, division).season() > request_.season();
     };
@@ -90,9 +97,11 @@ private:
                                     && !seasons_in(facts_, request_.from_league()).season().empty();
     if (is_other_season(request_.from_league()) || is_other_season(request_.to_league())
         || has_no_such_season)
-      return refusal{CONFLICT, excerpt(request_.season())
-                                 + " is not the present season. Teams can only move in the "
-                                   "present one."};
+      return refusal{
+        CONFLICT,
+        phrase("team.move-in-other-season",
+               "{season} is not the current season. Teams can only be moved in the current season.",
+               {{"season", excerpt(request_.season())}})};
     return std::nullopt;
   }
 
@@ -107,14 +116,18 @@ private:
         continue;
       ++others;
       if (club && std::ranges::count(club->teams(), id_of(x)) > 0)
-        return refusal{CONFLICT, x.name() + " already play in " + name_of(x.league())
-                                   + ", and this league keeps the teams of " + club->name()
-                                   + " in separate divisions. Move them first, or change that "
-                                     "setting."};
+        return refusal{
+          CONFLICT,
+          phrase("team.club-in-division",
+                 "{team} already play in {division}, and this league keeps {club}'s teams in "
+                 "separate divisions. Move them first, or change that setting.",
+                 {{"team", x.name()}, {"division", name_of(x.league())}, {"club", club->name()}})};
     }
     if (others >= league::max_teams)
-      return refusal{CONFLICT, name_of(request_.to_league()) + " is full: it has "
-                                 + std::to_string(league::max_teams) + " teams."};
+      return refusal{
+        CONFLICT,
+        phrase("team.move-to-full-division", "{division} is full: it has {limit} teams.",
+               {{"division", name_of(request_.to_league())}, {"limit", league::max_teams}})};
     return std::nullopt;
   }
 
@@ -144,7 +157,8 @@ private:
     const auto& result = result_in(division);
     if (result.code() == OK)
       return std::nullopt;
-    return refusal{static_cast<ErrorCode>(result.code()), result.changes().text()};
+    return refusal{static_cast<ErrorCode>(result.code()),
+                   phrase::restored(result.changes().text(), result.changes().phrase())};
   }
 
   void check() {
@@ -204,23 +218,26 @@ private:
 
   Changes summary() const {
     Changes reply;
-    auto& text = *reply.mutable_text();
+    phrase text;
     const auto add = [&](const std::string& division) {
       const auto& changes = result_in(division).changes();
       reply.set_changed(reply.changed() + changes.changed());
       reply.mutable_matches()->MergeFrom(changes.matches());
-      if (!changes.text().empty())
-        text.append(text.empty() ? "" : " ").append(changes.text());
+      text = league_phrases::joined(text, phrase::restored(changes.text(), changes.phrase()));
     };
     if (changes_division())
       add(request_.from_league());
     add(request_.to_league());
     if (!plays_season(request_.to_league()))
-      text.append(text.empty() ? "" : " ")
-        .append(registered_->name())
-        .append(request_.preview() ? " would be in " : " are now in ")
-        .append(name_of(request_.to_league()))
-        .append(", which has no fixtures yet.");
+      text
+        = league_phrases::joined(text, phrase("team.moved-before-fixtures",
+                                              "{team} {preview, select, true {would be} other {are "
+                                              "now}} in {division}, which has no fixtures yet.",
+                                              {{"team", registered_->name()},
+                                               {"preview", request_.preview()},
+                                               {"division", name_of(request_.to_league())}}));
+    reply.set_text(text);
+    reply.set_phrase(text.json());
     return reply;
   }
 
@@ -240,16 +257,18 @@ decided<PyramidEvent> pyramid::decide(const state& now, const TeamMove& message,
                                       const header& head) {
   if (auto wrong = check_can_start(now, message.pyramid()))
     return tl::unexpected{*wrong};
-  for (const auto& wrong : {check_key("The season's key", message.season()),
-                            check_key("The team's key", message.team()),
-                            check_key("The new division's key", message.to_league()),
-                            check_decision(message.reason(), {})})
+  for (const auto& wrong : {check_key(field_names::season_key, message.season()),
+                            check_key(field_names::team_key, message.team()),
+                            check_key(field_names::division_key, message.to_league())})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto wrong = check_decision(message.reason(), {}))
+    return refuse(INVALID_ARGUMENT, *wrong);
   if (now.has_created())
-    return refuse(CONFLICT, now.created().name()
-                              + " starts each season automatically, and its teams move only by "
-                                "promotion and relegation.");
+    return refuse(CONFLICT, phrase("team.move-in-automatic-league",
+                                   "{league} starts each season automatically, so its teams move "
+                                   "only by promotion and relegation.",
+                                   {{"league", now.created().name()}}));
   PyramidTask task;
   *task.mutable_move() = message;
   return start_task(now, message.pyramid(), std::move(task), head);

@@ -88,9 +88,11 @@ private:
 
   void give(next_team& team, std::string key, std::string name) {
     if (const auto [at, is_free] = key_by_name_.emplace(name, key); !is_free && at->second != key)
-      draft_.add_issue(NAME_TAKEN, *team.to, true,
-                       "The league has, or once had, another team called " + name
-                         + ". Choose a different name.");
+      draft_.add_issue(
+        NAME_TAKEN, *team.to, true,
+        phrase("rollover.name-taken",
+               "The league has, or once had, another team called {team}. Choose a different name.",
+               {{"team", name}}));
     keys_.insert(key);
     in_plan_.insert(key);
     team.planned.set_team(std::move(key));
@@ -116,8 +118,10 @@ private:
       name = free_name(old_name, division);
     if (name != old_name && name != chosen_name(team))
       draft_.add_issue(TEAM_RENAMED, *team.from, false,
-                       old_name + " of " + division.name() + " will be called " + name
-                         + ", because the league has another team of that name.");
+                       phrase("rollover.team-renamed",
+                              "{team} from {division} will be renamed {name}, because the league "
+                              "already has a team called {team}.",
+                              {{"team", old_name}, {"division", division.name()}, {"name", name}}));
     give(team, free_key(team.planned.team(), name), name);
   }
 
@@ -156,7 +160,9 @@ private:
     }
     if (in_plan_.contains(key))
       draft_.add_issue(NAME_TAKEN, *team.to, true,
-                       "The key of " + name + " belongs to another team. Choose another key.");
+                       phrase("rollover.key-taken",
+                              "{team} would have the same key as another team. Choose another key.",
+                              {{"team", name}}));
     give(team, key.empty() ? free_key(key, name) : key, name);
   }
 

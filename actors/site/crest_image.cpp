@@ -59,19 +59,24 @@ std::optional<picture_size> size_of_jpeg(std::string_view bytes) {
 
 } // namespace
 
-std::optional<std::string> check_crest(std::string_view bytes) {
+std::optional<phrase> check_crest(std::string_view bytes) {
+  constexpr size_t kib = 1'024;
   if (bytes.size() > max_crest_bytes)
-    return "A crest has at most " + std::to_string(max_crest_bytes / 1'024)
-           + " KiB; this picture has " + std::to_string((bytes.size() + 1'023) / 1'024) + ".";
+    return phrase(
+      "site.crest-too-large",
+      "This image is {size} KiB, but a crest can be at most {limit} KiB. Choose a smaller image.",
+      {{"size", (bytes.size() + kib - 1) / kib}, {"limit", max_crest_bytes / kib}});
   auto size = size_of_png(bytes);
   if (!size)
     size = size_of_jpeg(bytes);
   if (!size || size->width == 0 || size->height == 0)
-    return "A crest is a picture in the format PNG or JPEG; these bytes are neither.";
+    return phrase("site.crest-format",
+                  "The crest must be a PNG or JPEG image. This file is neither.");
   if (std::max(size->width, size->height) > max_crest_side)
-    return "A crest has at most " + std::to_string(max_crest_side)
-           + " pixels on each side; this one has " + std::to_string(size->width) + " by "
-           + std::to_string(size->height) + ".";
+    return phrase("site.crest-dimensions",
+                  "This image is {width} by {height} pixels, but a crest can be at most {limit} "
+                  "pixels on each side. Choose a smaller image.",
+                  {{"width", size->width}, {"height", size->height}, {"limit", max_crest_side}});
   return std::nullopt;
 }
 

@@ -1,6 +1,7 @@
 #include "actors/site/site.hpp"
 
 #include "actors/site/crest_image.hpp"
+#include "messages/field_names.hpp"
 #include "messages/people.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
@@ -35,9 +36,10 @@ std::optional<std::string> plain_colour(std::string_view text) {
 }
 
 std::optional<refusal> no_colour(const std::string& text) {
-  return refusal{INVALID_ARGUMENT, "A colour is written as in #0b3d27, two digits each for red, "
-                                   "green and blue; this is \""
-                                     + excerpt(text) + "\"."};
+  return refusal{INVALID_ARGUMENT,
+                 phrase("site.invalid-colour",
+                        "\"{text}\" is not a valid colour. Use a hex code such as {example}.",
+                        {{"text", excerpt(text)}, {"example", "#0b3d27"}})};
 }
 
 /// The message with its colours as they are kept; or why it is refused.
@@ -58,8 +60,7 @@ std::optional<refusal> put_right(SiteUpdate& message) {
     if (auto wrong = check_crest(message.crest()))
       return refusal{INVALID_ARGUMENT, *wrong};
   if (!PeopleShown_IsValid(message.people()))
-    return refusal{INVALID_ARGUMENT, "Of people a league shows FULL_NAMES, SHORT_NAMES or "
-                                     "NO_NAMES."};
+    return refusal{INVALID_ARGUMENT, "`people` must be FULL_NAMES, SHORT_NAMES or NO_NAMES."};
   return std::nullopt;
 }
 
@@ -82,17 +83,19 @@ void change(const SiteUpdate& by, state& now) {
     look.set_people(by.people());
 }
 
-std::optional<std::string> check_person(const PersonHide& x) {
-  if (auto wrong = check_name("The person's name", x.name()))
+std::optional<phrase> check_person(const PersonHide& x) {
+  constexpr field_name person_name{"site.person-name", "The person's name"};
+  if (auto wrong = check_name(person_name, x.name()))
     return wrong;
-  if (auto wrong = x.team().empty() ? std::nullopt : check_key("The team's key", x.team()))
+  if (auto wrong = x.team().empty() ? std::nullopt : check_key(field_names::team_key, x.team()))
     return wrong;
-  return x.player().empty() ? std::nullopt : check_key("The player's key", x.player());
+  return x.player().empty() ? std::nullopt : check_key(field_names::player_key, x.player());
 }
 
 template <class Message>
 std::optional<refusal> check_site_seen(const state& now, const Message& message) {
-  return check_seen_revision(message, content_revision(now), "The public site");
+  static constexpr field_name subject{"site.subject", "The public site"};
+  return check_seen_revision(message, content_revision(now), subject);
 }
 
 PeopleRules rules_of(const state& now) {
@@ -125,7 +128,8 @@ decided<event> site::decide(const state& now, const SiteGet&, const header&) {
 
 decided<event> site::decide(const state& now, const CrestGet& message, const header&) {
   if (now.crest().empty())
-    return refuse(NOT_FOUND, "The league " + excerpt(message.league()) + " has no crest.");
+    return refuse(NOT_FOUND, phrase("site.no-crest", "The league {league, league} has no crest.",
+                                    {{"league", excerpt(message.league())}}));
   Crest reply;
   reply.set_image(now.crest());
   return decision<event>{}.answer_with(reply);
@@ -143,9 +147,10 @@ decided<event> site::decide(const state& now, const PersonHide& message, const h
   if (known != now.hidden().end())
     return decision<event>{}.answer_with(*known);
   if (now.hidden_size() >= max_hidden_people)
-    return refuse(INVALID_ARGUMENT, "At most " + std::to_string(max_hidden_people)
-                                      + " people are hidden one by one; a league can show no names "
-                                        "at all with site.update.");
+    return refuse(INVALID_ARGUMENT, phrase("site.too-many-hidden",
+                                           "You can hide at most {limit} people individually. To "
+                                           "hide more, set the public site to show no names.",
+                                           {{"limit", max_hidden_people}}));
   event fact;
   auto& person = *fact.mutable_hidden();
   person.set_person(now.last_person() + 1);
@@ -160,8 +165,9 @@ decided<event> site::decide(const state& now, const PersonShow& message, const h
     return tl::unexpected{*stale};
   auto known = std::ranges::find(now.hidden(), message.person(), &HiddenPerson::person);
   if (known == now.hidden().end())
-    return refuse(NOT_FOUND,
-                  "No hidden person has the number " + std::to_string(message.person()) + ".");
+    return refuse(NOT_FOUND, phrase("site.unknown-hidden-person",
+                                    "Person {number} is not on the list of hidden people.",
+                                    {{"number", message.person()}}));
   event fact;
   fact.set_shown(message.person());
   return std::move(decision<event>{}.answer_with(*known).record(std::move(fact)));
@@ -174,21 +180,30 @@ decided<event> site::decide(const state& now, const PeopleRulesGet&, const heade
 decided<event> site::decide(const state& now, const TextStrike& message, const header&) {
   const auto length = count_code_points(message.text());
   if (!length || *length < min_struck_code_points || *length > max_struck_code_points)
-    return refuse(INVALID_ARGUMENT, "Give the text as it is published, or a part of it: "
-                                      + std::to_string(min_struck_code_points) + " to "
-                                      + std::to_string(max_struck_code_points) + " characters.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("site.invalid-text",
+                         "Enter all or part of the text exactly as it was published, using {min} "
+                         "to {max} characters.",
+                         {{"min", min_struck_code_points}, {"max", max_struck_code_points}}));
   const bool is_struck = std::ranges::find(now.struck(), message.text()) != now.struck().end();
   event fact;
   if (message.restore()) {
     if (!is_struck)
-      return refuse(NOT_FOUND, "This text is not struck; person.rules lists those that are.");
+      return refuse(
+        NOT_FOUND,
+        phrase("site.text-not-removed",
+               "This text cannot be restored, because it is not on the list of removed texts."));
     fact.set_restored(message.text());
   } else {
     if (is_struck)
       return decision<event>{}.answer_with(rules_of(now));
     if (now.struck_size() >= max_struck_texts)
-      return refuse(CONFLICT, "At most " + std::to_string(max_struck_texts)
-                                + " texts can be struck; restore one of them first.");
+      return refuse(
+        CONFLICT,
+        phrase(
+          "site.too-many-removed",
+          "At most {limit} texts can be removed from the public site. Restore one of them first.",
+          {{"limit", max_struck_texts}}));
     fact.set_struck(message.text());
   }
   auto after = now;

@@ -36,7 +36,7 @@ decided<SponsorManagerEvent> sponsor_manager::decide(const state& now, const Spo
       return decision<event>{};
   if (now.deals_size() >= max_sponsors)
     return refuse(INVALID_ARGUMENT, "The deal with " + message.deal().name()
-                                      + " cannot be carried over: a league has at most "
+                                      + " cannot be carried over: a league can have at most "
                                       + std::to_string(max_sponsors) + " sponsors.");
   event created;
   created.mutable_created()->set_league(message.league());

@@ -2,6 +2,8 @@
 
 #include "actors/calendar.hpp"
 #include "actors/revisions.hpp"
+#include "actors/team_manager/squad_rules.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
@@ -26,71 +28,78 @@ const state::Deal* find_deal(const state& now, const std::string& sponsor) {
   return at == now.deals().end() ? nullptr : &*at;
 }
 
-std::string in_pyramid(const std::string& league) {
-  return "The pyramid " + std::string{pyramid_of(league)};
-}
+constexpr field_name deal_subject{"sponsor.deal", "The deal with this sponsor"};
 
 // -- what a deal may be ---------------------------------------------------------------------------
 
-std::optional<std::string> check_money(const Money& x) {
-  const auto& currency = x.currency();
-  if (currency.size() != 3
-      || !std::ranges::all_of(currency, [](char c) { return c >= 'A' && c <= 'Z'; }))
-    return "The currency must be three capital letters of ISO 4217, as in GBP.";
+std::optional<phrase> check_money(const Money& x) {
+  if (auto wrong = check_currency(x.currency()))
+    return wrong;
   if (x.minor_units() < 1 || x.minor_units() > max_sponsor_amount)
-    return "The amount per season must be 1 to " + std::to_string(max_sponsor_amount)
-           + " minor units.";
+    return phrase("sponsor.invalid-amount",
+                  "The amount per season must be more than 0 and at most {limit}.",
+                  {{"limit", limit_text(max_sponsor_amount, x.currency())}});
   return std::nullopt;
 }
 
-std::string positions_of(const PositionBonus& x) {
-  return std::to_string(x.from()) + " to " + std::to_string(x.to());
-}
-
-std::optional<std::string> check_bonus(const PositionBonus& x) {
+std::optional<phrase> check_bonus(const PositionBonus& x, const std::string& currency) {
   if (x.from() < 1 || x.from() > x.to() || x.to() > static_cast<uint32_t>(max_bonuses))
-    return "A bonus is for positions from 1 to " + std::to_string(max_bonuses)
-           + ", the better one first; not " + positions_of(x) + ".";
+    return phrase("sponsor.invalid-positions",
+                  "A bonus cannot be for positions {from} to {to}. Use positions between 1 and "
+                  "{limit}, with the smaller number first.",
+                  {{"from", x.from()}, {"to", x.to()}, {"limit", max_bonuses}});
   if (x.minor_units() < 1 || x.minor_units() > max_sponsor_amount)
-    return "The bonus for positions " + positions_of(x) + " must be 1 to "
-           + std::to_string(max_sponsor_amount) + " minor units.";
+    return phrase(
+      "sponsor.invalid-bonus",
+      "The bonus for positions {from} to {to} must be more than 0 and at most {limit}.",
+      {{"from", x.from()}, {"to", x.to()}, {"limit", limit_text(max_sponsor_amount, currency)}});
   return std::nullopt;
 }
 
 /// Bonuses that are too many overlap: there are no more positions than bonuses allowed.
-std::optional<std::string> check_bonuses(const SponsorDetails& deal) {
+std::optional<phrase> check_bonuses(const SponsorDetails& deal) {
   std::array<bool, max_bonuses + 1> taken{};
   auto most = deal.amount_per_season().minor_units();
+  const auto& currency = deal.amount_per_season().currency();
   for (auto& x : deal.bonuses()) {
-    if (auto wrong = check_bonus(x))
+    if (auto wrong = check_bonus(x, currency))
       return wrong;
     for (auto position = x.from(); position <= x.to(); ++position) {
       if (std::exchange(taken[position], true))
-        return "Position " + std::to_string(position)
-               + " has two bonuses; give each position at most one.";
+        return phrase("sponsor.two-bonuses",
+                      "Position {position} has two bonuses. Give each position at most one.",
+                      {{"position", position}});
       most += x.minor_units();
       if (most > max_sponsor_amount)
-        return "The amount per season and all bonuses together must be at most "
-               + std::to_string(max_sponsor_amount) + " minor units.";
+        return phrase("sponsor.total-too-large",
+                      "The amount per season and all bonuses must not add up to more than {limit}.",
+                      {{"limit", limit_text(max_sponsor_amount, currency)}});
     }
   }
   return std::nullopt;
 }
 
-std::optional<std::string> check_term(const SponsorDetails& deal) {
+std::optional<phrase> check_term(const SponsorDetails& deal) {
   for (auto& date : {deal.start(), deal.end()})
     if (!date.empty() && !parse_date(date))
-      return "The start and end of a deal must be YYYY-MM-DD, not \"" + excerpt(date) + "\".";
+      return phrase(
+        "sponsor.invalid-date",
+        "\"{text}\" is not a valid start or end date for a deal. Use the format YYYY-MM-DD.",
+        {{"text", excerpt(date)}});
   if (!deal.start().empty() && !deal.end().empty() && deal.end() < deal.start())
-    return "The deal ends on " + deal.end() + ", before it starts on " + deal.start() + ".";
+    return phrase(
+      "sponsor.ends-before-start",
+      "The deal cannot end on {end, date}, because it does not start until {start, date}.",
+      {{"end", deal.end()}, {"start", deal.start()}});
   return std::nullopt;
 }
 
-std::optional<std::string> check_deal(const SponsorDetails& x) {
-  auto team = x.team().empty() ? std::nullopt : check_key("The team's key", x.team());
-  for (auto& wrong :
-       {check_key("The sponsor's key", x.sponsor()), check_name("The sponsor's name", x.name()),
-        check_money(x.amount_per_season()), team, check_bonuses(x), check_term(x)})
+std::optional<phrase> check_deal(const SponsorDetails& x) {
+  constexpr field_name sponsor_key{"sponsor.key", "The sponsor's key"};
+  constexpr field_name sponsor_name{"sponsor.name", "The sponsor's name"};
+  auto team = x.team().empty() ? std::nullopt : check_key(field_names::team_key, x.team());
+  for (auto& wrong : {check_key(sponsor_key, x.sponsor()), check_name(sponsor_name, x.name()),
+                      check_money(x.amount_per_season()), team, check_bonuses(x), check_term(x)})
     if (wrong)
       return wrong;
   return std::nullopt;
@@ -102,8 +111,12 @@ std::optional<refusal> check_change(const SponsorDetails& before, const SponsorD
     return refusal{INVALID_ARGUMENT, *wrong};
   if (before.paid_seasons() > 0
       && after.amount_per_season().currency() != before.amount_per_season().currency())
-    return refusal{CONFLICT, "The sponsor \"" + before.sponsor()
-                               + "\" has paid in another currency already; create a new one."};
+    return refusal{
+      CONFLICT,
+      phrase(
+        "sponsor.currency-fixed",
+        "{sponsor} has already paid in another currency. To change the currency, add a new deal.",
+        {{"sponsor", before.name()}})};
   return std::nullopt;
 }
 
@@ -112,8 +125,8 @@ template <class Message>
 tl::expected<const state::Deal*, refusal> find_known(const state& now, const Message& message) {
   if (const auto* known = find_deal(now, message.sponsor()))
     return known;
-  return refuse(NOT_FOUND, in_pyramid(message.league()) + " has no sponsor \""
-                             + excerpt(message.sponsor()) + "\".");
+  return refuse(NOT_FOUND, phrase("sponsor.unknown", "The league has no sponsor \"{key}\".",
+                                  {{"key", excerpt(message.sponsor())}}));
 }
 
 SponsorDetails with_terms(SponsorDetails deal, const SponsorTerms& terms) {
@@ -150,14 +163,15 @@ bool is_paid(const state::PaidLeague* league, const std::string& season) {
 std::optional<refusal> check_season(const state& now, const state::PaidLeague* league,
                                     const SponsorDistribute& message) {
   if (league && !league->forgotten().empty() && message.season() <= league->forgotten())
-    return refusal{CONFLICT, "The season " + message.season() + " of " + message.league()
-                               + " comes before the " + std::to_string(max_paid_seasons)
-                               + " paid seasons that are remembered; it is not paid, because it "
-                                 "may have been paid before."};
+    return refusal{CONFLICT,
+                   "Sponsorship for the " + message.season() + " season of " + message.league()
+                     + " was not paid, because it may have been paid before. Only the last "
+                     + std::to_string(max_paid_seasons)
+                     + " paid seasons are on record, and this one is older."};
   if (!league && now.paid_size() >= max_paid_leagues)
-    return refusal{INVALID_ARGUMENT, in_pyramid(message.league()) + " pays for "
-                                       + std::to_string(max_paid_leagues) + " leagues, the most; "
-                                       + message.league() + " is one more."};
+    return refusal{INVALID_ARGUMENT, "Sponsorship for " + message.league()
+                                       + " was not paid. A league's sponsors can pay for at most "
+                                       + std::to_string(max_paid_leagues) + " divisions."};
   return std::nullopt;
 }
 
@@ -487,8 +501,8 @@ std::vector<int64_t> shares_by_position(int64_t amount, int teams) {
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorCreate& message,
                                        const header&) {
-  if (auto stale = check_seen_revision(message, deal_revision(now, message.sponsor()),
-                                       "The deal with this sponsor"))
+  if (auto stale
+      = check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject))
     return tl::unexpected{*stale};
   event fact;
   auto& deal = *fact.mutable_created();
@@ -501,23 +515,25 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorCreate& me
   *details.mutable_bonuses() = message.bonuses();
   details.set_start(message.start());
   details.set_end(message.end());
-  if (auto wrong = check_key("The league's key", message.league()))
+  if (auto wrong = check_key(field_names::league_key, message.league()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_deal(details))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (find_deal(now, message.sponsor()))
-    return refuse(ALREADY_EXISTS, in_pyramid(message.league()) + " has a sponsor \""
-                                    + message.sponsor() + "\" already.");
+    return refuse(ALREADY_EXISTS, phrase("sponsor.key-taken",
+                                         "The league already has a sponsor with the key \"{key}\".",
+                                         {{"key", message.sponsor()}}));
   if (now.deals_size() >= max_sponsors)
-    return refuse(INVALID_ARGUMENT, in_pyramid(message.league()) + " has "
-                                      + std::to_string(max_sponsors) + " sponsors, the most.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("sponsor.too-many", "A league can have at most {limit} sponsors.",
+                         {{"limit", max_sponsors}}));
   return decision<event>{}.record(std::move(fact));
 }
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& message,
                                        const header&) {
-  if (auto stale = check_seen_revision(message, deal_revision(now, message.sponsor()),
-                                       "The deal with this sponsor"))
+  if (auto stale
+      = check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject))
     return tl::unexpected{*stale};
   auto known = find_known(now, message);
   if (!known)
@@ -532,7 +548,10 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& me
   if (message.has_amount_per_season())
     *sponsor.mutable_amount_per_season() = message.amount_per_season();
   if (message.without_bonuses() && !message.bonuses().empty())
-    return refuse(INVALID_ARGUMENT, "sponsor.update either names bonuses or says without_bonuses.");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase("sponsor.bonuses-and-none",
+             "You cannot set bonuses and remove them all (without_bonuses) at the same time."));
   if (!message.bonuses().empty() || message.without_bonuses())
     *sponsor.mutable_bonuses() = message.bonuses();
   if (message.has_start())
@@ -546,18 +565,18 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& me
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorRemove& message,
                                        const header&) {
-  if (auto stale = check_seen_revision(message, deal_revision(now, message.sponsor()),
-                                       "The deal with this sponsor"))
+  if (auto stale
+      = check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject))
     return tl::unexpected{*stale};
   auto known = find_known(now, message);
   if (!known)
     return tl::unexpected{known.error()};
   if (const auto& deal = (*known)->details();
       deal.paid_seasons() > 0 || deal.paid_minor_units() != 0)
-    return refuse(
-      CONFLICT,
-      deal.name()
-        + " has paid for a season, and stays in the books; give the deal an end instead.");
+    return refuse(CONFLICT, phrase("sponsor.has-paid",
+                                   "{sponsor} cannot be removed, because it has already paid for a "
+                                   "season. Set an end date for the deal instead.",
+                                   {{"sponsor", deal.name()}}));
   event fact;
   fact.set_removed(message.sponsor());
   return decision<event>{}.record(std::move(fact));
@@ -583,14 +602,18 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorAccept& me
     return tl::unexpected{known.error()};
   const auto& before = (*known)->details();
   if (head.by.role == TEAM_OWNER && (before.team().empty() || before.team() != message.team()))
-    return refuse(NOT_FOUND, "The team \"" + excerpt(message.team())
-                               + "\" has no deal with the "
-                                 "sponsor \""
-                               + message.sponsor() + "\" to agree to.");
+    return refuse(NOT_FOUND,
+                  phrase("sponsor.not-of-team",
+                         "{team, team} have no deal with the sponsor \"{key}\".",
+                         {{"team", excerpt(message.team())}, {"key", message.sponsor()}}));
   if (!before.has_proposed()
       || !google::protobuf::util::MessageDifferencer::Equals(before.proposed(), message.terms()))
-    return refuse(CONFLICT, "The sponsor \"" + message.sponsor()
-                              + "\" does not offer these terms; read what it offers and name it.");
+    return refuse(
+      CONFLICT,
+      phrase(
+        "sponsor.terms-not-offered",
+        "{sponsor} is not offering these terms. Check the current offer, and accept that instead.",
+        {{"sponsor", before.name()}}));
   auto after = with_terms(before, message.terms());
   if (auto wrong = check_change(before, after))
     return tl::unexpected{*wrong};

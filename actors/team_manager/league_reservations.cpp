@@ -1,5 +1,7 @@
 #include "actors/team_manager/league_reservations.hpp"
 
+#include "actors/pyramid/league_phrases.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -45,17 +47,20 @@ std::optional<refusal> check_key_is_free(const TeamManagerState& pyramid,
   const bool has_season = league == pyramid_of(league) ? !pyramid.seasons().empty()
                                                        : pyramid.seasons().contains(league);
   if (has_season || has_other_teams(pyramid, message))
-    return refusal{ALREADY_EXISTS,
-                   "A league with the key \"" + league + "\" already exists. Choose another key."};
+    return refusal{ALREADY_EXISTS, league_phrases::key_taken(league)};
   if (is_held)
-    return refusal{ALREADY_EXISTS, "Someone else is creating a league with the key \"" + league
-                                     + "\". Choose another key."};
+    return refusal{
+      ALREADY_EXISTS,
+      phrase("league.key-reserved",
+             "Someone else is creating a league with the key \"{key}\". Choose another key.",
+             {{"key", league}})};
   if (std::ranges::count_if(pyramid.reservations(),
                             [time_ms](auto& x) { return !has_expired(x, time_ms); })
       >= max_reservations)
-    return refusal{CONFLICT, std::to_string(max_reservations)
-                               + " leagues were created in this pyramid within an hour. Try "
-                                 "again later."};
+    return refusal{CONFLICT, phrase("league.too-many-reservations",
+                                    "{limit} divisions have been created in this league in the "
+                                    "past hour, which is the limit. Try again later.",
+                                    {{"limit", max_reservations}})};
   return std::nullopt;
 }
 
@@ -63,8 +68,8 @@ std::optional<refusal> check_key_is_free(const TeamManagerState& pyramid,
 
 decided<TeamManagerEvent> reserve_league(const TeamManagerState& pyramid,
                                          const LeagueReserve& message, const header& head) {
-  for (auto& wrong : {check_key("The league's key", message.league()),
-                      check_key("The attempt", message.attempt())})
+  for (auto& wrong : {check_key(field_names::league_key, message.league()),
+                      check_key("The attempt ID", message.attempt())})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
   if (auto taken = check_key_is_free(pyramid, message, head.time_ms))

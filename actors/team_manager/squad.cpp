@@ -105,21 +105,27 @@ bool is_own_key(const std::string& team, const std::string& key) {
   return key.starts_with(own_prefix(team));
 }
 
-std::optional<std::string> check_given_key(const TeamState& state, const std::string& key) {
+std::optional<phrase> check_given_key(const TeamState& state, const std::string& key) {
   const auto& team = state.details();
   if (key.empty())
     return std::nullopt;
   if (!is_own_key(team.team(), key))
-    return "The key \"" + key + "\" does not begin with \"" + own_prefix(team)
-           + "\", as those of the team's own players do; leave it empty to have one made.";
+    return phrase("player.foreign-key",
+                  "The player's key \"{key}\" must begin with \"{prefix}\". Leave it empty to have "
+                  "one assigned automatically.",
+                  {{"key", key}, {"prefix", own_prefix(team)}});
   auto number = number_of_key(team, key);
   auto departed = std::ranges::find(state.departed(), key) != state.departed().end();
   if (has_player(team, key) || departed || (number > 0 && number <= state.named_players()))
-    return "The key \"" + key + "\" was given to a player of " + team.name()
-           + " before; leave it empty to have one made.";
+    return phrase("player.key-used",
+                  "The key \"{key}\" has already been used for a player at {team}. Leave it empty "
+                  "to have one assigned automatically.",
+                  {{"key", key}, {"team", team.name()}});
   if (state.departed_size() >= max_departed)
-    return "The team " + team.name() + " remembers " + std::to_string(max_departed)
-           + " keys of players who left, the most; leave the key empty to have one made.";
+    return phrase("player.too-many-keys",
+                  "{team} have reached the limit of {limit} former players with custom keys. Leave "
+                  "the key empty to have one assigned automatically.",
+                  {{"team", team.name()}, {"limit", max_departed}});
   return std::nullopt;
 }
 

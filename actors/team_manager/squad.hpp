@@ -45,7 +45,7 @@ std::string next_player_key(const TeamState& state);
 
 /// What is wrong with a key that comes from outside, if anything. Keys are unique in the pyramid
 /// because each begins with the key of the team that gave it, and no team gives one twice.
-std::optional<std::string> check_given_key(const TeamState& state, const std::string& key);
+std::optional<phrase> check_given_key(const TeamState& state, const std::string& key);
 
 /// Whether a key begins as those of the team do.
 bool is_own_key(const std::string& team, const std::string& key);

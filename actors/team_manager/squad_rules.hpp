@@ -1,6 +1,7 @@
 // What a player, a squad and an amount of money may be.
 #pragma once
 
+#include "messages/runtime/text.hpp"
 #include "messages/values.hpp"
 
 #include <optional>
@@ -25,20 +26,27 @@ using squad_players = google::protobuf::RepeatedPtrField<Player>;
 
 /// What is wrong with the details of a player, if anything: a bad name, position, shirt number
 /// (1 to 99), date of birth, key or wage. The position, date of birth and key may be empty.
-std::optional<std::string> check_player(const Player& x);
+std::optional<phrase> check_player(const Player& x);
 
 /// Gives each player who has no shirt number the lowest free one.
 void number_squad(squad_players& squad);
 
 /// What is wrong with a squad, if anything: a player, or two with one shirt number or key.
-std::optional<std::string> check_squad(const squad_players& squad);
+std::optional<phrase> check_squad(const squad_players& squad);
 
-/// What is wrong with an amount of 0 to max_amount minor units, if anything. `what` begins the
+/// What is wrong with an amount of 0 to `limit` minor units, if anything. `what` begins the
 /// sentence: "The fee".
-std::optional<std::string> check_amount(const std::string& what, const Money& x);
+std::optional<phrase> check_amount(const field_name& what, const Money& x,
+                                   int64_t limit = max_amount);
+
+/// What is wrong with the code of a currency, if anything.
+std::optional<phrase> check_currency(const std::string& currency);
+
+/// A limit in minor units as people read it: "12.50 GBP".
+std::string limit_text(int64_t minor_units, const std::string& currency);
 
 /// What is wrong with the rules of a league, if anything.
-std::optional<std::string> check_league_rules(const LeagueRules& x);
+std::optional<phrase> check_league_rules(const LeagueRules& x);
 
 /// The most players that a squad may have under the rules.
 uint32_t squad_limit(const LeagueRules& rules);

@@ -3,6 +3,7 @@
 #include "actors/revisions.hpp"
 #include "actors/team_manager/ledger.hpp"
 #include "actors/team_manager/squad.hpp"
+#include "actors/team_manager/team_phrases.hpp"
 #include "messages/values.hpp"
 
 #include <algorithm>
@@ -18,6 +19,12 @@ event moved_to(const std::string& league) {
   event fact;
   fact.mutable_moved()->set_to_league(league);
   return fact;
+}
+
+phrase balance_limit_reached(const std::string& team, const Money& amount) {
+  return phrase("team.balance-limit",
+                "This would take {team, team}'s balance past the limit of {limit}.",
+                {{"team", team}, {"limit", limit_text(max_balance, amount.currency())}});
 }
 
 // -- applying -------------------------------------------------------------------------------------
@@ -236,8 +243,7 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
 
 decided<event> team::decide(const state& now, const TeamGet& message, const header&) {
   if (now.details().team().empty())
-    return refuse(NOT_FOUND,
-                  "The league " + message.league() + " has no team \"" + message.team() + "\".");
+    return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
   return decision<event>{}.answer_with(now.details());
 }
 
@@ -247,11 +253,10 @@ decided<event> team::decide(const state& now, const SponsorPay& message, const h
     // A payment that is put right may take money back.
     auto amount = item.amount();
     amount.set_minor_units(std::abs(amount.minor_units()));
-    if (auto wrong = check_amount("The payment of " + item.sponsor(), amount))
+    if (auto wrong = check_amount("The payment from " + item.sponsor(), amount))
       return refuse(INVALID_ARGUMENT, *wrong);
     if (!can_book(trial, item.amount()))
-      return refuse(CONFLICT, "The ledger of " + message.team() + " holds at most "
-                                + std::to_string(max_balance) + " minor units of a currency.");
+      return refuse(CONFLICT, balance_limit_reached(message.team(), amount));
     book(trial, "sponsor", item.sponsor(), item.amount());
   }
   event fact;
@@ -266,20 +271,19 @@ decided<event> team::decide(const state& now, const TeamFine& message, const hea
   if (details.team().empty() && !head.from_outside())
     return decision<event>{};
   if (details.team().empty())
-    return refuse(NOT_FOUND,
-                  "The league " + message.league() + " has no team \"" + message.team() + "\".");
-  if (auto stale
-      = check_seen_revision(message, ledger_revision(details), "The balance of " + details.name()))
-    return tl::unexpected{*stale};
+    return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
+  if (is_out_of_date(message, ledger_revision(details)))
+    return tl::unexpected{changed_since_seen(
+      phrase("team.balance-subject", "{team}'s balance", {{"team", details.name()}}))};
   auto amount = message.amount();
   amount.set_minor_units(std::abs(amount.minor_units()));
-  if (auto wrong = check_amount("The fine", amount))
+  constexpr field_name fine{"team.fine-amount", "The fine"};
+  if (auto wrong = check_amount(fine, amount))
     return refuse(INVALID_ARGUMENT, *wrong);
   auto paid = message.amount();
   paid.set_minor_units(-paid.minor_units());
   if (!can_book(details, paid))
-    return refuse(CONFLICT, "The ledger of " + message.team() + " holds at most "
-                              + std::to_string(max_balance) + " minor units of a currency.");
+    return refuse(CONFLICT, balance_limit_reached(message.team(), amount));
   event fact;
   *fact.mutable_fined() = message;
   fact.mutable_fined()->clear_revision();

@@ -1,5 +1,6 @@
 // Names under which teams stand in files.
 #include "actors/team_manager/team_manager.hpp"
+#include "actors/team_manager/team_phrases.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -36,25 +37,27 @@ decided<event> team_manager::decide(const state& now, const TeamAlias& message, 
     return x.team() == message.team() && x.league() == message.league();
   });
   if (team == now.teams().end())
-    return refuse(NOT_FOUND, "The league " + excerpt(message.league()) + " has no team \""
-                               + excerpt(message.team()) + "\".");
+    return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
   auto entry = *team;
   for (auto& name : message.remove())
     entry.mutable_aliases()->erase(
       std::remove(entry.mutable_aliases()->begin(), entry.mutable_aliases()->end(), name),
       entry.mutable_aliases()->end());
+  constexpr field_name alias{"team.alias-name", "The alternative name"};
   for (auto& name : message.add()) {
-    if (auto wrong = check_name("Another name of a team", name))
+    if (auto wrong = check_name(alias, name))
       return refuse(INVALID_ARGUMENT, *wrong);
     if (const auto* other = owner_of(now, name, entry.team()))
       return refuse(ALREADY_EXISTS,
-                    "\"" + excerpt(name) + "\" is a name of " + other->name() + " already.");
+                    phrase("team.alias-taken", "The name \"{name}\" is already used for {team}.",
+                           {{"name", excerpt(name)}, {"team", other->name()}}));
     if (name != entry.name() && std::ranges::count(entry.aliases(), name) == 0)
       entry.add_aliases(name);
   }
   if (entry.aliases_size() > max_aliases)
-    return refuse(INVALID_ARGUMENT,
-                  "A team has at most " + std::to_string(max_aliases) + " other names.");
+    return refuse(INVALID_ARGUMENT, phrase("team.too-many-aliases",
+                                           "A team can have at most {limit} alternative names.",
+                                           {{"limit", max_aliases}}));
   decision<event> result;
   result.answer_with(names_of(entry));
   if (entry.SerializeAsString() == team->SerializeAsString())

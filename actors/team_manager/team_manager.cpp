@@ -3,8 +3,10 @@
 #include "actors/revisions.hpp"
 #include "actors/team_manager/divisions.hpp"
 #include "actors/team_manager/league_reservations.hpp"
+#include "actors/team_manager/team_phrases.hpp"
 #include "league/team_names.hpp"
 #include "messages/field_mask.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
@@ -42,9 +44,13 @@ tl::expected<const TeamEntry*, refusal> find_in(const state& now, const std::str
   const auto* known = find_team(now, team);
   if (known && known->league() == league)
     return known;
-  auto where = known && !known->relegated() ? "; it plays in " + known->league() : std::string{};
-  return refuse(NOT_FOUND, "The league " + excerpt(league) + " has no team \"" + excerpt(team) + '"'
-                             + where + '.');
+  if (known && !known->relegated())
+    return refuse(
+      NOT_FOUND,
+      phrase(
+        "team.plays-elsewhere", "{team} play in {actual, division}, not in {division, division}.",
+        {{"team", known->name()}, {"actual", known->league()}, {"division", excerpt(league)}}));
+  return refuse(NOT_FOUND, team_phrases::not_in_division(team, league));
 }
 
 /// The same, of the present teams alone.
@@ -52,7 +58,8 @@ tl::expected<const TeamEntry*, refusal> find_member(const state& now, const std:
                                                     const std::string& team) {
   auto known = find_in(now, league, team);
   if (known && (*known)->relegated())
-    return refuse(NOT_FOUND, "The team \"" + team + "\" has left the league " + league + '.');
+    return refuse(NOT_FOUND, phrase("team.has-left", "{team} have left {division, division}.",
+                                    {{"team", (*known)->name()}, {"division", league}}));
   return known;
 }
 
@@ -70,36 +77,51 @@ TeamRef reference_to(const TeamEntry& x) {
 
 // -- checks ---------------------------------------------------------------------------------------
 
-std::optional<std::string> check_optional_name(std::string_view what, const std::string& name) {
+refusal name_taken_by(const TeamEntry& other) {
+  return {
+    ALREADY_EXISTS,
+    phrase(
+      "team.name-taken",
+      "There is already a team called \"{name}\" in {division, division}. Choose a different name.",
+      {{"name", other.name()}, {"division", other.league()}})};
+}
+
+std::optional<phrase> check_optional_name(const field_name& what, const std::string& name) {
   return name.empty() ? std::nullopt : check_name(what, name);
 }
 
-std::optional<std::string> check_names(const std::string& name, const std::string& short_name,
-                                       const std::string& stadium) {
-  if (auto wrong = check_name("The team's name", name))
+std::optional<phrase> check_names(const std::string& name, const std::string& short_name,
+                                  const std::string& stadium) {
+  constexpr field_name short_name_field{"team.short-name", "The team's short name"};
+  if (auto wrong = check_name(field_names::team_name, name))
     return wrong;
-  if (auto wrong = check_optional_name("The team's short name", short_name))
+  if (auto wrong = check_optional_name(short_name_field, short_name))
     return wrong;
-  return check_optional_name("The name of the team's stadium", stadium);
+  return check_optional_name(field_names::ground_name, stadium);
 }
 
 /// A squad may be unknown; one that is known has the size that the league wants.
-std::optional<std::string> check_first_squad(const LeagueRules& rules, const squad_players& squad) {
+std::optional<phrase> check_first_squad(const LeagueRules& rules, const squad_players& squad) {
   auto size = static_cast<uint32_t>(squad.size());
   if (size > squad_limit(rules))
-    return "A squad has at most " + std::to_string(squad_limit(rules)) + " players; this one has "
-           + std::to_string(size) + ".";
+    return phrase("squad.too-large",
+                  "A squad can have at most {limit, plural, one {# player} other {# players}}, but "
+                  "this one has {players}.",
+                  {{"limit", squad_limit(rules)}, {"players", size}});
   if (size > 0 && size < rules.squad_min())
-    return "A squad has at least " + std::to_string(rules.squad_min()) + " players; this one has "
-           + std::to_string(size) + ".";
+    return phrase("squad.too-small",
+                  "A squad must have at least {limit} players, but this one has {players}.",
+                  {{"limit", rules.squad_min()}, {"players", size}});
   return check_squad(squad);
 }
 
 /// A point in a player's key ends the key of the team that gave it.
-std::optional<std::string> check_team_key(const std::string& key) {
+std::optional<phrase> check_team_key(const std::string& key) {
   if (key.find('.') != std::string::npos)
-    return "The team's key must be 1 to 64 lower case letters, digits and hyphens.";
-  return check_key("The team's key", key);
+    return phrase("team.key-has-dot",
+                  "The team's key must be 1 to {limit} lower-case letters, digits or hyphens.",
+                  {{"limit", max_key_bytes}});
+  return check_key(field_names::team_key, key);
 }
 
 std::optional<refusal> check_room(const state& now, const std::string& league,
@@ -107,28 +129,35 @@ std::optional<refusal> check_room(const state& now, const std::string& league,
   auto current = std::ranges::count_if(now.teams(), [&](auto& x) { return plays_in(x, league); });
   if (current < max_league_teams && (find_team(now, key) || now.teams_size() < max_known_teams))
     return std::nullopt;
-  return refusal{INVALID_ARGUMENT,
-                 "The league " + league + " is full: it has " + std::to_string(max_league_teams)
-                   + " teams, or its pyramid remembers " + std::to_string(max_known_teams) + "."};
+  return refusal{
+    INVALID_ARGUMENT,
+    phrase("team.no-room",
+           "No more teams can be added to {division, division}. The limit is {division_limit} "
+           "teams per division, and {league_limit} per league including former teams.",
+           {{"division", league},
+            {"division_limit", max_league_teams},
+            {"league_limit", max_known_teams}})};
 }
 
 std::optional<refusal> check_new_team(const state& now, const TeamCreate& message,
                                       const std::string& key) {
+  constexpr field_name opening_balance{"team.opening-balance", "The opening balance"};
   for (auto& wrong :
-       {check_key("The league's key", message.league()),
+       {check_key(field_names::division_key, message.league()),
         check_names(message.name(), message.short_name(), message.stadium()), check_team_key(key),
         check_first_squad(now.rules(), message.squad()),
-        message.has_balance() ? check_amount("What the team begins with", message.balance())
-                              : std::nullopt})
+        message.has_balance() ? check_amount(opening_balance, message.balance()) : std::nullopt})
     if (wrong)
       return refusal{INVALID_ARGUMENT, *wrong};
   if (const auto* known = find_team(now, key);
       known && !known->relegated() && known->listed().empty())
-    return refusal{ALREADY_EXISTS, "The league " + known->league() + " has a team \"" + key
-                                     + "\" already: " + known->name() + "."};
+    return refusal{ALREADY_EXISTS,
+                   phrase("team.key-taken",
+                          "{team} in {division, division} already have the key \"{key}\". Choose a "
+                          "different name or key.",
+                          {{"team", known->name()}, {"division", known->league()}, {"key", key}})};
   if (const auto* known = find_name(now, message.name()); known && known->team() != key)
-    return refusal{ALREADY_EXISTS, "The league " + known->league() + " has a team called \""
-                                     + message.name() + "\" already."};
+    return name_taken_by(*known);
   return check_room(now, message.league(), key);
 }
 
@@ -221,12 +250,16 @@ decided<event> move_team(const state& now, const Message& message) {
   if (!known)
     return tl::unexpected{known.error()};
   if (message.to_league() == message.league())
-    return refuse(INVALID_ARGUMENT, "The team \"" + message.team() + "\" plays in the league "
-                                      + message.league() + " already.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("team.already-in-division", "{team} already play in {division, division}.",
+                         {{"team", (*known)->name()}, {"division", message.league()}}));
   if (!message.to_league().empty()
       && pyramid_of(message.to_league()) != pyramid_of(message.league()))
-    return refuse(INVALID_ARGUMENT, "The leagues " + message.league() + " and "
-                                      + message.to_league() + " belong to different pyramids.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("team.different-leagues",
+                         "{from, division} and {to, division} belong to different leagues, so "
+                         "teams cannot move between them.",
+                         {{"from", message.league()}, {"to", message.to_league()}}));
   return moved_team<Info>(**known, message);
 }
 
@@ -250,7 +283,7 @@ decided<event> ask_squad(Request request) {
 
 /// Records and publishes the rules, when they are others than before.
 decided<event> set_rules(const state& now, const std::string& league, LeagueRules rules) {
-  if (auto wrong = check_key("The league's key", league))
+  if (auto wrong = check_key(field_names::division_key, league))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_league_rules(rules))
     return refuse(INVALID_ARGUMENT, *wrong);
@@ -340,8 +373,7 @@ decided<event> team_manager::decide(const state& now, const TeamUpdate& message,
   if (auto wrong = check_names(entry.name(), entry.short_name(), entry.stadium()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (const auto* other = find_name(now, entry.name()); other && entry.name() != (*known)->name())
-    return refuse(ALREADY_EXISTS, "The league " + other->league() + " has a team called \""
-                                    + entry.name() + "\" already.");
+    return tl::unexpected{name_taken_by(*other)};
   decision<event> result;
   result.answer_with(reference_to(entry))
     .send(updated_message(entry, season_of(now, entry.league())));
@@ -354,7 +386,8 @@ decided<event> team_manager::decide(const state& now, const TeamRelegate& messag
 
 decided<event> team_manager::decide(const state& now, const TeamPromote& message, const header&) {
   if (message.to_league().empty())
-    return refuse(INVALID_ARGUMENT, "A team is promoted into a league; team.promote names none.");
+    return refuse(INVALID_ARGUMENT, phrase("team.promotion-needs-division",
+                                           "Choose the division that the team is promoted to."));
   return move_team<InfoTeamPromoted>(now, message);
 }
 
@@ -371,7 +404,8 @@ decided<event> team_manager::decide(const state& now, const TeamList& message, c
       reference.set_players(x.players());
     }
   if (reply.teams().empty() && reply.former().empty() && reply.season().empty())
-    return refuse(NOT_FOUND, "There is no league \"" + message.league() + "\".");
+    return refuse(NOT_FOUND, phrase("team.unknown-division", "There is no division \"{key}\".",
+                                    {{"key", excerpt(message.league())}}));
   return decision<event>{}.answer_with(reply);
 }
 
@@ -432,8 +466,8 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
 
 decided<event> team_manager::decide(const state& now, const LeagueConfigure& message,
                                     const header&) {
-  if (auto stale
-      = check_seen_revision(message, now.rules().revision(), "The league's configuration"))
+  constexpr field_name subject{"league.configuration", "The league's configuration"};
+  if (auto stale = check_seen_revision(message, now.rules().revision(), subject))
     return tl::unexpected{*stale};
   auto rules = message.rules();
   if (!rules.has_disclosure() && now.rules().has_disclosure())
@@ -456,7 +490,11 @@ decided<event> team_manager::decide(const state& now, const LeagueUpdate& messag
     *rules.mutable_disclosure() = std::move(*shown);
   }
   if (message.without_windows() && !message.windows().empty())
-    return refuse(INVALID_ARGUMENT, "league.update either names windows or says without_windows.");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase(
+        "league.windows-and-none",
+        "You cannot set transfer windows and remove them all (without_windows) at the same time."));
   auto result = set_rules(now, message.league(), rules);
   if (result)
     result->answer_with(result->events.empty() ? now.rules() : result->events.front().configured());
@@ -511,7 +549,8 @@ decided<event> team_manager::decide(const state& now, const SquadChanged& messag
   if (message.code() == OK)
     result.answer_later(message.command(), message.player());
   else
-    result.refuse_later(message.command(), static_cast<ErrorCode>(message.code()), message.text());
+    result.refuse_later(message.command(), static_cast<ErrorCode>(message.code()),
+                        phrase::restored(message.text(), message.phrase()));
   if (message.change() != 0 && find_team(now, message.team()))
     result.record(resized(message.team(), message.change()));
   return result;

@@ -2,6 +2,7 @@
 #include "actors/revisions.hpp"
 #include "actors/team_manager/squad.hpp"
 #include "actors/team_manager/team.hpp"
+#include "actors/team_manager/team_phrases.hpp"
 #include "messages/teams.hpp"
 #include "messages/values.hpp"
 
@@ -15,7 +16,7 @@ using event = TeamEvent;
 
 std::optional<refusal> check_member(const TeamDetails& team, const std::string& key) {
   if (team.team().empty() || team.relegated())
-    return refusal{NOT_FOUND, "The team \"" + key + "\" is not in the league."};
+    return refusal{NOT_FOUND, team_phrases::not_in_league(key)};
   return std::nullopt;
 }
 
@@ -26,12 +27,18 @@ tl::expected<const Player*, refusal> free_player(const TeamDetails& team, const 
     return tl::unexpected{*wrong};
   const auto* player = find_shirt(team, shirt_number);
   if (!player)
-    return refuse(NOT_FOUND, "Nobody of " + team.name() + " wears number "
-                               + std::to_string(shirt_number) + ".");
+    return refuse(NOT_FOUND, team_phrases::unknown_shirt(team, shirt_number));
   if (!player->transfer().empty())
-    return refuse(CONFLICT, player->name() + " is in a transfer that is not paid yet, "
-                              + player->transfer() + "; try again when it is.");
+    return refuse(CONFLICT, team_phrases::in_transfer(*player));
   return player;
+}
+
+refusal shirt_taken_by(const TeamDetails& team, const Player& wearer) {
+  return {
+    ALREADY_EXISTS,
+    phrase("squad.shirt-taken",
+           "{player} already wears number {number} for {team}. Choose another number.",
+           {{"player", wearer.name()}, {"number", wearer.shirt_number()}, {"team", team.name()}})};
 }
 
 /// The answer to a message of the squad.
@@ -49,6 +56,7 @@ decision<event> answer_no(const Message& message, const refusal& why) {
   auto result = answer_to(message);
   result.set_code(static_cast<uint32_t>(why.code));
   result.set_text(why.text);
+  result.set_phrase(why.text.json());
   return std::move(decision<event>{}.send(std::move(result)));
 }
 
@@ -63,7 +71,9 @@ decision<event> answer_yes(const Message& message, int change, const Player& pla
 
 template <class Message>
 std::optional<refusal> check_squad_revision(const TeamDetails& team, const Message& message) {
-  return check_seen_revision(message, squad_revision(team), "The squad of " + team.name());
+  if (!is_out_of_date(message, squad_revision(team)))
+    return std::nullopt;
+  return changed_since_seen(phrase("squad.subject", "The {team} squad", {{"team", team.name()}}));
 }
 
 /// Whether the team let this player go, by key and name: he comes back as the same player.
@@ -81,12 +91,9 @@ std::optional<refusal> check_new(const TeamState& now, const SquadAdd& message) 
   if (auto wrong = check_member(team, message.team()))
     return wrong;
   if (taken_places(team) >= message.squad_max())
-    return refusal{CONFLICT, "The squad of " + team.name() + " is full: it has "
-                               + std::to_string(taken_places(team))
-                               + " players, those included who are about to come."};
+    return refusal{CONFLICT, team_phrases::squad_full(team)};
   if (const auto* other = find_shirt(team, message.player().shirt_number()))
-    return refusal{ALREADY_EXISTS, other->name() + " of " + team.name() + " wears number "
-                                     + std::to_string(other->shirt_number()) + " already."};
+    return shirt_taken_by(team, *other);
   if (was_let_go(team, message.player()))
     return std::nullopt;
   if (auto wrong = check_given_key(now, message.player().player()))
@@ -138,9 +145,7 @@ decided<event> team::decide(const state& now, const SquadUpdate& message, const 
     return answer_no(message, {INVALID_ARGUMENT, *wrong});
   const auto* other = find_shirt(details, player.shirt_number());
   if (other && other != *before)
-    return answer_no(message,
-                     {ALREADY_EXISTS, other->name() + " of " + details.name() + " wears number "
-                                        + std::to_string(other->shirt_number()) + " already."});
+    return answer_no(message, shirt_taken_by(details, *other));
   event fact;
   fact.mutable_player_updated()->set_shirt_number(message.shirt_number());
   *fact.mutable_player_updated()->mutable_player() = player;
@@ -155,9 +160,7 @@ decided<event> team::decide(const state& now, const SquadRemove& message, const 
   if (!player)
     return answer_no(message, player.error());
   if (settled_players(details) <= message.squad_min())
-    return answer_no(message, {CONFLICT, "The squad of " + details.name() + " has "
-                                           + std::to_string(settled_players(details))
-                                           + " players, the fewest that the league allows."});
+    return answer_no(message, {CONFLICT, team_phrases::squad_at_minimum(details)});
   event fact;
   fact.set_player_removed(message.shirt_number());
   return answer_yes(message, -1, **player, fact);

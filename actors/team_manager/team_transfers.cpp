@@ -2,6 +2,7 @@
 #include "actors/team_manager/ledger.hpp"
 #include "actors/team_manager/squad.hpp"
 #include "actors/team_manager/team.hpp"
+#include "actors/team_manager/team_phrases.hpp"
 #include "messages/amount_text.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
@@ -36,6 +37,7 @@ decision<event> refuse_step(const TeamDetails& details, const Message& message, 
   no.set_team(message.team());
   no.set_code(static_cast<uint32_t>(why.code));
   no.set_text(why.text);
+  no.set_phrase(why.text.json());
   return std::move(decision<event>{}.send(std::move(no)));
 }
 
@@ -51,14 +53,17 @@ event done(TransferStep step, const std::string& transfer) {
 std::optional<refusal> check_beginning(const TeamDetails& details, const std::string& team,
                                        const std::string& transfer) {
   if (details.team().empty() || details.relegated())
-    return refusal{NOT_FOUND, "The team \"" + team + "\" is not in the league."};
+    return refusal{NOT_FOUND, team_phrases::not_in_league(team)};
   if (find_transfer(details, transfer))
     return refusal{CONFLICT,
-                   details.name() + " takes part in the transfer " + transfer + " already."};
+                   details.name() + " are already involved in transfer " + transfer + '.'};
   if (details.transfers_size() >= max_team_transfers)
-    return refusal{OVERLOADED, details.name() + " takes part in "
-                                 + std::to_string(max_team_transfers)
-                                 + " transfers, the most at a time."};
+    return refusal{
+      OVERLOADED,
+      phrase(
+        "transfer.team-busy",
+        "{team} already have {limit} transfers in progress, which is the limit. Try again later.",
+        {{"team", details.name()}, {"limit", max_team_transfers}})};
   return std::nullopt;
 }
 
@@ -66,40 +71,45 @@ std::optional<refusal> check_buyer(const TeamDetails& details, const TransferRes
   if (auto wrong = check_beginning(details, message.team(), message.transfer()))
     return wrong;
   if (taken_places(details) >= message.squad_max())
-    return refusal{CONFLICT, "The squad of " + details.name() + " is full: it has "
-                               + std::to_string(taken_places(details))
-                               + " players, those included who are about to come."};
+    return refusal{CONFLICT, team_phrases::squad_full(details)};
   const auto& fee = message.fee();
   const auto free
     = std::max<int64_t>(0, balance_of(details, fee.currency()) - held_of(details, fee.currency()));
   // How much it has is not for the other club, which reads this too.
   if (fee.minor_units() > free)
-    return refusal{CONFLICT, details.name() + " has less to spend than the " + amount_text(fee)
-                               + " of the fee."};
+    return refusal{CONFLICT,
+                   phrase("transfer.cannot-afford", "{team} cannot afford the fee of {fee}.",
+                          {{"team", details.name()}, {"fee", amount_text(fee)}})};
   return std::nullopt;
 }
 
 /// Who is meant: by key, else by name, else by shirt number.
 tl::expected<const Player*, refusal> find_meant(const TeamDetails& details,
                                                 const TransferRelease& message) {
-  const Player* result = nullptr;
-  auto who = "a player \"" + message.player() + '"';
   if (!message.player().empty()) {
-    result = find_player(details, message.player());
-  } else if (!message.name().empty()) {
-    who = "a player called \"" + message.name() + '"';
-    if (std::ranges::count(details.squad(), message.name(), &Player::name) > 1)
-      return refuse(CONFLICT, details.name() + " has more than one player called \""
-                                + message.name() + "\"; name the player's key.");
-    auto at = std::ranges::find(details.squad(), message.name(), &Player::name);
-    result = at == details.squad().end() ? nullptr : &*at;
-  } else {
-    who = "a player with number " + std::to_string(message.shirt_number());
-    result = find_shirt(details, message.shirt_number());
+    if (const auto* player = find_player(details, message.player()))
+      return player;
+    return refuse(NOT_FOUND,
+                  phrase("squad.unknown-key", "{team} have no player with the key \"{key}\".",
+                         {{"team", details.name()}, {"key", message.player()}}));
   }
-  if (!result)
-    return refuse(NOT_FOUND, details.name() + " has no " + who.substr(2) + ".");
-  return result;
+  if (message.name().empty()) {
+    if (const auto* player = find_shirt(details, message.shirt_number()))
+      return player;
+    return refuse(NOT_FOUND, team_phrases::unknown_shirt(details, message.shirt_number()));
+  }
+  if (std::ranges::count(details.squad(), message.name(), &Player::name) > 1)
+    return refuse(
+      CONFLICT,
+      phrase("squad.ambiguous-name",
+             "{team} have more than one player called \"{player}\". Use the player's key instead.",
+             {{"team", details.name()}, {"player", message.name()}}));
+  const auto at = std::ranges::find(details.squad(), message.name(), &Player::name);
+  if (at == details.squad().end())
+    return refuse(NOT_FOUND,
+                  phrase("squad.unknown-name", "{team} have no player called \"{player}\".",
+                         {{"team", details.name()}, {"player", message.name()}}));
+  return &*at;
 }
 
 tl::expected<const Player*, refusal> check_seller(const TeamDetails& details,
@@ -110,12 +120,9 @@ tl::expected<const Player*, refusal> check_seller(const TeamDetails& details,
   if (!player)
     return player;
   if (!(*player)->transfer().empty())
-    return refuse(CONFLICT, (*player)->name() + " is in a transfer that is not paid yet, "
-                              + (*player)->transfer() + '.');
+    return refuse(CONFLICT, team_phrases::in_transfer(**player));
   if (settled_players(details) <= message.squad_min())
-    return refuse(CONFLICT, "The squad of " + details.name() + " has "
-                              + std::to_string(settled_players(details))
-                              + " players, the fewest that the league allows.");
+    return refuse(CONFLICT, team_phrases::squad_at_minimum(details));
   return player;
 }
 
@@ -149,12 +156,15 @@ decided<event> team::decide(const state& now, const TransferSign& message, const
   const auto* kept = find_transfer(details, message.transfer());
   if (!kept || kept->step() != RESERVE)
     return refuse_step(details, message, SIGN,
-                       {NOT_FOUND, "The team \"" + message.team() + "\" keeps nothing for the "
-                                     + "transfer " + message.transfer() + "."});
+                       {NOT_FOUND, "The team \"" + message.team()
+                                     + "\" has no reservation for transfer " + message.transfer()
+                                     + '.'});
   if (!message.player().player().empty() && has_player(details, message.player().player()))
-    return refuse_step(details, message, SIGN,
-                       {ALREADY_EXISTS, details.name() + " has a player \""
-                                          + message.player().player() + "\" already."});
+    return refuse_step(
+      details, message, SIGN,
+      {ALREADY_EXISTS,
+       phrase("squad.already-has-player", "{team} already have a player with the key \"{key}\".",
+              {{"team", details.name()}, {"key", message.player().player()}})});
   auto fact = done(SIGN, message.transfer());
   auto& player = *fact.mutable_transferred()->mutable_player() = with_key(now, message.player());
   player.set_shirt_number(free_shirt(details, player.shirt_number()));
@@ -173,8 +183,8 @@ decided<event> team::decide(const state& now, const TransferPay& message, const 
   if (!kept)
     return result;
   if (kept->step() == RESERVE)
-    return refuse(CONFLICT, details.name() + " has not signed the player of the transfer "
-                              + message.transfer() + "; nothing is paid before.");
+    return refuse(CONFLICT, "The fee for transfer " + message.transfer() + " cannot be paid until "
+                              + details.name() + " have signed the player.");
   auto fact = done(PAY, message.transfer());
   auto& fee = *fact.mutable_transferred()->mutable_fee() = message.fee();
   if (kept->step() == SIGN)

@@ -3,6 +3,7 @@
 #include "actors/calendar.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/transfer_manager/transfer_saga.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
@@ -44,70 +45,92 @@ bool is_within(const TransferWindow& window, const std::string& month_and_day) {
   return window.from() <= window.to() ? begun && not_over : begun || not_over;
 }
 
-std::string windows_text(const LeagueRules& rules) {
-  std::string result;
-  for (auto& x : rules.windows())
-    result += (result.empty() ? "" : ", ") + x.name() + " (" + x.from() + " to " + x.to() + ")";
+std::vector<phrase> windows_of(const LeagueRules& rules) {
+  std::vector<phrase> result;
+  for (const auto& x : rules.windows())
+    result.push_back(phrase("transfer.window", "{name} ({from} to {to})",
+                            {{"name", x.name()}, {"from", x.from()}, {"to", x.to()}}));
   return result;
 }
 
 std::optional<refusal> check_window(const LeagueRules& rules, const TransferDetails& details) {
   if (rules.windows().empty())
-    return refusal{CONFLICT, "The league " + details.league()
-                               + " has no transfer windows; set them with league.configure."};
+    return refusal{CONFLICT, phrase("transfer.no-windows",
+                                    "This league has no transfer windows. An administrator must "
+                                    "add one before players can be transferred.")};
   auto day = details.date().substr(5);
   if (std::ranges::any_of(rules.windows(), [&day](auto& x) { return is_within(x, day); }))
     return std::nullopt;
-  return refusal{CONFLICT, "The day " + details.date() + " is in no transfer window of the league "
-                             + details.league() + ": " + windows_text(rules) + "."};
+  return refusal{CONFLICT, phrase("transfer.outside-windows",
+                                  "{date, date} is outside the league's transfer {count, plural, "
+                                  "one {window} other {windows}}: {windows}.",
+                                  {{"date", details.date()},
+                                   {"count", rules.windows_size()},
+                                   {"windows", windows_of(rules)}})};
 }
 
 // -- what a command may say -----------------------------------------------------------------------
 
-using complaint = std::optional<std::string>;
+using complaint = std::optional<phrase>;
+
+constexpr field_name transfers_subject{"transfer.list", "The list of transfers"};
 
 complaint first_of(std::initializer_list<complaint> all) {
   auto at = std::ranges::find_if(all, &complaint::has_value);
   return at == all.end() ? std::nullopt : *at;
 }
 
-complaint check_teams(const std::string& team, std::string_view which_other,
-                      const std::string& other) {
-  if (auto wrong = check_key("The team's key", team))
+complaint check_teams(const std::string& team, const std::string& other) {
+  constexpr field_name other_key{"transfer.other-team-key", "The other team's key"};
+  if (auto wrong = check_key(field_names::team_key, team))
     return wrong;
   if (other.empty())
     return std::nullopt;
   if (other == team)
-    return "The team \"" + team + "\" cannot move a player to itself.";
-  return check_key(which_other, other);
+    return phrase(
+      "transfer.same-team",
+      "A player cannot be transferred from {team, team} to the same team. Choose another team.",
+      {{"team", team}});
+  return check_key(other_key, other);
 }
 
 complaint check_fee(const Money& fee) {
-  if (fee.minor_units() < 0 || fee.minor_units() > max_transfer_fee)
-    return "The fee must be 0 to " + std::to_string(max_transfer_fee) + " minor units.";
-  return check_amount("The fee", fee);
+  constexpr field_name fee_name{"transfer.fee", "The fee"};
+  return check_amount(fee_name, fee, max_transfer_fee);
 }
 
 /// `Message` is TransferIn or TransferOut.
 template <class Message>
 complaint check_terms(const Message& message) {
-  if (auto wrong = check_key("The league's key", message.league()))
+  if (auto wrong = check_key(field_names::division_key, message.league()))
     return wrong;
   if (!message.date().empty() && !parse_date(message.date()))
-    return "The date of a transfer must be YYYY-MM-DD, not \"" + excerpt(message.date()) + "\".";
+    return phrase("transfer.invalid-date",
+                  "\"{text}\" is not a valid transfer date. Use the format YYYY-MM-DD.",
+                  {{"text", excerpt(message.date())}});
   return message.has_fee() ? check_fee(message.fee()) : std::nullopt;
 }
 
-complaint check_shirt_number(std::string_view what, uint32_t number, uint32_t least) {
-  if (number >= least && number <= max_shirt_number)
+complaint check_shirt_number(uint32_t number) {
+  if (number >= 1 && number <= max_shirt_number)
     return std::nullopt;
-  return std::string{what} + " must be " + std::to_string(least) + " to "
-         + std::to_string(max_shirt_number) + (least == 0 ? ", 0 for any." : ".");
+  return phrase("transfer.invalid-shirt", "The shirt number must be between 1 and {limit}.",
+                {{"limit", max_shirt_number}});
+}
+
+complaint check_new_shirt_number(uint32_t number) {
+  if (number <= max_shirt_number)
+    return std::nullopt;
+  return phrase("transfer.invalid-new-shirt",
+                "The new shirt number must be between 1 and {limit}, or 0 for any free number.",
+                {{"limit", max_shirt_number}});
 }
 
 complaint check_newcomer(Player x) {
   if (!x.player().empty())
-    return "A player from outside the league gets his key from his team; leave it empty.";
+    return phrase(
+      "transfer.newcomer-has-key",
+      "Leave the player's key empty. A player from outside the league is given one automatically.");
   if (x.shirt_number() == 0)
     x.set_shirt_number(max_shirt_number);
   return check_player(x);
@@ -115,8 +138,8 @@ complaint check_newcomer(Player x) {
 
 complaint check_moving(const Player& x) {
   if (!x.player().empty())
-    return check_key("The player's key", x.player());
-  return check_name("The player's name", x.name());
+    return check_key(field_names::player_key, x.player());
+  return check_name(field_names::player_name, x.name());
 }
 
 // -- beginnings -----------------------------------------------------------------------------------
@@ -139,18 +162,21 @@ OpenTransfer transfer_of(const Message& message, const header& head) {
 
 std::optional<refusal> check_beginning(const state& now, const TransferDetails& details) {
   if (find_open(now, details.transfer()) || find_closed(now, details.transfer()))
-    return refusal{ALREADY_EXISTS, "There is a transfer \"" + excerpt(details.transfer())
-                                     + "\" already; every transfer needs an id of its own."};
+    return refusal{ALREADY_EXISTS, "A transfer with the ID \"" + excerpt(details.transfer())
+                                     + "\" already exists. Use a new ID for each transfer."};
   if (auto wrong = check_window(now.rules(), details))
     return wrong;
   if (details.deadline_ms() <= now.passed_ms())
-    return refusal{DEADLINE_EXCEEDED, "The deadline of the transfer \""
-                                        + excerpt(details.transfer())
-                                        + "\" has passed; send the command again."};
+    return refusal{
+      DEADLINE_EXCEEDED,
+      phrase("transfer.expired",
+             "The transfer timed out before it could start (ID {transfer}). Try again.",
+             {{"transfer", excerpt(details.transfer())}})};
   if (now.open_size() >= max_open_transfers)
-    return refusal{OVERLOADED, "The league " + details.league() + " has "
-                                 + std::to_string(max_open_transfers)
-                                 + " transfers under way, the most; try again later."};
+    return refusal{OVERLOADED, phrase("transfer.league-busy",
+                                      "The league already has {limit} transfers in progress, which "
+                                      "is the limit. Try again later.",
+                                      {{"limit", max_open_transfers}})};
   return std::nullopt;
 }
 
@@ -181,8 +207,11 @@ tl::expected<const TransferProposal*, refusal> find_proposal(const state& now,
   const auto* known = find_proposal(now, id);
   if (known && (known->team() == team || known->with() == team))
     return known;
-  return refuse(NOT_FOUND, "No transfer is offered to or by the team \"" + excerpt(team)
-                             + "\" under the id \"" + excerpt(id) + "\".");
+  return refuse(NOT_FOUND,
+                phrase("transfer.unknown-offer",
+                       "There is no open offer to or from {team, team} with the ID \"{offer}\". It "
+                       "may already have been accepted, declined or withdrawn.",
+                       {{"team", excerpt(team)}, {"offer", excerpt(id)}}));
 }
 
 bool is_replaced_by(const TransferProposal& x, const TransferProposal& next) {
@@ -195,10 +224,13 @@ std::optional<refusal> check_word(const TransferProposal& x, const TransferAccep
   auto of_league = x.with().empty();
   if (of_league ? head.by.role != TEAM_OWNER : message.team() == x.with())
     return std::nullopt;
-  return refusal{FORBIDDEN, "The transfer \"" + excerpt(x.proposal()) + "\" waits for the word of "
-                              + (of_league ? "an administrator of the league, because the player "
-                                             "leaves it."
-                                           : "the team \"" + x.with() + "\".")};
+  if (of_league)
+    return refusal{FORBIDDEN, phrase("transfer.needs-administrator",
+                                     "Only a league administrator can approve this transfer, "
+                                     "because the player is leaving the league.")};
+  return refusal{FORBIDDEN,
+                 phrase("transfer.needs-other-team", "Only {team, team} can accept this offer.",
+                        {{"team", x.with()}})};
 }
 
 event settled(const std::string& proposal) {
@@ -236,10 +268,12 @@ void add_calling_off(const state& now, const OpenTransfer& x, const refusal& why
 
 refusal refusal_in(const TransferConfirm& message) {
   auto known = ErrorCode_IsValid(static_cast<int>(message.code()));
-  auto text = message.text();
+  auto text = phrase::restored(message.text(), message.phrase());
   if (text.empty())
-    text = "The team \"" + message.team() + "\" refuses the step "
-           + TransferStep_Name(message.step()) + " of the transfer.";
+    text = phrase(
+      "transfer.step-refused",
+      "The transfer was cancelled, because {team, team} could not complete the {step} step.",
+      {{"team", message.team()}, {"step", TransferStep_Name(message.step())}});
   return {known ? static_cast<ErrorCode>(message.code()) : CONFLICT, text};
 }
 
@@ -305,13 +339,11 @@ decided<event> transfer_manager::decide(const state& now, const TransferIn& mess
                                         const header& head) {
   const auto& player = message.player();
   auto from_outside = message.from_team().empty();
-  if (auto wrong = first_of(
-        {check_terms(message),
-         check_teams(message.team(), "The key of the team that he comes from", message.from_team()),
-         check_shirt_number("The shirt number", player.shirt_number(), 0),
-         from_outside ? check_newcomer(player) : check_moving(player)}))
+  if (auto wrong = first_of({check_terms(message), check_teams(message.team(), message.from_team()),
+                             check_new_shirt_number(player.shirt_number()),
+                             from_outside ? check_newcomer(player) : check_moving(player)}))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto stale = check_seen_revision(message, transfers_revision(now), "The list of transfers"))
+  if (auto stale = check_seen_revision(message, transfers_revision(now), transfers_subject))
     return tl::unexpected{*stale};
   auto x = transfer_of(message, head);
   x.mutable_details()->set_to_team(message.team());
@@ -328,15 +360,13 @@ decided<event> transfer_manager::decide(const state& now, const TransferIn& mess
 
 decided<event> transfer_manager::decide(const state& now, const TransferOut& message,
                                         const header& head) {
-  if (auto wrong = first_of(
-        {check_terms(message),
-         check_teams(message.team(), "The key of the team that he goes to", message.to_team()),
-         message.player().empty()
-           ? check_shirt_number("The shirt number", message.shirt_number(), 1)
-           : check_key("The player's key", message.player()),
-         check_shirt_number("The new shirt number", message.new_shirt_number(), 0)}))
+  if (auto wrong
+      = first_of({check_terms(message), check_teams(message.team(), message.to_team()),
+                  message.player().empty() ? check_shirt_number(message.shirt_number())
+                                           : check_key(field_names::player_key, message.player()),
+                  check_new_shirt_number(message.new_shirt_number())}))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto stale = check_seen_revision(message, transfers_revision(now), "The list of transfers"))
+  if (auto stale = check_seen_revision(message, transfers_revision(now), transfers_subject))
     return tl::unexpected{*stale};
   auto x = transfer_of(message, head);
   x.mutable_details()->set_from_team(message.team());
@@ -349,15 +379,14 @@ decided<event> transfer_manager::decide(const state& now, const TransferOut& mes
 
 decided<event> transfer_manager::decide(const state& now, const TransferPropose& message,
                                         const header& head) {
-  if (auto wrong = first_of(
-        {check_terms(message), check_teams(message.team(), "The other team's key", message.with()),
-         check_key("The player's key", message.player()),
-         check_shirt_number("The new shirt number", message.new_shirt_number(), 0)}))
+  if (auto wrong = first_of({check_terms(message), check_teams(message.team(), message.with()),
+                             check_key(field_names::player_key, message.player()),
+                             check_new_shirt_number(message.new_shirt_number())}))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.buys() && message.with().empty())
-    return refuse(INVALID_ARGUMENT,
-                  "A player from outside the league comes with transfer.in, which nobody has to "
-                  "agree to.");
+    return refuse(INVALID_ARGUMENT, phrase("transfer.offer-for-outsider",
+                                           "A player from outside the league does not need an "
+                                           "offer. Transfer the player in directly."));
   event fact;
   auto& x = *fact.mutable_proposed();
   x.set_proposal(head.message_id());
@@ -378,11 +407,15 @@ decided<event> transfer_manager::decide(const state& now, const TransferPropose&
     else if (other.team() == x.team())
       ++of_team;
   if (of_team >= max_proposals_of_team || kept >= max_proposals)
-    return refuse(OVERLOADED, "The team \"" + message.team() + "\" offers "
-                                + std::to_string(of_team)
-                                + " transfers that wait for a word; at most "
-                                + std::to_string(max_proposals_of_team) + " of a team do, and "
-                                + std::to_string(max_proposals) + " of all. Take one back.");
+    return refuse(OVERLOADED,
+                  phrase("transfer.too-many-offers",
+                         "{team, team} have {offers, plural, one {# open offer} other {# open "
+                         "offers}}. The limit is {team_limit} per team and {league_limit} for the "
+                         "whole league. Withdraw an offer first.",
+                         {{"team", message.team()},
+                          {"offers", of_team},
+                          {"team_limit", max_proposals_of_team},
+                          {"league_limit", max_proposals}}));
   decision<event> result;
   result.answer_with(x);
   return std::move(result.record(std::move(fact)));
@@ -438,9 +471,10 @@ decided<event> transfer_manager::decide(const state& now, const TransferConfirm&
       result.send(cancel_again(message));
       break;
     case confirmation::forbidden:
-      return refuse(CONFLICT, "The step " + TransferStep_Name(message.step())
-                                + " of a transfer cannot be refused, as the team \""
-                                + message.team() + "\" does: " + message.text());
+      return refuse(CONFLICT,
+                    "The team \"" + message.team() + "\" refused the "
+                      + TransferStep_Name(message.step())
+                      + " step of a transfer, which cannot be refused: " + message.text());
     case confirmation::late:
       break;
   }
@@ -481,9 +515,11 @@ decided<event> transfer_manager::decide(const state& now, const TransferGet& mes
     return decision<event>{}.answer_with(x->details());
   if (const auto* x = find_closed(now, message.transfer()))
     return decision<event>{}.answer_with(*x);
-  return refuse(NOT_FOUND, "The league " + message.league() + " has no transfer \""
-                             + excerpt(message.transfer()) + "\" under way or among the last "
-                             + std::to_string(max_closed_transfers) + ".");
+  return refuse(NOT_FOUND, phrase("transfer.unknown",
+                                  "There is no transfer \"{transfer}\" in progress or among the "
+                                  "league's last {limit} transfers.",
+                                  {{"transfer", excerpt(message.transfer())},
+                                   {"limit", max_closed_transfers}}));
 }
 
 decided<event> transfer_manager::decide(const state& now, const TransferList& message,

@@ -221,12 +221,16 @@ confirmation meaning_of(const OpenTransfer& x, const TransferConfirm& message) {
   return message.code() == OK ? confirmation::expected : confirmation::refused;
 }
 
-std::string silence_of(const OpenTransfer& x) {
+phrase silence_of(const OpenTransfer& x) {
   const auto* awaited = step_in(x.details().state());
   if (!awaited)
     return {};
-  return "The team \"" + team_of(x.details(), awaited->who) + "\" did not confirm the step "
-         + TransferStep_Name(awaited->step) + " before the deadline.";
+  return phrase(
+    "transfer.timed-out",
+    "The transfer timed out while {step, select, RESERVE {reserving the fee and a squad place at} "
+    "RELEASE {releasing the player from} other {registering the player with}} {team, team}, so it "
+    "was cancelled. Try again.",
+    {{"step", TransferStep_Name(awaited->step)}, {"team", team_of(x.details(), awaited->who)}});
 }
 
 void begin(OpenTransfer& x) {

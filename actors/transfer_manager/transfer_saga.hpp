@@ -34,8 +34,8 @@ bool is_closed(const OpenTransfer& x);
 /// What a confirmation means.
 confirmation meaning_of(const OpenTransfer& x, const TransferConfirm& message);
 
-/// The first sentence about a step that nobody confirmed in time: "The team ... did not ...".
-std::string silence_of(const OpenTransfer& x);
+/// The reason for cancelling a transfer whose current step was not confirmed in time.
+phrase silence_of(const OpenTransfer& x);
 
 /// Sets the first state of a new transfer: RESERVING, or RELEASING when nobody buys.
 void begin(OpenTransfer& x);

@@ -69,13 +69,14 @@ std::optional<std::string> access_policy::check_rights(const std::string&, Role,
                                                        const key_list& sponsors) const {
   if (teams.empty() && sponsors.empty())
     return std::nullopt;
-  return "This application does not use the fields teams and sponsors. Leave them out.";
+  return "This application does not use the fields `teams` and `sponsors`. Leave them out.";
 }
 
 access_policy::about_words access_policy::words_for(int about) const {
+  constexpr field_name itself{"permission.own-account", "itself"};
   if (about == ANYONE)
     return {"all", "anyone"};
-  return about == OWN_ACCOUNT ? about_words{"own account", "itself"} : about_words{};
+  return about == OWN_ACCOUNT ? about_words{"own account", itself} : about_words{};
 }
 
 bool access_policy::is_about(const Grant& who, int about, const Message& body) const {

@@ -7,6 +7,7 @@
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/error.hpp"
+#include "messages/runtime/text.hpp"
 
 #include <functional>
 #include <memory>
@@ -72,7 +73,7 @@ public:
   /// Empty for a value that the policy does not define.
   struct about_words {
     std::string_view short_form;
-    std::string_view in_refusals;
+    field_name in_refusals{""};
   };
   virtual about_words words_for(int about) const;
 

@@ -5,13 +5,16 @@
 
 namespace touchline {
 
-std::optional<std::string> check_account(std::string_view account) {
+std::optional<phrase> check_account(std::string_view account) {
+  constexpr field_name whole{"account.name", "The account name"};
+  constexpr field_name last_part{"account.name-after-slash",
+                                 "The part of the account name after the slash"};
   auto slash = account.find('/');
   if (slash == std::string_view::npos)
-    return check_key("An account's name", account);
+    return check_key(whole, account);
   if (auto wrong = policy().check_tenant(account.substr(0, slash)))
     return wrong;
-  return check_key("An account's name after the slash", account.substr(slash + 1));
+  return check_key(last_part, account.substr(slash + 1));
 }
 
 std::string_view tenant_of_account(std::string_view account) {

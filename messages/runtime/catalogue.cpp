@@ -229,7 +229,8 @@ tl::expected<std::string, refusal> first_address_of(const message_info& info,
   if (!append_key(body, receiver.key_template, address))
     return tl::unexpected<refusal>{
       {INVALID_ARGUMENT,
-       info.name + " needs the fields that name its receiver: " + receiver.key_template + '.'}};
+       info.name + " is missing a field that identifies its receiver. Fill in every field of "
+         + receiver.key_template + '.'}};
   return address;
 }
 

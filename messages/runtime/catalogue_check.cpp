@@ -38,7 +38,7 @@ mistake check_basics(const Descriptor& type) {
   if (entry.name().empty()
       || entry.name().find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-_")
            != std::string::npos)
-    return "needs a `name` of lower case letters, digits and points, such as \"wallet.credit\".";
+    return "needs a `name` of lower-case letters, digits and dots, such as \"wallet.credit\".";
   if (entry.mode() == MODE_UNSPECIFIED)
     return "has no `mode`. Choose SYNCHRONOUS, ASYNCHRONOUS or READ.";
   if (!entry.reply().empty() && !reply_type_of(type))
@@ -78,7 +78,7 @@ mistake check_permissions(const Descriptor& type) {
       return "has an `allow` without `role` or `about`. Example: allow: { role: MEMBER about: "
              "ANYONE }.";
     if (permission.about() == OWN_ACCOUNT && !type.FindFieldByName("account"))
-      return "is allowed about OWN_ACCOUNT, but has no field `account` to compare with.";
+      return "has an `allow` with OWN_ACCOUNT, but no `account` field to check it against.";
   }
   return std::nullopt;
 }

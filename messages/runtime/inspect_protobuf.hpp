@@ -22,7 +22,7 @@ bool inspect_bytes(Inspector& f, Message& x) {
       return false;
     if (x.ParseFromString(bytes))
       return true;
-    f.emplace_error(caf::sec::conversion_failed, "not a message of the catalogue");
+    f.emplace_error(caf::sec::conversion_failed, "the message type is not in the catalogue");
     return false;
   } else {
     auto bytes = x.SerializeAsString();

@@ -67,21 +67,32 @@ std::string tidy_mail_address(std::string_view typed) {
   return out;
 }
 
-std::optional<std::string> check_mail_address(std::string_view address) {
+std::optional<phrase> check_mail_address(std::string_view address) {
   const auto at = address.rfind('@');
-  const auto wrong = [&](const char* why) {
-    return "\"" + excerpt(address) + "\" is no address for mail: " + why;
-  };
   if (at == std::string_view::npos)
-    return wrong("it has no @; one is written as jane@example.org.");
+    return phrase("account.email-without-at",
+                  "\"{address}\" is not a valid email address: it has no @. Enter an address such "
+                  "as jane@example.org.",
+                  {{"address", excerpt(address)}});
   if (std::ranges::any_of(address, [](char c) { return static_cast<unsigned char>(c) >= 0x80; }))
-    return wrong("it has letters that not every mail server takes; give one with a to z alone.");
+    return phrase("account.email-not-ascii",
+                  "\"{address}\" contains accented or other special characters, which some mail "
+                  "servers reject. Enter an email address without them.",
+                  {{"address", excerpt(address)}});
   if (address.size() > max_mail_address_bytes || at > max_mailbox_bytes)
-    return wrong("it is longer than addresses are.");
+    return phrase("account.email-too-long",
+                  "\"{address}\" is not a valid email address: it is too long.",
+                  {{"address", excerpt(address)}});
   if (at == 0 || !is_dotted(address.substr(0, at), is_of_mailbox))
-    return wrong("the part before the @ is none; one is written as jane@example.org.");
+    return phrase("account.email-invalid-mailbox",
+                  "\"{address}\" is not a valid email address. Check the part before the @, and "
+                  "enter an address such as jane@example.org.",
+                  {{"address", excerpt(address)}});
   if (!is_domain(address.substr(at + 1)))
-    return wrong("the part behind the @ is none; one is written as jane@example.org.");
+    return phrase("account.email-invalid-domain",
+                  "\"{address}\" is not a valid email address. Check the part after the @, and "
+                  "enter an address such as jane@example.org.",
+                  {{"address", excerpt(address)}});
   return std::nullopt;
 }
 

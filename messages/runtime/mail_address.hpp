@@ -1,6 +1,8 @@
 // Addresses for mail, as people type them and as mail servers take them.
 #pragma once
 
+#include "touchline/phrase.hpp"
+
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -19,6 +21,6 @@ std::string tidy_mail_address(std::string_view typed);
 
 /// What is wrong with an address that is tidy, if anything, as a sentence that says what would be
 /// right. Only letters, digits and signs that every mail server takes are taken.
-std::optional<std::string> check_mail_address(std::string_view address);
+std::optional<phrase> check_mail_address(std::string_view address);
 
 } // namespace touchline

@@ -4,6 +4,8 @@
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 
+#include <vector>
+
 namespace touchline {
 
 namespace {
@@ -37,6 +39,34 @@ bool ends_own_office(const Grant& who, const Message& body) {
                  || (update->role() != ROLE_UNSPECIFIED && update->role() != who.role())));
 }
 
+/// `scopes` are the things that the account's role may send this message about.
+phrase not_permitted(const Grant& who, const message_info& what,
+                     const std::vector<field_name>& scopes) {
+  if (who.account().empty())
+    return phrase("permission.sign-in-first", "You must sign in to do this ({command}).",
+                  {{"command", what.name}});
+  const auto account = excerpt(who.account());
+  if (!scopes.empty()) {
+    std::vector<phrase> list;
+    list.reserve(scopes.size());
+    for (const auto& scope : scopes)
+      list.push_back(scope.to_phrase());
+    return phrase("permission.out-of-scope",
+                  "You do not have permission to do this. The account {account} can use {command} "
+                  "only for {scopes, list}.",
+                  {{"account", account}, {"command", what.name}, {"scopes", list}});
+  }
+  if (const auto* role = policy().find_role(who.role()))
+    return phrase("permission.wrong-role",
+                  "You do not have permission to do this. The account {account} has the role "
+                  "\"{role}\", which cannot use {command}.",
+                  {{"account", account}, {"role", role->name}, {"command", what.name}});
+  return phrase("permission.no-role",
+                "You do not have permission to do this. The account {account} has no role, so it "
+                "cannot use {command}.",
+                {{"account", account}, {"command", what.name}});
+}
+
 } // namespace
 
 std::optional<refusal> check_permission(const Grant& who, const message_info& what,
@@ -44,31 +74,26 @@ std::optional<refusal> check_permission(const Grant& who, const message_info& wh
   const auto& rules = policy();
   if (ends_own_office(who, body))
     return refusal{FORBIDDEN,
-                   std::string{who.role() == OPERATOR ? "An operator" : "An administrator"}
-                     + " neither suspends, demotes nor invites himself: he might be the "
-                       "last one. Another one does."};
+                   phrase("permission.self-lockout",
+                          "You cannot suspend your own account, change its role or send yourself "
+                          "an invitation, because you could lock everyone out. Ask another "
+                          "{operator, select, true {operator} other {administrator}} to do it.",
+                          {{"operator", who.role() == OPERATOR}})};
   if (who.role() != OPERATOR && rules.acts_on_accounts(what) && is_about_operators(who, what, body))
-    return refusal{FORBIDDEN, "The account " + excerpt(who.account()) + " may not send " + what.name
-                                + " about " + std::string{rules.operators_accounts()}
-                                + "; it takes the role operator."};
-  std::string allowed;
+    return refusal{FORBIDDEN, "Only an operator can use " + what.name + " for "
+                                + std::string{rules.operators_accounts()} + ". The account "
+                                + excerpt(who.account()) + " is not an operator."};
+  std::vector<field_name> scopes;
   for (const auto& permission : what.allowed) {
     if (permission.role != who.role() || who.role() == ROLE_UNSPECIFIED)
       continue;
     if (rules.is_about(who, permission.about, body))
       return rules.check_consent(who, body);
-    allowed += allowed.empty() ? "" : ", or about ";
-    allowed += rules.words_for(permission.about).in_refusals;
+    scopes.push_back(rules.words_for(permission.about).in_refusals);
   }
   if (auto without_word = rules.check_consent(who, body))
     return without_word;
-  auto subject = who.account().empty() ? std::string{"Who shows no token"}
-                                       : "The account " + excerpt(who.account());
-  const auto* role = rules.find_role(who.role());
-  if (allowed.empty())
-    return refusal{FORBIDDEN, subject + " is " + std::string{role ? role->phrase : "without a role"}
-                                + " and may not send " + what.name + "."};
-  return refusal{FORBIDDEN, subject + " may send " + what.name + " about " + allowed + " only."};
+  return refusal{FORBIDDEN, not_permitted(who, what, scopes)};
 }
 
 } // namespace touchline

@@ -145,10 +145,11 @@ std::string unknown_effect_at(uint32_t revision, const Message& effect) {
 }
 
 refusal needs_finished_upgrade(std::string_view what) {
-  return {UNSUPPORTED, "The cluster's upgrade is not finished, and the previous version does not "
-                       "support "
-                         + std::string{what} + ". Upgrade all nodes, then run \"" + program_name()
-                         + " upgrade finish\"."};
+  return {UNSUPPORTED,
+          phrase("revision.upgrade-unfinished",
+                 "The cluster's upgrade is not finished, and the previous version does not support "
+                 "{feature}. Upgrade all nodes, then run \"{program} upgrade finish\".",
+                 {{"feature", what}, {"program", program_name()}})};
 }
 
 } // namespace touchline

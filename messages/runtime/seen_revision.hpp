@@ -3,7 +3,9 @@
 
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/error.hpp"
+#include "messages/runtime/text.hpp"
 
+#include <concepts>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -15,14 +17,29 @@ inline uint32_t content_revision(const google::protobuf::Message& value) {
   return static_cast<uint32_t>(content_hash(0, value));
 }
 
-/// CONFLICT if `message` has a revision and it is not the `current` one. `what` begins the
-/// sentence: "The squad of Ash Town".
+/// Whether `message` has a revision and it is not the `current` one.
 template <class Message>
+bool is_out_of_date(const Message& message, uint32_t current) {
+  return message.has_revision() && message.revision() != current;
+}
+
+/// The refusal of such a message. `subject` begins the sentence: "This account".
+inline refusal changed_since_seen(const phrase& subject) {
+  return {CONFLICT, phrase("revision.out-of-date",
+                           "{subject} has changed since you saw it. Check it and try again.",
+                           {{"subject", subject}})};
+}
+
+/// CONFLICT if `message` is out of date. `subject` is a field_name, a phrase or a plain text.
+template <class Message, class Subject>
 std::optional<refusal> check_seen_revision(const Message& message, uint32_t current,
-                                           const std::string& what) {
-  if (!message.has_revision() || message.revision() == current)
+                                           const Subject& subject) {
+  if (!is_out_of_date(message, current))
     return std::nullopt;
-  return refusal{CONFLICT, what + " has changed since you saw it. Check it and try again."};
+  if constexpr (std::same_as<Subject, field_name>)
+    return changed_since_seen(subject.to_phrase());
+  else
+    return changed_since_seen(subject);
 }
 
 } // namespace touchline

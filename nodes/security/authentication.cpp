@@ -30,13 +30,17 @@ Grant bare(const Grant& grant) {
 }
 
 tl::unexpected<refusal> not_a_token() {
-  return refuse(UNAUTHENTICATED, "This is not a token of this cluster, or not all of it.");
+  return refuse(
+    UNAUTHENTICATED,
+    phrase("sign-in.invalid-token",
+           "The sign-in token is incomplete or was not issued by this server. Sign in again."));
 }
 
 tl::unexpected<refusal> not_an_invitation() {
   return refuse(UNAUTHENTICATED,
-                "This is not an invitation code of this cluster, or not all of it; "
-                "it looks like ACCOUNT:NUMBER:SIGNATURE.");
+                phrase("sign-in.invalid-invitation",
+                       "This invitation code is incomplete or was not issued by this server. Check "
+                       "that you copied all of it: it has the form ACCOUNT:NUMBER:SIGNATURE."));
 }
 
 std::string signed_invitation(const invitation& x) {
@@ -53,7 +57,7 @@ tl::expected<Reply, refusal> reply_of(const answer& x) {
   if (!x.ok())
     return refuse(x.code, x.text);
   if (!reply.ParseFromString(x.body))
-    return refuse(DAMAGED, "The answer of the identity context is unreadable.");
+    return refuse(DAMAGED, "The reply from the account's entity could not be decoded.");
   return reply;
 }
 
@@ -80,7 +84,7 @@ tl::expected<Grant, refusal> read_token(const identity_key& key, std::string_vie
   if (!grant.ParseFromString(*content))
     return not_a_token();
   if (now_ms >= grant.expires_ms())
-    return refuse(UNAUTHENTICATED, "The token is expired or revoked; log in again.");
+    return tl::unexpected{actors::token_expired()};
   return bare(grant);
 }
 
@@ -118,7 +122,8 @@ tl::expected<std::string, refusal> key_signer::issue(const TokenIssue& what) {
     return tl::unexpected<refusal>{grant.error()};
   // Nothing is signed but what was asked for.
   if (grant->account() != what.account() || grant->token() != what.token())
-    return refuse(DAMAGED, "The identity context granted something else than was asked for.");
+    return refuse(DAMAGED,
+                  "The token that was issued does not match the requested account or token ID.");
   return sign_token(key_, *grant);
 }
 

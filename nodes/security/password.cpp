@@ -21,12 +21,17 @@ std::string random_bytes(size_t bytes) {
 
 } // namespace
 
-std::optional<std::string> check_password(std::string_view password) {
-  if (password.size() < min_password_bytes || password.size() > max_password_bytes)
-    return "A password has " + std::to_string(min_password_bytes) + " to "
-           + std::to_string(max_password_bytes) + " bytes.";
+std::optional<phrase> check_password(std::string_view password) {
+  if (password.size() < min_password_bytes)
+    return phrase("sign-in.password-too-short",
+                  "The password is too short. Use at least {limit} characters.",
+                  {{"limit", min_password_bytes}});
+  if (password.size() > max_password_bytes)
+    return phrase("sign-in.password-too-long",
+                  "The password is too long. The limit is {limit} bytes.",
+                  {{"limit", max_password_bytes}});
   if (!count_code_points(password))
-    return "The password is not UTF-8.";
+    return phrase("sign-in.password-not-utf-8", "The password is not valid UTF-8.");
   return std::nullopt;
 }
 
@@ -40,9 +45,10 @@ PasswordParameters draw_parameters(const password_cost& cost) {
 
 tl::expected<std::string, refusal> derive_proof(std::string_view password,
                                                 const PasswordParameters& parameters) {
-  for (auto& wrong : {check_password(password), actors::check_password_parameters(parameters)})
-    if (wrong)
-      return tl::unexpected<refusal>{refusal{INVALID_ARGUMENT, *wrong}};
+  if (auto wrong = check_password(password))
+    return tl::unexpected<refusal>{refusal{INVALID_ARGUMENT, *wrong}};
+  if (auto wrong = actors::check_password_parameters(parameters))
+    return tl::unexpected<refusal>{refusal{INVALID_ARGUMENT, *wrong}};
   std::string proof(actors::proof_bytes, '\0');
   auto failed = crypto_pwhash_argon2id(
     reinterpret_cast<unsigned char*>(proof.data()), proof.size(), password.data(), password.size(),
@@ -50,7 +56,7 @@ tl::expected<std::string, refusal> derive_proof(std::string_view password,
     parameters.memory_bytes(), crypto_pwhash_argon2id_ALG_ARGON2ID13);
   if (failed)
     return tl::unexpected<refusal>{
-      refusal{UNAVAILABLE, "There is not enough memory to derive a password: "
+      refusal{UNAVAILABLE, "There is not enough memory to hash the password: "
                              + std::to_string(parameters.memory_bytes()) + " bytes are needed."}};
   return proof;
 }

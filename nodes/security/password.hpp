@@ -25,7 +25,7 @@ struct password_cost {
 };
 
 /// What is wrong with a password, if anything, as a sentence that does not repeat it.
-std::optional<std::string> check_password(std::string_view password);
+std::optional<phrase> check_password(std::string_view password);
 
 /// Parameters for a new password, with a salt from the system's source of chance.
 PasswordParameters draw_parameters(const password_cost& cost = {});

@@ -86,12 +86,12 @@ tl::expected<std::string, std::string> read_line(Wait wait_for_input) {
     char c = 0;
     auto count = wait_for_input() ? ::read(STDIN_FILENO, &c, 1) : -1;
     if (count < 0 || (count == 0 && line.empty()))
-      return tl::unexpected{std::string{"There is no password on standard input."}};
+      return tl::unexpected{std::string{"No password was provided on standard input."}};
     if (count == 0 || c == '\n')
       return line;
     if (line.size() == max_password_bytes)
-      return tl::unexpected{"A password has at most " + std::to_string(max_password_bytes)
-                            + " bytes."};
+      return tl::unexpected{"The password is too long. The limit is "
+                            + std::to_string(max_password_bytes) + " bytes."};
     line += c;
   }
 }
@@ -124,12 +124,12 @@ tl::expected<std::string, std::string> read_new_password(const std::string& prom
   if (!password)
     return password;
   if (auto wrong = check_password(*password))
-    return tl::unexpected{*wrong};
+    return tl::unexpected<std::string>{*wrong};
   if (!input_is_terminal())
     return password;
-  auto again = read_password("The same again: ");
+  auto again = read_password("Confirm password: ");
   if (again && *again != *password)
-    return tl::unexpected{std::string{"The two passwords are not the same."}};
+    return tl::unexpected{std::string{"The passwords do not match."}};
   return again;
 }
 
