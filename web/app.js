@@ -38,7 +38,6 @@ import { adminPart, later, loadOffice } from './lazy.js';
 import { loadStyle } from './components/load_style.js';
 import { wear, writtenSite } from './look.js';
 import { empty, heading, icon, instead } from './components/pieces.js';
-import { englishOnly } from './league_pieces.js';
 import {
   current,
   followLinks,
@@ -373,7 +372,7 @@ function Page({ where, leagues, office, site }) {
     where.league
       ? leagues.data.truncated
         ? empty(words.moreLeagues, words.moreLeaguesHelp(to('league', where.league)))
-        : empty(words.noSeason, words.noSeasonHelp(where.league))
+        : empty(words.noSeason, words.noSeasonHelp(nameOf(where.league) || where.league))
       : empty(
           words.noLeagues,
           words.noLeaguesHelp,
@@ -451,14 +450,14 @@ function App() {
       },
       ...entries.map(({ page, room, drawing, words, short }) =>
         navLink(
-          { href: hrefOf(page), class: room, lang: isOfficial ? englishOnly() : undefined },
+          { href: hrefOf(page), class: room },
           page === markedIn(kind),
           icon(...drawing),
           span({}, (kind === 'bottom' && short) || words)
         )
       )
     );
-  const isInEnglish = isOfOffice(where) || where.area === 'cluster';
+  const isInEnglish = where.area === 'cluster' && language !== 'en';
   return div(
     { class: 'frame' },
     a(
@@ -514,7 +513,7 @@ function App() {
     office && el(office.Waiting, {}),
     where.area !== 'first' && el(FirstSteps, {}),
     main(
-      { id: 'content', tabindex: '-1', lang: isInEnglish ? englishOnly() : undefined },
+      { id: 'content', tabindex: '-1', lang: isInEnglish ? 'en' : undefined },
       // Not in the first drawing: its day would make a phone load its calendars before the table.
       lastPlace !== '' &&
         where.area === 'league' &&

@@ -33,16 +33,18 @@ import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
 import { empty, instead, scroller } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
-import { day } from './words.js';
+import { day, versus } from './words.js';
 import { number } from './components/formats.js';
 
 /** "34 %"; 0 and 1 only when arithmetic says so. */
 const percent = x =>
   x < 0.001
-    ? `<${number(0.1)} %`
+    ? texts.forecast.percent('<' + number(0.1))
     : x > 0.999
-      ? `>${number(99.9)} %`
-      : `${x < 0.01 || x > 0.99 ? number(Math.round(1000 * x) / 10) : Math.round(100 * x)} %`;
+      ? texts.forecast.percent('>' + number(99.9))
+      : texts.forecast.percent(
+          x < 0.01 || x > 0.99 ? number(Math.round(1000 * x) / 10) : Math.round(100 * x)
+        );
 
 const scores = { home: '1-0', draw: '1-1', away: '0-1' };
 const tones = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -166,16 +168,16 @@ const outcomes = [
 ];
 
 /** Of what has happened: 0 and 100 % are facts there. */
-const share = x => `${Math.round(100 * x)} %`;
+const share = x => texts.forecast.percent(Math.round(100 * x));
 
 const matchOf = x => `${x.home}-${x.away}`;
 
 const nextMatch = (x, chosen, choose) =>
   li(
     { key: matchOf(x), class: 'what-if' },
-    div({ class: 'what-if-name' }, strong({}, `${x.home} – ${x.away}`), ' ', span({ class: 'quiet' }, x.date ? day(x.date) : '')),
+    div({ class: 'what-if-name' }, strong({}, versus(x.home, x.away)), ' ', span({ class: 'quiet' }, x.date ? day(x.date) : '')),
     div(
-      { class: 'what-if-choice', role: 'group', 'aria-label': `${x.home} – ${x.away}` },
+      { class: 'what-if-choice', role: 'group', 'aria-label': versus(x.home, x.away) },
       ...outcomes.map(({ key, chance, words }) =>
         button(
           {
@@ -264,7 +266,7 @@ class Moved extends Component {
           stroke: ink,
           grid: { stroke: grid, width: 1 },
           size: 48,
-          values: (_, at) => at.map(x => Math.round(100 * x) + ' %')
+          values: (_, at) => at.map(share)
         }
       ],
       series: [

@@ -1,8 +1,7 @@
 // Pieces that several of the league's pages share.
 import { classes, div, path, rect, span, svg, text, unseen } from './components/elements.js';
-import { language, texts } from './components/language.js';
+import { texts } from './components/language.js';
 import { initials } from './words.js';
-import { number } from './components/formats.js';
 
 const hue = key => {
   let hash = 2166136261;
@@ -72,9 +71,6 @@ export const movement = places =>
     )
   );
 
-/** Pages for operators, and the office, are in English only. */
-export const englishOnly = () => (language === 'en' ? undefined : 'en');
-
 export const progress = (value, most, words) =>
   div(
     { class: 'progress' },
@@ -83,5 +79,5 @@ export const progress = (value, most, words) =>
       rect({ class: 'progress-ground', width: 100, height: 4, rx: 2 }),
       rect({ class: 'progress-done', width: most ? (100 * value) / most : 0, height: 4, rx: 2 })
     ),
-    span({}, words ?? `${number(value)} of ${number(most)}`)
+    span({}, words)
   );

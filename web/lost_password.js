@@ -10,12 +10,14 @@ import {
   span,
   summary
 } from './components/elements.js';
+import { postSecret } from './components/account.js';
+import { texts } from './components/language.js';
 
 /** What the league answers, which is the same for every name; or why it does not. */
 const askForLetter = account =>
-  fetch(`/v1/accounts/${encodeURIComponent(account)}/lost-password`, { method: 'POST' }).then(
-    async reply => (reply.ok ? reply.text() : (await reply.json()).detail),
-    () => 'The front cannot be reached.'
+  postSecret(`/v1/accounts/${encodeURIComponent(account)}/lost-password`).then(
+    () => texts.account.resetSent,
+    error => (error instanceof TypeError ? texts.notReached : error.message)
   );
 
 export class LostPassword extends Component {
@@ -34,12 +36,12 @@ export class LostPassword extends Component {
   render(_, { busy, said }) {
     return details(
       {},
-      summary({}, 'Lost your password?'),
+      summary({}, texts.account.lostPassword),
       form(
         { class: 'stack', onSubmit: event => this.submit(event) },
         label(
           { class: 'field' },
-          span({}, 'Account'),
+          span({}, texts.account.account),
           input({
             name: 'account',
             required: true,
@@ -52,7 +54,7 @@ export class LostPassword extends Component {
         said && p({ role: 'status' }, said),
         button(
           { class: 'button', type: 'submit', disabled: busy },
-          busy ? 'One moment…' : 'Send me a letter'
+          busy ? texts.account.sendingReset : texts.account.sendReset
         )
       )
     );

@@ -10,7 +10,7 @@ import { empty, heading, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { positionOf, tiedWith } from './table_positions.js';
-import { day } from './words.js';
+import { day, versus } from './words.js';
 
 const MatchAdmin = adminPart('MatchAdmin', true);
 
@@ -84,7 +84,7 @@ export function MatchPage({ where }) {
   const office = loadedOffice();
   return div(
     { class: 'match-page' },
-    heading(`${name(match.home)} – ${name(match.away)}`, el(PageTools, {})),
+    heading(versus(name(match.home), name(match.away)), el(PageTools, {})),
     section(
       { class: 'card', 'aria-label': words.title },
       p(

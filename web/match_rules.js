@@ -62,11 +62,3 @@ export const isSameScore = (x, y) =>
   ['home', 'away', 'shootout_home', 'shootout_away'].every(
     part => (x[part] ?? 0) === (y[part] ?? 0)
   );
-
-/**
- * "2–1", or "1–1 (4–3 pens)".
- * @param {Score} score
- */
-export const scoreText = score =>
-  `${score.home}–${score.away}` +
-  (hasShootout(score) ? ` (${score.shootout_home ?? 0}–${score.shootout_away ?? 0} pens)` : '');

@@ -290,7 +290,7 @@ export function PositionsPage({ where }) {
               ...rounds.map((x, i) =>
                 th(
                   { key: i, scope: 'col', class: 'n' },
-                  el('abbr', { title: x.name }, roundLabel(x.name))
+                  el('abbr', { title: texts.round(x.name) }, roundLabel(x.name))
                 )
               )
             )

@@ -305,7 +305,11 @@ function Squad({ where, team, stats }) {
                 ' ',
                 span(
                   { class: 'quiet' },
-                  [x.player.position, x.season, x.transfer ? words.how.transfer : words.how.deleted]
+                  [
+                    texts.player.positions[x.player.position],
+                    x.season,
+                    x.transfer ? words.how.transfer : words.how.deleted
+                  ]
                     .filter(Boolean)
                     .join(' · ')
                 )
@@ -349,7 +353,7 @@ function Transfers({ where, team, names }) {
           { class: 'grow' },
           strong({}, x.player?.name || x.player?.player || words.somebody),
           ' ',
-          span({ class: 'quiet' }, x.player?.position),
+          span({ class: 'quiet' }, texts.player.positions[x.player?.position]),
           p(
             {},
             came ? words.fromTeam : words.toTeam,
@@ -492,7 +496,7 @@ export function TeamPage({ where, site }) {
         tile(words.points, number(row.points), words.from(row.played)),
         tile(
           words.goals,
-          `${row.goals_for}:${row.goals_against}`,
+          `${row.goals_for}${texts.dash}${row.goals_against}`,
           signed(row.goals_for - row.goals_against)
         ),
         own &&

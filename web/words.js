@@ -1,6 +1,7 @@
 // How days, money and names are written, in the language of the page.
 import { dates, number } from './components/formats.js';
 import { localeOf, texts } from './components/language.js';
+import { hasShootout } from './match_rules.js';
 
 const dateParts = { day: 'numeric', month: 'short', timeZone: 'UTC' };
 const dayParts = { ...dateParts, weekday: 'short' };
@@ -24,6 +25,23 @@ export const dayOfSeason = text => dayIn('dayOfSeason', dayParts, text);
 /** "May 2023" of "2023-05". */
 export const month = text =>
   dayIn('month', { month: 'long', year: 'numeric', timeZone: 'UTC' }, text + '-01');
+
+/** "15 Jun" of "06-15". */
+export const dayOfYear = text => dayIn('dayOfYear', dateParts, '2000-' + text);
+
+/**
+ * "Monday" to "Sunday".
+ * @param {string} [locale] By default that of the page.
+ */
+export function weekdayNames(locale = localeOf()) {
+  const format = new Intl.DateTimeFormat(locale, { weekday: 'long', timeZone: 'UTC' });
+  // 2024 began on a Monday.
+  return [1, 2, 3, 4, 5, 6, 7].map(x => format.format(Date.UTC(2024, 0, x)));
+}
+
+/** "Sun 15:00", in the reader's time zone. */
+export const weekdayAndTime = ms =>
+  dates('weekdayAndTime', { weekday: 'short', hour: '2-digit', minute: '2-digit' }).format(ms);
 
 /** Where the reader is, as it stands on paper. */
 export const todayInWords = () =>
@@ -51,6 +69,25 @@ export const money = amount => {
     return `${number(Number(amount.minor_units))} ${amount.currency}`;
   }
 };
+
+/**
+ * "2–1", or "1–1 (4–3 pens)".
+ * @param {import('./match_rules.js').Score} score
+ */
+export function scoreText(score) {
+  const goals = `${score.home}${texts.dash}${score.away}`;
+  if (!hasShootout(score)) return goals;
+  return `${goals} (${texts.match.penalties(score.shootout_home ?? 0, score.shootout_away ?? 0)})`;
+}
+
+/** "Ash Rovers v Elm Town". */
+export const versus = (home, away) => texts.match.pair(home, away);
+
+/** "Round 3": rounds that the server has named are stored in English. */
+export const roundName = name => texts.round(name);
+
+/** Playing positions, by their codes. */
+export const positionNames = () => texts.player.positions;
 
 export const signed = n => (n > 0 ? '+' : n < 0 ? '−' : '') + Math.abs(n);
 

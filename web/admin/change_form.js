@@ -94,7 +94,7 @@ export class ChangeForm extends Component {
     const reason = this.state.reason.trim();
     if (outcome?.ok) {
       if (!wasShown && outcome.body.warnings.length > 0) return null;
-      const label = texts.change.submit(texts.change.verbs[kind], chosen.length);
+      const label = texts.change.submit[kind](chosen.length);
       return sendChange(where, this.change(reason), label, texts.change.done[kind]);
     }
     // One match can be moved without a preview, as when offline. Its warnings come afterwards.
@@ -158,7 +158,6 @@ export class ChangeForm extends Component {
     const isBehind = chosen.some(x => latest(aboutOf(x.division.where, x.match))?.state === 'waiting');
     if (!isBehind) this.preview.follow(this.question());
     const { matches = chosen, warnings = [] } = this.preview.outcome?.body ?? {};
-    const verb = texts.change.verbs[kind];
     return div(
       { class: 'change-form' },
       el(
@@ -168,8 +167,8 @@ export class ChangeForm extends Component {
           done: () => close(true),
           cancel: () => close(false),
           submit: warnings.length
-            ? texts.change.anyway(verb)
-            : texts.change.submit(verb, matches.length || chosen.length)
+            ? texts.change.anyway[kind]
+            : texts.change.submit[kind](matches.length || chosen.length)
         },
         kind === 'move' && this.moveFields(),
         kind === 'void' && p({}, texts.change.voidHelp),

@@ -1,5 +1,6 @@
 // Fields for lists of dates and of match days.
 import { div } from '../components/elements.js';
+import { weekdayNames } from '../words.js';
 import { action, pair, selectField, textField } from './forms.js';
 import { buttons, publishedText, removable, replaced, without } from './setup_pieces.js';
 import { texts } from './texts/calendar.js';
@@ -62,7 +63,7 @@ export function matchDay({ name, day, change }) {
         label: texts.day,
         name: `${name}-weekday`,
         value: String(day.weekday),
-        options: texts.weekdays.map((x, i) => [String(i + 1), x]),
+        options: weekdayNames().map((x, i) => [String(i + 1), x]),
         change: value => change({ ...day, weekday: Number(value) })
       }),
       time(0, texts.kickOff)
@@ -83,7 +84,7 @@ export function matchDays({ name, days, change, add, usual, fewest = 0 }) {
     { class: 'stack' },
     ...days.map((day, i) =>
       removable(
-        texts.weekdays[day.weekday - 1],
+        weekdayNames()[day.weekday - 1],
         days.length > fewest && (() => change(without(days, i))),
         ...matchDay({ name: `${name}-${i}`, day, change: x => change(replaced(days, i, x)) })
       )

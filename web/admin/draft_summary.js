@@ -15,7 +15,7 @@ import {
 } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
 import { ask, drawKey, longPatienceMs } from '../office/outbox.js';
-import { day, dayOfSeason } from '../words.js';
+import { day, dayOfSeason, roundName, versus } from '../words.js';
 import { texts as setupTexts } from './texts/setup.js';
 import { Warnings } from './warnings.js';
 
@@ -45,12 +45,12 @@ class DivisionDraft extends Component {
     const match = x =>
       li(
         { key: x.number },
-        texts.match(names.get(x.home), names.get(x.away)),
+        versus(names.get(x.home), names.get(x.away)),
         when(x) !== usual && span({ class: 'quiet' }, ' ', when(x))
       );
     return div(
       { class: 'setup-round', key: name },
-      h3({}, name, span({ class: 'quiet' }, ' · ', usual)),
+      h3({}, roundName(name), span({ class: 'quiet' }, ' · ', usual)),
       ul({ class: 'plain' }, ...matches.map(match))
     );
   }

@@ -16,7 +16,7 @@ import { action, selectField, textField } from './forms.js';
 import { buttons, numberOptions, publishedName, teamChooser } from './setup_pieces.js';
 import { withGroup, withMembers, withoutGroup } from './team_groups.js';
 import { texts as setupTexts } from './texts/setup.js';
-import { listed } from './texts/shared.js';
+import { texts as sharedTexts } from './texts/shared.js';
 
 const texts = setupTexts.groups;
 const mostPitches = 32;
@@ -109,7 +109,7 @@ export function groupEditor(properties) {
       { key: x.id },
       strong({}, kind === 'ground' ? texts.withPitches(x.name, x.pitches) : x.name),
       ': ',
-      listed(x.teams)
+      sharedTexts.listed(x.teams)
     );
   const add = () => change(withGroup(edits, `added ${drawKey()}`, { name: '' }));
   return div(

@@ -24,6 +24,7 @@ import {
   refreshAccounts
 } from '../office/catalogue.js';
 import { ask } from '../office/outbox.js';
+import { failureText } from '../office/failure.js';
 import {
   action,
   confirmation,
@@ -76,7 +77,7 @@ async function findCandidate(account, password, own) {
       body: found ? { ...found, token } : { detail: texts.noOtherLeague }
     };
   } catch (error) {
-    return { ok: false, body: { detail: error instanceof Error ? error.message : undefined } };
+    return { ok: false, body: { detail: failureText(error) } };
   }
 }
 

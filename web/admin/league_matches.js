@@ -1,9 +1,9 @@
 // The matches of all of a league's divisions, and how the admin pages describe them.
 import { groundOf, venueText } from '../grounds.js';
-import { countsInTable, isByGoals, isVoid, scoreText } from '../match_rules.js';
+import { countsInTable, isByGoals, isVoid } from '../match_rules.js';
 import { expected, pairOf } from '../office/matches.js';
 import { texts as office } from '../office/texts.js';
-import { dayOfSeason } from '../words.js';
+import { dayOfSeason, scoreText } from '../words.js';
 import { texts } from './texts/matches.js';
 
 /**

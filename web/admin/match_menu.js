@@ -179,7 +179,7 @@ export function MatchAdmin({ where, number }) {
   );
   return [
     section(
-      { class: 'card match-admin', lang: 'en', key },
+      { class: 'card match-admin', key },
       h2({}, words.title),
       el(Warnings, { clashes }),
       refused && div({}, problem(refused.sentence), action(office.dismiss, () => drop(refused), 'small')),

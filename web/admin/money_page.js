@@ -21,7 +21,7 @@ import { heading, instead, scroller } from '../components/pieces.js';
 import { leagueOf, teamPath, usesTransfers, usesWages } from '../office/catalogue.js';
 import { Offers, withoutWindows } from '../office/transfers.js';
 import { go, toLeague } from '../route.js';
-import { money } from '../words.js';
+import { dayOfYear, money } from '../words.js';
 import { fromMinorUnits } from './amounts.js';
 import { selectField } from './forms.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
@@ -113,7 +113,9 @@ const transfers = ({ where, names }) =>
       withoutWindows(where) ?? [
         ul(
           { class: 'plain', key: 'windows' },
-          ...read(leagueOf(where) + 'rules').data.windows.map(x => li({}, texts.window(x)))
+          ...read(leagueOf(where) + 'rules').data.windows.map(x =>
+            li({}, texts.window(x.name, dayOfYear(x.from), dayOfYear(x.to)))
+          )
         ),
         p({ class: 'quiet', key: 'help' }, texts.transfersHelp),
         a({ href: toLeague(where, 'do', 'league.update'), key: 'change' }, texts.changeWindows)

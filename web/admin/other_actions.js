@@ -75,12 +75,12 @@ export class OtherActions extends Component {
           }),
         ul(
           { class: 'actions' },
-          ...actionsOf(division).map(({ name, summary }) =>
+          ...actionsOf(division).map(({ name }) =>
             li(
               { key: name },
               a(
                 { href: toLeague(where, 'do', name), class: name === 'season.remove' ? 'destructive' : '' },
-                office.actions[name]?.title ?? summary
+                office.actions[name]?.title ?? name
               ),
               office.actions[name]?.help && span({ class: 'quiet' }, office.actions[name].help)
             )

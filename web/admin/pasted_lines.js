@@ -1,5 +1,6 @@
 // Splits pasted text into lines, and decides what each line is: a heading, a team or neither.
 import { ageGroupOf, comparable, isTeamSuffix } from './team_names.js';
+import { texts } from './texts/setup.js';
 
 /**
  * @typedef {'team' | 'whole' | 'list' | 'starts' | 'heading' | 'skip'} Kind
@@ -93,7 +94,7 @@ function rowsOf(text) {
     if (!heading || heading === division) return [team];
     division = heading;
     return [
-      { text: /^\d+$/u.test(heading) ? `Division ${heading}` : heading, isTitle: true },
+      { text: /^\d+$/u.test(heading) ? texts.paste.unnamed(heading) : heading, isTitle: true },
       team
     ];
   });

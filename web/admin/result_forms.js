@@ -167,7 +167,7 @@ export class AbandonForm extends Component {
         save,
         done: outcome === 'TO_BE_REPLAYED' ? rearrange : close,
         cancel: close,
-        submit: outcome === 'ANNULLED' ? texts.change.submit(texts.change.verbs.void, 1) : words.abandon
+        submit: outcome === 'ANNULLED' ? texts.change.submit.void(1) : words.abandon
       },
       selectField({
         label: words.outcome,

@@ -7,7 +7,7 @@ import { divisionHeading } from '../division_heading.js';
 import { ask, send } from '../office/outbox.js';
 import { unsaved } from '../office/unsaved.js';
 import { go, leaguePath, toLeague } from '../route.js';
-import { dayOfSeason } from '../words.js';
+import { dayOfSeason, scoreText, versus } from '../words.js';
 import { checkField, confirmation, Form, selectField } from './forms.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
 import { addMatches, missingMatches } from './missing_matches.js';
@@ -60,8 +60,8 @@ function reviewOf(change) {
       { key: i },
       x.date && `${dayOfSeason(x.date)}: `,
       x.score
-        ? `${names.get(x.home)} ${x.score.home}–${x.score.away} ${names.get(x.away)}`
-        : texts.ties.versus(names.get(x.home), names.get(x.away))
+        ? `${names.get(x.home)} ${scoreText(x.score)} ${names.get(x.away)}`
+        : versus(names.get(x.home), names.get(x.away))
     );
   const part = (matches, sentence) =>
     matches.length > 0 &&

@@ -250,11 +250,11 @@ export class SchedulePage extends Component {
       });
     // The selected matches are no longer open once they are void.
     if (!chosen.length) return null;
-    const title = texts.change.submit(texts.change.verbs[form], chosen.length);
-    return page(chosen.length === 1 ? `${texts.change.verbs[form]} ${titleOf(chosen[0])}` : title, ChangeForm, {
-      kind: form,
-      chosen
-    });
+    const title =
+      chosen.length === 1
+        ? texts.change.titles[form](titleOf(chosen[0]))
+        : texts.change.submit[form](chosen.length);
+    return page(title, ChangeForm, { kind: form, chosen });
   }
 
   render({ where }, { selected, form }) {

@@ -4,7 +4,6 @@ import { dateRanges, matchDay, noDates } from './date_fields.js';
 import { action, checkField, selectField } from './forms.js';
 import { buttons, replaced, teamChooser, without } from './setup_pieces.js';
 import { texts } from './texts/calendar.js';
-import { texts as setupTexts } from './texts/setup.js';
 
 const hasDates = kind => !['ALTERNATE_AT_HOME', 'HOME_DAY'].includes(kind);
 
@@ -81,7 +80,7 @@ export function schedulingRules({ rules, teams, usualDay, change }) {
         value: rule.preference,
         change: preference => set({ preference })
       }),
-      action(setupTexts.remove(texts.thisRule), () => change(without(rules, i)), 'small')
+      action(texts.removeRule, () => change(without(rules, i)), 'small')
     );
   };
   const added = { kind: 'TEAM_UNAVAILABLE', teams: [], dates: [noDates], preference: false };

@@ -1,5 +1,6 @@
 // Proposes the calendar of a new league.
 import { later, today } from '../office/weeks.js';
+import { weekdayNames } from '../words.js';
 import { texts } from './texts/calendar.js';
 
 const week = 7;
@@ -10,6 +11,10 @@ const sunday = 7;
 export const weekdayOf = date => new Date(date + 'T00:00:00Z').getUTCDay() || sunday;
 
 const onOrAfter = (date, weekday) => later(date, (weekday - weekdayOf(date) + week) % week);
+
+/** The weekday, from 1, that a league's name mentions; 0 for none. */
+const weekdayIn = (name, weekdays) =>
+  weekdays.findIndex(x => name.toLowerCase().includes(x.toLowerCase())) + 1;
 
 /** "2026-27" for a season that runs into the next year, else "2026". */
 export function seasonOf({ start, end }) {
@@ -49,7 +54,7 @@ function winterBreaks(start, end) {
  * @param {Record<string, any>} entered Fields of a Calendar.
  */
 export function usualCalendar(name, rounds, entered) {
-  const named = texts.weekdays.findIndex(x => name.toLowerCase().includes(x.toLowerCase())) + 1;
+  const named = weekdayIn(name, weekdayNames()) || weekdayIn(name, weekdayNames('en'));
   const weekday =
     entered.days?.[0].weekday ?? (entered.start ? weekdayOf(entered.start) : named || saturday);
   const start = entered.start || usualStart(weekday);

@@ -1,6 +1,6 @@
 // What waits for the league's decision in one division. Each task is settled where it is shown.
 import { button, Component, div, el, li, p, span, strong } from '../components/elements.js';
-import { isByGoals, isSameScore, scoreText } from '../match_rules.js';
+import { isByGoals, isSameScore } from '../match_rules.js';
 import {
   aboutReport,
   aboutRequest,
@@ -16,6 +16,7 @@ import { aboutOf, awardMatch, recordScore } from '../office/matches.js';
 import { texts as office } from '../office/texts.js';
 import { later, today } from '../office/weeks.js';
 import { leaguePath } from '../route.js';
+import { scoreText } from '../words.js';
 import { line, titleOf, whenOf } from './league_matches.js';
 import { Preview, previewOf } from './preview.js';
 import { RefereeChoice } from './referee_choice.js';

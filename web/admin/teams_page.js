@@ -32,7 +32,7 @@ import {
   showFromTop
 } from './setup_pieces.js';
 import { MoveForm, moveOf, NewTeamsForm, TeamForm } from './team_forms.js';
-import { listed } from './texts/shared.js';
+import { texts as shared } from './texts/shared.js';
 import { texts } from './texts/teams.js';
 
 const noClub = { name: '', teams: [], revision: 0 };
@@ -40,7 +40,7 @@ const noGround = { ...noClub, ground_id: '', address: '', pitches: [], closed: [
 const byName = (x, y) => x.name.localeCompare(y.name);
 
 const namesOf = (ids, teams) =>
-  listed(teams.filter(x => ids.includes(x.id)).map(x => x.name)) || texts.noTeamsInGroup;
+  shared.listed(teams.filter(x => ids.includes(x.id)).map(x => x.name)) || texts.noTeamsInGroup;
 
 /** Whether a team joined after its division's fixtures were made. */
 const lacksMatches = team => team.division.fixtures.length > 0 && !team.isListed;

@@ -7,7 +7,7 @@ import { isOpen } from '../match_rules.js';
 import { send } from '../office/outbox.js';
 import { leaguePath, toLeague } from '../route.js';
 import { decisiveTies } from '../table_positions.js';
-import { day } from '../words.js';
+import { day, versus } from '../words.js';
 import {
   action,
   confirmation,
@@ -48,7 +48,7 @@ class DeciderForm extends FieldsInState {
     const { home, away, date = '', time = '', ground: chosen } = this.state;
     if (home === away) return { ok: false, body: { detail: words.sameTeam } };
     const ground = grounds.find(x => x.ground_id === chosen);
-    const title = words.versus(...[home, away].map(key => rows.find(x => x.team === key).name));
+    const title = versus(...[home, away].map(key => rows.find(x => x.team === key).name));
     const outcome = await send({
       method: 'POST',
       path: leaguePath(where) + 'fixtures/extra',
@@ -106,7 +106,7 @@ class DeciderResult extends FieldsInState {
       method: 'POST',
       path: leaguePath(where) + 'results',
       body: { number: match.number, score },
-      label: words.versus(home, away)
+      label: versus(home, away)
     });
     const [byHome, byAway] = numbers.slice(-2);
     if (outcome.ok) done(words.won(byHome > byAway ? home : away));
@@ -180,7 +180,7 @@ export class Ties extends Component {
     return this.task({
       key: 'decider/' + match.number,
       title: words.deciderIn(divisionName(this.props.where)),
-      sentences: [`${words.versus(home, away)}: ${when.filter(Boolean).join(', ')}`],
+      sentences: [`${versus(home, away)}: ${when.filter(Boolean).join(', ')}`],
       verb: words.enter,
       form: DeciderResult,
       properties: { match, home, away }
@@ -200,7 +200,7 @@ export class Ties extends Component {
     const ties = decisiveTies(table, list.rules).filter(x => !isArranged(x));
     if (!saved && !open.length && !ties.length) return null;
     return div(
-      { class: 'ties', lang: 'en' },
+      { class: 'ties' },
       confirmation(saved, el(Warnings, { clashes: warnings })),
       ...ties.map(x => this.tie(x)),
       ...open.map(x => this.decider(x, names))

@@ -5,45 +5,45 @@ export const common = {
   locale: 'en-GB',
   /** What the front says is English already. */
   problem: sentence => sentence,
-  notReached: 'The front cannot be reached.',
-  status: status => `The front answered with status ${status}.`,
+  notReached: 'The server cannot be reached.',
+  status: () => 'Something went wrong on the server.',
 
   frame: {
-    isFrom: time => ` What you see is from ${time}.`,
-    next: 'Next attempt in ',
+    isFrom: time => ` This page was last updated at ${time}.`,
+    next: 'Trying again in ',
     now: 'Try now',
-    account: name => `Account ${name}`,
+    account: name => `Account: ${name}`,
     signIn: 'Sign in',
-    broken: 'Something is wrong',
+    broken: 'Something went wrong',
     brokenTitle: 'This page cannot be shown',
-    brokenHelp: 'It is tried again with the next change.'
+    brokenHelp: 'Reload the page, or try again later.'
   },
 
   missing: {
     loading: what => `Loading ${what}…`,
     signIn: 'Sign in to see this',
-    whoAreYou: what => `To see ${what} the front wants to know who you are.`,
-    notForYou: 'Not for this account',
+    whoAreYou: what => `You must sign in to see ${what}.`,
+    notForYou: 'You do not have access',
     another: 'Use another account',
-    nothing: 'Nothing here',
-    notNow: what => `Cannot show ${what} at the moment`,
-    again: ' It is tried again every few seconds.'
+    nothing: 'Not found',
+    notNow: what => `Could not load ${what}`,
+    again: ' This page will keep trying.'
   },
 
   account: {
     title: 'Account',
     signIn: 'Sign in',
     signedIn: 'You are signed in as ',
-    token: 'You are signed out when this tab is closed, or after 12 hours.',
+    token: 'You will be signed out when you close this tab, or after 12 hours.',
     stay: 'Stay signed in on this device',
-    stays: 'You stay signed in on this device for 30 days.',
+    stays: 'You will stay signed in on this device for 30 days.',
     signOut: 'Sign out',
-    account: 'Account',
+    account: 'User name',
     password: 'Password',
     busy: 'Signing in…',
-    withToken: 'With a token',
-    ofToken: 'the holder of a token',
-    aToken: 'Token',
-    use: 'Use it'
+    withToken: 'Advanced: use an access token',
+    ofToken: 'a token holder',
+    aToken: 'Access token',
+    use: 'Use token'
   }
 };

@@ -1,4 +1,4 @@
-// A page for any message of the catalogue: #/league/LEAGUE/SEASON/do/NAME/field=value/…
+// The generated form of a message in `texts.actions`: #/league/LEAGUE/SEASON/do/NAME/field=value/…
 import { a, button, div, el, p, Component } from '../components/elements.js';
 import { Warnings } from '../admin/warnings.js';
 import { read } from '../components/data.js';
@@ -9,6 +9,7 @@ import { nameOfField, CatalogueForm } from './form.js';
 import { InvitationLink } from './invitation.js';
 import { texts } from './texts.js';
 import { withoutWindows } from './transfers.js';
+import { pairOf } from './matches.js';
 
 /** "number=12" of the address as fields; numbers stay texts, as paths have them. */
 const presetOf = parts =>
@@ -28,7 +29,7 @@ export function contextOf(where) {
     matches: (list?.fixtures ?? []).map(x => ({
       number: x.number,
       date: x.date,
-      words: `${names.get(x.home)} – ${names.get(x.away)}`
+      words: pairOf(names, x)
     }))
   };
 }
@@ -103,11 +104,11 @@ class Action extends Component {
 
   render({ where }, { answer }) {
     const [name = '', ...parts] = where.rest;
-    const operation = catalogue().get(name);
+    const said = Object.hasOwn(texts.actions, name) ? texts.actions[name] : undefined;
+    const operation = said && catalogue().get(name);
     /** @type {Record<string, string>} */
     const preset = { league: where.league, season: where.season, ...presetOf(parts) };
-    const said = texts.actions[name];
-    const title = said?.title ?? operation?.summary ?? name;
+    const title = said?.title ?? texts.office.title;
     if (!operation) {
       const document = read('/openapi.json');
       return div(
@@ -128,7 +129,7 @@ class Action extends Component {
           p({}, answer.text || texts.form.done),
           el(Warnings, { clashes: answer.warnings }),
           answer.invitation_code && el(InvitationLink, { account: answer }),
-          said?.again &&
+          said.again &&
             button(
               {
                 type: 'button',
@@ -153,14 +154,14 @@ class Action extends Component {
         (name.startsWith('transfer.') ? withoutWindows(where) : null) ??
         div(
           { class: 'card' },
-          said?.help && p({ class: 'quiet' }, said.help),
+          said.help && p({ class: 'quiet' }, said.help),
           shownPreset(preset, context) && p({ class: 'preset' }, shownPreset(preset, context)),
           el(CatalogueForm, {
             operation,
             preset: own,
             initial: present.data,
             context,
-            submit: said?.submit,
+            submit: said.submit,
             done: body => {
               this.setState({ answer: body });
               document.getElementById('heading')?.focus();

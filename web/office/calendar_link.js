@@ -5,6 +5,7 @@ import { notice } from '../components/pieces.js';
 import { leaguePath } from '../route.js';
 import { copy } from './invitation.js';
 import { texts } from './texts.js';
+import { failureText } from './failure.js';
 
 export class CalendarLink extends Component {
   constructor(properties) {
@@ -24,7 +25,7 @@ export class CalendarLink extends Component {
       const address = `${location.origin}${path}fixtures.ics?key=${key}`;
       this.setState({ address, failed: '' });
     } catch (wrong) {
-      this.setState({ failed: wrong instanceof Error ? wrong.message : String(wrong) });
+      this.setState({ failed: failureText(wrong) });
     }
   }
 

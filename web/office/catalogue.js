@@ -18,7 +18,6 @@ import { leaguePath } from '../route.js';
 /**
  * @typedef {object} Operation A message that people send.
  * @property {string} name "table.adjust"
- * @property {string} summary
  * @property {string} context
  * @property {string} method
  * @property {string} path
@@ -79,7 +78,6 @@ function operationsOf(document) {
       const inPath = said.parameters.filter(x => x.in === 'path');
       out.set(said.operationId, {
         name: said.operationId,
-        summary: said.summary,
         context: said.tags[0],
         method: method.toUpperCase(),
         path,

@@ -22,12 +22,12 @@ import {
 import { SquadEditor } from '../admin/squad_editor.js';
 import { read } from '../components/data.js';
 import { readGrounds, venueText } from '../grounds.js';
-import { isOpen, isSameScore, isVoid, scoreText } from '../match_rules.js';
+import { isOpen, isSameScore, isVoid } from '../match_rules.js';
 import { crest } from '../league_pieces.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../route.js';
 import { navLink } from '../components/address.js';
-import { day, dayOfSeason } from '../words.js';
+import { day, dayOfSeason, scoreText, weekdayAndTime } from '../words.js';
 import { audienceNote } from './audience.js';
 import { CalendarLink } from './calendar_link.js';
 import { accountsOf, may, me, ownTeam, ownTeams, pyramidOf, usesTransfers } from './catalogue.js';
@@ -74,6 +74,7 @@ class ResultCard extends Component {
       send(report(where, match, names, team, score));
       this.setState({ typing: false });
     };
+    const deadline = Number(said?.enough_ms) ? weekdayAndTime(Number(said.enough_ms)) : '';
     const differs = mine && theirs && !isSameScore(mine, theirs.score);
     const change = words_ =>
       button(
@@ -88,7 +89,7 @@ class ResultCard extends Component {
       match.score && p({}, texts.tasks.recorded(match.score)),
       theirs && p({}, texts.tasks.says(theirs.name, theirs.score)),
       mine && p({}, texts.club.youSaid(mine)),
-      mine && !match.score && p({ role: 'status' }, differs ? texts.club.differs : theirs ? '' : texts.club.waits(Number(said?.enough_ms ?? 0))),
+      mine && !match.score && p({ role: 'status' }, differs ? texts.club.differs : theirs ? '' : texts.club.waits(deadline)),
       typing || (!mine && !theirs && !match.score)
         ? el(ScoreEntry, { names, match, rules, from: mine ?? theirs?.score ?? match.score, done })
         : div(

@@ -1,9 +1,8 @@
 // What clubs say about their matches before the league has decided, as the league has it, and what
 // they and the league say next, as commands.
 import { read } from '../components/data.js';
-import { scoreText } from '../match_rules.js';
 import { leaguePath } from '../route.js';
-import { dayOfSeason } from '../words.js';
+import { dayOfSeason, scoreText } from '../words.js';
 import { aboutOf, pairOf } from './matches.js';
 import { latest } from './outbox.js';
 import { texts } from './texts.js';
@@ -57,7 +56,7 @@ export const requestMove = (where, team, match, names, { date, time = '', reason
   path: leaguePath(where) + 'requests',
   body: { team, number: match.number, date, ...(time ? { time } : {}), reason },
   about: aboutOf(where, match) + '/request',
-  label: `${pairOf(names, match)}: ${texts.match.moved(date, time)}`
+  label: `${pairOf(names, match)}: ${texts.match.moved(dayOfSeason(date), time)}`
 });
 
 export const closeGround = (where, team, days) => ({

@@ -16,10 +16,10 @@ const newPassword = () =>
   passwordField(texts.first.password, texts.first.passwordHelp(fewestLetters));
 
 /** @param {string} submit */
-const wordsOf = submit => ({
+const wordsOf = (submit, done = texts.form.done) => ({
   submit,
   busy: texts.form.busy,
-  done: texts.form.done,
+  done,
   notReached: texts.outbox.notReached
 });
 
@@ -29,7 +29,7 @@ const page = (title, properties, ...children) =>
     heading(title),
     div(
       { class: 'card' },
-      el(SecretForm, { ...properties, words: wordsOf(texts.first.begin) }, ...children)
+      el(SecretForm, properties, ...children)
     )
   );
 
@@ -37,7 +37,7 @@ const page = (title, properties, ...children) =>
 export const FirstAccountPage = ({ code, entered }) =>
   page(
     texts.first.title,
-    { send: makeFirst, entered },
+    { send: makeFirst, entered, words: wordsOf(texts.first.begin) },
     p({ class: 'quiet' }, texts.first.help),
     field('code', texts.first.code, {
       defaultValue: code,
@@ -86,7 +86,7 @@ export function InvitationPage({ code, entered }) {
   };
   return page(
     texts.first.welcome,
-    { send, entered },
+    { send, entered, words: wordsOf(texts.first.accept) },
     p({}, texts.first.invited(account)),
     // For the browser's own list of passwords.
     input({
@@ -114,7 +114,7 @@ export function PasswordForm({ account, entered }) {
   };
   return el(
     SecretForm,
-    { send, entered, words: wordsOf(texts.first.change) },
+    { send, entered, words: wordsOf(texts.first.change, texts.first.changed) },
     field('old', texts.first.oldPassword, {
       type: 'password',
       autocomplete: 'current-password',

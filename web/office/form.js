@@ -15,6 +15,9 @@ import {
   span,
   textarea
 } from '../components/elements.js';
+import { languages } from '../components/language.js';
+import { texts as ruleTexts } from '../admin/texts/rules.js';
+import { positionNames } from '../words.js';
 import { audienceNote } from './audience.js';
 import { addressed, me, sendsMail, squadOf, usesWages } from './catalogue.js';
 import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from './form_hints.js';
@@ -38,21 +41,18 @@ const teams = new Set(['team', 'home', 'away', 'from_team', 'to_team', 'with', '
 const withZero = new Set(['one_report_hours', 'yellow_cards', 'red_card_matches', 'draw', 'loss']);
 const currencies = ['EUR', 'GBP', 'USD', 'CHF', 'SEK', 'NOK', 'DKK', 'PLN'];
 
-const readable = name => {
-  const words = name.replace(/[_.]/gu, ' ').toLowerCase();
-  return words[0].toUpperCase() + words.slice(1);
-};
-
 export const nameOfField = (name, message = '', group = '') =>
   texts.fields[`${group}.${name}`] ??
   texts.fields[`${message}.${name}`] ??
   texts.fields[name] ??
-  readable(name);
+  name;
 
-const nameOfChoice = name => texts.choices[name] ?? readable(name);
+export const nameOfChoice = name =>
+  texts.choices[name] ?? texts.roles[name] ?? ruleTexts.tieBreaks[name] ?? name;
 
-/** Nobody gives more than he has. */
-const isGiven = choice => choice !== 'OPERATOR' || me()?.role === 'OPERATOR';
+/** Leagues do not use the role MEMBER, and only an operator can make another. */
+export const isGiven = choice =>
+  choice !== 'MEMBER' && (choice !== 'OPERATOR' || me()?.role === 'OPERATOR');
 
 /** Whether a value says anything: what does not is not sent. */
 const says = x =>
@@ -219,7 +219,7 @@ export class CatalogueForm extends Component {
     this.setState({ busy: true, problem: null });
     const outcome = await send({
       ...addressed(operation, said),
-      label: texts.actions[operation.name]?.title ?? operation.summary
+      label: texts.actions[operation.name].title
     });
     this.setState({ busy: false, problem: outcome.ok ? null : outcome.body });
     if (outcome.ok) done(outcome.body);
@@ -233,7 +233,8 @@ export class CatalogueForm extends Component {
     if (teams.has(field.name) && field.kind === 'text')
       return context.teams.filter(x => x.team !== preset?.team).map(x => [x.team, x.name]);
     if (field.name === 'sponsor') return context.sponsors?.map(x => [x.sponsor, x.name]);
-    if (field.name === 'position') return Object.entries(texts.positions);
+    if (field.name === 'position') return Object.entries(positionNames());
+    if (field.name === 'language') return languages();
     if (field.name === 'number') return context.matches?.map(x => [x.number, x.words]);
     return undefined;
   }

@@ -25,7 +25,7 @@ const placeOf = ({ name }) =>
 export const inOrder = (fields = []) => [...fields].sort((x, y) => placeOf(x) - placeOf(y));
 
 const forPrograms = words(`
-  league season seed revision listed transfer player.player pyramid mask
+  league season seed revision listed transfer player.player pyramid mask preview ground_id cause
   without_windows without_bonuses without_goals`);
 
 const newKey = name => keyOf(name ?? '') || drawKey().slice(0, 8);
@@ -77,8 +77,8 @@ const hints = {
   'season.close': { needs: 'how' },
   'season.update': {
     unasked: words(`
-      adjustments deciders deductions ending ending_reason expelled groups meetings mergers rule_set
-      simulation_model split start_year tier time_zone withdrawn`)
+      adjustments deciders deductions ending ending_reason expelled fair_play groups meetings mergers
+      moved points.bonuses rule_set simulation_model split start_year tier time_zone withdrawn`)
       .map(x => 'rules.' + x)
       .join(' ')
   },

@@ -18,6 +18,7 @@ import { squadOf } from './catalogue.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
 import { unsaved } from './unsaved.js';
+import { pairOf } from './matches.js';
 
 const isSame = (x, y) => (x.player ? x.player === y.player : x.name === y.name);
 
@@ -50,7 +51,7 @@ export class LineUpCard extends Component {
         number: match.number,
         players: players.map(({ player, name, shirt_number }) => ({ player, name, shirt_number }))
       },
-      label: `${texts.lineUp.title}: ${names.get(match.home)} – ${names.get(match.away)}`
+      label: `${texts.lineUp.title}: ${pairOf(names, match)}`
     });
     this.setState({
       wrong: outcome.ok ? '' : outcome.body.detail,
@@ -74,7 +75,7 @@ export class LineUpCard extends Component {
       { class: 'card', ...unsaved(chosen && !isSending) },
       h2(
         {},
-        `${texts.lineUp.title}: ${names.get(match.home)} – ${names.get(match.away)}`,
+        `${texts.lineUp.title}: ${pairOf(names, match)}`,
         match.date && `, ${dayOfSeason(match.date)}`
       ),
       squad.length === 0 && p({ class: 'quiet' }, texts.lineUp.noSquad),
@@ -98,7 +99,7 @@ export class LineUpCard extends Component {
         })
       ),
       wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
-      done && p({ role: 'status' }, texts.form.done),
+      done && p({ role: 'status' }, texts.lineUp.saved),
       squad.length > 0 &&
         button(
           {

@@ -22,6 +22,7 @@ import { squadOf } from './catalogue.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
 import { unsaved } from './unsaved.js';
+import { pairOf } from './matches.js';
 
 const kinds = ['YELLOW', 'SECOND_YELLOW', 'RED'];
 
@@ -86,7 +87,7 @@ export class ReportForm extends Component {
         })),
         text
       },
-      label: `${names.get(match.home)} – ${names.get(match.away)}: ${texts.referee.report}`
+      label: `${pairOf(names, match)}: ${texts.referee.report}`
     });
     if (outcome.ok) close?.();
     this.setState({ wrong: outcome.ok ? '' : outcome.body.detail, isSent: outcome.ok });

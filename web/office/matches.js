@@ -1,6 +1,6 @@
 // What can be said about a match, as commands; and how the match looks when they have arrived.
-import { scoreText } from '../match_rules.js';
 import { leaguePath } from '../route.js';
+import { dayOfSeason, scoreText, versus } from '../words.js';
 import { latest } from './outbox.js';
 import { texts } from './texts.js';
 
@@ -15,7 +15,7 @@ export function expected(where, x) {
 }
 
 /** "Ash Rovers v Elm Town". */
-export const pairOf = (names, x) => `${names.get(x.home) ?? x.home} v ${names.get(x.away) ?? x.away}`;
+export const pairOf = (names, x) => versus(names.get(x.home) ?? x.home, names.get(x.away) ?? x.away);
 
 const pathOf = (where, x) => `${leaguePath(where)}fixtures/${x.number}`;
 
@@ -115,7 +115,7 @@ export const postpone = (where, now, names, reason) => ({
 
 /** `venue` may have `ground`, `ground_id` and `pitch`. */
 export const move = (where, now, names, { date, time = '', reason = '', ...venue }) => ({
-  ...common(where, now, names, texts.match.moved(date, time), {
+  ...common(where, now, names, texts.match.moved(dayOfSeason(date), time), {
     date,
     time: time || now.time,
     reason,

@@ -26,6 +26,7 @@ import { readLeagueSeason } from '../admin/league_season.js';
 import { PublicSwitch } from '../admin/public_switch.js';
 import { audienceNote, note } from './audience.js';
 import { texts } from './texts.js';
+import { failureText } from './failure.js';
 
 const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
 
@@ -50,8 +51,6 @@ async function smallPicture(file) {
   return png.length * 0.75 <= most ? png : canvas.toDataURL('image/jpeg', 0.85).split(',')[1];
 }
 
-const wordsOf = wrong => (wrong instanceof Error ? wrong.message : String(wrong));
-
 /** Sends a change at once; what came of it is said below the button. */
 class Sender extends Component {
   constructor(properties) {
@@ -70,7 +69,7 @@ class Sender extends Component {
       refreshLeague();
       return true;
     } catch (wrong) {
-      this.setState({ said: wordsOf(wrong), isWrong: true });
+      this.setState({ said: failureText(wrong), isWrong: true });
       return false;
     }
   }

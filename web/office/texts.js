@@ -1,12 +1,12 @@
-// Every text of the office. Another language is another file like this one.
-import { scoreText } from '../match_rules.js';
-
-const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
+// Texts of the club and referee pages, the generated forms, and what the admin pages share with them.
+import { translated } from '../components/language.js';
+import { many } from '../texts/english_grammar.js';
+import { scoreText } from '../words.js';
 
 const administrators = 'Not published. Only administrators see this.';
 const account = 'Not published. Only the account’s holder, their club and administrators see this.';
 
-export const texts = {
+export const texts = translated('office', {
   signIn: 'Sign in',
   dismiss: 'Dismiss',
 
@@ -28,7 +28,7 @@ export const texts = {
       discipline: 'Deductions, suspensions and fines',
       money: 'Balances and sponsors',
       settings: 'Divisions, rules, the public site and next season',
-      history: 'Who changed what, with Undo',
+      history: 'See who changed what, and undo mistakes',
       scorers: 'The season’s top scorers'
     }
   },
@@ -36,41 +36,40 @@ export const texts = {
   lastChange: { undo: 'Undo', undoing: 'Undoing…', undone: 'The change was undone.' },
 
   outbox: {
-    full: most => `${most} entries wait on this device already. Let them go first.`,
-    status: status => `The league answered with status ${status}.`,
-    notReached: 'The league cannot be reached. Look at your connection, and try again.',
-    waits: count =>
-      `${many(count, 'entry', 'entries')} ${count === 1 ? 'waits' : 'wait'} on this device.`,
-    goes: 'Nothing is lost: they go as soon as there is a connection.',
-    signIn: 'Sign in again, and they go.',
+    full: most =>
+      `${most} changes are already waiting to be sent from this device. Reconnect before you enter more.`,
+    notReached: 'The server cannot be reached. Check your connection and try again.',
+    waits: count => `${many(count, 'change is', 'changes are')} waiting to be sent.`,
+    goes: 'Nothing is lost. Sending will resume when you are back online.',
+    signIn: 'Sign in again to finish sending.',
     now: 'Try now',
-    refused: count => `${many(count, 'entry was', 'entries were')} not taken`
+    refused: count => `${many(count, 'change was', 'changes were')} not saved`
   },
 
   form: {
     theForm: 'the form',
-    unknown: 'Nothing to do here',
-    noSuch: 'This version of the league does not know that.',
-    notAllowed: 'Not for this account',
-    askOfficial: 'Ask an administrator of the league.',
+    unknown: 'Form not found',
+    noSuch: 'There is no form at this address. Use the menu to find the page you need.',
+    notAllowed: 'You do not have access',
+    askOfficial: 'Ask a league administrator for help.',
     choose: 'Choose…',
     none: '–',
     currency: 'Currency',
-    amount: 'An amount, as 1500 or 12.50',
-    oneALine: 'One a line.',
-    what: 'What',
-    take: 'Take points',
+    amount: 'Enter an amount such as 1500 or 12.50',
+    oneALine: 'Enter one per line.',
+    what: 'Decision',
+    take: 'Deduct points',
     give: 'Give points',
     remove: 'Remove',
-    add: 'Add one',
-    failed: 'It was not taken.',
-    busy: 'One moment…',
+    add: 'Add another',
+    failed: 'This was not saved. Try again.',
+    busy: 'Please wait…',
     submit: 'Save',
-    done: 'Done.'
+    done: 'Saved.'
   },
 
   unsaved: {
-    discard: 'You have entered something that is not saved yet. Discard it?',
+    discard: 'You have unsaved changes. Discard them?',
     tooLong: most => `This text is too long. Shorten it to ${most} characters.`
   },
 
@@ -111,24 +110,24 @@ export const texts = {
     table: 'Back to the table',
     club: 'Back to my club',
     squad: 'Back to the squad',
-    offers: 'To transfers and offers',
+    offers: 'Go to transfers',
     people: 'Back to People',
     weekend: 'Back to This week'
   },
 
   transfers: {
     noWindow: 'The league has no transfer window yet',
-    when: 'When may players change clubs?',
+    when: 'Choose when players can move between teams.',
     allYear: 'All year',
     allow: 'Allow transfers all year',
-    setWindows: 'Only at certain times',
-    offers: 'Offers of transfers',
+    setWindows: 'Set transfer windows',
+    offers: 'Transfer offers',
     offer: (from, to, fee, asked) =>
-      `From ${from} ${to ? 'to ' + to : 'out of the league'}, ${fee ? 'for ' + fee : 'without a fee'}. ` +
-      `${asked || 'The league'} has to agree.`,
-    accept: 'Agree',
+      `Transfer from ${from} to ${to || 'a team outside the league'}, ${fee ? 'for ' + fee : 'with no fee'}. ` +
+      `Waiting for ${asked || 'the league'} to accept.`,
+    accept: 'Accept',
     decline: 'Decline',
-    takeBack: 'Take the offer back'
+    takeBack: 'Withdraw offer'
   },
 
   match: {
@@ -142,19 +141,19 @@ export const texts = {
       VOID: 'Void',
       REMOVED: 'Deleted'
     },
-    takenBack: 'result removed',
+    takenBack: 'Result removed',
     scorers: 'Scorers',
-    moved: (date, time) => `on ${date}${time ? ' at ' + time : ''}`,
+    moved: (date, time) => `Move to ${date}${time ? ' at ' + time : ''}`,
     awarded: (award, home, away) =>
-      award === 'TO_NOBODY' ? 'Lost by both' : `Awarded to ${award === 'TO_HOME' ? home : away}`,
+      award === 'TO_NOBODY' ? 'Both teams lose' : `Awarded to ${award === 'TO_HOME' ? home : away}`,
     inFuture: date => `This match is in the future, on ${date}. Save a result anyway?`,
     penalties: team => `Penalties: ${team}`
   },
 
   tasks: {
-    says: (club, score) => `${club}: ${scoreText(score)}.`,
+    says: (club, score) => `${club} reported ${scoreText(score)}.`,
     recorded: score => `The saved result is ${scoreText(score)}.`,
-    left: 'result kept',
+    left: 'Result kept',
     asks: (club, date, time, ground) =>
       [`${club} asked to play`, date && `on ${date}`, time && `at ${time}`, ground && `at ${ground}`]
         .filter(Boolean)
@@ -162,164 +161,163 @@ export const texts = {
     asksToPostpone: club => `${club} asked to postpone the match.`,
     word: (club, word) =>
       word
-        ? `${club} ${word.agrees ? 'agrees' : 'is against it'}${word.reason ? ': ' + word.reason : ''}.`
-        : `${club} has not answered.`
+        ? `${club} ${word.agrees ? 'agreed' : 'objected'}${word.reason ? ': ' + word.reason : ''}.`
+        : `${club} has not replied yet.`
   },
 
   lineUp: {
     title: 'Line-up',
-    noSquad: 'The squad has no players yet.',
-    suspended: (left, reason) => `${many(left, 'match', 'matches')} suspended: ${reason}`,
+    noSquad: 'Your squad has no players yet. Register them under Squad.',
+    suspended: (left, reason) =>
+      `suspended for ${many(left, 'match', 'matches')}${reason ? ': ' + reason : ''}`,
     notRegistered: 'not registered',
-    save: count => `Save the line-up (${count})`,
-    register: 'Registered players',
+    save: count => `Save line-up (${count})`,
+    register: 'Player registrations',
     ask: count => `Ask to register ${many(count, 'player')}`,
-    states: { WANTED: 'asked for', REGISTERED: 'registered', REJECTED: 'rejected' }
+    states: { WANTED: 'awaiting approval', REGISTERED: 'registered', REJECTED: 'rejected' },
+    saved: 'Line-up saved.'
   },
 
   referee: {
     title: 'My matches',
-    of: 'Referee',
+    of: 'The referee',
     none: 'No matches',
-    noneYet: 'The league has asked you for none in this season.',
-    answers: { true: 'I will be there', false: 'I cannot' },
-    states: {
-      APPOINTED: 'asked, without an answer',
-      ACCEPTED: 'will be there',
-      REFUSED: 'cannot'
-    },
-    goOn: score => `${score}, and go on`,
-    report: 'Report of the match',
+    noneYet:
+      'You have no appointments this season. They will appear here when the league appoints you.',
+    answers: { true: 'Accept appointment', false: 'Decline' },
+    states: { APPOINTED: 'Not yet accepted', ACCEPTED: 'Accepted', REFUSED: 'Declined' },
+    goOn: score => `Continue with ${score}`,
+    report: 'Match report',
     cards: 'Cards',
-    add: 'Add the card',
-    without: name => `Without the card for ${name}`,
-    text: 'What else the league has to know',
-    send: 'Send the report',
-    kinds: { YELLOW: 'yellow', SECOND_YELLOW: 'second yellow', RED: 'red' },
-    fields: { side: 'Club', player: 'Player', kind: 'Card' }
+    add: 'Add card',
+    without: name => `Remove the card for ${name}`,
+    text: 'Notes for the league (optional)',
+    send: 'Send report',
+    kinds: { YELLOW: 'Yellow', SECOND_YELLOW: 'Second yellow', RED: 'Red' },
+    fields: { side: 'Team', player: 'Player', kind: 'Card' }
   },
 
   club: {
     title: 'My club',
-    due: 'How did it end?',
-    goalMore: club => `A goal more for ${club}`,
-    goalLess: club => `A goal less for ${club}`,
+    due: 'Results to report',
+    goalMore: club => `Add a goal for ${club}`,
+    goalLess: club => `Remove a goal from ${club}`,
     report: score => `Report ${scoreText(score)}`,
-    youSaid: score => `You have reported ${scoreText(score)}.`,
-    differs: 'You do not agree. The league decides, unless one of you changes the report.',
-    waits: enough =>
-      enough
-        ? `The other club has not reported. Without a word from it, yours counts from ${new Date(
-            enough
-          ).toLocaleString('en-GB', { weekday: 'short', hour: '2-digit', minute: '2-digit' })} on.`
+    youSaid: score => `You reported ${scoreText(score)}.`,
+    differs: 'The two reports differ. The league will decide, unless one club changes its report.',
+    /** `deadline` is a weekday and a time, or empty. */
+    waits: deadline =>
+      deadline
+        ? `The other club has not reported yet. If they have not done so by ${deadline}, your result will stand.`
         : 'The other club has not reported yet.',
-    isRight: score => `Yes, ${scoreText(score)}`,
-    wasDifferent: 'It was different',
-    change: 'Change it',
-    isWrong: 'That is wrong',
-    coming: 'To come',
-    nothingComes: 'No match has to be played any more.',
-    atHome: club => `${club} at home`,
-    away: club => `at ${club}`,
+    isRight: score => `Confirm ${scoreText(score)}`,
+    wasDifferent: 'Report a different score',
+    change: 'Change score',
+    isWrong: 'Dispute result',
+    coming: 'Next matches',
+    nothingComes: 'You have no more matches this season.',
+    atHome: club => `Home to ${club}`,
+    away: club => `Away to ${club}`,
     otherDay: 'Rearrange',
     otherDayFor: club => `Rearrange the match against ${club}`,
     ask: 'Send request',
     requested: 'Your request was sent. The league will see these clashes too.',
     requests: 'Requests to rearrange',
     teams: 'Your teams',
-    leagueDecides: 'The league decides.',
-    agree: 'We agree',
-    cannot: 'We cannot',
+    leagueDecides: 'The league will decide.',
+    agree: 'Agree',
+    cannot: 'Object',
     squad: 'Squad',
     transfers: 'Transfers',
     results: 'All matches',
-    closedDays: 'Our ground is closed',
-    closedHelp: 'The league sees it when it moves matches, and when it makes the next list.',
+    closedDays: 'Ground closures',
+    closedHelp:
+      'Add the dates when your ground is unavailable. The league will see them when it schedules or rearranges matches.',
     closedFrom: 'From',
     closedTo: 'Until (optional)',
-    close: 'Add it',
-    openAgain: date => `Open again: ${date}`,
-    people: 'People',
-    notHere: 'Not in this season',
-    notHereHelp: 'Your club does not play here. Choose another league or season above.'
+    close: 'Add closure',
+    openAgain: date => `Remove the closure on ${date}`,
+    people: 'Club officials',
+    notHere: 'Your team is not in this division',
+    notHereHelp: 'Choose another division or season at the top of the page.'
   },
 
   importing: {
-    title: 'Or bring a season file',
-    help: 'Drop it here, as a spreadsheet or another program has it. You see what it would change before it does.',
+    title: 'Import from a file',
+    help: 'Drop a spreadsheet or a file from another program here. You will see a preview before anything is saved.',
     choose: 'Choose a file',
-    paste: 'Paste results from a chat, a mail or a page',
-    pasted: 'Matches, one a line',
+    paste: 'Paste results from a message, an email or a web page',
+    pasted: 'Matches, one per line',
     pasteExample: 'Ash Rovers 2-1 Elm Town',
     pastedName: 'Pasted text',
-    readPasted: 'Read them',
-    tooLarge: 'The file is larger than 2 MB.',
+    readPasted: 'Preview import',
+    tooLarge: 'This file is larger than 2 MB. Split it into smaller files.',
     notReached:
-      'The league cannot be reached. Try again in a moment: what was taken is not taken twice.',
+      'The server cannot be reached. Try again in a moment. Nothing will be imported twice.',
     kinds: {
-      new_teams: count => many(count, 'new club'),
-      other_names: count => many(count, 'club') + ' under another name',
+      new_teams: count => many(count, 'new team'),
+      other_names: count => `${many(count, 'team')} listed under another name`,
       new_matches: count => many(count, 'new match', 'new matches'),
-      moved: count => many(count, 'match', 'matches') + ' on another day',
-      called_off: count => many(count, 'match', 'matches') + ' called off',
+      moved: count => `${many(count, 'match', 'matches')} moved`,
+      called_off: count => `${many(count, 'match', 'matches')} postponed or cancelled`,
       results: count => many(count, 'new result'),
-      corrected: count => many(count, 'result') + ' that the file has otherwise',
-      kept: count => `${many(count, 'entry', 'entries')} that stay as people set them`,
+      corrected: count => many(count, 'corrected result'),
+      kept: count => `${many(count, 'manual entry', 'manual entries')} kept`,
       left_out: count => `${many(count, 'row')} left out`,
       notes: count => many(count, 'note')
     },
-    dates: { day: 'The day is first', month: 'The month is first' },
-    whichColumn: 'Which column has what?',
+    dates: { day: 'Day first (31/12)', month: 'Month first (12/31)' },
+    whichColumn: 'Choose the column for each item',
     columns: {
       home: 'Home team',
       away: 'Away team',
-      date: 'Day',
+      date: 'Date',
       score: 'Result',
-      home_goals: 'or: home goals',
-      away_goals: 'and away goals'
+      home_goals: 'Home goals (if there is no result column)',
+      away_goals: 'Away goals (if there is no result column)'
     },
-    readAgain: 'Read it so',
-    newClub: 'A new club',
-    nothing: 'The league has all of it already.',
-    takeCorrections: 'Take the results of the file in their place',
-    leagueExists: key => `The league "${key}" already exists. What should this file do?`,
+    readAgain: 'Use these columns',
+    newClub: 'Add as a new team',
+    nothing: 'There is nothing new to import.',
+    takeCorrections: 'Replace these with the results in the file',
+    leagueExists: key => `The league “${key}” already exists. What would you like to do?`,
     separate: 'Create a separate league',
     update: 'Update the existing league',
-    takeIt: 'Take it over',
-    leaveIt: 'Leave it',
-    look: 'Look at the table'
+    takeIt: 'Import',
+    leaveIt: 'Cancel',
+    look: 'View table'
   },
 
   invitation: {
     linkFor: name => `Link for ${name}`,
-    copy: 'Copy the link',
+    copy: 'Copy link',
     copyFor: name => `Copy the link for ${name}`,
     shareFor: name => `Send the link for ${name}`,
     copied: 'Copied',
     share: 'Send…',
-    once: 'Whoever opens it first sets the password. Then it is used up.',
-    letter: (name, link) => `Hello ${name}, with this link you get into our league: ${link}`,
+    once: 'This link works once. The first person to use it sets the password.',
+    letter: (name, link) =>
+      `Hello ${name}, use this link to set up your account for our league: ${link}`,
     line: (club, link) => `${club}: ${link}`
   },
 
   accounts: { invited: 'invited' },
 
   roles: {
-    OPERATOR: 'Administrator of everything',
+    OPERATOR: 'Server administrator',
     LEAGUE_ADMINISTRATOR: 'League administrator',
-    TEAM_OWNER: 'Club secretary',
+    TEAM_OWNER: 'Club official',
     SPONSOR: 'Sponsor',
-    VIEWER: 'Reader, referee'
+    VIEWER: 'Referee or viewer'
   },
   roleHelp: {
-    OPERATOR: 'all leagues, all accounts, and the machines that keep them.',
-    LEAGUE_ADMINISTRATOR: 'results, fixtures, decisions, clubs and accounts of the league.',
-    TEAM_OWNER: 'the squad, the details and the transfers of the own club.',
-    SPONSOR: 'the own deals.',
-    VIEWER: 'reads what the league shows, and referees the matches that it is asked for.'
+    OPERATOR: 'manages all leagues, all accounts and the server.',
+    LEAGUE_ADMINISTRATOR: 'manages the league’s results, fixtures, discipline, clubs and accounts.',
+    TEAM_OWNER: 'reports results, and manages their own club’s squads, details and transfers.',
+    SPONSOR: 'sees their own sponsorship deals and proposes new terms.',
+    VIEWER: 'sees the league’s pages, and reports on the matches that they referee.'
   },
 
-  /** Beside the matches; by kind, and what happened to it. */
   office: {
     title: 'Admin',
     theOffice: 'the admin pages',
@@ -329,23 +327,22 @@ export const texts = {
 
   site: {
     title: 'Public pages',
-    about: 'Colours, crest, and whom visitors see',
     theSite: 'the settings',
-    look: 'How they look',
-    colour: 'Colour of the league',
-    second: 'Stripe beside it',
-    usual: 'Without a colour of its own',
-    crest: 'Crest (any picture)',
-    noCrest: 'Without a crest',
-    noPicture: 'That is no picture that this browser knows.',
-    elsewhere: 'Clubs may show the table and their matches on their own sites',
-    withoutForecast: 'Show no forecast of how the season will end',
-    people: 'People',
-    everybodySees: 'Of players, everybody sees',
+    look: 'Appearance',
+    colour: 'Main colour',
+    second: 'Stripe colour',
+    usual: 'Reset colour',
+    crest: 'Crest (any image)',
+    noCrest: 'Remove crest',
+    noPicture: 'This file could not be opened as an image. Choose a PNG or JPEG file.',
+    elsewhere: 'Let clubs show the table and their matches on their own websites',
+    withoutForecast: 'Hide the season forecast',
+    people: 'Players’ names',
+    everybodySees: 'Visitors see',
     shown: {
-      FULL_NAMES: 'their names',
-      SHORT_NAMES: 'first names: Anna B.',
-      NO_NAMES: 'nothing'
+      FULL_NAMES: 'Full names',
+      SHORT_NAMES: 'First name and initial (Anna B.)',
+      NO_NAMES: 'No names'
     },
     struck: {
       title: 'Published text',
@@ -355,70 +352,71 @@ export const texts = {
       restore: 'Publish again'
     },
     peopleHelp:
-      'Dates of birth and wages are for the club and the league. Whoever does not want to be seen is taken out of squads, scorers and results; the results stay.',
-    hide: 'Take somebody out: the name, as squads and results have it',
-    ofClub: 'Club',
-    anyClub: 'All clubs',
-    take: 'Take out of all that is shown',
+      'Dates of birth and wages are normally shown only to the player’s club and the league. You can also hide one person’s name from squads, scorers and match pages. Results do not change.',
+    hide: 'Name to hide, as it appears in squads and results',
+    ofClub: 'Team',
+    anyClub: 'All teams',
+    take: 'Hide name',
     showAgain: 'Show again'
   },
 
   calendarLink: {
     name: 'Calendar',
-    make: 'Calendar to subscribe to',
-    failed: 'There is no new link',
-    help: 'Add this address to a calendar as a subscription. Whoever has it reads this league; among the accounts it can be suspended.'
+    make: 'Get calendar link',
+    failed: 'The link could not be created',
+    help: 'Subscribe to this address in your calendar app. Keep it private: anyone who has it can see this league.'
   },
 
   mail: {
-    title: 'Mail',
-    address: 'Address',
-    help: 'The league writes to you there. Empty for no mail at all.',
+    title: 'Email',
+    address: 'Email address',
+    help: 'The league sends its emails to this address. Leave it empty to get no emails.',
     kinds: {
       INVITATIONS: 'Invitations',
-      LOST_PASSWORDS: 'A lost password',
-      MOVED_MATCHES: 'Matches that were moved',
-      MISSING_RESULTS: 'Results that are missing',
-      WEEKLY_SHEET: 'The week in the league, each Monday'
+      LOST_PASSWORDS: 'Password resets',
+      MOVED_MATCHES: 'Fixture changes',
+      MISSING_RESULTS: 'Reminders about missing results',
+      WEEKLY_SHEET: 'Weekly summary, every Monday'
     },
     alwaysSent: 'Invitations and password resets are always sent.',
     paused: 'Email is paused',
     pausedHelp: count =>
       `${many(count, 'email')} will be sent automatically when the mail server accepts email again. If this lasts more than a day, ask the person who runs your server to check the mail settings.`,
     delayed: count => `${many(count, 'email')} will be tried again`,
-    failed: count => `${many(count, 'letter')} could not be sent`,
-    again: 'Send it again'
+    failed: count => `${many(count, 'email')} could not be sent`,
+    again: 'Send again'
   },
 
   first: {
-    title: 'Become the administrator',
-    help: 'Nobody has an account here yet. The code stands where the program was started; it works once.',
-    code: 'Code',
+    title: 'Create the first account',
+    help: 'This account will manage the site. Enter the set-up code that the server printed when it started. The code works once.',
+    code: 'Set-up code',
     name: 'Your name',
-    account: 'Sign in as',
-    accountHelp: 'Small letters, digits, hyphens and points.',
+    account: 'User name',
+    accountHelp:
+      'You will sign in with this. Use lower-case letters, digits, hyphens and full stops.',
     password: 'New password',
-    passwordHelp: least => `At least ${least} characters. A sentence is easy to remember.`,
-    begin: 'Begin',
+    passwordHelp: least =>
+      `Use at least ${least} characters. A short sentence is easy to remember.`,
+    begin: 'Create account',
     welcome: 'Welcome',
-    invited: account => `You were invited as ${account}. Choose a password, and you are in.`,
-    oldPassword: 'Present password',
-    change: 'Change the password',
-    open: 'Nobody runs this league yet.',
-    openHelp: 'The start of the program printed a code: with it you become its administrator.',
-    enter: 'I have the code'
+    invited: account => `Your user name is ${account}. Choose a password to sign in.`,
+    oldPassword: 'Current password',
+    change: 'Change password',
+    accept: 'Set password',
+    changed: 'Password changed.'
   },
 
-  /** What a message is called where it is done, and what to know before. */
+  /** By message. Only the messages listed here have a generated form. */
   actions: {
     'table.adjust': {
       title: 'Deduct or give points',
-      help: 'The table shows it with the reason.',
-      submit: 'Decide'
+      help: 'The reason is shown under the table.',
+      submit: 'Adjust points'
     },
     'team.withdraw': {
       title: 'Withdraw a team',
-      help: 'Its results no longer count and its remaining matches are void, unless its results stand.',
+      help: 'Its results stop counting and its remaining matches become void, unless you let its results stand.',
       submit: 'Withdraw team'
     },
     'season.close': {
@@ -426,8 +424,11 @@ export const texts = {
       help: 'The division’s remaining matches become void.',
       submit: 'End season'
     },
-    'fixture.add': { title: 'Add a match', help: 'A replay, a decider, one that the list lacks.' },
-    'fixture.update': { title: 'Change a match' },
+    'fixture.add': {
+      title: 'Add a match',
+      help: 'Add a replay, a decider or a match that is missing from the fixture list.'
+    },
+    'fixture.update': { title: 'Edit a match' },
     'desk.update': {
       title: 'Match reports, cards and referees',
       help: 'Choose whether this division uses line-ups, cards, player registration and referee appointments.'
@@ -435,170 +436,203 @@ export const texts = {
     'result.create': { title: 'Enter a result' },
     'result.correct': { title: 'Correct a result' },
     'season.update': {
-      title: 'Name, time zone and rules of the league',
-      help: 'From this season on.'
+      title: 'Division name, time zone and rules',
+      help: 'Changes apply from this season onwards.'
     },
     'season.reopen': {
       title: 'Reopen the season',
-      help: 'Matches can be added and results changed again.',
+      help: 'You will be able to add matches and change results again.',
       submit: 'Reopen season'
     },
     'season.remove': {
       title: 'Remove a season',
-      help: 'For a season that was created by mistake. This cannot be undone.',
+      help: 'Use this for a season that was created by mistake. It cannot be undone.',
       submit: 'Remove season'
     },
     'team.merge': {
       title: 'Merge a duplicate team',
-      help: 'For a team that was entered twice. To merge two real teams, go to Discipline.',
+      help: 'Use this for a team that was entered twice. To merge two real teams, go to Discipline.',
       submit: 'Merge teams'
     },
-    'team.create': { title: 'Add a club', help: 'It plays as soon as a fixture list has it.' },
-    'team.update': { title: 'Change a club', short: 'Change the club' },
-    'player.add': { title: 'Add a player', again: 'Add another player' },
-    'player.update': { title: 'Change a player', short: 'Change' },
+    'team.create': {
+      title: 'Add a team',
+      help: 'The team will appear in the table once it has fixtures.'
+    },
+    'team.update': { title: 'Edit a team', short: 'Edit team' },
+    'player.add': {
+      title: 'Register a player',
+      short: 'Register player',
+      again: 'Register another player'
+    },
+    'player.update': { title: 'Edit a player', short: 'Edit' },
     'player.delete': { title: 'Release a player', short: 'Release', submit: 'Release player' },
     'person.hide': {
-      title: 'Take somebody out of all that is shown',
-      help: 'Visitors find the name nowhere any more; results stay as they are.',
+      title: 'Hide a person’s name',
+      help: 'Visitors will no longer see this name anywhere. Results do not change.',
       short: 'Hide',
-      submit: 'Take out'
+      submit: 'Hide name'
     },
     'text.strike': {
-      title: 'Remove a published text',
-      help: 'Hides a reason or note, or part of one, wherever it is published.'
+      title: 'Remove published text',
+      help: 'Hide a reason or note, or part of one, wherever it is published.'
     },
-    'transfer.in': { title: 'Transfer a player in', help: 'From outside the league.' },
+    'transfer.in': {
+      title: 'Transfer a player in',
+      help: 'Use this for a player who joins from outside the league.'
+    },
     'transfer.out': {
       title: 'Transfer a player out',
-      help: 'Out of the league, or to another club if the league says so. Clubs offer each other transfers.'
+      help: 'Use this for a player who leaves the league. Only an administrator can move a player straight to another team; clubs use “Offer a transfer”.'
     },
     'transfer.propose': {
       title: 'Offer a transfer',
-      help: 'It takes place when the other club agrees.',
-      submit: 'Offer it'
+      help: 'The transfer goes ahead when the other club accepts.',
+      submit: 'Send offer'
     },
     'player.suspend': {
       title: 'Suspend a player',
-      help: 'Choose a match to replace the suspension from its cards. Without a match, the suspension starts with the club’s next match that has no result.',
-      submit: 'Decide'
+      help: 'The suspension starts with the team’s next unplayed match. To replace an automatic suspension for cards, choose the match in which the card was shown.',
+      submit: 'Suspend player'
     },
-    'team.fine': { title: 'Fine a club', help: 'The ledger of the club shows it.', submit: 'Decide' },
+    'team.fine': {
+      title: 'Issue a fine',
+      help: 'The fine is added to the team’s ledger.',
+      submit: 'Issue fine'
+    },
     'sponsor.create': { title: 'Add a sponsor' },
-    'sponsor.update': { title: 'Change a sponsor' },
-    'league.update': { title: 'Squad sizes, transfer windows and published details' },
-    'account.create': { title: 'Another account', submit: 'Make the invitation' },
-    'account.update': { title: 'Name, rights and contact' }
+    'sponsor.update': { title: 'Edit a sponsor' },
+    'sponsor.accept': {
+      title: 'Accept a sponsor’s proposal',
+      help: 'Enter the terms that the sponsor proposed to confirm that you accept them.',
+      submit: 'Accept terms'
+    },
+    'league.update': { title: 'Squad sizes, transfer windows and privacy' },
+    'account.create': { title: 'Create an account', submit: 'Create invitation link' },
+    'account.update': { title: 'Edit an account' }
   },
 
   /** "message.field" or "group.field" where a field means something of its own there. */
   fields: {
-    'account.create.account': 'Sign-in name, as LEAGUE/NAME (empty: made of the name)',
-    'bonuses.from': 'From place',
-    'bonuses.to': 'To place',
+    'account.create.account': 'User name, as league/name (optional)',
+    'bonuses.from': 'From position',
     'bonuses.minor_units': 'Amount',
-    'rules.points': 'Points for a match',
-    'score.home': 'Home goals',
+    'bonuses.to': 'To position',
+    'desk.update.rules': 'Options',
+    'rules.points': 'Points per match',
     'score.away': 'Away goals',
-    'sponsor.create.team': 'Club (empty for the whole league)',
-    'team.merge.team': 'The club that stays',
+    'score.home': 'Home goals',
+    'sponsor.accept.team': 'Sponsored team (leave empty for the whole division)',
+    'sponsor.create.team': 'Team (leave empty for the whole division)',
+    'team.merge.team': 'Team to keep',
+    'terms.from': 'From position',
+    'terms.minor_units': 'Amount',
+    'terms.to': 'To position',
     'text.strike.restore': 'Publish this text again',
     'text.strike.text': 'Text, exactly as it is published',
     'transfer.out.shirt_number': 'Player',
-    'windows.from': 'Opens each year on (month-day, as 06-15)',
-    'windows.to': 'Closes after (month-day, as 08-31)',
-    audience: 'Who may read about the league',
+    'windows.from': 'Opens each year on (month-day, such as 06-15)',
+    'windows.to': 'Last day each year (month-day, such as 08-31)',
+    abandoned: 'If the match was abandoned',
+    account: 'User name',
+    amount: 'Amount',
+    amount_per_season: 'Amount per season',
+    audience: 'Who can see the league',
     award: 'Awarded',
-    bonuses: 'Bonuses for final places',
-    buys: 'We want a player of the other club',
-    disclosure: 'What is shown',
-    duplicate: 'The same club under another name',
-    league_name: 'Name of the league',
-    opened: 'They also see',
-    play_offs: 'Clubs in the play-offs (2, 4 or 8)',
-    points_per_game: 'Order the table by points per game',
-    promoted: 'Clubs that go up',
-    relegated: 'Clubs that go down',
-    results_stand_from: 'Results of a club that leaves stand from (% of its matches)',
-    squad_max: 'Most players in a squad',
-    squad_min: 'Fewest players in a squad',
-    tie_breaks: 'Among clubs level on points (empty: as usual)',
-    time_zone: 'Time zone, as Europe/London',
-    windows: 'Transfer windows',
-    account: 'Account',
-    abandoned: 'Abandoned',
-    amount_per_season: 'Amount a season',
-    away: 'Away',
-    balance: 'Money to begin with',
-    contact: 'How to reach: telephone or mail',
+    away: 'Away team',
+    balance: 'Opening balance',
+    bonuses: 'Bonuses for final positions',
+    buys: 'We want to sign a player from the other team',
+    cards: 'Record cards and suspensions',
+    contact: 'Phone or email',
     date: 'Date',
-    date_of_birth: 'Born',
-    end: 'Last day',
+    date_of_birth: 'Date of birth',
+    decider: 'This is a decider, which does not count in the table',
+    disclosure: 'Privacy',
+    draw: 'Draw',
+    duplicate: 'Duplicate to remove',
+    end: 'End date',
     fee: 'Fee',
-    from_team: 'From (empty for outside the league)',
-    goals: 'Scorers',
-    ground: 'Ground, if not that of the hosts',
-    home: 'Home',
-    how: 'How it ends',
-    matches: 'Matches that are missed',
-    mail: 'Address for mail from the league',
+    ground: 'Ground (if not the home team’s)',
+    home: 'Home team',
+    how: 'Decide the final table',
+    language: 'Language of emails',
+    league_name: 'Division name',
+    line_ups: 'Clubs submit line-ups',
+    loss: 'Defeat',
+    mail: 'Address for the league’s emails',
+    matches: 'Number of matches',
     name: 'Name',
-    new_shirt_number: 'Shirt number there',
+    new_shirt_number: 'Shirt number at the new team',
     number: 'Match',
-    one_report_hours: 'Hours after which the report of one club is enough (0: never)',
-    line_ups: 'Clubs say who plays',
-    cards: 'Cards and suspensions',
-    yellow_cards: 'Yellow cards that are a match missed (0: none)',
-    red_card_matches: 'Matches missed after a red card',
-    yellow_card_fine: 'Fine for a yellow card',
-    red_card_fine: 'Fine for a red card',
-    refuse_barred: 'Refuse line-ups with somebody who may not play',
-    registration: 'Only registered players may play',
-    referees: 'The league asks referees',
+    one_report_hours: 'Hours until one club’s report stands on its own (0 for never)',
+    opened: 'They can also see',
+    pitch: 'Pitch',
+    play_offs: 'Teams in the play-offs (2, 4 or 8)',
     player: 'Player',
     points: 'Points',
+    points_per_game: 'Rank teams by points per game',
     position: 'Position',
-    postponed: 'Postponed, without a date for now',
+    postponed: 'Postponed, with no new date yet',
+    promoted: 'Teams promoted',
     reason: 'Reason',
-    results_stand: 'Its results stand, and the rest is awarded to the others',
-    with_results: 'Its results are removed with it',
-    role: 'May do',
+    red_card_fine: 'Fine for a red card',
+    red_card_matches: 'Suspension for a red card, in matches',
+    referees: 'The league appoints referees',
+    refuse_barred: 'Reject line-ups that include an ineligible player',
+    registration: 'The league must approve players before they play',
+    relegated: 'Teams relegated',
+    results_stand: 'Its results stand, and opponents are awarded its remaining matches',
+    results_stand_from: 'Percentage of matches a withdrawn team must have played for its results to stand',
+    role: 'Role',
     round: 'Round',
+    rules: 'Rules',
     score: 'Score',
     shirt_number: 'Shirt number',
+    shootout_away: 'Penalties: away team',
+    shootout_home: 'Penalties: home team',
+    shootout_loss: 'Defeat on penalties',
+    shootout_win: 'Win on penalties',
     short_name: 'Short name',
-    shootout_away: 'Shoot-out, away',
-    shootout_home: 'Shoot-out, home',
+    sponsor: 'Sponsor',
+    sponsors: 'Sponsors',
+    squad_max: 'Maximum squad size',
+    squad_min: 'Minimum squad size',
     stadium: 'Ground',
-    start: 'First day',
+    start: 'Start date',
     suspended: 'Suspended',
-    team: 'Club',
-    teams: 'Clubs',
+    team: 'Team',
+    teams: 'Teams',
+    terms: 'Terms',
+    tie_breaks: 'Tie-breaks (leave empty for the default)',
     time: 'Kick-off',
-    to_team: 'To (empty for outside the league)',
-    wage_minor_units: 'Wage a week',
-    with: 'The other club (empty for outside the league)'
+    time_zone: 'Time zone, such as Europe/London',
+    to_team: 'New team (leave empty if outside the league)',
+    wage_minor_units: 'Weekly wage',
+    win: 'Win',
+    windows: 'Transfer windows',
+    with: 'Other team (leave empty if outside the league)',
+    with_results: 'Remove its results too',
+    yellow_card_fine: 'Fine for a yellow card',
+    yellow_cards: 'Yellow cards that lead to a one-match suspension (0 for never)'
   },
 
-  positions: { GK: 'Goalkeeper', DF: 'Defender', MF: 'Midfielder', FW: 'Forward' },
 
   choices: {
-    AS_IT_STANDS: 'By the table as it stands',
+    AS_IT_STANDS: 'As it stands',
     ON_POINTS_PER_GAME: 'On points per game',
-    WITHOUT_RESULT: 'Without a champion',
-    BY_FRONT: 'Its accounts, and visitors if the site is public',
-    OWN_ACCOUNTS: 'Only its accounts',
-    ALL_ACCOUNTS: 'Accounts of other leagues as well',
+    WITHOUT_RESULT: 'No final table: nobody goes up or down',
+    BY_FRONT: 'Its own accounts, and visitors if this server is public',
+    OWN_ACCOUNTS: 'Only its own accounts',
+    ALL_ACCOUNTS: 'All accounts on this server, and visitors if it is public',
+    EVERYBODY: 'Anyone',
+    WAGES: 'Wages',
+    DATES_OF_BIRTH: 'Dates of birth',
+    FINANCES: 'Finances',
     TO_HOME: 'To the home team',
     TO_AWAY: 'To the away team',
-    TO_NOBODY: 'Both lose',
+    TO_NOBODY: 'To neither team: both lose',
     STANDS: 'The score stands',
-    TO_BE_REPLAYED: 'To be replayed',
-    ANNULLED: 'Void',
-    LEAGUE_ADMINISTRATOR: 'League administrator',
-    TEAM_OWNER: 'Club secretary',
-    SPONSOR: 'Sponsor',
-    VIEWER: 'Reader, referee',
-    OPERATOR: 'Administrator of everything'
+    TO_BE_REPLAYED: 'The match is replayed',
+    ANNULLED: 'The match is void'
   }
-};
+});

@@ -6,13 +6,13 @@ export const absent = (unreached, partitions = []) => [
   unreached?.length > 0 &&
     notice(
       'warn',
-      'Not everybody answers',
-      `Missing is what these nodes know: ${unreached.join(', ')}.`
+      'Some nodes are unreachable',
+      `This list has no data from these nodes: ${unreached.join(', ')}.`
     ),
   partitions.length > 0 &&
     notice(
       'warn',
       'Partitions without a leader',
-      `Missing is what these partitions have: ${partitions.join(', ')}.`
+      `This list has no data from these partitions: ${partitions.join(', ')}.`
     )
 ];

@@ -57,7 +57,7 @@ export class ActorsPage extends Component {
         },
         label(
           { class: 'field grow' },
-          unseen('Address, with * for any text'),
+          unseen('Address (* matches any text)'),
           input({
             name: 'pattern',
             type: 'search',
@@ -66,7 +66,7 @@ export class ActorsPage extends Component {
             autocomplete: 'off'
           })
         ),
-        button({ class: 'button', type: 'submit' }, 'Find'),
+        button({ class: 'button', type: 'submit' }, 'Search'),
         label(
           { class: 'check' },
           input({
@@ -74,7 +74,7 @@ export class ActorsPage extends Component {
             checked: active,
             onChange: event => this.setState({ active: event.currentTarget.checked, after: [] })
           }),
-          ' only in memory'
+          ' Active only'
         )
       ),
       instead(source, 'the actors', 10) ??
@@ -83,8 +83,10 @@ export class ActorsPage extends Component {
           ...absent(source.data.unreached, source.data.missing_partitions),
           found.length === 0
             ? empty(
-                'No entity is called that',
-                pattern ? `Nothing fits ${pattern}.` : 'The cluster has no entities yet.'
+                'No entities found',
+                pattern
+                  ? `No address matches “${pattern}”.`
+                  : `The cluster has no ${active ? 'active entities' : 'entities yet'}.`
               )
             : div(
                 { class: 'card flush' },
@@ -101,7 +103,7 @@ export class ActorsPage extends Component {
                         th({ scope: 'col' }, 'State'),
                         th({ scope: 'col', class: 'n' }, 'Node'),
                         th({ scope: 'col', class: 'n' }, 'Partition'),
-                        th({ scope: 'col', class: 'n' }, 'Waiting'),
+                        th({ scope: 'col', class: 'n' }, 'Queued'),
                         th({ scope: 'col', class: 'n' }, 'Handled'),
                         th({ scope: 'col', class: 'n' }, 'Restarts'),
                         th({ scope: 'col', class: 'n' }, 'Records'),
@@ -153,7 +155,7 @@ export class ActorsPage extends Component {
                         class: 'button',
                         onClick: () => this.setState({ after: after.slice(0, -1) })
                       },
-                      'Back'
+                      'Previous page'
                     ),
                   source.data.next &&
                     button(
@@ -162,7 +164,7 @@ export class ActorsPage extends Component {
                         class: 'button',
                         onClick: () => this.setState({ after: [...after, source.data.next] })
                       },
-                      'More'
+                      'Next page'
                     )
                 )
               )

@@ -11,13 +11,13 @@ export function DeadLettersPage() {
   if (missing) return missing;
   const letters = source.data.dead_letters;
   if (!letters.length)
-    return empty('No dead letters', 'Every message was handled, or still waits for its receiver.');
+    return empty('No dead letters', 'Messages whose handlers fail repeatedly will be listed here.');
   return div(
     {},
     p(
       { class: 'quiet' },
-      'Messages whose handler failed again and again. The shell shows each with its content and ' +
-        'sends it again or drops it: dead-letters show, retry, drop.'
+      'These messages were set aside after their handlers failed repeatedly. In the shell, use ' +
+        '"dead-letters show", "dead-letters retry" or "dead-letters drop" with the ID.'
     ),
     ul(
       { class: 'letters' },
@@ -33,16 +33,16 @@ export function DeadLettersPage() {
             {},
             strong({}, x.message),
             ' from ',
-            span({ class: 'address' }, x.from || 'outside'),
+            span({ class: 'address' }, x.from || 'a client'),
             ' to ',
             span({ class: 'address' }, x.to)
           ),
           p({ class: 'bad-words' }, x.error),
           x.flow &&
-            a({ class: 'more', href: hashLink('cluster', 'flows', x.flow) }, `The flow ${x.flow}`)
+            a({ class: 'more', href: hashLink('cluster', 'flows', x.flow) }, `View flow ${x.flow}`)
         )
       )
     ),
-    source.data.next && p({ class: 'quiet' }, 'There are more; the shell lists all of them.')
+    source.data.next && p({ class: 'quiet' }, 'To see the rest, run "dead-letters" in the shell.')
   );
 }

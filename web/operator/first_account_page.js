@@ -29,16 +29,16 @@ export function FirstAccountPage({ code, entered }) {
         p({ class: 'quiet' }, 'There are no accounts yet. The first account is an operator.'),
         field(
           'code',
-          'Setup code',
+          'Set-up code',
           { defaultValue: code, autocomplete: 'off', spellcheck: false },
           'The server printed this code when it started. It works once.'
         ),
         field('name', 'Your name', { autocomplete: 'name' }),
         field(
           'account',
-          'Account',
+          'User name',
           { autocomplete: 'username', autocapitalize: 'none', spellcheck: false },
-          'You sign in with this name. Use lower case letters, digits, hyphens and dots.'
+          'You sign in with this name. Use lower-case letters, digits, hyphens and dots.'
         ),
         passwordField('Password', `At least ${fewestLetters} characters.`)
       )

@@ -48,16 +48,16 @@ const finder = () =>
     { class: 'toolbar', role: 'search', onSubmit: findFlow },
     label(
       { class: 'field grow' },
-      unseen('Id of a flow'),
+      unseen('Flow ID'),
       input({
         name: 'flow',
         type: 'search',
-        placeholder: 'Id of a flow: that of the command that began it',
+        placeholder: 'Flow ID (the ID of its first command)',
         maxlength: 128,
         autocomplete: 'off'
       })
     ),
-    button({ class: 'button', type: 'submit' }, 'Draw it')
+    button({ class: 'button', type: 'submit' }, 'Show flow')
   );
 
 const stateTag = state =>
@@ -84,13 +84,13 @@ export function FlowsPage() {
       tile(
         'Overdue',
         number(total('overdue')),
-        'beyond their deadline',
+        'past their deadline',
         total('overdue') ? 'bad' : 'good'
       ),
       tile(
-        'Lost a step',
+        'Incomplete',
         number(total('lost_a_step')),
-        'to a dead letter',
+        'lost a step to a dead letter',
         total('lost_a_step') ? 'bad' : 'good'
       )
     ),
@@ -100,15 +100,15 @@ export function FlowsPage() {
           { class: 'card flush' },
           table(
             { class: 'flows' },
-            caption({ class: 'unseen' }, 'Flows, the newest first'),
+            caption({ class: 'unseen' }, 'Flows, newest first'),
             thead(
               {},
               tr(
                 {},
                 th({ scope: 'col' }, 'Flow'),
                 th({ scope: 'col' }, 'State'),
-                th({ scope: 'col', class: 'wide' }, 'Began'),
-                th({ scope: 'col', class: 'wide' }, 'Waits for')
+                th({ scope: 'col', class: 'wide' }, 'Started'),
+                th({ scope: 'col', class: 'wide' }, 'Waiting for')
               )
             ),
             tbody(
@@ -153,7 +153,7 @@ export function sequenceOf(flow) {
     when: x.handled_ms - flow.began_ms,
     node: x.node,
     kind: x.dead_letter ? 'dead' : 'handled',
-    words: x.dead_letter ? `set aside as dead letter ${x.dead_letter}` : ''
+    words: x.dead_letter ? `became dead letter ${x.dead_letter}` : ''
   }));
   // A dead letter that a step stands for is not drawn again as one that waits.
   const drawn = new Set(flow.steps.map(x => x.dead_letter).filter(Boolean));
@@ -166,7 +166,7 @@ export function sequenceOf(flow) {
         when: null,
         node: '',
         kind: x.dead_letter ? 'dead' : 'waits',
-        words: x.dead_letter ? `set aside as dead letter ${x.dead_letter}` : 'still waits'
+        words: x.dead_letter ? `became dead letter ${x.dead_letter}` : 'pending'
       });
   for (const x of flow.lost)
     arrows.push({
@@ -176,7 +176,7 @@ export function sequenceOf(flow) {
       when: null,
       node: '',
       kind: 'lost',
-      words: `lost with dead letter ${x.dead_letter}`
+      words: `lost when dead letter ${x.dead_letter} was dropped`
     });
   return { columns, arrows };
 }
@@ -291,14 +291,14 @@ export function FlowPage({ id }) {
       p(
         { class: 'quiet' },
         span({ class: 'address' }, flow.id),
-        ` · began ${dayAndTime(flow.began_ms)} · ${plural(flow.handled, 'message')} handled`,
+        ` · started ${dayAndTime(flow.began_ms)} · ${plural(flow.handled, 'message')} handled`,
         flow.state === 'completed' ? ` in ${number(flow.ended_ms - flow.began_ms)} ms` : ''
       ),
-      scroller('The flow as a sequence; the list below says the same', el(Sequence, { flow }))
+      scroller('Sequence diagram of the steps listed below', el(Sequence, { flow }))
     ),
     section(
       { class: 'card' },
-      h2({}, 'Step by step'),
+      h2({}, 'Steps'),
       ol(
         { class: 'steps' },
         ...arrows.map((x, i) =>

@@ -134,7 +134,7 @@ export function NodesPage() {
       tile(
         'Nodes',
         `${up.length} of ${Math.max(known.length, up.length)}`,
-        gone.length ? 'not all answer' : 'all answer',
+        gone.length ? `${gone.length} unreachable` : 'all reachable',
         gone.length ? 'bad' : 'good'
       ),
       tile(
@@ -146,19 +146,19 @@ export function NodesPage() {
       tile(
         'Lag',
         number(lag),
-        'entries, the slowest replica',
+        'entries on the slowest replica',
         lag > 100 ? 'bad' : lag > 10 ? 'warn' : 'good'
       ),
       tile(
         'Restarts',
         supervisors.data ? number(restarts) : '–',
-        'since the nodes began',
+        'since the nodes started',
         restarts > 0 ? 'warn' : 'good'
       ),
       tile(
         'Dead letters',
         dead === undefined ? '–' : number(dead) + (letters.data.next ? '+' : ''),
-        dead ? 'set aside' : 'none',
+        dead ? 'need attention' : 'none',
         dead ? 'bad' : 'good'
       )
     ),
@@ -181,7 +181,7 @@ export function NodesPage() {
                   x.unhealthy ? 'bad' : x.state === 'active' ? 'good' : 'under-way'
                 )
               },
-              x.unhealthy ? 'not well' : x.state
+              x.unhealthy ? 'unhealthy' : x.state
             )
           ),
           x.unhealthy && p({ class: 'bad-words' }, x.unhealthy),
@@ -190,12 +190,12 @@ export function NodesPage() {
             { class: 'facts' },
             ...[
               ['Address', x.address],
-              ['Leads', `${x.replicas.filter(isLeader).length} of ${x.replicas.length} replicas`],
+              ['Leader of', `${x.replicas.filter(isLeader).length} of ${x.replicas.length} partitions`],
               ['Memory', bytes(x.memory_bytes)],
               ['Disk', bytes(x.disk_bytes)],
-              ['Up for', duration(x.uptime_ms)],
+              ['Uptime', duration(x.uptime_ms)],
               ['Records', x.counters?.records === undefined ? '–' : number(x.counters.records)],
-              ['Connected to', [...x.connected].sort((y, z) => y - z).join(', ') || 'nobody'],
+              ['Connected to', [...x.connected].sort((y, z) => y - z).join(', ') || 'no other nodes'],
               ['Version', x.version]
             ].flatMap(([name, value]) => [
               el('dt', { key: name }, name),
@@ -210,12 +210,12 @@ export function NodesPage() {
           div(
             { class: 'node-head' },
             h2({}, `Node ${id}`),
-            span({ class: 'tag bad' }, 'does not answer')
+            span({ class: 'tag bad' }, 'unreachable')
           ),
           p(
             { class: 'quiet' },
-            'It is known to the cluster. ' +
-              'Partitions go on while a majority of their replicas is there.'
+            'This node is a member of the cluster but is not responding. ' +
+              'Partitions stay available while a majority of their replicas are reachable.'
           )
         )
       )
@@ -224,9 +224,9 @@ export function NodesPage() {
       { class: 'two' },
       section(
         { class: 'card' },
-        h2({}, 'Records a second'),
+        h2({}, 'Records per second'),
         el(Chart, {
-          name: 'Records a second while this page is open',
+          name: 'Records per second since this page was opened',
           height: 150,
           shape: 'rate',
           data: [past, samples.rate],
@@ -235,9 +235,9 @@ export function NodesPage() {
       ),
       section(
         { class: 'card' },
-        h2({}, 'Lag'),
+        h2({}, 'Replication lag'),
         el(Chart, {
-          name: `Lag while this page is open, now ${lag}`,
+          name: `Replication lag since this page was opened, currently ${lag}`,
           height: 150,
           shape: 'lag',
           data: [past, samples.lag],
@@ -284,7 +284,7 @@ export function NodesPage() {
                       ? 'no replica'
                       : replica.failure ||
                         (replica.installing
-                          ? replica.role + ', fetching the content'
+                          ? replica.role + ', installing a snapshot'
                           : replica.role);
                     return td(
                       { key: id, class: 'mid' },
@@ -319,17 +319,17 @@ export function NodesPage() {
         ),
       p(
         { class: 'legend' },
-        span({}, span({ class: 'role leader', 'aria-hidden': 'true' }, 'L'), ' leads'),
-        span({}, span({ class: 'role follower', 'aria-hidden': 'true' }, 'F'), ' follows'),
+        span({}, span({ class: 'role leader', 'aria-hidden': 'true' }, 'L'), ' leader'),
+        span({}, span({ class: 'role follower', 'aria-hidden': 'true' }, 'F'), ' follower'),
         span(
           {},
           span({ class: 'role candidate', 'aria-hidden': 'true' }, 'C'),
-          ' stands for election'
+          ' candidate'
         ),
         span(
           {},
           span({ class: 'role follower installing', 'aria-hidden': 'true' }, 'F'),
-          ' fetches the content'
+          ' installing a snapshot'
         )
       )
     )

@@ -19,7 +19,7 @@ export function RestartsPage() {
     ...absent(unreached),
     section(
       { class: 'card' },
-      h2({}, 'Last failures'),
+      h2({}, 'Recent failures'),
       failures.length
         ? ul(
             { class: 'plain failures' },
@@ -32,7 +32,7 @@ export function RestartsPage() {
               )
             )
           )
-        : p({ class: 'quiet' }, 'Nothing failed since the nodes began.')
+        : p({ class: 'quiet' }, 'No failures since the nodes started.')
     ),
     div(
       { class: 'nodes' },
@@ -58,7 +58,7 @@ export function RestartsPage() {
                       strong({}, `Partition ${y.partition}`),
                       !y.running && span({ class: 'tag bad' }, 'not running'),
                       span({ class: 'quiet' }, `up for ${duration(y.up_ms)}`),
-                      y.restarts > 0 && span({ class: 'tag bad' }, `restarted ${y.restarts} ×`)
+                      y.restarts > 0 && span({ class: 'tag bad' }, plural(y.restarts, 'restart'))
                     ),
                     ul(
                       {},
@@ -66,14 +66,14 @@ export function RestartsPage() {
                         li(
                           { key: z.kind },
                           `${number(z.active)} ${z.kind}`,
-                          z.restarts > 0 && span({ class: 'tag bad' }, `restarted ${z.restarts} ×`)
+                          z.restarts > 0 && span({ class: 'tag bad' }, plural(z.restarts, 'restart'))
                         )
                       )
                     )
                   )
                 )
               )
-            : p({ class: 'quiet' }, 'It leads no partition.')
+            : p({ class: 'quiet' }, 'This node does not lead any partitions.')
         )
       )
     )

@@ -1,11 +1,7 @@
 // The texts of the public pages, in English. Another language is another file with the same names,
 // including those of `common`.
 import { common } from '../components/texts.js';
-
-const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
-
-const listed = all =>
-  all.length > 1 ? `${all.slice(0, -1).join(', ')} and ${all.at(-1)}` : all.join('');
+import { listed, many } from './english_grammar.js';
 
 const ordinal = n => {
   const tens = n % 100;
@@ -25,10 +21,10 @@ export const english = {
 
   frame: {
     ...common.frame,
-    toTheStart: 'Touchline, to the table',
-    skip: 'Skip to the content',
-    pages: 'Pages',
-    pagesBelow: 'Pages, below',
+    toTheStart: 'Touchline: go to the table',
+    skip: 'Skip to main content',
+    pages: 'Main menu',
+    pagesBelow: 'Bottom menu',
     club: 'My club',
     referee: 'My matches',
     table: 'Table',
@@ -41,32 +37,32 @@ export const english = {
     moreLeaguesHelp: path => `Add the season to the address, as in ${path}/2026-27.`,
     season: 'Season',
     offline: 'Offline',
-    lost: 'The connection is lost',
+    lost: 'Connection lost',
     live: 'Live',
-    streaming: 'Live: every change is shown at once',
-    polling: 'Live: asked for every two seconds',
-    light: 'Light colours',
-    dark: 'Dark colours',
+    streaming: 'Live: changes appear instantly',
+    polling: 'Live: updated every two seconds',
+    light: 'Switch to light mode',
+    dark: 'Switch to dark mode',
     language: 'Language',
     news: (results, name, points) =>
       `${many(results, 'new result')}. ${name} lead with ${many(points, 'point')}.`,
-    nobodyYet: 'Nobody runs this league yet.',
-    hasCode: ' The start of the program printed a code: with it you become its administrator.',
-    iHaveIt: 'I have the code',
-    nothing: 'Nothing here',
-    nowhere: 'There is no such page',
-    nowhereHelp: 'The address in the bar leads nowhere.',
-    toTable: 'To the table',
+    nobodyYet: 'This site has no administrator yet.',
+    hasCode: ' To become one, enter the set-up code that the server printed when it started.',
+    iHaveIt: 'Enter set-up code',
+    nothing: 'Page not found',
+    nowhere: 'This page does not exist',
+    nowhereHelp: 'Check the address, or go to the table.',
+    toTable: 'Go to the table',
     theLeagues: 'the leagues',
     noSeason: 'No season yet',
     noSeasonHelp: league =>
-      `The league ${league} has no season. It begins when its fixture list is generated.`,
+      `${league} has no season yet. Its table will appear once it has fixtures.`,
     noLeagues: 'No leagues yet',
-    noLeaguesHelp: 'As soon as a season has begun, its table is here.',
-    makeFirst: 'Make the first one',
+    noLeaguesHelp: 'Tables and fixtures will appear here once a league has been created.',
+    makeFirst: 'Create a league',
     print: 'Print',
     share: 'Share',
-    copied: 'The address is copied.',
+    copied: 'Link copied.',
     asOf: date => `As of ${date}`,
     thePage: 'the page'
   },
@@ -79,7 +75,7 @@ export const english = {
   form: {
     letters: { W: 'W', D: 'D', L: 'L' },
     said: { W: 'won', D: 'drawn', L: 'lost' },
-    words: list => `Last results, the newest last: ${list.join(', ')}`,
+    words: list => `Recent results, oldest first: ${list.join(', ')}`,
     none: 'No results yet',
     up: places => `up ${places}`,
     down: places => `down ${places}`,
@@ -111,8 +107,8 @@ export const english = {
       promoted: 'Promotion',
       'play-offs': 'Play-offs',
       relegated: 'Relegation',
-      champion: 'Champion',
-      leader: 'Leader'
+      champion: 'Champions',
+      leader: 'Leaders'
     },
     /** Of a group, or a section that a split has named. */
     section: name => name,
@@ -125,7 +121,7 @@ export const english = {
       willSplit: sizes =>
         `After the regular matches, the division splits into sections of ${listed(sizes)} teams.`,
       shootOuts: (won, lost) =>
-        `A draw goes to penalties: ${many(won, 'point')} for winning them (PW), ${lost} for losing (PL).`,
+        `Draws go to penalties. The winners get ${many(won, 'point')} (PW) and the losers ${lost} (PL).`,
       bonus: (points, what) => `${many(points, 'bonus point')} (BP) for ${what}.`,
       bonuses: {
         GOALS_SCORED: goals => `scoring at least ${many(goals, 'goal')}`,
@@ -142,27 +138,27 @@ export const english = {
     caption: (league, season, done, all) => `${league}, ${season}: ${done} of ${all} results`,
     noTeams: 'No teams',
     noTeamsHelp: 'This season has no teams yet.',
-    since: round => `Movement since before ${round}.`,
+    since: round => `Arrows show movement in ${round}.`,
     latest: 'Latest results',
-    noneYet: 'No match has been played yet.',
+    noneYet: 'No matches have been played yet.',
     next: 'Next matches',
     all: 'All fixtures and results',
-    positions: 'Positions, round by round',
-    forecast: 'How will it end?',
+    positions: 'Positions by round',
+    forecast: 'Season forecast',
     seasons: 'Earlier seasons'
   },
 
   embed: {
-    table: 'Show this table on your own site',
-    matches: 'Show these matches on your own site',
-    help: 'Put this line into the HTML of your page. What it shows is always up to date.'
+    table: 'Show this table on your own website',
+    matches: 'Show these matches on your own website',
+    help: 'Paste this code into the HTML of your page. It updates automatically.'
   },
 
   match: {
     title: 'Match',
     theMatch: 'the match',
-    none: 'No such match',
-    noneHelp: 'The fixture list of this season has no match with this number.',
+    none: 'Match not found',
+    noneHelp: 'This match is not in this season’s fixture list. It may have been deleted.',
     lineUps: 'Line-ups',
     versus: 'v',
     decider: 'Decider',
@@ -173,50 +169,47 @@ export const english = {
       POSTPONED: 'Postponed',
       AWARDED: 'Awarded',
       ABANDONED: 'Abandoned',
-      VOID: 'Not played'
+      VOID: 'Void'
     },
-    toBePlayed: 'To be played',
     goals: 'Goals',
     penalty: 'penalty',
     ownGoal: 'own goal',
     unnamed: 'Goal',
     place: (place, points, isTied) =>
       `${isTied ? 'Joint ' : ''}${ordinal(place)}, ${many(points, 'point')}`,
-    others: 'Their other matches this season',
-    ground: 'Ground',
-    reason: 'Why'
+    others: 'Other meetings this season',
+    pair: (home, away) => `${home} v ${away}`
   },
 
   fixtures: {
     title: 'Fixtures and results',
     theFixtures: 'the fixtures',
     none: 'No fixtures',
-    noneHelp: 'The fixture list of this season has not been generated yet.',
-    noneHere: 'No match here',
-    noneHereHelp: 'Nothing is played then.',
-    withoutRound: 'Without a round',
-    noDay: 'Day not known',
+    noneHelp: 'This season’s fixtures have not been published yet.',
+    noneHere: 'No matches',
+    noneHereHelp: 'Choose another round, month or team.',
+    withoutRound: 'Other matches',
+    noDay: 'Date to be confirmed',
     played: (done, all) => `${done} of ${all} played`,
     views: { round: 'Round', month: 'Month', team: 'Team', all: 'All' },
-    kinds: 'Which matches',
+    kinds: 'Show matches by',
     previous: { round: 'Previous round', month: 'Previous month' },
     following: { round: 'Next round', month: 'Next month' },
     current: 'Current round',
-    underWay: ' (being played)',
-    toCome: ' (to come)'
+    underWay: ' (in progress)',
+    toCome: ' (upcoming)'
   },
 
   scorers: {
     title: 'Top scorers',
     theScorers: 'the scorers',
-    none: 'No scorers are known',
-    noneHelp:
-      'The results of this season came without the names of scorers, or nobody has scored yet.',
-    caption: 'Players by goals',
-    place: 'Place',
+    none: 'No scorers yet',
+    noneHelp: 'Players will appear here once their goals have been recorded.',
+    caption: 'Players ranked by goals scored',
+    place: 'Rank',
     player: 'Player',
-    share: 'Share',
-    penalties: ['Pens', 'Of them penalties'],
+    share: 'Goals compared with the top scorer',
+    penalties: ['Pens', 'Penalties scored'],
     goals: 'Goals'
   },
 
@@ -224,22 +217,23 @@ export const english = {
     theGoals: 'the goals',
     goals: 'Goals',
     appearances: 'Appearances',
-    ofPenalties: count => (count ? `${count} by penalty` : ' '),
+    ofPenalties: count => (count ? `including ${many(count, 'penalty', 'penalties')}` : '\u00a0'),
     number: 'Shirt number',
     born: 'Born',
-    none: 'Nobody of this name is shown',
-    noneHelp: 'There is no such player in this season, or he wants to be on no page.',
-    noGoals: 'No goal in this season so far.',
+    none: 'Player not found',
+    noneHelp:
+      'There is no player with this name in this season, or their details are not published.',
+    noGoals: 'No goals yet this season.',
     positions: { GK: 'Goalkeeper', DF: 'Defender', MF: 'Midfielder', FW: 'Forward' }
   },
 
   seasons: {
     title: 'Seasons',
-    champion: 'Champion',
-    leads: 'In the lead',
+    champion: 'Champions',
+    leads: 'Leaders',
     tied: 'Tied for first',
     points: points => many(points, 'point'),
-    older: 'Older seasons'
+    older: 'Show older seasons'
   },
 
   team: {
@@ -252,143 +246,154 @@ export const english = {
     points: 'Points',
     from: count => `from ${many(count, 'match', 'matches')}`,
     goals: 'Goals',
-    atHome: 'At home',
+    atHome: 'Home',
     away: 'Away',
-    countOfGoals: (scored, conceded) => `${scored}:${conceded} goals`,
-    extremes: (best, lowest) => `Best ${ordinal(best)}, lowest ${ordinal(lowest)}.`,
-    chart: (name, now) => `${name} by round: ${ordinal(now)} now.`,
-    byRound: 'Place by round',
-    coming: 'To come',
-    over: 'The season is over for this team.',
-    more: count => `and ${count} more`,
+    countOfGoals: (scored, conceded) => `${scored} for, ${conceded} against`,
+    extremes: (best, lowest) => `Highest ${ordinal(best)}, lowest ${ordinal(lowest)}.`,
+    chart: (name, now) => `Position of ${name} after each round. They are now ${ordinal(now)}.`,
+    byRound: 'Position by round',
+    coming: 'Next matches',
+    over: 'This team has no more matches this season.',
+    more: count => `Show ${count} more`,
     results: 'Results',
-    noneYet: 'No match has been played yet.',
+    noneYet: 'No matches have been played yet.',
     noFixtures: 'No fixtures',
-    noFixturesHelp: 'The team does not play in this season.',
-    home: ['H', 'At home', 'at home against'],
-    guest: ['A', 'Away', 'away at'],
-    toCome: 'to come',
+    noFixturesHelp: 'This team has no matches in this season.',
+    home: ['H', 'Home', 'at home to'],
+    guest: ['A', 'Away', 'away to'],
+    toCome: 'to play',
     lines: { GK: 'Goalkeepers', DF: 'Defenders', MF: 'Midfielders', FW: 'Forwards', '': 'Others' },
-    noPlayers: 'No players',
-    noPlayersHelp: 'Nobody is registered for this team, or the league shows no names.',
-    squadOf: (name, season) => `The squad of ${name}, season ${season}`,
+    noPlayers: 'No players to show',
+    noPlayersHelp: 'Players appear here once they are registered, if the league publishes names.',
+    squadOf: (name, season) => `${name} squad, ${season}`,
     number: 'No.',
     player: 'Player',
     born: 'Born',
-    wage: 'Wage a week',
-    toBePaid: 'transfer to be paid',
-    whoLeft: 'Who left',
-    how: { transfer: 'transfer', deleted: 'deleted' },
+    wage: 'Weekly wage',
+    toBePaid: 'fee not yet paid',
+    whoLeft: 'Former players',
+    how: { transfer: 'transferred', deleted: 'released' },
     theTransfers: 'the transfers',
     noTransfers: 'No transfers',
-    noTransfersHelp: 'Nobody came to this team and nobody left it lately.',
+    noTransfersHelp: 'This team has no recent transfers.',
     outside: 'outside the league',
     in: 'In',
     out: 'Out',
-    somebody: 'A player',
+    somebody: 'Unnamed player',
     fromTeam: 'from ',
     toTeam: 'to ',
     on: date => ` on ${date}`,
-    free: 'free',
+    free: 'Free',
     states: {
-      RESERVING: 'fee being reserved',
-      RELEASING: 'being released',
-      SIGNING: 'being signed',
-      PAYING: 'being paid',
-      CANCELLING: 'being undone',
+      RESERVING: 'reserving the fee',
+      RELEASING: 'releasing the player',
+      SIGNING: 'signing the player',
+      PAYING: 'paying the fee',
+      CANCELLING: 'being cancelled',
       COMPLETED: 'completed',
       CANCELLED: 'cancelled'
     },
-    kinds: { capital: 'Capital', sponsor: 'Sponsors', transfer: 'Transfers', fine: 'Fines', carried: 'Carried over' },
-    emptyLedger: 'An empty ledger',
-    emptyLedgerHelp: 'Nothing was paid to this team or by it.',
+    kinds: {
+      capital: 'Opening balance',
+      sponsor: 'Sponsors',
+      transfer: 'Transfers',
+      fine: 'Fines',
+      carried: 'Carried over'
+    },
+    emptyLedger: 'No payments yet',
+    emptyLedgerHelp: 'Fines, sponsorship and transfer fees will be listed here.',
     balance: 'Balance',
-    now: 'now',
-    ever: 'since ever',
-    entries: 'The newest entries, the newest first',
-    entry: 'Entry',
+    now: 'today',
+    ever: 'all seasons',
+    entries: 'Latest payments, newest first',
+    entry: 'Payment',
     amount: 'Amount',
-    newest: 'The newest 64 entries. The sums are of all of them.'
+    newest: 'Only the latest 64 payments are listed. The totals include all payments.'
   },
 
   positions: {
     title: 'Positions by round',
-    thePlaces: 'the places by round',
-    none: 'No round has been played',
-    noneHelp: 'The chart begins with the first result.',
+    thePlaces: 'the positions',
+    none: 'No results yet',
+    noneHelp: 'The chart will appear after the first result.',
     after: round => `after ${round}`,
     chart: (first, rounds) =>
-      `Places by round: ${first.map((x, i) => `${ordinal(i + 1)} ${x}`).join(', ')} after ` +
-      `${many(rounds, 'round')}. All numbers are in the table below.`,
+      `Positions by round: ${first.map((x, i) => `${ordinal(i + 1)} ${x}`).join(', ')} after ` +
+      `${many(rounds, 'round')}. The table below has all the figures.`,
     at: (name, place, round, points) =>
       `${name}: ${ordinal(place)} after ${round}, ${many(points, 'point')}`,
-    point: 'Point at a line, or choose teams below.',
-    inColour: 'Teams in colour',
-    asTable: 'The same as a table',
-    places: 'Places by round',
-    caption: 'Place of each team after each round',
+    point: 'Point at a line for details, or choose teams below.',
+    inColour: 'Highlighted teams',
+    asTable: 'Show as a table',
+    places: 'Positions by round',
+    caption: 'Each team’s position after each round',
     team: 'Team'
   },
 
   forecast: {
-    title: 'How will it end?',
+    title: 'Season forecast',
     theForecast: 'the forecast',
     after: (played, all) => `after ${played} of ${many(all, 'match', 'matches')}`,
     beforeSplit:
       'This forecast ends at the split. It does not include the matches after it, so the chances are for the table at that point.',
-    tooFew: 'Too few results yet',
+    tooFew: 'Not enough results yet',
     tooFewHelp:
-      'A forecast begins when the clubs have played about four matches each. Earlier seasons count.',
+      'The forecast will appear once teams have played about four matches each, including earlier seasons.',
     how: runs =>
-      `The rest of the season was played ${runs} times, with clubs as strong as their results say.`,
+      `Based on ${runs} simulations of the rest of the season. Each team’s strength is estimated from its results.`,
     table: 'Chances',
-    club: 'Club',
+    club: 'Team',
     now: 'Points',
-    end: 'At the end',
+    end: 'Final points',
     range: (low, high) => `${low} to ${high}`,
-    rangeHelp: 'Points at the end: 8 of 10 times they are in this range.',
+    rangeHelp: 'There is an 80% chance that the team’s final points will be in this range.',
     proved: { certain: 'certain', impossible: '–' },
     prizes: {
-      champion: 'Champion',
-      promoted: 'Promoted',
+      champion: 'Title',
+      promoted: 'Promotion',
       promotion_play_off: 'Promotion play-off',
       relegation_play_off: 'Relegation play-off',
-      relegated: 'Relegated'
+      relegated: 'Relegation'
     },
     inWords: {
-      champion: 'champion',
-      promoted: 'promoted',
-      promotion_play_off: 'in the promotion play-offs',
-      relegation_play_off: 'in the relegation play-off',
-      relegated: 'relegated'
+      champion: 'the title',
+      promoted: 'promotion',
+      promotion_play_off: 'the promotion play-offs',
+      relegation_play_off: 'the relegation play-off',
+      relegated: 'relegation'
     },
     places: 'Where will they finish?',
-    placesHelp: 'The darker, the likelier. In per cent.',
-    place: number => `Place ${number}`,
-    next: 'What hangs on the next matches?',
-    whatIf: 'Tap how a match ends, and the chances change.',
+    placesHelp: 'Percentage chance of each final position. Darker cells are more likely.',
+    place: ordinal,
+    next: 'What is at stake in the next matches?',
+    whatIf: 'Choose a result to see how it would change the chances.',
     wins: team => `${team} win`,
     draw: 'Draw',
     stake: (team, what, win, defeat) =>
-      `${team}: ${what} ${win} after a win, ${defeat} after a defeat`,
-    assumed: count => `With ${many(count, 'result')} that you chose.`,
-    forget: 'Back to what is known',
-    moved: 'How the chances moved',
-    movedHelp: 'After each round, from what was known then.',
-    movedName: (what, round) => `Chance to be ${what} by round, up to round ${round}`,
-    of: 'Chance to be',
-    quality: 'How good are these forecasts?',
+      `${team}’s chance of ${what}: ${win} if they win, ${defeat} if they lose`,
+    assumed: count => `This forecast assumes ${many(count, 'result')} that you chose.`,
+    forget: 'Clear my choices',
+    moved: 'How the chances have changed',
+    movedHelp: 'The forecast after each round, using only the results up to that round.',
+    movedName: (what, round) => `Chance of ${what} after each round, up to round ${round}`,
+    of: 'Show chance of',
+    quality: 'How accurate are these forecasts?',
     qualityHelp: matches =>
-      `Of ${many(matches, 'match', 'matches')} of this league, each forecast from the days before it:`,
+      `Checked against ${many(matches, 'match', 'matches')} in this division, each forecast using only earlier results:`,
     said: (said, happened, cases) =>
-      `What was called a chance of ${said} happened in ${happened} of ${many(cases, 'case')}.`,
-    noQuality: 'No match has been forecast yet.'
+      `Outcomes given a ${said} chance happened ${happened} of the time (${many(cases, 'case')}).`,
+    noQuality: 'There are not enough results to check the forecasts yet.',
+    percent: figure => `${figure}%`
   },
 
   account: {
     ...common.account,
-    machines: 'The machines that keep the leagues',
-    another: 'Another password',
-    tokenHelp: 'As touchline account login prints it.'
+    machines: 'Advanced: server status',
+    another: 'Change password',
+    tokenHelp: 'To get a token, run “touchline account login”.',
+    lostPassword: 'Forgotten your password?',
+    sendReset: 'Send reset link',
+    sendingReset: 'Sending…',
+    resetSent: 'If this account has an email address, a reset link is on its way.'
   }
 };

@@ -202,15 +202,13 @@ export const german = {
       ABANDONED: 'Abgebrochen',
       VOID: 'Entfällt'
     },
-    toBePlayed: 'Steht noch aus',
     goals: 'Tore',
     penalty: 'Elfmeter',
     ownGoal: 'Eigentor',
     unnamed: 'Tor',
     place: (place, count, isTied) => `${place}. Platz${isTied ? ' (geteilt)' : ''}, ${points(count)}`,
     others: 'Ihre anderen Spiele in dieser Saison',
-    ground: 'Platz',
-    reason: 'Grund'
+    pair: (home, away) => `${home} – ${away}`
   },
 
   fixtures: {
@@ -407,7 +405,8 @@ export const german = {
       `Von ${ofMatches(count)} dieser Liga, jedes aus den Tagen davor vorhergesagt:`,
     said: (said, happened, cases) =>
       `Was eine Chance von ${said} haben sollte, geschah in ${happened} von ${many(cases, 'Fall', 'Fällen')}.`,
-    noQuality: 'Noch wurde kein Spiel vorhergesagt.'
+    noQuality: 'Noch wurde kein Spiel vorhergesagt.',
+    percent: figure => `${figure} %`
   },
 
   account: {
@@ -427,6 +426,11 @@ export const german = {
     ofToken: 'Inhaber eines Tokens',
     aToken: 'Token',
     tokenHelp: 'Wie ihn touchline account login ausgibt.',
-    use: 'Verwenden'
+    use: 'Verwenden',
+    lostPassword: 'Passwort vergessen?',
+    sendReset: 'Link zum Zurücksetzen senden',
+    sendingReset: 'Wird gesendet …',
+    resetSent:
+      'Wenn zu diesem Konto eine E-Mail-Adresse gehört, ist ein Link zum Zurücksetzen unterwegs.'
   }
 };

@@ -1,14 +1,14 @@
 // Texts of a season's calendar and its scheduling rules.
+import { translated } from '../../components/language.js';
 
-export const texts = {
+export const texts = translated('calendar', {
   title: 'Calendar',
   theCalendar: 'the calendar',
-  help: 'Drafts and rearranged matches use these dates and rules. Saving them does not move a match.',
+  help: 'These dates and rules are used when you draft fixtures or rearrange matches. Saving them does not move any matches.',
   proposed: 'This season has no saved calendar yet. These dates are taken from its fixtures.',
   saved: 'Calendar saved.',
   start: 'First date',
   end: 'Last date',
-  weekdays: ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'],
   day: 'Match day',
   kickOff: 'Kick-off',
   otherKickOff: 'Other kick-off',
@@ -21,14 +21,14 @@ export const texts = {
   to: 'To (optional)',
   reason: 'Reason (optional)',
   addDates: 'Add dates',
+  /** The object of `remove` in setup.js. */
   theseDates: 'these dates',
-  thisRule: 'this rule',
   more: 'Midweek matches and other options',
   midweek: 'Midweek',
   midweekHelp: 'Used only when the usual match days are not enough.',
   addMidweek: 'Add a midweek day',
   ownDays: name => `${name} plays on other days`,
-  minutes: 'Minutes that a match needs its pitch',
+  minutes: 'Pitch time needed per match, in minutes',
   rules: count => (count ? `Scheduling rules (${count})` : 'Scheduling rules'),
   addRule: 'Add a rule',
   rule: number => `Rule ${number}`,
@@ -44,5 +44,6 @@ export const texts = {
   homeTeam: 'Home team',
   awayTeam: 'Away team',
   choose: 'Choose…',
-  preference: 'Only if possible'
-};
+  preference: 'Only if possible',
+  removeRule: 'Remove this rule'
+});

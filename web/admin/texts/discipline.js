@@ -1,10 +1,11 @@
 // Texts of the Discipline page.
-import { many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { many } from '../../texts/english_grammar.js';
 
 const matches = count => many(count, 'match', 'matches');
 const points = count => many(count, 'point');
 
-export const texts = {
+export const texts = translated('discipline', {
   title: 'Discipline',
   theLeague: 'the league',
   division: 'Division',
@@ -12,7 +13,7 @@ export const texts = {
   choose: 'Choose…',
   reason: 'Reason',
   toHistory: 'Undo a mistake in History',
-  nothing: 'Nothing is in force',
+  nothing: 'No decisions yet',
   nothingYet: 'Deductions, awarded matches, suspensions, fines and withdrawals will be listed here.',
 
   points: {
@@ -71,7 +72,7 @@ export const texts = {
     submit: 'Issue fine',
     done: (team, amount) => `${team} were fined ${amount}.`,
     list: 'Latest fines',
-    totals: 'See each team’s total, with fines for cards, under Money'
+    totals: 'See each team’s total, including fines for cards, under Money'
   },
 
   withdrawal: {
@@ -80,7 +81,7 @@ export const texts = {
     results: 'Their results so far',
     byRules: share => `Follow the rules: they stand after ${share}% of their matches`,
     struck: 'No longer count',
-    stand: 'Stand, and opponents get the remaining matches',
+    stand: 'Stand, and opponents are awarded the remaining matches',
     submit: 'Withdraw team',
     list: 'Withdrawn teams',
     line: stand => (stand ? 'Results stand' : 'Results do not count')
@@ -117,4 +118,4 @@ export const texts = {
     continues: team => `${team} keeps its results and fixtures.`,
     squads: 'Players stay in their squads. Register them with the merged team afterwards.'
   }
-};
+});

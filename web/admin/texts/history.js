@@ -1,12 +1,14 @@
 // Texts of the History page. The sentences of its entries come from the server.
-export const texts = {
+import { translated } from '../../components/language.js';
+
+export const texts = translated('history', {
   title: 'History',
   theHistory: 'the history',
   division: 'Division',
   allDivisions: 'Whole league',
-  none: 'Nothing has happened yet',
+  none: 'No changes yet',
   noneYet: 'Results, decisions and other changes will be listed here.',
-  incomplete: 'This league is so large that some teams or accounts are left out.',
+  incomplete: 'This league is very large, so changes to some teams or accounts are not listed.',
   older: 'Show older entries',
   unknownAccount: 'Command line',
   reason: reason => `Reason: ${reason}`,
@@ -21,4 +23,4 @@ export const texts = {
     CLOSED: 'The season no longer allows this to be undone.',
     TOO_MANY_MATCHES: 'This changed too many matches to be undone in one step.'
   }
-};
+});

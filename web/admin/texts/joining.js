@@ -1,10 +1,11 @@
 // Texts about joining leagues, and about making a league public.
+import { translated } from '../../components/language.js';
 
-export const texts = {
+export const texts = translated('joining', {
   title: 'Join leagues',
   theLeague: 'the league',
   intro: name =>
-    `Add a league that was set up separately as a division of ${name}. Its results and addresses stay as they are.`,
+    `If another league was set up separately, you can make it a division of ${name}. Its results and web addresses stay the same.`,
   consequences: [
     'The administrators of each league can work in both.',
     'When the next season starts, its teams move across with their squads, money and accounts.',
@@ -22,7 +23,7 @@ export const texts = {
   next: 'Continue',
   noOtherLeague: 'This account does not administer another league.',
   name: 'Division name',
-  upper: 'Place in the league',
+  upper: 'Position in the league',
   below: name => `Below ${name}`,
   noPromotion: 'No promotion or relegation',
   up: 'Teams going up',
@@ -50,4 +51,4 @@ export const texts = {
     copied: 'Copied',
     names: 'Choose whether players’ names are shown'
   }
-};
+});

@@ -1,10 +1,12 @@
 // Texts of This week, Fixtures and a match's actions.
-import { scoreText } from '../../match_rules.js';
-import { many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { listed, many } from '../../texts/english_grammar.js';
+import { scoreText } from '../../words.js';
 
 const matches = count => many(count, 'match', 'matches');
+const counted = count => (count === 1 ? 'match' : matches(count));
 
-export const texts = {
+export const texts = translated('matches', {
   division: 'Division',
   theMatches: 'the matches',
   noFixtures: 'No fixtures yet',
@@ -24,7 +26,7 @@ export const texts = {
     before: 'Previous week',
     after: 'Next week',
     current: 'Current week',
-    progress: (done, all) => (done === all ? 'No results missing' : `${done} of ${all} done`),
+    progress: (done, all) => (done === all ? 'No results missing' : `${done} of ${all} entered`),
     keys: 'Type one digit for each team. Scores save as you type.',
     postponeAll: 'Postpone all',
     postponeAllOn: date => `Postpone all matches on ${date}`,
@@ -48,7 +50,7 @@ export const texts = {
     saved: 'Saved',
     oneSide: 'Enter the other team’s goals.',
     undo: 'Undo',
-    ask: name => `No result yet. Ask ${name}`,
+    ask: name => `No result yet. Contact ${name}`,
     accept: score => `Accept ${scoreText(score)}`,
     tenOrMore: '10 or more goals',
     typeBoth: 'Type both teams’ goals, then save.',
@@ -72,9 +74,9 @@ export const texts = {
     grant: 'Approve',
     refuse: 'Decline',
     granted: match => `Request approved for ${match}.`,
-    ineligible: (team, player, why) => `${team} named ${player} in their line-up: ${why}.`,
+    ineligible: (team, player, why) => `${team} named an ineligible player, ${player} (${why}).`,
     ineligibleReason: 'Ineligible player',
-    wantsPlayers: players => `Asks to register ${players.join(', ')}.`,
+    wantsPlayers: players => `Wants to register ${listed(players)}.`,
     register: 'Register',
     reject: 'Reject',
     refereeNote: 'Referee’s note',
@@ -154,9 +156,19 @@ export const texts = {
 
   change: {
     verbs: { move: 'Move', postpone: 'Postpone', reverse: 'Reverse', void: 'Void' },
-    submit: (verb, count) => `${verb} ${count === 1 ? 'match' : matches(count)}`,
-    anyway: verb => `${verb} anyway`,
-    keepTimes: 'Leave empty to keep each kick-off.',
+    submit: {
+      move: count => `Move ${counted(count)}`,
+      postpone: count => `Postpone ${counted(count)}`,
+      reverse: count => `Reverse ${counted(count)}`,
+      void: count => `Void ${counted(count)}`
+    },
+    anyway: {
+      move: 'Move anyway',
+      postpone: 'Postpone anyway',
+      reverse: 'Reverse anyway',
+      void: 'Void anyway'
+    },
+    keepTimes: 'Leave empty to keep the current kick-off times.',
     withReturn: 'Reverse the return match too',
     voidHelp: 'A void match stays in the list, but is not played and does not count.',
     closes: 'No other match will be scheduled on this date.',
@@ -169,6 +181,12 @@ export const texts = {
       postpone: count => `${matches(count)} postponed.`,
       reverse: count => `${matches(count)} reversed.`,
       void: count => `${matches(count)} voided.`
+    },
+    titles: {
+      move: match => `Move ${match}`,
+      postpone: match => `Postpone ${match}`,
+      reverse: match => `Reverse ${match}`,
+      void: match => `Void ${match}`
     }
   },
 
@@ -177,7 +195,7 @@ export const texts = {
     calendar: 'Calendar',
     publicList: 'Public list',
     noneShown: 'No matches',
-    noneShownHelp: 'No match fits these filters.',
+    noneShownHelp: 'Change the filters to see more matches.',
     allDivisions: 'All divisions',
     team: 'Team',
     allTeams: 'All teams',
@@ -201,9 +219,9 @@ export const texts = {
 
   rearrange: {
     title: 'Find new dates',
-    help: 'For matches that have no date, are double-booked, fall on a closed date or break a scheduling rule. Other matches stay, including those that you moved outside the season or off a home day.',
+    help: 'Finds dates for matches that have no date, are double-booked, fall on a closed date or break a scheduling rule. Other matches are not moved, even if you put them outside the season or on an unusual day.',
     helpSelected: count =>
-      `For the ${matches(count)} that you selected. The calendar and its scheduling rules apply.`,
+      `Finds dates for the ${counted(count)} that you selected, using the calendar and its scheduling rules.`,
     start: 'Earliest date',
     searching: 'Looking for dates…',
     problems: 'Not everything could be arranged',
@@ -227,4 +245,4 @@ export const texts = {
     files: { 'table.csv': 'Table', 'fixtures.csv': 'Fixtures', 'results.csv': 'Results' },
     notDownloaded: 'The file could not be downloaded. Check your connection and try again.'
   }
-};
+});

@@ -1,7 +1,8 @@
 // Texts of the Money page.
-import { many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { many } from '../../texts/english_grammar.js';
 
-export const texts = {
+export const texts = translated('money', {
   title: 'Money',
   theLeague: 'the league',
   theSponsors: 'the sponsors',
@@ -19,9 +20,10 @@ export const texts = {
   editSponsor: name => `Edit ${name}`,
   removeSponsor: 'Remove sponsor',
   confirmRemove: name => `Remove ${name}?`,
-  saved: name => `${name} is saved.`,
-  removed: name => `${name} is removed.`,
-  deal: (amount, team) => `${amount} a season ${team ? 'to ' + team : 'shared by final position'}`,
+  saved: name => `${name} saved.`,
+  removed: name => `${name} removed.`,
+  deal: (amount, team) =>
+    `${amount} a season${team ? ' to ' + team : ', shared by final position'}`,
   until: date => `until ${date}`,
   paid: (amount, seasons) => `${amount} paid over ${many(seasons, 'season')}`,
   proposed: amount => `The sponsor proposes new terms: ${amount} a season.`,
@@ -37,6 +39,6 @@ export const texts = {
   whenPaid: 'The amount is added to the teams’ balances when the season ends.',
   transfers: 'Transfers',
   transfersHelp: 'Start a transfer from the Transfers tab of a team’s page.',
-  window: x => `${x.name}: ${x.from} to ${x.to}`,
+  window: (name, from, to) => `${name}: ${from} to ${to}`,
   changeWindows: 'Change transfer windows'
-};
+});

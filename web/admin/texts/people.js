@@ -1,7 +1,8 @@
 // Texts of the People page.
-import { many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { many } from '../../texts/english_grammar.js';
 
-export const texts = {
+export const texts = translated('people', {
   title: 'People',
   theLeague: 'the league',
   theAccounts: 'the accounts',
@@ -17,7 +18,7 @@ export const texts = {
   creating: 'Creating links…',
   links: count => `${many(count, 'link')} to send`,
   linksHelp: 'Each link works once. Send them now: they are not shown again.',
-  asText: 'All links as one text',
+  asText: 'Show all links as text',
   copyAll: 'Copy all',
   createLink: 'Create link',
   close: 'Close',
@@ -26,14 +27,14 @@ export const texts = {
   optional: 'Optional',
   administrators: 'Administrators',
   inviteAdministrator: 'Invite administrator',
-  referees: 'Referees and readers',
+  referees: 'Referees and viewers',
   refereesHelp:
     'Appoint referees to matches under This week. They can then report their own matches.',
   inviteReferee: 'Invite referee',
   others: 'Other accounts',
   otherAccount: 'Create another kind of account',
   notAll: count => `Only the first ${count} accounts are shown.`,
-  whoMay: 'What each role may do',
+  whoMay: 'What each role can do',
   states: { active: 'active', invited: 'invited', suspended: 'suspended' },
   onlyTeams: names => `Only ${names.join(', ')}`,
   manage: 'Manage',
@@ -45,10 +46,10 @@ export const texts = {
   handOverHelp: name =>
     `${name} loses access. Their successor gets a link and chooses a new password.`,
   successor: 'Successor’s name',
-  coverClub: 'Cover all the club’s teams',
-  leaveClub: 'Stop following the club',
-  rights: 'Change rights',
+  coverClub: 'Give access to all the club’s teams',
+  leaveClub: 'Limit to current teams',
+  rights: 'Change role or teams',
   suspend: 'Suspend',
   restore: 'Restore access',
   unlock: 'Clear failed sign-ins'
-};
+});

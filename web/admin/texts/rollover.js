@@ -1,14 +1,16 @@
 // Texts of Start next season, and of ending a season.
-import { many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { many } from '../../texts/english_grammar.js';
 
-export const texts = {
+export const texts = translated('rollover', {
   title: 'Start next season',
   theSeason: 'the season',
-  started: season => `The season ${season} has already started`,
+  started: season => `The ${season} season has already started`,
   startedHelp: 'Open it to see its fixtures, or to start the season after it.',
   open: season => `Open ${season}`,
 
   unfinished: 'The season is not over',
+  /** Continues the link `enterResults`. */
   orEndNow: ', or end these divisions now.',
   openMatches: (division, count) => `${division}: ${many(count, 'match', 'matches')} to play`,
   enterResults: 'Enter the missing results',
@@ -29,7 +31,7 @@ export const texts = {
   steps: ['Teams', 'Dates', 'Fixtures'],
   teamsHelp: 'These are next season’s divisions. Squads, grounds and accounts follow each team.',
   seasonName: 'Name of the next season',
-  seasonNameHelp: 'Published in the league’s addresses. For example, 2027-28.',
+  seasonNameHelp: 'This appears in the league’s web addresses. For example, 2027-28.',
   useName: 'Use this name',
   seasonIs: season => `The next season is called ${season}`,
   noPreview: 'The next season cannot be previewed',
@@ -48,7 +50,7 @@ export const texts = {
   changeLabel: name => `Change ${name}`,
   playsIn: name => `Next season ${name} will play in`,
   leaves: 'No division (leaves the league)',
-  rename: 'Name next season',
+  rename: 'Team name next season',
   apply: 'Apply',
   leaving: 'Leaving the league',
   addTeam: 'Add a new team',
@@ -65,4 +67,4 @@ export const texts = {
   meetingsIn: division => `${division}: teams play each other`,
   confirm: season => `Start ${season}`,
   confirming: 'Starting…'
-};
+});

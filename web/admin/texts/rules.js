@@ -1,5 +1,6 @@
 // The texts of the rules page and of the notice about ties.
-import { listed, many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { listed, many } from '../../texts/english_grammar.js';
 
 const matches = count => many(count, 'match', 'matches');
 const times = count => ['once', 'twice', 'three times', 'four times'][count - 1];
@@ -21,7 +22,7 @@ const tieBreaks = {
   DRAWING_OF_LOTS: 'Drawing of lots'
 };
 
-export const texts = {
+export const texts = translated('rules', {
   title: 'Rules',
   theRules: 'the rules',
   division: 'Division',
@@ -56,7 +57,7 @@ export const texts = {
   moveUp: name => `Move ${name} up`,
   removeNamed: name => `Remove ${name}`,
   fairPlayNote:
-    'Fair play counts the cards in match reports: 1 point for a yellow card, and 3 for a red card or two yellow cards. Fewer points rank higher. Cards must be switched on under Discipline.',
+    'Fair play counts the cards in match reports: 1 point for a yellow card, and 3 for a red card or two yellow cards. Fewer points rank higher. Switch cards on in Settings, under “Match reports, cards and referees”.',
 
   format: 'Format',
   meetings: 'Teams meet',
@@ -71,14 +72,14 @@ export const texts = {
   halving: { none: 'Keep all points', up: 'Halve and round up', down: 'Halve and round down' },
   start: 'Earliest date after the split',
   startNote:
-    "Optional. The matches get the division's usual day and kick-off time, and avoid the dates that the calendar closes now. Later closures and shared grounds show as clashes.",
+    'Optional. Matches use the division’s usual day and kick-off time, and avoid the breaks that are in the calendar now. Later closures and double-booked grounds are shown as clashes.',
   hasSplit: sizes => `The division has split into sections of ${listed(sizes)} teams.`,
 
   withdrawals: 'When a team withdraws',
   itsResults: 'Its results',
   struck: 'Are removed from the table',
   stand: 'Stand if it has played enough matches',
-  share: 'Matches played, in per cent',
+  share: 'Percentage of matches played',
   shareNote: 'Its remaining matches become walkovers for its opponents.',
 
   toAll: 'Apply to all divisions (except the split)',
@@ -115,8 +116,8 @@ export const texts = {
     meetings: count => `Teams meet ${times(count)}.`,
     results_stand_from: share =>
       share
-        ? `A withdrawn team's results stand once it has played ${share}% of its matches.`
-        : "A withdrawn team's results are removed.",
+        ? `A withdrawn team’s results stand once it has played ${share}% of its matches.`
+        : 'A withdrawn team’s results are removed.',
     split: x =>
       x
         ? `The division splits into sections of ${listed(x.sizes)} teams` +
@@ -149,14 +150,13 @@ export const texts = {
     date: 'Date',
     time: 'Kick-off',
     ground: 'Ground',
-    homeGround: "The home team's ground",
+    homeGround: 'Home team’s ground',
     notCounted: 'A decider does not count in the table. It only decides the order of its two teams.',
     added: title => `The decider ${title} was added.`,
-    versus: (home, away) => `${home} v ${away}`,
     noDate: 'No date yet',
     enter: 'Enter result',
     penalties: name => `Penalties: ${name}`,
     saveResult: 'Save result',
     won: name => `Saved. ${name} won the decider.`
   }
-};
+});

@@ -1,6 +1,7 @@
 // Texts of Settings.
+import { translated } from '../../components/language.js';
 
-export const texts = {
+export const texts = translated('settings', {
   title: 'Settings',
   theSettings: 'the settings',
   back: 'Back to Settings',
@@ -9,8 +10,8 @@ export const texts = {
   links: {
     calendar: ['Calendar', 'Match days, breaks and scheduling rules'],
     rules: ['Rules', 'Points, tie-breaks and how often teams meet'],
-    history: ['History', 'Who changed what, with undo'],
-    end: ['End season', 'End all divisions before their last match'],
+    history: ['History', 'See who changed what, and undo mistakes'],
+    end: ['End season', 'End all divisions early'],
     rollover: ['Start next season', 'Promotion, relegation and new fixtures'],
     details: ['League details', 'Name, time zone, email sender, wages and transfers'],
     divisions: ['Divisions', 'Names, age groups, promotion and relegation'],
@@ -29,7 +30,7 @@ export const texts = {
     'Everyone who gets the league’s emails sees this. The default is the league’s name.',
   senderAddress: 'Sender’s address (optional)',
   senderAddressHelp:
-    'Everyone who gets the league’s emails sees this. The default is the server’s.',
+    'Everyone who gets the league’s emails sees this. The default is the server’s address.',
   usesWages: 'Players are paid wages',
   usesTransfers: 'Clubs transfer players',
   saved: 'Settings saved.',
@@ -42,4 +43,4 @@ export const texts = {
   add: 'Add division',
   added: name => `${name} added. Add its teams now, or fill it when you start the next season.`,
   addTeams: 'Add teams'
-};
+});

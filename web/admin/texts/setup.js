@@ -1,7 +1,8 @@
 // Texts of the pages that set a league up: New league, and the forms that it shares with others.
-import { listed, many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { listed, many } from '../../texts/english_grammar.js';
 
-export const texts = {
+export const texts = translated('setup', {
   title: 'New league',
   signIn: 'Sign in first',
   forAdministrators: 'Only an administrator can create a league.',
@@ -17,7 +18,7 @@ export const texts = {
       : 'Only people you invite can see the league. You can change this in Settings.',
   childrenHelp:
     'This league has youth teams, so visitors will not see players’ names. You can change this in Settings, under Public pages.',
-  timeZone: zone => `Times are in ${zone.replaceAll('_', ' ')} time.`,
+  timeZone: zone => `Kick-off times use the time zone ${zone.replaceAll('_', ' ')}.`,
   dates: 'Dates',
   create: 'Create league',
   creating: 'Creating…',
@@ -61,11 +62,11 @@ export const texts = {
     doubts: {
       heading: (text, kind) =>
         `“${text}” was read as a ${kind === 'heading' ? 'heading' : 'team'}.`,
-      gap: text => `“${text}” follows a blank line. It was read as a team of the same division.`,
+      gap: text => `“${text}” follows a blank line. It was read as a team in the same division.`,
       list: text => `“${text}” was read as several teams.`,
-      columns: text => `Only a name and a ground were read from the row of “${text}”.`
+      columns: text => `Only the team name and ground were read from the row for “${text}”.`
     },
-    isRight: 'That is right',
+    isRight: 'That’s correct',
     unnamed: number => `Division ${number}`,
     emptyHeading: name => `“${name}” has no teams under it, so it is left out.`,
     renamed: names => `Team names must differ, so the age group was added: ${listed(names)}.`,
@@ -83,7 +84,7 @@ export const texts = {
     change: 'Change promotion and relegation',
     none: 'No teams go up or down.',
     path: (lower, upper, { up, down, play_offs }) =>
-      `${lower} and ${upper}: ${up} up${play_offs ? ', 1 more by play-offs' : ''}, ${down} down.`,
+      `${lower} and ${upper}: ${up} up${play_offs ? ', 1 more through play-offs' : ''}, ${down} down.`,
     promotesTo: 'Teams are promoted to',
     nowhere: 'No promotion',
     up: 'Teams up',
@@ -94,7 +95,7 @@ export const texts = {
     tierHelp: '1 is the highest.',
     ageGroup: 'Age group (optional)',
     tooSmall: (name, size, needed) =>
-      `${name} has ${many(size, 'team')}, but promotion and relegation involve ${needed}. Let fewer teams go up or down.`
+      `${name} has ${many(size, 'team')}, but promotion and relegation involve ${needed}. Reduce the number going up or down.`
   },
 
   groups: {
@@ -135,12 +136,11 @@ export const texts = {
     problems: count => many(count, 'problem'),
     problemsHelp:
       'Go back to add dates, pitches or kick-off times, or accept this draft and rearrange these matches later.',
-    allProblems: 'Show the others',
+    allProblems: 'Show more problems',
     spare: count => many(count, 'spare date'),
     division: (teams, rounds, matches) =>
       `${many(teams, 'team')}, ${many(rounds, 'round')}, ${many(matches, 'match', 'matches')}`,
     showRounds: 'Show matches',
-    match: (home, away) => `${home} v ${away}`,
     noDate: 'No date'
   }
-};
+});

@@ -1,16 +1,13 @@
 // Texts that several admin pages use.
+import { translated } from '../../components/language.js';
+import { listed, many } from '../../texts/english_grammar.js';
 
-/** "1 match", "2 matches". */
-export const many = (count, one, several = one + 's') => `${count} ${count === 1 ? one : several}`;
-
-/** "Ash, Bay and Elm". */
-export const listed = names =>
-  names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names.join('');
-
-export const texts = {
+export const texts = translated('shared', {
   clashes: count => many(count, 'clash', 'clashes'),
   save: 'Save',
   saving: 'Saving…',
   cancel: 'Cancel',
-  failed: 'This was not saved. Try again.'
-};
+  failed: 'This was not saved. Try again.',
+  /** "Ash, Bay and Elm". */
+  listed
+});

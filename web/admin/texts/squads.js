@@ -1,7 +1,8 @@
 // Texts about squads.
-import { many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { many } from '../../texts/english_grammar.js';
 
-export const texts = {
+export const texts = translated('squads', {
   theSquad: 'the squad',
   team: 'Team',
   players: count => many(count, 'player'),
@@ -13,8 +14,8 @@ export const texts = {
   release: 'Release player',
   confirmRelease: (name, team) => `Release ${name} from ${team}?`,
   registered: name => `${name} is registered.`,
-  saved: name => `${name} is saved.`,
-  released: name => `${name} is released.`,
+  saved: name => `${name} saved.`,
+  released: name => `${name} has been released.`,
   name: 'Name',
   number: 'Shirt number',
   optional: 'Optional',
@@ -24,6 +25,7 @@ export const texts = {
   bornOn: date => `born ${date}`,
   wage: 'Weekly wage',
   pasteLabel: 'Players, one per line',
+  /** Must stay readable by pasted_squad.js, which knows positions in English only. */
   pasteExample: 'Jo Smith\n7 Sam Okafor, midfielder\nAlex Reid, GK, 14/03/2011',
   pasteAudience: 'Names are published unless the league hides them.',
   pasteHelp: 'Only the name is required. You can add a shirt number, position and date of birth.',
@@ -38,7 +40,7 @@ export const texts = {
   registeredAll: count => `${many(count, 'player')} registered.`,
   problems: {
     noName: 'There is no name on this line.',
-    unknown: text => `“${text}” is not understood. Correct or remove it.`,
+    unknown: text => `“${text}” was not recognised. Correct or remove it.`,
     notAName: text => `“${text}” does not look like a name.`,
     date: 'The date of birth is not a valid past date.',
     number: highest => `Shirt numbers run from 1 to ${highest}.`,
@@ -46,4 +48,4 @@ export const texts = {
     numberTaken: (number, name) => `${name} already has number ${number}.`,
     noFreeNumber: 'All shirt numbers are taken.'
   }
-};
+});

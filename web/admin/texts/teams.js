@@ -1,7 +1,8 @@
 // Texts of Teams and clubs.
-import { listed, many } from './shared.js';
+import { translated } from '../../components/language.js';
+import { listed, many } from '../../texts/english_grammar.js';
 
-export const texts = {
+export const texts = translated('teams', {
   title: 'Teams and clubs',
   theTeams: 'the teams',
   tabs: { teams: 'Teams', clubs: 'Clubs', grounds: 'Grounds' },
@@ -32,11 +33,11 @@ export const texts = {
   exists: name => `The league already has a team called ${name}. Choose another name.`,
   added: names => `${listed(names)} added.`,
   sharesGround: (team, ground) => `${team} will play at ${ground}.`,
-  addMatches: 'Add its matches',
+  addMatches: 'Add matches',
   addMatchesFor: team => `Add matches for ${team}`,
   draftFor: division => `Draft fixtures for ${division}`,
   acceptFixtures: 'Accept fixtures',
-  fixturesSaved: division => `The fixtures of ${division} are saved.`,
+  fixturesSaved: division => `Fixtures for ${division} saved.`,
 
   move: 'Move to another division',
   moveTo: 'New division',
@@ -53,12 +54,12 @@ export const texts = {
   askRemoveClub: name => `Remove ${name}? Its teams stay in the league.`,
 
   addGround: 'Add a ground',
-  groundsHelp: 'Add the grounds that teams share, and their matches will be kept apart.',
+  groundsHelp: 'Add the grounds that teams share, so that their home matches do not clash.',
   address: 'Address (optional)',
   closed: 'Closed dates',
   addClosed: 'Add closed dates',
   pitches: count => many(count, 'pitch', 'pitches'),
-  closures: count => `closed ${many(count, 'time')}`,
+  closures: count => many(count, 'closure'),
   removeGround: 'Remove ground',
   askRemoveGround: name => `Remove ${name}? Its teams will have no home ground.`
-};
+});
