@@ -126,8 +126,10 @@ void write_about_missing(const MailManagerState& now, const MailReport& report,
 event failed(uint64_t letter, const std::string& reason) {
   event fact;
   fact.mutable_failed()->set_letter(letter);
-  fact.mutable_failed()->set_reason(
-    reason.empty() ? "Nobody has sent it in time: no node sends mail, or none could." : reason);
+  fact.mutable_failed()->set_reason(reason.empty()
+                                      ? "The email expired before it could be sent. Either email "
+                                        "is not set up on the server, or sending did not work."
+                                      : reason);
   return fact;
 }
 
@@ -451,7 +453,7 @@ decided<event> mail_manager::decide(const state& now, const MailTake& message, c
     letter.set_attempts(letter.attempts() + 1);
     return std::move(result.answer_with(letter));
   }
-  constexpr const char* nothing = "No letter is due.";
+  constexpr const char* nothing = "No email is due to be sent.";
   if (result.events.empty())
     return refuse(NOT_FOUND, nothing);
   return std::move(result.refuse_with(NOT_FOUND, nothing));
@@ -489,7 +491,7 @@ decided<event> mail_manager::decide(const state& now, const MailReport& message,
         return std::move(result.record(failed(number, message.reason())));
       return put_off(now, *x, message, head.time_ms);
     default:
-      return refuse(INVALID_ARGUMENT, "The report does not say what became of the letter.");
+      return refuse(INVALID_ARGUMENT, "The report has no outcome.");
   }
 }
 
@@ -497,8 +499,8 @@ decided<event> mail_manager::decide(const state& now, const MailReport& message,
 
 decided<event> mail_manager::decide(const state& now, const MailGet& message, const header&) {
   if (message.limit() > max_shown_letters)
-    return refuse(INVALID_ARGUMENT, "At most " + std::to_string(max_shown_letters)
-                                      + " letters of each list are shown.");
+    return refuse(INVALID_ARGUMENT,
+                  "The limit must be at most " + std::to_string(max_shown_letters) + " emails.");
   const auto limit = static_cast<int>(message.limit() == 0 ? max_shown_letters : message.limit());
   Mail reply;
   reply.set_pyramid(message.pyramid());
@@ -525,10 +527,14 @@ decided<event> mail_manager::decide(const state& now, const MailRepeat& message,
                                     const header& head) {
   auto at = std::ranges::find(now.failed(), message.letter(), &MailLetter::letter);
   if (at == now.failed().end())
-    return refuse(NOT_FOUND, "No letter " + std::to_string(message.letter()) + " of "
-                               + excerpt(message.pyramid()) + " has failed; mail.get lists them.");
+    return refuse(NOT_FOUND, phrase("email.not-failed",
+                                    "Email {number} is not among the failed emails of {league, "
+                                    "league}. It may have been resent already.",
+                                    {{"number", std::to_string(message.letter())},
+                                     {"league", excerpt(message.pyramid())}}));
   if (now.waiting_size() >= max_waiting_letters)
-    return refuse(OVERLOADED, "Too many letters wait already.");
+    return refuse(OVERLOADED, phrase("email.queue-full",
+                                     "Too many emails are waiting to be sent. Try again later."));
   event fact;
   fact.mutable_repeated()->set_letter(message.letter());
   fact.mutable_repeated()->set_time_ms(head.time_ms);

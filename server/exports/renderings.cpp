@@ -29,8 +29,10 @@ tl::expected<std::optional<league::csv_style>, problem> style_of(const std::stri
   if (style)
     return style;
   problem why;
-  why.detail = "The parameter locale names a language and a country, as in de-AT, not "
-               + excerpt(locale) + '.';
+  why.detail
+    = phrase("export.unknown-locale",
+             "\"{locale}\" is not a valid locale. Give a language and a country, such as de-AT.",
+             {{"locale", excerpt(locale)}});
   why.field = "locale";
   return tl::unexpected{std::move(why)};
 }
@@ -85,9 +87,12 @@ rendering as_calendar(const std::string& team, grounds_function grounds) {
               return *out;
             problem why;
             why.code = NOT_FOUND;
-            why.detail = team.empty()
-                           ? "The season has no fixtures."
-                           : "The team " + excerpt(team) + " has no fixtures in the season.";
+            why.detail
+              = team.empty()
+                  ? phrase("export.no-fixtures", "This season has no fixtures with dates yet.")
+                  : phrase("export.no-team-fixtures",
+                           "{team, team} have no fixtures with dates in this season.",
+                           {{"team", excerpt(team)}});
             return tl::unexpected{std::move(why)};
           },
           true};

@@ -16,6 +16,8 @@
 #include "nodes/records/stored_flows.hpp"
 #include "nodes/records/stored_state.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -151,11 +153,12 @@ void audit_team(const stored_pyramid& x, const TeamEntry& entry, pyramid_audit& 
     return;
   auto at = x.teams.find(entry.team());
   if (at == x.teams.end() || at->second.team().empty())
-    out.problems.push_back("The team " + entry.team() + " has no state of its own.");
+    out.problems.push_back("Team " + entry.team()
+                           + " is listed by the team manager but has no stored state.");
   else if (at->second.relegated() != entry.relegated() || at->second.league() != entry.league())
-    out.problems.push_back("The team " + entry.team() + " plays in " + entry.league()
-                           + " for the team manager, and in " + at->second.league()
-                           + " for itself.");
+    out.problems.push_back("Team " + entry.team() + " is in division " + entry.league()
+                           + " according to the team manager, but in " + at->second.league()
+                           + " according to its own state.");
 }
 
 void audit_teams(const stored_pyramid& x, pyramid_audit& out) {
@@ -164,7 +167,7 @@ void audit_teams(const stored_pyramid& x, pyramid_audit& out) {
     if (!entry.relegated())
       ++out.leagues[entry.league()];
     if (auto [at, added] = league_of.emplace(entry.team(), entry.league()); !added)
-      out.problems.push_back("The team " + entry.team() + " is in two leagues: " + at->second
+      out.problems.push_back("Team " + entry.team() + " is in two divisions: " + at->second
                              + " and " + entry.league() + '.');
     audit_team(x, entry, out);
   }
@@ -177,22 +180,23 @@ void audit_tiers(const stored_pyramid& x, pyramid_audit& out) {
     for (auto& team : x.pyramid.tiers(i).teams()) {
       const auto& league = x.pyramid.created().tiers(i).league();
       if (auto [at, added] = league_of.emplace(team.team(), league); !added)
-        out.problems.push_back("The team " + team.team() + " is in two leagues of the pyramid: "
-                               + at->second + " and " + league + '.');
+        out.problems.push_back("The league lists team " + team.team()
+                               + " in two divisions: " + at->second + " and " + league + '.');
     }
   for (auto& entry : x.index.teams()) {
     auto at = league_of.find(entry.team());
     if (at == league_of.end())
       continue;
     if (x.pyramid.moves().empty() && (entry.relegated() || entry.league() != at->second))
-      out.problems.push_back(
-        "The team " + entry.team() + " plays in " + at->second + " for the pyramid, and in "
-        + (entry.relegated() ? "no league" : entry.league()) + " for the team manager.");
+      out.problems.push_back("Team " + entry.team() + " is in division " + at->second
+                             + " according to the league, but in "
+                             + (entry.relegated() ? "no division" : entry.league())
+                             + " according to the team manager.");
     league_of.erase(at);
   }
   for (auto& [team, league] : league_of)
-    out.problems.push_back("The team " + team + " of " + league
-                           + " is one that the team manager does not know.");
+    out.problems.push_back(
+      fmt::format("Team {} of division {} is unknown to the team manager.", team, league));
 }
 
 /// No team plays in two leagues in one season. A team that was moved stays in its old fixture list.
@@ -205,8 +209,8 @@ void audit_seasons(const stored_pyramid& x, pyramid_audit& out) {
       if (auto [at, added]
           = league_of.emplace(std::pair{season.season(), team.team()}, season.league());
           !added)
-        out.problems.push_back("The team " + team.team() + " plays the season " + season.season()
-                               + " in two leagues: " + at->second + " and " + season.league()
+        out.problems.push_back("Team " + team.team() + " plays in two divisions in season "
+                               + season.season() + ": " + at->second + " and " + season.league()
                                + '.');
     }
 }
@@ -226,9 +230,9 @@ void audit_kept(const stored_pyramid& x, const std::string& key, const TeamTrans
   if (is_open(x, kept.transfer()) || waits_for<TransferConfirm>(x, manager)
       || waits_for<TransferCancel, TransferPay>(x, x.team_address(key)))
     return;
-  auto what = kept.step() == RELEASE ? "the player " + kept.player().player() : "a place";
-  out.problems.push_back("The team " + key + " keeps " + what + " for the transfer "
-                         + kept.transfer() + ", which is not under way.");
+  auto what = kept.step() == RELEASE ? "player " + kept.player().player() : "a squad place";
+  out.problems.push_back("Team " + key + " still reserves " + what + " for transfer "
+                         + kept.transfer() + ", which is not in progress.");
 }
 
 /// The squad's size and what the team manager counts, when nothing is under way that changes them.
@@ -244,9 +248,9 @@ void audit_count(const stored_pyramid& x, const TeamEntry& entry, pyramid_audit&
         x, x.team_address(entry.team())))
     return;
   if (auto players = at->second.squad_size(); static_cast<uint32_t>(players) != entry.players())
-    out.problems.push_back("The squad of " + entry.team() + " has " + std::to_string(players)
-                           + " players, and the team manager counts "
-                           + std::to_string(entry.players()) + '.');
+    out.problems.push_back("The squad size of " + entry.team() + " is " + std::to_string(players)
+                           + ", but the team manager counts " + std::to_string(entry.players())
+                           + '.');
 }
 
 void audit_squad(const std::string& key, const TeamDetails& team,
@@ -255,10 +259,10 @@ void audit_squad(const std::string& key, const TeamDetails& team,
   for (auto& player : team.squad()) {
     ++out.players_in_squads;
     if (auto [at, added] = team_of.emplace(player.player(), key); !added)
-      out.problems.push_back("The player " + player.player() + " is in the squads of " + at->second
-                             + " and of " + key + ".");
+      out.problems.push_back("Player " + player.player() + " is in the squads of both " + at->second
+                             + " and " + key + ".");
     if (!shirts.insert(player.shirt_number()).second)
-      out.problems.push_back("Two players of " + key + " wear number "
+      out.problems.push_back("Two players of " + key + " have shirt number "
                              + std::to_string(player.shirt_number()) + ".");
   }
 }
@@ -340,7 +344,7 @@ void audit_ledger(const std::string& key, const TeamDetails& team, pyramid_audit
   for (auto& [currency, sum] : sums)
     if (auto balance = actors::balance_of(team, currency); balance != sum)
       out.problems.push_back("The ledger of " + key + " adds up to " + std::to_string(sum)
-                             + " minor units of " + currency + ", and its balance is "
+                             + " minor units of " + currency + ", but its balance is "
                              + std::to_string(balance) + '.');
   audit_entries(key, team, totals, out);
 }
@@ -364,17 +368,17 @@ std::string units(int64_t amount, const std::string& currency) {
 void complain_about_money(const std::string& currency, const money_audit& x, pyramid_audit& out) {
   const auto booked = x.capital + x.from_sponsors + x.from_transfers + x.from_fines + x.carried;
   if (x.balances != booked)
-    out.problems.push_back("The teams have " + units(x.balances, currency)
-                           + ", and their ledgers say " + std::to_string(booked) + '.');
+    out.problems.push_back("The teams' balances total " + units(x.balances, currency)
+                           + ", but their ledgers total " + std::to_string(booked) + '.');
   if (x.from_transfers + x.in_transfers + x.outside != 0)
-    out.problems.push_back("The fees of transfers do not cancel out: the teams booked "
+    out.problems.push_back("Transfer fees do not balance: the teams recorded "
                            + units(x.from_transfers, currency) + ", "
-                           + std::to_string(x.in_transfers) + " are under way, and "
-                           + std::to_string(x.outside) + " went outside.");
+                           + std::to_string(x.in_transfers) + " are in transit, and "
+                           + std::to_string(x.outside) + " were paid outside the league.");
   if (x.paid_by_sponsors != x.from_sponsors + x.on_the_way)
     out.problems.push_back("The sponsors paid " + units(x.paid_by_sponsors, currency)
-                           + "; the teams booked " + std::to_string(x.from_sponsors) + ", and "
-                           + std::to_string(x.on_the_way) + " are on the way.");
+                           + ", but the teams recorded " + std::to_string(x.from_sponsors)
+                           + ", and " + std::to_string(x.on_the_way) + " are in transit.");
 }
 
 void audit_money(const stored_pyramid& x, pyramid_audit& out) {
@@ -417,8 +421,9 @@ void audit_carried_money(const std::vector<open_step>& open, std::vector<pyramid
   for (auto& pyramid : all)
     for (const auto& [currency, money] : pyramid.money)
       if (money.carried != 0 && sums[currency] != 0)
-        pyramid.problems.push_back("The balances carried between leagues differ by "
-                                   + units(sums[currency], currency) + '.');
+        pyramid.problems.push_back(
+          "The balances sent and received when leagues were joined differ by "
+          + units(sums[currency], currency) + '.');
 }
 
 } // namespace

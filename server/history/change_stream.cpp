@@ -8,9 +8,14 @@ uint64_t value_of(const history_value& value) {
   return value ? content_hash(0, *value) : 0;
 }
 
-void note_overtaken(history_entry& entry, std::string obstacle) {
+void note_overtaken(history_entry& entry, phrase obstacle) {
   entry.state = HistoryEntry::CHANGED_SINCE;
   entry.obstacle = std::move(obstacle);
+}
+
+void confirm_undo_with(history_entry& entry, const phrase& question) {
+  entry.undo.set_confirmation(question.text());
+  entry.undo.set_confirmation_phrase(question.json());
 }
 
 history_entry change_stream::new_entry() const {

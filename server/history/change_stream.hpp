@@ -26,7 +26,10 @@ value_comparison compared_as(Tidy tidy) {
 }
 
 /// Says that an entry cannot be undone because something else has changed since.
-void note_overtaken(history_entry& entry, std::string obstacle);
+void note_overtaken(history_entry& entry, phrase obstacle);
+
+/// Sets the question that the page asks before it sends an entry's undo command.
+void confirm_undo_with(history_entry& entry, const phrase& question);
 
 /// What an entry needs besides its fact.
 struct change_options {

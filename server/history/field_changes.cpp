@@ -2,14 +2,13 @@
 
 #include "actors/calendar.hpp"
 #include "messages/amount_text.hpp"
+#include "server/history/field_labels.hpp"
 
 #include <google/protobuf/text_format.h>
 #include <google/protobuf/util/message_differencer.h>
 
-#include <algorithm>
-#include <array>
-#include <cctype>
 #include <optional>
+#include <utility>
 
 namespace touchline::nodes {
 
@@ -18,84 +17,53 @@ namespace {
 using proto_field = google::protobuf::FieldDescriptor;
 using proto_message = google::protobuf::Message;
 
-/// "Short name" of "short_name", and "Full names" of "FULL_NAMES".
-std::string words_of_identifier(std::string name) {
-  for (auto& c : name)
-    c = c == '_' ? ' ' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  name.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(name.front())));
-  return name;
-}
-
-std::string label_of_field(const proto_field& field) {
-  static const std::map<std::string, std::string> labels{
-    {"stadium", "Ground"},
-    {"wage_minor_units", "Weekly wage"},
-    {"mail", "Email address"},
-    {"closed", "Closed dates"},
-    {"days", "Match days"},
-    {"rules", "Scheduling rules"},
-    {"squad_min", "Smallest squad"},
-    {"squad_max", "Largest squad"},
-    {"windows", "Transfer windows"},
-    {"audience", "Who can see the league"},
-    {"opened", "Published details"},
-    {"people", "Players' names"},
-    {"shown_elsewhere", "Shown on other sites"},
-    {"without_forecast", "Forecast hidden"},
-    {"up", "Teams promoted"},
-    {"down", "Teams relegated into it"},
-    {"relegated", "Teams relegated"},
-    {"promoted", "Teams promoted"},
-    {"one_report_hours", "Hours until one report is enough"},
-    {"refuse_barred", "Refuse ineligible players"}};
-  const auto known = labels.find(field.name());
-  return known == labels.end() ? words_of_identifier(field.name()) : known->second;
-}
-
 /// `index` is -1 for a field that is not repeated. Nothing for a value without a short text.
-std::optional<std::string> item_text(const history_fact& fact, const proto_message& value,
-                                     const proto_field& field, int index) {
+std::optional<phrase> item_text(const history_fact& fact, const proto_message& value,
+                                const proto_field& field, int index) {
   const auto& access = *value.GetReflection();
   if (field.cpp_type() == proto_field::CPPTYPE_MESSAGE) {
     const auto& part = index < 0 ? access.GetMessage(value, &field)
                                  : access.GetRepeatedMessage(value, &field, index);
     if (const auto* money = dynamic_cast<const Money*>(&part))
-      return money->minor_units() == 0 ? "" : amount_text(*money);
+      return phrase{money->minor_units() == 0 ? "" : amount_text(*money)};
     if (const auto* dates = dynamic_cast<const DateRange*>(&part))
-      return spoken_date(dates->start())
-             + (dates->end().empty() ? "" : " to " + spoken_date(dates->end()));
+      return spoken_dates(*dates);
     return std::nullopt;
   }
   if (field.cpp_type() == proto_field::CPPTYPE_STRING) {
     const auto text = index < 0 ? access.GetString(value, &field)
                                 : access.GetRepeatedString(value, &field, index);
-    return field.name() == "teams" ? fact.name_of(text) : text;
+    return phrase{field.name() == "teams" ? fact.name_of(text) : text};
   }
   if (field.name() == "crest" || field.name().ends_with("minor_units"))
     return std::nullopt;
   std::string text;
   google::protobuf::TextFormat::PrintFieldValueToString(value, &field, index, &text);
   if (field.cpp_type() == proto_field::CPPTYPE_BOOL)
-    return text == "true" ? "yes" : "no";
-  if (text == "BY_FRONT")
-    return "The server's default";
-  return field.enum_type() ? words_of_identifier(text) : text;
+    return phrase("history.yes-or-no", "{value, select, true {yes} other {no}}", {{"value", text}});
+  return field.enum_type() ? label_of_choice(text) : phrase{text};
 }
 
-std::optional<std::string> field_text(const history_fact& fact, const proto_message& value,
-                                      const proto_field& field) {
-  auto out = field.is_repeated() ? std::string{} : item_text(fact, value, field, -1);
-  for (int i = 0; field.is_repeated() && i < value.GetReflection()->FieldSize(value, &field); ++i) {
-    const auto item = item_text(fact, value, field, i);
+std::optional<phrase> field_text(const history_fact& fact, const proto_message& value,
+                                 const proto_field& field) {
+  std::vector<phrase> items;
+  const auto count = field.is_repeated() ? value.GetReflection()->FieldSize(value, &field) : 1;
+  for (int i = 0; i < count; ++i) {
+    auto item = item_text(fact, value, field, field.is_repeated() ? i : -1);
     if (!item)
       return std::nullopt;
-    out->append(i > 0 ? ", " : "").append(*item);
+    if (!item->empty())
+      items.push_back(std::move(*item));
   }
-  return out && out->empty() ? "none" : out;
+  if (items.empty())
+    return phrase("history.no-value", "none");
+  if (items.size() == 1)
+    return items.front();
+  return phrase("history.several-values", "{values}", {{"values", items}});
 }
 
 void add_field_changes(const history_fact& fact, const proto_message& before,
-                       const proto_message& after, std::vector<std::string>& out) {
+                       const proto_message& after, std::vector<phrase>& out) {
   const auto& type = *before.GetDescriptor();
   for (int i = 0; i < type.field_count(); ++i) {
     const auto& field = *type.field(i);
@@ -107,31 +75,40 @@ void add_field_changes(const history_fact& fact, const proto_message& before,
       continue;
     const auto was = field_text(fact, before, field);
     const auto is = field_text(fact, after, field);
-    auto line = label_of_field(field);
+    const phrase_parameter label{"field", label_of_field(field.name())};
     if (was && is)
-      out.push_back(line.append(": ").append(*was).append(" → ").append(*is));
+      out.push_back(phrase("history.value-changed", "{field}: {before} → {after}",
+                           {label, {"before", *was}, {"after", *is}}));
     else if (field.message_type() && !field.is_repeated())
       add_field_changes(fact, access.GetMessage(before, &field), access.GetMessage(after, &field),
                         out);
     else
-      out.push_back(line.append(" changed"));
+      out.push_back(phrase("history.field-changed", "{field} changed", {label}));
   }
 }
 
 } // namespace
 
-std::string spoken_date(const std::string& date) {
-  static constexpr std::array months{"January",   "February", "March",    "April",
-                                     "May",       "June",     "July",     "August",
-                                     "September", "October",  "November", "December"};
+phrase spoken_date(const std::string& date) {
   const auto parsed = actors::parse_date(date);
   if (!parsed)
     return date;
-  return std::to_string(unsigned{parsed->day()}) + ' ' + months.at(unsigned{parsed->month()} - 1);
+  return phrase(
+    "history.date",
+    "{day} {month, select, 1 {January} 2 {February} 3 {March} 4 {April} 5 {May} 6 {June} 7 {July} "
+    "8 {August} 9 {September} 10 {October} 11 {November} other {December}}",
+    {{"day", unsigned{parsed->day()}}, {"month", std::to_string(unsigned{parsed->month()})}});
 }
 
-std::vector<std::string> field_changes(const history_fact& fact) {
-  std::vector<std::string> out;
+phrase spoken_dates(const DateRange& dates) {
+  if (dates.end().empty())
+    return spoken_date(dates.start());
+  return phrase("history.date-range", "{start} to {end}",
+                {{"start", spoken_date(dates.start())}, {"end", spoken_date(dates.end())}});
+}
+
+std::vector<phrase> field_changes(const history_fact& fact) {
+  std::vector<phrase> out;
   if (fact.before && fact.after && fact.before->GetDescriptor() == fact.after->GetDescriptor())
     add_field_changes(fact, *fact.before, *fact.after, out);
   return out;

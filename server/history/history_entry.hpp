@@ -3,6 +3,7 @@
 
 #include "messages/history.pb.h"
 #include "messages/runtime/record.pb.h"
+#include "touchline/phrase.hpp"
 
 #include <cstdint>
 #include <map>
@@ -87,7 +88,7 @@ struct history_entry {
   /// The rest is filled in when the query asks for undo commands.
   HistoryEntry::State state = HistoryEntry::IRREVERSIBLE;
   UndoCommand undo;
-  std::string obstacle;
+  phrase obstacle;
   std::shared_ptr<undo_mark> mark;
 };
 

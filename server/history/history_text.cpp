@@ -29,150 +29,242 @@ namespace touchline::nodes {
 
 namespace {
 
-std::string count_of(int64_t count, std::string_view one, std::string_view several) {
-  return fmt::format("{} {}", count, count == 1 ? one : several);
-}
-
 // -- matches --------------------------------------------------------------------------------------
 
-std::string spoken_kick_off(const Fixture& match) {
-  return spoken_date(match.date()) + (match.time().empty() ? "" : " at " + match.time());
+phrase spoken_kick_off(const Fixture& match) {
+  if (match.time().empty())
+    return spoken_date(match.date());
+  return phrase("history.date-and-time", "{date} at {time}",
+                {{"date", spoken_date(match.date())}, {"time", match.time()}});
 }
 
-std::string spoken_match(const history_fact& fact, const Fixture& match) {
-  return fact.name_of(match.home()) + " v " + fact.name_of(match.away());
+phrase spoken_match(const history_fact& fact, const Fixture& match) {
+  return phrase("history.match", "{home} v {away}",
+                {{"home", fact.name_of(match.home())}, {"away", fact.name_of(match.away())}});
 }
 
 /// "2–1", or "0–3 (awarded to Bay)".
-std::string spoken_score(const history_fact& fact, const Fixture& match) {
-  auto score = match.score();
-  if (score.award() != TO_HOME && score.award() != TO_AWAY)
-    return score_text(score, "–");
-  const auto winner = fact.name_of(score.award() == TO_HOME ? match.home() : match.away());
-  score.clear_award();
-  return score.home() + score.away() == 0
-           ? "a walkover for " + winner
-           : fmt::format("{} (awarded to {})", score_text(score, "–"), winner);
+phrase spoken_score(const history_fact& fact, const Fixture& match) {
+  const auto& score = match.score();
+  const auto goals = fmt::format("{}–{}", score.home(), score.away());
+  if (score.award() == TO_NOBODY)
+    return phrase("history.score-both-lose", "{goals} (a defeat for both teams)",
+                  {{"goals", goals}});
+  if (score.award() == TO_HOME || score.award() == TO_AWAY) {
+    const auto winner = fact.name_of(score.award() == TO_HOME ? match.home() : match.away());
+    if (score.home() + score.away() == 0)
+      return phrase("history.score-walkover", "a walkover for {team}", {{"team", winner}});
+    return phrase("history.score-awarded", "{goals} (awarded to {team})",
+                  {{"goals", goals}, {"team", winner}});
+  }
+  if (!has_shoot_out(score))
+    return goals;
+  return phrase(
+    "history.score-penalties", "{goals} ({penalties} on penalties)",
+    {{"goals", goals},
+     {"penalties", fmt::format("{}–{}", score.shootout_home(), score.shootout_away())}});
 }
 
-std::string spoken_move(const Fixture& before, const Fixture& after) {
+phrase moved_match_sentence(const phrase& match, const Fixture& before, const Fixture& after) {
   if (before.date().empty())
-    return "was rearranged for " + spoken_kick_off(after);
+    return phrase("history.match-rearranged", "{match} was rearranged for {when}",
+                  {{"match", match}, {"when", spoken_kick_off(after)}});
   if (before.date() == after.date() && !after.time().empty())
-    return fmt::format("now kicks off at {} on {}", after.time(), spoken_date(after.date()));
-  return fmt::format("was moved from {} to {}", spoken_date(before.date()), spoken_kick_off(after));
+    return phrase("history.kick-off-changed", "{match} now kicks off at {time} on {date}",
+                  {{"match", match}, {"time", after.time()}, {"date", spoken_date(after.date())}});
+  return phrase(
+    "history.match-moved", "{match} was moved from {from} to {to}",
+    {{"match", match}, {"from", spoken_date(before.date())}, {"to", spoken_kick_off(after)}});
 }
 
-std::string match_predicate(const history_fact& fact) {
+phrase relocated_match_sentence(const phrase& match, const Fixture& after) {
+  if (!after.ground().empty())
+    return phrase("history.match-relocated", "{match} was moved to {ground}",
+                  {{"match", match}, {"ground", venue_text(after)}});
+  return phrase(
+    "history.match-at-home-ground",
+    "{match} was moved to the home team's ground{has_pitch, select, true {, {pitch}} other {}}",
+    {{"match", match}, {"has_pitch", !after.pitch().empty()}, {"pitch", after.pitch()}});
+}
+
+phrase match_sentence(const history_fact& fact) {
   const auto& before = history_as<Fixture>(fact.before);
   const auto& after = history_as<Fixture>(fact.after);
-  const auto on_date = after.date().empty() ? "" : " for " + spoken_kick_off(after);
+  const auto match = spoken_match(fact, fact.kind == HistoryEntry::MATCH_REVERSED ? before : after);
+  const bool is_dated = !after.date().empty();
   switch (fact.kind) {
     case HistoryEntry::RESULT_ENTERED:
-      return (after.score().award() == BY_GOALS ? "finished " : "was recorded as ")
-             + spoken_score(fact, after);
+      if (after.score().award() == BY_GOALS)
+        return phrase("history.result-entered", "{match} finished {score}",
+                      {{"match", match}, {"score", spoken_score(fact, after)}});
+      return phrase("history.result-awarded", "{match} was recorded as {score}",
+                    {{"match", match}, {"score", spoken_score(fact, after)}});
     case HistoryEntry::RESULT_CORRECTED:
-      return has_same_score(before, after)
-               ? "had its scorers corrected"
-               : fmt::format("was corrected from {} to {}", spoken_score(fact, before),
-                             spoken_score(fact, after));
+      if (has_same_score(before, after))
+        return phrase("history.scorers-corrected", "{match} had its scorers corrected",
+                      {{"match", match}});
+      return phrase("history.result-corrected", "{match} was corrected from {before} to {after}",
+                    {{"match", match},
+                     {"before", spoken_score(fact, before)},
+                     {"after", spoken_score(fact, after)}});
     case HistoryEntry::RESULT_REMOVED:
-      return "had its result removed: it was " + spoken_score(fact, before);
+      return phrase("history.result-removed", "{match} had its result removed: it was {score}",
+                    {{"match", match}, {"score", spoken_score(fact, before)}});
     case HistoryEntry::MATCH_ADDED:
-      return (after.decider() ? "was added as a decider" : "was added") + on_date;
+      return phrase("history.match-added",
+                    "{match} was added{decider, select, true { as a decider} other {}}{dated, "
+                    "select, true { for {when}} other {}}",
+                    {{"match", match},
+                     {"decider", after.decider()},
+                     {"dated", is_dated},
+                     {"when", spoken_kick_off(after)}});
     case HistoryEntry::PLAY_OFF_DRAWN:
-      return "was drawn as a play-off" + on_date;
+      return phrase("history.play-off-drawn",
+                    "{match} was drawn as a play-off{dated, select, true { for {when}} other {}}",
+                    {{"match", match}, {"dated", is_dated}, {"when", spoken_kick_off(after)}});
     case HistoryEntry::MATCH_REMOVED:
-      return "was removed from the fixtures";
+      return phrase("history.match-removed", "{match} was removed from the fixtures",
+                    {{"match", match}});
     case HistoryEntry::MATCH_POSTPONED:
-      return before.date().empty() ? "was postponed"
-                                   : "was postponed from " + spoken_date(before.date());
+      return phrase("history.match-postponed",
+                    "{match} was postponed{dated, select, true { from {date}} other {}}",
+                    {{"match", match},
+                     {"dated", !before.date().empty()},
+                     {"date", spoken_date(before.date())}});
     case HistoryEntry::MATCH_ABANDONED:
-      return after.has_score() ? "was abandoned, and stands at " + spoken_score(fact, after)
-                               : "was abandoned, and will be replayed";
+      if (after.has_score())
+        return phrase("history.abandoned-score-stands",
+                      "{match} was abandoned, and the score of {score} stands",
+                      {{"match", match}, {"score", spoken_score(fact, after)}});
+      return phrase("history.abandoned-replay", "{match} was abandoned, and will be replayed",
+                    {{"match", match}});
     case HistoryEntry::MATCH_VOIDED:
-      return "was declared void";
+      return phrase("history.match-voided", "{match} was declared void", {{"match", match}});
     case HistoryEntry::MATCH_MOVED:
-      return spoken_move(before, after);
+      return moved_match_sentence(match, before, after);
     case HistoryEntry::MATCH_REVERSED:
-      return "was reversed: " + fact.name_of(after.home()) + " are now at home";
+      return phrase("history.match-reversed", "{match} was reversed: {team} are now at home",
+                    {{"match", match}, {"team", fact.name_of(after.home())}});
     case HistoryEntry::MATCH_RELOCATED:
-      return "was moved to " + venue_text(after, "the home team's ground");
+      return relocated_match_sentence(match, after);
     case HistoryEntry::MATCH_ROUND_CHANGED:
-      return "was moved to " + after.round();
+      return phrase("history.round-changed", "{match} was moved to {round}",
+                    {{"match", match}, {"round", after.round()}});
     default:
-      return is_void(before) && !is_void(after) ? "is back in the fixtures" : "was updated";
+      if (is_void(before) && !is_void(after))
+        return phrase("history.match-restored", "{match} is back in the fixtures",
+                      {{"match", match}});
+      return phrase("history.match-updated", "{match} was updated", {{"match", match}});
   }
 }
 
-std::string match_sentence(const history_fact& fact) {
-  const auto& named = fact.kind == HistoryEntry::MATCH_REVERSED ? fact.before : fact.after;
-  return spoken_match(fact, history_as<Fixture>(named)) + ' ' + match_predicate(fact);
-}
-
-std::string several_matches_sentence(const std::vector<const history_fact*>& matches) {
+/// There are at least two matches.
+phrase several_matches_sentence(const std::vector<const history_fact*>& matches) {
   const auto& first = *matches.front();
   const auto& date = history_as<Fixture>(first.before).date();
   const auto all = [&matches](auto holds) { return std::ranges::all_of(matches, holds); };
-  std::string verb = "changed";
-  if (all([&first](auto* x) { return x->kind == first.kind; })) {
-    static const std::map<HistoryEntry::Kind, std::string> verbs{
-      {HistoryEntry::MATCH_POSTPONED, "postponed"},
-      {HistoryEntry::MATCH_MOVED, "rearranged"},
-      {HistoryEntry::MATCH_REVERSED, "reversed"},
-      {HistoryEntry::MATCH_VOIDED, "declared void"},
-      {HistoryEntry::MATCH_ADDED, "added"},
-      {HistoryEntry::MATCH_REMOVED, "removed"},
-      {HistoryEntry::PLAY_OFF_DRAWN, "drawn for the play-offs"}};
-    if (const auto known = verbs.find(first.kind); known != verbs.end())
-      verb = known->second;
-    if (first.kind == HistoryEntry::MATCH_POSTPONED && !date.empty()
-        && all([&date](auto* x) { return history_as<Fixture>(x->before).date() == date; }))
-      verb += " from " + spoken_date(date);
+  const phrase_parameter count{"count", matches.size()};
+  const bool is_one_kind = all([&first](auto* x) { return x->kind == first.kind; });
+  switch (is_one_kind ? first.kind : HistoryEntry::MATCH_CHANGED) {
+    case HistoryEntry::MATCH_POSTPONED: {
+      const bool is_one_date = !date.empty() && all([&date](auto* x) {
+        return history_as<Fixture>(x->before).date() == date;
+      });
+      return phrase("history.matches-postponed",
+                    "{count} matches were postponed{dated, select, true { from {date}} other {}}",
+                    {count, {"dated", is_one_date}, {"date", spoken_date(date)}});
+    }
+    case HistoryEntry::MATCH_MOVED:
+      return phrase("history.matches-rearranged", "{count} matches were rearranged", {count});
+    case HistoryEntry::MATCH_REVERSED:
+      return phrase("history.matches-reversed", "{count} matches were reversed", {count});
+    case HistoryEntry::MATCH_VOIDED:
+      return phrase("history.matches-voided", "{count} matches were declared void", {count});
+    case HistoryEntry::MATCH_ADDED:
+      return phrase("history.matches-added", "{count} matches were added", {count});
+    case HistoryEntry::MATCH_REMOVED:
+      return phrase("history.matches-removed", "{count} matches were removed", {count});
+    case HistoryEntry::PLAY_OFF_DRAWN:
+      return phrase("history.play-offs-drawn", "{count} matches were drawn for the play-offs",
+                    {count});
+    default:
+      return phrase("history.matches-changed", "{count} matches were changed", {count});
   }
-  return fmt::format("{} matches were {}", matches.size(), verb);
 }
 
 // -- decisions about a season ---------------------------------------------------------------------
 
-std::string request_sentence(const history_fact& fact) {
+phrase request_sentence(const history_fact& fact) {
   const auto& request = history_as<FixtureRequest>(fact.after);
-  const auto what
-    = fmt::format("to {} {}{}", request.postponed() ? "postpone" : "rearrange",
-                  spoken_match(fact, history_as<Fixture>(fact.before)),
-                  request.date().empty() ? "" : " for " + spoken_date(request.date()));
-  const auto team = fact.name_of(fact.team);
+  const phrase_parameter team{"team", fact.name_of(fact.team)};
+  const phrase_parameter match{"match", spoken_match(fact, history_as<Fixture>(fact.before))};
+  const phrase_parameter postpone{"postpone", request.postponed()};
+  const phrase_parameter dated{"dated", !request.date().empty()};
+  const phrase_parameter date{"date", spoken_date(request.date())};
   if (request.state() == OPEN)
-    return team + " asked " + what;
-  return fmt::format("The request from {} {} was {}", team, what,
-                     request.state() == GRANTED ? "granted" : "declined");
+    return phrase("history.request-made",
+                  "{team} asked to {postpone, select, true {postpone} other {rearrange}} "
+                  "{match}{dated, select, true { for {date}} other {}}",
+                  {team, match, postpone, dated, date});
+  return phrase("history.request-answered",
+                "The request from {team} to {postpone, select, true {postpone} other {rearrange}} "
+                "{match}{dated, select, true { for {date}} other {}} was {granted, select, true "
+                "{granted} other {declined}}",
+                {team, match, postpone, dated, date, {"granted", request.state() == GRANTED}});
 }
 
-std::string points_sentence(const history_fact& fact) {
+phrase points_sentence(const history_fact& fact) {
   const int64_t points = history_as<Adjustment>(fact.after ? fact.after : fact.before).points();
-  const auto size = count_of(std::abs(points), "point", "points");
-  const auto team = fact.name_of(fact.team);
+  const phrase_parameter size{"points", std::abs(points)};
+  const phrase_parameter team{"team", fact.name_of(fact.team)};
+  if (!fact.after && points < 0)
+    return phrase(
+      "history.deduction-cancelled",
+      "The deduction of {points, plural, one {# point} other {# points}} from {team} was cancelled",
+      {size, team});
   if (!fact.after)
-    return fmt::format("The {} of {} {} {} was cancelled", points < 0 ? "deduction" : "award", size,
-                       points < 0 ? "from" : "to", team);
-  return fmt::format("{} {} {} {}", size, std::abs(points) == 1 ? "was" : "were",
-                     points < 0 ? "deducted from" : "given to", team);
+    return phrase(
+      "history.award-cancelled",
+      "The award of {points, plural, one {# point} other {# points}} to {team} was cancelled",
+      {size, team});
+  if (points < 0)
+    return phrase("history.points-deducted",
+                  "{points, plural, one {# point was} other {# points were}} deducted from {team}",
+                  {size, team});
+  return phrase("history.points-given",
+                "{points, plural, one {# point was} other {# points were}} given to {team}",
+                {size, team});
 }
 
-std::string ending_sentence(Ending how) {
+phrase ending_sentence(Ending how) {
   if (how == WITHOUT_RESULT)
-    return "The season was ended early, without a result";
-  return how == ON_POINTS_PER_GAME ? "The season was ended early, on points per game"
-                                   : "The season was ended early, with the table as it stood";
+    return phrase("history.ended-void", "The season was ended early and declared void");
+  if (how == ON_POINTS_PER_GAME)
+    return phrase("history.ended-on-points-per-game",
+                  "The season was ended early, on points per game");
+  return phrase("history.ended-as-it-stood",
+                "The season was ended early, with the table as it stood");
 }
 
-std::string decision_sentence(const history_fact& fact) {
-  const auto team = fact.name_of(fact.team);
+phrase season_start_sentence(const std::string& season) {
+  return phrase("history.season-started", "The {season} season was started", {{"season", season}});
+}
+
+phrase import_sentence(const std::string& file) {
+  if (file.empty())
+    return phrase("history.unnamed-file-imported", "A file was imported");
+  return phrase("history.file-imported", "{file} was imported", {{"file", file}});
+}
+
+phrase decision_sentence(const history_fact& fact) {
+  const phrase_parameter team{"team", fact.name_of(fact.team)};
   switch (fact.kind) {
     case HistoryEntry::FIXTURES_CREATED: {
       const auto& list = history_as<actors::FixtureManagerEvent::Generated>(fact.after);
-      return fmt::format("The fixtures were created: {} for {} teams",
-                         count_of(list.fixtures_size(), "match", "matches"), list.teams_size());
+      return phrase("history.fixtures-created",
+                    "The fixtures were created: {matches, plural, one {# match} other {# matches}} "
+                    "for {teams} teams",
+                    {{"matches", list.fixtures_size()}, {"teams", list.teams_size()}});
     }
     case HistoryEntry::REQUEST_MADE:
     case HistoryEntry::REQUEST_ANSWERED:
@@ -181,94 +273,124 @@ std::string decision_sentence(const history_fact& fact) {
     case HistoryEntry::ADJUSTMENT_REMOVED:
       return points_sentence(fact);
     case HistoryEntry::TEAM_ENTERED:
-      return team + " joined the division";
+      return phrase("history.team-entered", "{team} joined the division", {team});
     case HistoryEntry::TEAM_WITHDRAWN:
-      return team
-             + (history_as<Withdrawal>(fact.after).results_stand()
-                  ? " withdrew, and their results stand"
-                  : " withdrew, and their results no longer count");
+      return phrase(
+        "history.team-withdrew",
+        "{team} withdrew, and their results {stand, select, true {stand} other {no longer count}}",
+        {team, {"stand", history_as<Withdrawal>(fact.after).results_stand()}});
     case HistoryEntry::WITHDRAWAL_CANCELLED:
-      return "The withdrawal of " + team + " was cancelled";
+      return phrase("history.withdrawal-cancelled", "The withdrawal of {team} was cancelled",
+                    {team});
     case HistoryEntry::TEAMS_MERGED:
-      return team + " was merged into " + fact.name_of(history_as<Merger>(fact.after).team());
+      return phrase("history.teams-merged", "{team} was merged into {other}",
+                    {team, {"other", fact.name_of(history_as<Merger>(fact.after).team())}});
     case HistoryEntry::MERGER_CANCELLED:
-      return team + " is a separate team again";
+      return phrase("history.merger-cancelled", "{team} is a separate team again", {team});
     case HistoryEntry::TEAM_RELEGATED:
-      return team + " were relegated";
+      return phrase("history.team-relegated", "{team} were relegated", {team});
     case HistoryEntry::DIVISION_RENAMED:
-      return history_as<FixtureList>(fact.before).league_name() + " was renamed " + fact.key;
+      return phrase(
+        "history.division-renamed", "{before} was renamed {after}",
+        {{"before", history_as<FixtureList>(fact.before).league_name()}, {"after", fact.key}});
     case HistoryEntry::DIVISION_SPLIT:
-      return "The division was split";
+      return phrase("history.division-split", "The division was split");
     case HistoryEntry::RULES_CHANGED:
-      return "The division's rules were changed";
+      return phrase("history.rules-changed", "The division's rules were changed");
     case HistoryEntry::SEASON_ENDED_EARLY:
       return ending_sentence(history_as<SeasonRules>(fact.after).ending());
     case HistoryEntry::EARLY_END_CANCELLED:
     case HistoryEntry::SEASON_RESUMED:
-      return "The season was reopened";
+      return phrase("history.season-reopened", "The season was reopened");
     case HistoryEntry::SEASON_COMPLETED:
-      return "The season was completed";
+      return phrase("history.season-completed", "The season was completed");
     case HistoryEntry::SEASON_END_CORRECTED:
-      return "The final table was corrected";
+      return phrase("history.final-table-corrected", "The final table was corrected");
     case HistoryEntry::SEASON_SUCCEEDED:
-      return "The " + fact.key + " season was started";
+      return season_start_sentence(fact.key);
     case HistoryEntry::SEASON_REMOVED:
-      return "The season was removed";
-    case HistoryEntry::FILE_IMPORTED: {
-      const auto& file = history_as<SeasonImport>(fact.after).file();
-      return (file.empty() ? "A file" : file) + " was imported";
-    }
+      return phrase("history.season-removed", "The season was removed");
+    case HistoryEntry::FILE_IMPORTED:
+      return import_sentence(history_as<SeasonImport>(fact.after).file());
     case HistoryEntry::IMPORT_UNDONE:
-      return "An import was undone";
+      return phrase("history.import-undone", "An import was undone");
     default:
-      return "A decision was undone";
+      return phrase("history.decision-undone", "A decision was undone");
   }
 }
 
 // -- everything else ------------------------------------------------------------------------------
 
-/// "NAME was created", "was renamed", "was updated" or "was removed".
+/// `kind` is "team", "club", "ground" or "sponsor".
 template <class Thing>
-std::string lifecycle_sentence(const history_fact& fact, std::string_view noun) {
+phrase lifecycle_sentence(const history_fact& fact, const char* kind) {
   const auto& before = history_as<Thing>(fact.before).name();
   const auto& after = history_as<Thing>(fact.after).name();
+  const phrase_parameter subject{
+    "subject",
+    phrase("history.named-thing",
+           "The {kind, select, team {team} club {club} ground {ground} other {sponsor}} {name}",
+           {{"kind", kind}, {"name", fact.before ? before : after}})};
   if (!fact.before)
-    return fmt::format("The {} {} was added", noun, after);
+    return phrase("history.thing-added", "{subject} was added", {subject});
   if (!fact.after)
-    return fmt::format("The {} {} was removed", noun, before);
-  return before == after ? fmt::format("The {} {} was updated", noun, after)
-                         : fmt::format("The {} {} was renamed {}", noun, before, after);
+    return phrase("history.thing-removed", "{subject} was removed", {subject});
+  if (before == after)
+    return phrase("history.thing-updated", "{subject} was updated", {subject});
+  return phrase("history.thing-renamed", "{subject} was renamed {name}",
+                {subject, {"name", after}});
 }
 
-std::string player_sentence(const history_fact& fact) {
-  const auto& name = history_as<Player>(fact.after ? fact.after : fact.before).name();
-  const auto team = fact.name_of(fact.team);
+phrase player_sentence(const history_fact& fact) {
+  const phrase_parameter player{"player",
+                                history_as<Player>(fact.after ? fact.after : fact.before).name()};
+  const phrase_parameter team{"team", fact.name_of(fact.team)};
   if (!fact.before)
-    return name + " was registered with " + team;
-  return fact.after ? name + " of " + team + " was updated" : name + " was released by " + team;
+    return phrase("history.player-registered", "{player} was registered with {team}",
+                  {player, team});
+  if (!fact.after)
+    return phrase("history.player-released", "{player} was released by {team}", {player, team});
+  return phrase("history.player-updated", "The details of {player} of {team} were changed",
+                {player, team});
 }
 
-std::string transfer_sentence(const history_fact& fact) {
+phrase transfer_sentence(const history_fact& fact) {
   const auto& x = history_as<TransferDetails>(fact.after);
-  return x.player().name() + " was transferred"
-         + (x.from_team().empty() ? "" : " from " + fact.name_of(x.from_team()))
-         + (x.to_team().empty() ? " out of the league" : " to " + fact.name_of(x.to_team()))
-         + (x.fee().minor_units() == 0 ? "" : " for " + amount_text(x.fee()));
+  return phrase(
+    "history.player-transferred",
+    "{player} was transferred{has_from, select, true { from {from}} other {}} {has_to, select, "
+    "true {to {to}} other {out of the league}}{has_fee, select, true { for {fee}} other {}}",
+    {{"player", x.player().name()},
+     {"has_from", !x.from_team().empty()},
+     {"from", fact.name_of(x.from_team())},
+     {"has_to", !x.to_team().empty()},
+     {"to", fact.name_of(x.to_team())},
+     {"has_fee", x.fee().minor_units() != 0},
+     {"fee", amount_text(x.fee())}});
 }
 
-std::string fine_sentence(const history_fact& fact) {
+phrase fine_sentence(const history_fact& fact) {
   auto amount = history_as<TeamFine>(fact.after).amount();
   const auto is_refund = amount.minor_units() < 0;
   amount.set_minor_units(std::abs(amount.minor_units()));
-  return fact.name_of(fact.team) + (is_refund ? " were refunded a fine of " : " were fined ")
-         + amount_text(amount);
+  const phrase_parameter team{"team", fact.name_of(fact.team)};
+  const phrase_parameter size{"amount", amount_text(amount)};
+  if (is_refund)
+    return phrase("history.fine-refunded", "{team} were refunded a fine of {amount}", {team, size});
+  return phrase("history.team-fined", "{team} were fined {amount}", {team, size});
 }
 
-std::string suspension_sentence(const history_fact& fact) {
+phrase suspension_sentence(const history_fact& fact) {
   const auto& x = history_as<Suspension>(fact.after);
-  const auto who = x.name() + " of " + fact.name_of(fact.team);
-  return x.matches() == 0 ? "The suspension of " + who + " was lifted"
-                          : who + " was suspended for " + count_of(x.matches(), "match", "matches");
+  const phrase_parameter player{"player", x.name()};
+  const phrase_parameter team{"team", fact.name_of(fact.team)};
+  if (x.matches() == 0)
+    return phrase("history.suspension-lifted", "The suspension of {player} of {team} was lifted",
+                  {player, team});
+  return phrase(
+    "history.player-suspended",
+    "{player} of {team} was suspended for {matches, plural, one {# match} other {# matches}}",
+    {player, team, {"matches", x.matches()}});
 }
 
 std::string division_name(const League& league, const std::string& key) {
@@ -278,55 +400,87 @@ std::string division_name(const League& league, const std::string& key) {
   return key;
 }
 
+void add_detail(const phrase& line, HistoryEntry& out) {
+  out.add_details(line.text());
+  out.add_detail_phrases(line.json());
+}
+
 void add_division_changes(const League& before, const League& after, HistoryEntry& out) {
   for (const auto& x : after.divisions()) {
     const auto* old = actors::find_division(before, x.league());
     if (!old) {
-      out.add_details("Division added: " + x.name());
+      add_detail(
+        phrase("history.division-added", "Division added: {division}", {{"division", x.name()}}),
+        out);
       continue;
     }
     for (const auto& line :
          field_changes({HistoryEntry::LEAGUE, history_copy(*old), history_copy(x)}))
-      out.add_details(fmt::format("{} – {}", x.name(), line));
+      add_detail(phrase("history.division-detail", "{division} – {change}",
+                        {{"division", x.name()}, {"change", line}}),
+                 out);
   }
   for (const auto& x : before.divisions())
     if (!actors::lists_key(after, x.league()))
-      out.add_details("Division removed: " + x.name());
+      add_detail(phrase("history.division-removed", "Division removed: {division}",
+                        {{"division", x.name()}}),
+                 out);
 }
 
 void add_rollover_moves(const RolloverPlan& plan, HistoryEntry& out) {
-  static const std::map<MoveKind, std::string> verbs{{PROMOTED, "were promoted to"},
-                                                     {RELEGATED, "were relegated to"},
-                                                     {MOVED, "were moved to"},
-                                                     {JOINS, "joined"}};
   for (const auto& division : plan.divisions())
-    for (const auto& team : division.teams())
-      if (const auto verb = verbs.find(team.move()); verb != verbs.end())
-        out.add_details(fmt::format("{} {} {}", team.name(), verb->second, division.name()));
+    for (const auto& x : division.teams()) {
+      const phrase_parameter team{"team", x.name()};
+      const phrase_parameter to{"division", division.name()};
+      if (x.move() == PROMOTED)
+        add_detail(phrase("history.promoted-to", "{team} were promoted to {division}", {team, to}),
+                   out);
+      else if (x.move() == RELEGATED)
+        add_detail(
+          phrase("history.relegated-to", "{team} were relegated to {division}", {team, to}), out);
+      else if (x.move() == MOVED)
+        add_detail(phrase("history.moved-to", "{team} were moved to {division}", {team, to}), out);
+      else if (x.move() == JOINS)
+        add_detail(phrase("history.joined-division", "{team} joined {division}", {team, to}), out);
+    }
   for (const auto& team : plan.leaving())
-    out.add_details(team.name() + " left the league");
+    add_detail(phrase("history.left-league", "{team} left the league", {{"team", team.name()}}),
+               out);
 }
 
 void add_fact_details(const history_fact& fact, HistoryEntry& out) {
   if (fact.kind == HistoryEntry::RULES_CHANGED
       || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION))
-    for (auto& line : field_changes(fact))
-      out.add_details(std::move(line));
+    for (const auto& line : field_changes(fact))
+      add_detail(line, out);
   add_division_changes(history_as<League>(fact.before), history_as<League>(fact.after), out);
   add_rollover_moves(history_as<RolloverPlan>(fact.after), out);
 }
 
-std::string league_rules_sentence(const history_fact& fact) {
+phrase league_rules_sentence(const history_fact& fact) {
   const auto audience = history_as<LeagueRules>(fact.after).disclosure().audience();
   if (audience == history_as<LeagueRules>(fact.before).disclosure().audience())
-    return "Squad sizes, transfer windows or published details were changed";
-  return audience == EVERYBODY      ? "The league was made public"
-         : audience == OWN_ACCOUNTS ? "The league was made private"
-                                    : "The league's visibility was changed";
+    return phrase("history.league-rules-changed",
+                  "Squad sizes, transfer windows or published details were changed");
+  if (audience == EVERYBODY)
+    return phrase("history.league-made-public", "The league was made public");
+  if (audience == OWN_ACCOUNTS)
+    return phrase("history.league-made-private", "The league was made private");
+  return phrase("history.visibility-changed", "The league's visibility was changed");
 }
 
-std::string change_sentence(const history_fact& fact, const League& league) {
+phrase team_move_sentence(const history_fact& fact, const TeamMove& move, const League& league) {
+  const phrase_parameter team{"team", fact.name_of(fact.key)};
+  const phrase_parameter to{"to", division_name(league, move.to_league())};
+  if (move.from_league() == move.to_league())
+    return phrase("history.team-given-matches", "{team} were given matches in {to}", {team, to});
+  return phrase("history.team-moved", "{team} were moved from {from} to {to}",
+                {team, {"from", division_name(league, move.from_league())}, to});
+}
+
+phrase change_sentence(const history_fact& fact, const League& league) {
   const auto& value = fact.after ? fact.after : fact.before;
+  const bool is_new = !fact.before;
   switch (fact.kind) {
     case HistoryEntry::TEAM:
       return lifecycle_sentence<TeamUpdate>(fact, "team");
@@ -341,18 +495,22 @@ std::string change_sentence(const history_fact& fact, const League& league) {
     case HistoryEntry::SPONSOR:
       return lifecycle_sentence<SponsorCreate>(fact, "sponsor");
     case HistoryEntry::ACCOUNT:
-      return "The account of " + history_as<actors::AccountRights>(value).name()
-             + (fact.before ? " was updated" : " was created");
+      return phrase("history.account-saved",
+                    "The account of {name} was {new, select, true {created} other {updated}}",
+                    {{"name", history_as<actors::AccountRights>(value).name()}, {"new", is_new}});
     case HistoryEntry::INVITATION:
-      return history_as<actors::AccountRights>(value).name() + " was given a new invitation";
+      return phrase("history.invited-again", "{name} was given a new invitation",
+                    {{"name", history_as<actors::AccountRights>(value).name()}});
     case HistoryEntry::SITE:
-      return "The public pages were changed";
-    case HistoryEntry::HIDDEN_PERSON:
-      return history_as<HiddenPerson>(value).name()
-             + (fact.after ? " was hidden from the public pages"
-                           : " is shown on the public pages again");
+      return phrase("history.site-changed", "The public pages were changed");
+    case HistoryEntry::HIDDEN_PERSON: {
+      const phrase_parameter name{"name", history_as<HiddenPerson>(value).name()};
+      if (fact.after)
+        return phrase("history.person-hidden", "{name} was hidden from the public pages", {name});
+      return phrase("history.person-shown", "{name} is shown on the public pages again", {name});
+    }
     case HistoryEntry::DESK_RULES:
-      return "The rules for clubs and referees were changed";
+      return phrase("history.desk-rules-changed", "The rules for clubs and referees were changed");
     case HistoryEntry::SUSPENSION:
       return suspension_sentence(fact);
     case HistoryEntry::CLUB:
@@ -360,23 +518,20 @@ std::string change_sentence(const history_fact& fact, const League& league) {
     case HistoryEntry::GROUND:
       return lifecycle_sentence<Ground>(fact, "ground");
     case HistoryEntry::CALENDAR:
-      return fact.before ? "The calendar was changed" : "The calendar was set";
-    case HistoryEntry::TEAM_MOVE: {
-      const auto& move = history_as<TeamMove>(value);
-      if (move.from_league() == move.to_league())
-        return fmt::format("{} were given matches in {}", fact.name_of(fact.key),
-                           division_name(league, move.to_league()));
-      return fmt::format("{} were moved from {} to {}", fact.name_of(fact.key),
-                         division_name(league, move.from_league()),
-                         division_name(league, move.to_league()));
-    }
+      return phrase("history.calendar-saved",
+                    "The calendar was {new, select, true {set} other {changed}}",
+                    {{"new", is_new}});
+    case HistoryEntry::TEAM_MOVE:
+      return team_move_sentence(fact, history_as<TeamMove>(value), league);
     case HistoryEntry::ROLLOVER:
-      return "The " + history_as<RolloverPlan>(value).next_season() + " season was started";
+      return season_start_sentence(history_as<RolloverPlan>(value).next_season());
     case HistoryEntry::LEAGUE_JOINED:
-      return fact.key + " joined the league as a division";
+      return phrase("history.league-joined", "{name} joined the league as a division",
+                    {{"name", fact.key}});
     default:
-      return fact.before ? "The league's settings or divisions were changed"
-                         : "The league was set up";
+      if (is_new)
+        return phrase("history.league-set-up", "The league was set up");
+      return phrase("history.league-changed", "The league's settings or divisions were changed");
   }
 }
 
@@ -407,7 +562,9 @@ void list_matches(const history_entry& entry, const std::vector<const history_fa
   out.set_changed(static_cast<uint32_t>(matches.size()));
   for (const auto* fact : matches) {
     if (out.matches_size() == max_listed_history_matches) {
-      out.add_details(fmt::format("and {} more", matches.size() - max_listed_history_matches));
+      add_detail(phrase("history.more-matches", "and {count} more",
+                        {{"count", matches.size() - max_listed_history_matches}}),
+                 out);
       return;
     }
     auto& listed = *out.add_matches();
@@ -416,7 +573,7 @@ void list_matches(const history_entry& entry, const std::vector<const history_fa
       *listed.mutable_before() = actors::as_told(history_as<Fixture>(fact->before));
     *listed.mutable_after() = actors::as_told(history_as<Fixture>(fact->after));
     if (with_sentences)
-      out.add_details(match_sentence(*fact));
+      add_detail(match_sentence(*fact), out);
   }
 }
 
@@ -432,13 +589,12 @@ HistoryEntry::Kind kind_of_entry(const history_entry& entry) {
 
 HistoryEntry describe_entry(const history_entry& entry, const League& league) {
   std::vector<const history_fact*> matches;
-  std::vector<std::string> closed;
+  std::vector<phrase> closed;
   for (const auto& fact : entry.facts)
     if (is_about_one_match(fact))
       matches.push_back(&fact);
     else if (const auto& dates = history_as<DateRange>(fact.after); !dates.start().empty())
-      closed.push_back(spoken_date(dates.start())
-                       + (dates.end().empty() ? "" : " to " + spoken_date(dates.end())));
+      closed.push_back(spoken_dates(dates));
   const auto message = entry.cause.message();
   const auto is_undo
     = message
@@ -448,25 +604,30 @@ HistoryEntry describe_entry(const history_entry& entry, const League& league) {
   HistoryEntry out;
   out.set_kind(kind_of_entry(entry));
   out.set_reason(entry.reason);
+  phrase text;
   if (leading) {
     out.set_team(leading->team);
-    out.set_text(leading->kind < HistoryEntry::TEAM ? decision_sentence(*leading)
-                                                    : change_sentence(*leading, league));
+    text = leading->kind < HistoryEntry::TEAM ? decision_sentence(*leading)
+                                              : change_sentence(*leading, league);
     if (!leading->reason.empty())
       out.set_reason(leading->reason);
     add_fact_details(*leading, out);
   } else if (matches.size() == 1) {
-    out.set_text(match_sentence(*matches.front()));
+    text = match_sentence(*matches.front());
   } else if (!matches.empty()) {
-    out.set_text(several_matches_sentence(matches));
+    text = several_matches_sentence(matches);
+  } else if (is_undo) {
+    text = phrase("history.dates-reopened", "Closed dates were opened again");
   } else {
-    out.set_text(is_undo ? "Closed dates were opened again" : "Dates were closed in the calendar");
+    text = phrase("history.dates-closed", "Dates were closed in the calendar");
   }
+  out.set_text(text.text());
+  out.set_text_phrase(text.json());
   // A restored match has its earlier reason again, which is not the reason of the undo.
   if (!leading && !matches.empty() && out.reason().empty() && !is_undo)
     out.set_reason(matches.front()->reason);
   for (const auto& dates : closed)
-    out.add_details("No matches on " + dates);
+    add_detail(phrase("history.no-matches-on", "No matches on {dates}", {{"dates", dates}}), out);
   list_matches(entry, matches, leading || matches.size() > 1, out);
   return out;
 }

@@ -54,7 +54,7 @@ std::optional<int64_t> kick_off_ms(const Fixture& match, std::string_view time_z
     .count();
 }
 
-std::optional<std::string> check_time_zones(const google::protobuf::Message& message) {
+std::optional<phrase> check_time_zones(const google::protobuf::Message& message) {
   const auto& access = *message.GetReflection();
   std::vector<const google::protobuf::FieldDescriptor*> fields;
   access.ListFields(message, &fields);
@@ -66,8 +66,9 @@ std::optional<std::string> check_time_zones(const google::protobuf::Message& mes
         return wrong;
     } else if (field->name() == "time_zone") {
       if (auto name = access.GetString(message, field); !find_zone(name))
-        return "There is no time zone \"" + excerpt(name)
-               + "\"; they are written as in Europe/London.";
+        return phrase("history.unknown-time-zone",
+                      "\"{zone}\" is not a known time zone. Use a name such as Europe/London.",
+                      {{"zone", excerpt(name)}});
     }
   }
   return std::nullopt;

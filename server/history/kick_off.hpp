@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/values.pb.h"
+#include "touchline/phrase.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -18,6 +19,6 @@ std::optional<int64_t> kick_off_ms(const Fixture& match, std::string_view time_z
 
 /// What is wrong with the time zones of a message that somebody wrote, if anything: this machine
 /// does not know one of them.
-std::optional<std::string> check_time_zones(const google::protobuf::Message& message);
+std::optional<phrase> check_time_zones(const google::protobuf::Message& message);
 
 } // namespace touchline::nodes

@@ -1,5 +1,6 @@
 #include "server/history/league_history.hpp"
 
+#include "messages/field_names.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
@@ -62,17 +63,22 @@ tl::expected<std::set<HistoryEntry::Kind>, refusal> kinds_named(const std::strin
   }
   return out;
 }
+void set_obstacle(const phrase& why, HistoryEntry& out) {
+  out.set_obstacle(why.text());
+  out.set_obstacle_phrase(why.json());
+}
 
 } // namespace
 
 tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& from,
                                                          const League& league,
                                                          const HistoryRequest& request) {
-  if (auto wrong = check_key("The season's key", request.season()))
+  if (auto wrong = check_key(field_names::season_key, request.season()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (request.limit() > max_league_history_entries)
-    return refuse(INVALID_ARGUMENT,
-                  "A page has at most " + std::to_string(max_league_history_entries) + " entries.");
+    return refuse(INVALID_ARGUMENT, "The limit must be at most "
+                                      + std::to_string(max_league_history_entries)
+                                      + " entries per page.");
   const auto kinds = kinds_named(request.kinds());
   if (!kinds)
     return tl::unexpected{kinds.error()};
@@ -105,14 +111,18 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
   };
   const auto& only = present_key(request.league());
   if (!only.empty() && !present_keys.contains(only))
-    return refuse(NOT_FOUND, "This league has no division \"" + excerpt(only) + "\".");
+    return refuse(NOT_FOUND,
+                  phrase("history.no-division", "This league has no division \"{division}\".",
+                         {{"division", excerpt(only)}}));
   query.is_wanted = [&](const history_entry& entry) {
     return is_worth_listing(entry) && (kinds->empty() || kinds->contains(kind_of_entry(entry)))
            && (only.empty() || std::ranges::count(entry.leagues, only, present_key) > 0);
   };
   const auto page = read_history(from, query);
   if (!page)
-    return refuse(UNAVAILABLE, "The history cannot be read at the moment. Try again shortly.");
+    return refuse(UNAVAILABLE,
+                  phrase("history.unavailable",
+                         "The history cannot be loaded at the moment. Try again shortly."));
   LeagueHistory out;
   out.set_complete(page->is_complete);
   if (page->has_more)
@@ -130,13 +140,17 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
     if (entry.mark && entry.mark->undoes)
       x.set_undoes(entry.mark->undoes->id);
     x.set_state(entry.state);
-    x.set_obstacle(entry.obstacle);
+    set_obstacle(entry.obstacle, x);
     if (entry.state != HistoryEntry::UNDOABLE)
       continue;
     const auto key = entry.address.substr(entry.address.find('/') + 1);
     if (left_tenants.contains(std::string{pyramid_of(key.substr(0, key.find('/')))})) {
       x.set_state(HistoryEntry::CLOSED);
-      x.set_obstacle("This was done before the division became part of this league.");
+      set_obstacle(
+        phrase(
+          "history.before-joining",
+          "This cannot be undone, because it was done before the division joined this league."),
+        x);
     } else {
       *x.mutable_undo() = entry.undo;
     }

@@ -18,8 +18,8 @@ std::optional<std::string> check_score(const nlohmann::json& score) {
   };
   if (says("home") ? says("away") : !says("away") && says("award"))
     return std::nullopt;
-  return "A score has the goals of both sides, home and away; a match that was not played has "
-         "none.";
+  return "A score needs the goals of both teams, in home and away. For a walkover, give award and "
+         "omit both.";
 }
 
 } // namespace

@@ -21,7 +21,7 @@ std::string minute_date(const Fixture& x) {
 }
 
 std::string minute_pair(const history_fact& fact, const Fixture& x) {
-  return fact.name_of(x.home()) + " against " + fact.name_of(x.away());
+  return fact.name_of(x.home()) + " v " + fact.name_of(x.away());
 }
 
 std::string minute_of_match(const history_fact& fact) {
@@ -29,33 +29,38 @@ std::string minute_of_match(const history_fact& fact) {
   const auto& after = history_as<Fixture>(fact.after);
   switch (fact.kind) {
     case HistoryEntry::MATCH_ADDED:
-      return "was added on " + minute_date(after);
+      return after.date().empty() ? "was added" : "was added for " + minute_date(after);
     case HistoryEntry::PLAY_OFF_DRAWN:
-      return "is a play-off on " + minute_date(after);
+      return after.date().empty() ? "was drawn as a play-off"
+                                  : "was drawn as a play-off for " + minute_date(after);
     case HistoryEntry::MATCH_POSTPONED:
-      return "was postponed from " + after.postponed_from();
+      return after.postponed_from().empty() ? "was postponed"
+                                            : "was postponed from " + after.postponed_from();
     case HistoryEntry::MATCH_ABANDONED:
-      return after.has_score() ? "was abandoned; it stands as " + score_text(after.score())
-                               : "was abandoned and is to be replayed";
+      return after.has_score()
+               ? "was abandoned, and the score of " + score_text(after.score()) + " stands"
+               : "was abandoned, and will be replayed";
     case HistoryEntry::MATCH_VOIDED:
-      return "is not played any more";
+      return "was declared void";
     case HistoryEntry::MATCH_REMOVED:
-      return "was taken off the list";
+      return "was removed from the fixtures";
     case HistoryEntry::RESULT_REMOVED:
-      return "has no result any more; it was " + score_text(before.score());
+      return "had its result removed: it was " + score_text(before.score());
     case HistoryEntry::RESULT_ENTERED:
-      return "ended " + score_text(after.score());
+      return "finished " + score_text(after.score());
     case HistoryEntry::RESULT_CORRECTED:
       return "was corrected from " + score_text(before.score()) + " to "
              + score_text(after.score());
     case HistoryEntry::MATCH_REVERSED:
       return "had its home and away teams swapped";
     case HistoryEntry::MATCH_MOVED:
+      if (before.date().empty())
+        return "was rearranged for " + minute_date(after);
       return "was moved from " + minute_date(before) + " to " + minute_date(after);
     case HistoryEntry::MATCH_RELOCATED:
-      return "is played at " + venue_text(after, "the ground of the hosts");
+      return "was moved to " + venue_text(after, "the home team's ground");
     case HistoryEntry::MATCH_ROUND_CHANGED:
-      return "belongs to " + after.round();
+      return "was moved to " + after.round();
     default:
       return "was changed";
   }
@@ -68,8 +73,8 @@ std::string minute_of_request(const history_fact& fact) {
                     + minute_pair(fact, history_as<Fixture>(fact.before))
                     + (x.date().empty() ? "" : " to " + x.date());
   if (x.state() == OPEN)
-    return fact.name_of(x.team()) + " asks " + what + '.';
-  return "The request of " + fact.name_of(x.team()) + ' ' + what
+    return fact.name_of(x.team()) + " asked " + what + '.';
+  return "The request from " + fact.name_of(x.team()) + ' ' + what
          + (x.state() == GRANTED ? " was granted." : " was declined.");
 }
 
@@ -81,7 +86,8 @@ std::string minute_text(const history_entry& entry, const history_fact& fact) {
   switch (fact.kind) {
     case HistoryEntry::FIXTURES_CREATED: {
       const auto& x = history_as<actors::FixtureManagerEvent::Generated>(fact.after);
-      return "The fixture list has " + std::to_string(x.fixtures_size()) + " matches of "
+      return "The fixtures were created: " + std::to_string(x.fixtures_size())
+             + (x.fixtures_size() == 1 ? " match for " : " matches for ")
              + std::to_string(x.teams_size()) + " teams.";
     }
     case HistoryEntry::REQUEST_MADE:
@@ -95,40 +101,40 @@ std::string minute_text(const history_entry& entry, const history_fact& fact) {
     case HistoryEntry::ADJUSTMENT_REMOVED:
     case HistoryEntry::WITHDRAWAL_CANCELLED:
       // decision.undo has a fact of its own for this.
-      return entry.cause.message() == number_of<SeasonRestore> ? "A decision was taken back." : "";
+      return entry.cause.message() == number_of<SeasonRestore> ? "A decision was undone." : "";
     case HistoryEntry::DECISION_UNDONE:
-      return "A decision was taken back.";
+      return "A decision was undone.";
     case HistoryEntry::TEAM_ENTERED:
-      return team + " joined the season.";
+      return team + " joined the division.";
     case HistoryEntry::TEAM_WITHDRAWN:
-      return team + " left the season.";
+      return team + " withdrew.";
     case HistoryEntry::TEAMS_MERGED:
-      return team + " is " + fact.name_of(history_as<Merger>(fact.after).team()) + '.';
+      return team + " was merged into " + fact.name_of(history_as<Merger>(fact.after).team()) + '.';
     case HistoryEntry::MERGER_CANCELLED:
-      return team + " is a club of its own again.";
+      return team + " is a separate team again.";
     case HistoryEntry::TEAM_RELEGATED:
-      return team + " was relegated.";
+      return team + " were relegated.";
     case HistoryEntry::TEAM_RENAMED:
-      return team + " is called " + history_as<TeamRef>(fact.after).name() + '.';
+      return team + " was renamed " + history_as<TeamRef>(fact.after).name() + '.';
     case HistoryEntry::DIVISION_RENAMED:
-      return "The league is called " + fact.key + '.';
+      return "The division was renamed " + fact.key + '.';
     case HistoryEntry::DIVISION_SPLIT:
-      return "The league was divided by its table.";
+      return "The division was split.";
     case HistoryEntry::RULES_CHANGED:
-      return "The season has other rules: "
+      return "These rules were changed: "
              + actors::changed_rules(history_as<SeasonRules>(fact.before),
                                      history_as<SeasonRules>(fact.after))
              + '.';
     case HistoryEntry::SEASON_ENDED_EARLY:
-      return "The season was ended.";
+      return "The season was ended early.";
     case HistoryEntry::SEASON_COMPLETED:
-      return "The season is complete.";
+      return "The season was completed.";
     case HistoryEntry::SEASON_RESUMED:
-      return "The season goes on.";
+      return "The season was reopened.";
     case HistoryEntry::SEASON_END_CORRECTED:
-      return "The end of the season was put right.";
+      return "The final table was corrected.";
     case HistoryEntry::SEASON_SUCCEEDED:
-      return "The season " + fact.key + " has begun.";
+      return "The " + fact.key + " season was started.";
     case HistoryEntry::SEASON_REMOVED:
       return "The season was removed.";
     default:

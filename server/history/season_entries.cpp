@@ -5,6 +5,7 @@
 #include "messages/match_rules.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
+#include "server/history/change_stream.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/privacy_facts.hpp"
 #include "server/history/season_facts.hpp"
@@ -233,7 +234,8 @@ private:
     entry.undo.set_path("/v1/imports?undo=" + front::percent_encoded(fact.key)
                         + "&into=" + front::percent_encoded(division_)
                         + "&season=" + front::percent_encoded(log_.query.season));
-    entry.undo.set_confirmation("Undo everything that this file changed?");
+    confirm_undo_with(entry,
+                      phrase("history.confirm-import", "Undo everything that this file changed?"));
   }
 
   void add_earlier_match(const history_entry& entry, const history_fact& fact,
@@ -317,7 +319,8 @@ private:
       command.set_revision(actors::rules_revision(season()));
     if (command.has_adjustment() && is_offset(season().rules(), command.adjustment())) {
       entry.state = HistoryEntry::CHANGED_SINCE;
-      entry.obstacle = "A later decision has reversed these points.";
+      entry.obstacle = phrase("history.points-reversed",
+                              "A later decision has already reversed this points adjustment.");
     } else if (command.matches_size() > actors::max_restored_matches) {
       entry.state = HistoryEntry::TOO_MANY_MATCHES;
     } else if (const auto refused = actors::check_restore(season(), command)) {

@@ -125,9 +125,12 @@ void offer_group_undo(history_entry& entry, const std::string& pyramid, const Cl
   // No command of a club gives an account the teams that it had before it became an official.
   if (!std::ranges::equal(before->officials(),
                           (present ? *present : Club::default_instance()).officials())) {
-    entry.obstacle = present
-                       ? "It changed a club's officials. Change their teams under People."
-                       : "The club had officials. Create it again, and add them under People.";
+    entry.obstacle = present ? phrase("history.officials-changed",
+                                      "This cannot be undone, because it changed a club's "
+                                      "officials. Change their teams under People instead.")
+                             : phrase("history.club-had-officials",
+                                      "This cannot be undone, because the club had officials. "
+                                      "Create the club again, and add its officials under People.");
     return;
   }
   if (!present) {
@@ -195,7 +198,9 @@ void read_team_groups(history_log& log, const std::string& context, HistoryEntry
   });
   stream.finish([&](history_entry& entry, const history_fact& fact) {
     if (with_taken_teams.contains(entry.position)) {
-      entry.obstacle = "It took a team from another club or ground. Move the team back instead.";
+      entry.obstacle
+        = phrase("history.team-taken", "This cannot be undone, because it took a team from another "
+                                       "club or ground. Move the team back instead.");
       return;
     }
     const auto& before = history_as<Item>(fact.before);
@@ -204,7 +209,12 @@ void read_team_groups(history_log& log, const std::string& context, HistoryEntry
       const auto has_team
         = std::ranges::find_first_of(other.teams(), before.teams()) != other.teams().end();
       if (value && key != fact.key && (has_team || other.name() == before.name()))
-        return note_overtaken(entry, other.name() + " now has its name or one of its teams.");
+        return note_overtaken(
+          entry,
+          phrase(
+            "history.name-or-team-taken",
+            "This cannot be undone, because {name} now has the same name or one of the same teams.",
+            {{"name", other.name()}}));
     }
     const auto& present = items[fact.key];
     offer_group_undo(entry, log.query.pyramid, fact.before ? &before : nullptr,
@@ -246,7 +256,9 @@ void offer_schedule_undo(const history_log& log, const actors::CalendarState& st
   } else if (!all([](auto& x) { return x.is_untouched; })) {
     entry.state = HistoryEntry::CHANGED_SINCE;
   } else if (std::ranges::count(state.changes(), change, &actors::StoredChange::number) == 0) {
-    entry.obstacle = "It is too old: only the latest schedule changes can be undone.";
+    entry.obstacle = phrase(
+      "history.too-old",
+      "This change is too old to undo. Only recent changes to the fixtures can be undone.");
   } else {
     ScheduleUndo command;
     command.set_pyramid(log.query.pyramid);

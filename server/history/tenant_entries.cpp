@@ -45,7 +45,9 @@ void offer_team_undo(history_entry& entry, const actors::TeamManagerState& teams
   if (std::ranges::any_of(teams.teams(), [&](const actors::TeamEntry& x) {
         return x.name() == command.name() && x.team() != fact.team;
       }))
-    return note_overtaken(entry, "Another team has that name now.");
+    return note_overtaken(entry,
+                          phrase("history.team-name-taken",
+                                 "This cannot be undone, because another team now has that name."));
   offer_undo(entry, command);
 }
 
@@ -115,7 +117,10 @@ void offer_player_undo(history_entry& entry, const history_fact& fact, const Tea
   if (team.relegated() || (present ? content_hash(0, *present) : 0) != value_of(fact.after))
     return note_overtaken(entry, {});
   if (wearer && wearer != present)
-    return note_overtaken(entry, wearer->name() + " has that shirt number now.");
+    return note_overtaken(
+      entry, phrase("history.shirt-number-taken",
+                    "This cannot be undone, because {player} now has that shirt number.",
+                    {{"player", wearer->name()}}));
   if (!present) {
     auto command = squad_command<PlayerAdd>(team);
     *command.mutable_player() = before;
@@ -332,6 +337,7 @@ void read_account(history_log& log, const std::string& address,
       auto shown = *state.mutable_rights()
         = event.has_created() ? event.created() : event.changed();
       shown.clear_without_mail();
+      shown.clear_language();
       const auto before = std::exchange(rights, history_copy(shown));
       // Records name an account for good, so the undo of a new one suspends it.
       shown.set_suspended(true);
@@ -350,7 +356,8 @@ void read_account(history_log& log, const std::string& address,
     command.set_revision(content_revision(state.rights()));
     if (!fact.before) {
       command.set_suspended(true);
-      entry.undo.set_confirmation("Accounts cannot be deleted. Suspend this one?");
+      confirm_undo_with(
+        entry, phrase("history.confirm-account", "Accounts cannot be deleted. Suspend this one?"));
       return offer_undo(entry, command);
     }
     command.set_name(before.name());
@@ -539,7 +546,9 @@ void read_desk_history(history_log& log, const std::string& division) {
     command.set_matches(before.matches());
     command.set_reason(before.reason());
     if (after.number() == 0 && before.matches() > 0)
-      entry.undo.set_confirmation("The earlier suspension will start again from today. Continue?");
+      confirm_undo_with(entry,
+                        phrase("history.confirm-suspension",
+                               "The earlier suspension will start again from today. Continue?"));
     offer(entry, command, actors::suspensions_revision(state));
   });
 }

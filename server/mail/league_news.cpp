@@ -16,7 +16,7 @@ asked<Reply> league_news::ask(const Message& message) {
   if (x.code == NOT_FOUND || x.code == UNSUPPORTED)
     return std::nullopt;
   if (!x.ok() || !out.ParseFromString(x.body))
-    return tl::unexpected{"The league does not answer: " + x.text};
+    return tl::unexpected{"The league's data could not be read: " + x.text};
   return std::optional{std::move(out)};
 }
 

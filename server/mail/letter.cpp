@@ -74,24 +74,30 @@ std::string plain_text(const letter& x) {
       paragraph(part.link);
   }
   return out + "-- " + end_of_line + one_line(x.why) + end_of_line
-         + (x.turn_off.empty() ? "" : x.turn_off + end_of_line);
+         + (x.turn_off.empty() ? "" : x.turn_off + end_of_line)
+         + (x.translation_note.empty() ? ""
+                                       : end_of_line + one_line(x.translation_note) + end_of_line);
 }
 
 std::string html_text(const letter& x) {
-  std::string out = std::string{"<!DOCTYPE html>"} + end_of_line
-                    + "<html lang=\"en\"><head><meta charset=\"utf-8\"><title>" + escaped(x.subject)
-                    + "</title></head><body>" + end_of_line;
+  std::string out = std::string{"<!DOCTYPE html>"} + end_of_line + "<html lang=\""
+                    + escaped(x.language) + "\"><head><meta charset=\"utf-8\"><title>"
+                    + escaped(x.subject) + "</title></head><body>" + end_of_line;
   for (auto& part : x.parts)
     out += html_part(part);
   return out + "<hr><p><small>" + escaped(x.why) + end_of_line
-         + (x.turn_off.empty() ? "" : link_to(x.turn_off)) + "</small></p></body></html>"
-         + end_of_line;
+         + (x.turn_off.empty() ? "" : link_to(x.turn_off)) + "</small></p>"
+         + (x.translation_note.empty()
+              ? ""
+              : "<p><small>" + escaped(x.translation_note) + "</small></p>")
+         + "</body></html>" + end_of_line;
 }
 
 std::vector<std::string> headers_of(const letter& x) {
   std::vector<std::string> out{"Date: " + x.date, address_line("From", x.from_name, x.from_address),
                                address_line("To", x.to_name, x.to_address),
                                header_line("Subject", x.subject), "Message-ID: <" + x.id + ">",
+                               header_line("Content-Language", x.language),
                                // RFC 3834: nobody who is away answers it.
                                "Auto-Submitted: auto-generated"};
   if (!x.reply_to.empty())

@@ -31,6 +31,9 @@ struct letter {
   /// link is empty for emails that are always sent.
   std::string why;
   std::string turn_off;
+  /// A language tag, and the note that ends the email if it was translated.
+  std::string language = "en";
+  std::string translation_note;
 };
 
 std::string plain_text(const letter& x);

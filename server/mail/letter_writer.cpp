@@ -10,7 +10,6 @@
 #include "server/seasons/table_format.hpp"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <utility>
 
@@ -18,66 +17,117 @@ namespace touchline::mail {
 
 namespace {
 
-constexpr std::array weekdays{"Sunday",   "Monday", "Tuesday", "Wednesday",
-                              "Thursday", "Friday", "Saturday"};
-constexpr std::array months{"January", "February", "March",     "April",   "May",      "June",
-                            "July",    "August",   "September", "October", "November", "December"};
-
-/// "Saturday 12 December 2026, 15:00"; what is there of it.
-std::string day_text(const Fixture& match) {
+/// "Saturday 12 December 2026, 15:00", or as much of it as is known.
+phrase day_text(const Fixture& match) {
   const auto day = actors::parse_date(match.date());
   if (!day)
-    return "without a date";
+    return phrase("email.no-date", "date to be confirmed");
   const std::chrono::weekday weekday{std::chrono::sys_days{*day}};
-  auto out = std::string{weekdays.at(weekday.c_encoding())} + ' '
-             + std::to_string(static_cast<unsigned>(day->day())) + ' '
-             + months.at(static_cast<unsigned>(day->month()) - 1) + ' '
-             + std::to_string(static_cast<int>(day->year()));
-  return match.time().empty() ? out : out + ", " + match.time();
+  auto date = phrase(
+    "email.date",
+    "{weekday, select, 1 {Monday} 2 {Tuesday} 3 {Wednesday} 4 {Thursday} 5 {Friday} 6 {Saturday} "
+    "other {Sunday}} {day} {month, select, 1 {January} 2 {February} 3 {March} 4 {April} 5 {May} 6 "
+    "{June} 7 {July} 8 {August} 9 {September} 10 {October} 11 {November} other {December}} {year}",
+    {{"weekday", weekday.iso_encoding()},
+     {"day", static_cast<unsigned>(day->day())},
+     {"month", static_cast<unsigned>(day->month())},
+     {"year", static_cast<int>(day->year())}});
+  if (match.time().empty())
+    return date;
+  return phrase("email.date-and-time", "{date}, {time}", {{"date", date}, {"time", match.time()}});
 }
 
-std::string match_text(const FixtureList& list, const Fixture& match) {
-  return team_name_in(list.teams(), match.home()) + " – " + team_name_in(list.teams(), match.away())
-         + (match.decider() ? " (decider)" : "");
+phrase match_text(const FixtureList& list, const Fixture& match) {
+  return phrase("email.match", "{home} v {away}{decider, select, true { (decider)} other {}}",
+                {{"home", team_name_in(list.teams(), match.home())},
+                 {"away", team_name_in(list.teams(), match.away())},
+                 {"decider", match.decider()}});
 }
 
-std::string in_brackets(const std::string& reason) {
-  return reason.empty() ? reason : " (" + reason + ')';
+/// A line of a list: "Ash v Birch: postponed (frozen pitch)".
+phrase match_line(const phrase& match, const phrase& news, const std::string& reason = {}) {
+  return phrase(
+    "email.match-line", "{match}: {news}{has_reason, select, true { ({reason})} other {}}",
+    {{"match", match}, {"news", news}, {"has_reason", !reason.empty()}, {"reason", reason}});
 }
 
-std::string slot_text(const Fixture& match, const std::string& venue) {
-  return venue.empty() ? day_text(match) : day_text(match) + ", " + venue;
+phrase slot_text(const Fixture& match, const std::string& venue) {
+  if (venue.empty())
+    return day_text(match);
+  return phrase("email.date-and-ground", "{date}, {ground}",
+                {{"date", day_text(match)}, {"ground", venue}});
+}
+
+/// Why a match without a result is off. Empty if it is still to be played.
+phrase match_off_text(const Fixture& match) {
+  if (match.state() == POSTPONED)
+    return phrase("email.postponed", "postponed, with no new date yet");
+  if (match.state() == ABANDONED)
+    return phrase("email.abandoned", "abandoned, and will be replayed");
+  if (match.state() == REMOVED)
+    return phrase("email.removed", "removed from the fixtures");
+  return is_void(match) ? phrase("email.void", "void, and will not be played") : phrase{};
 }
 
 /// What has become of a match that is not played as it was planned.
-std::string change_text(const Fixture& match, const std::string& venue) {
-  switch (match.state()) {
-    case POSTPONED:
-      return "postponed, without a new date yet";
-    case ABANDONED:
-      return "broken off, and to be replayed";
-    case VOID:
-    case REMOVED:
-      return "not played";
-    default:
-      return (match.reversed() ? "home and away reversed, now " : "now ") + slot_text(match, venue);
-  }
+phrase change_text(const Fixture& match, const std::string& venue) {
+  if (auto off = match_off_text(match); !off.empty())
+    return off;
+  return phrase("email.rearranged",
+                "{reversed, select, true {home and away reversed, } other {}}{dated, select, true "
+                "{now on } other {}}{when}",
+                {{"reversed", match.reversed()},
+                 {"dated", !match.date().empty()},
+                 {"when", slot_text(match, venue)}});
 }
 
-std::vector<std::string> table_lines(const LeagueTable& table) {
+phrase goals_text(uint32_t home, uint32_t away) {
+  return phrase("email.goals", "{home}–{away}", {{"home", home}, {"away", away}});
+}
+
+phrase final_score_text(const Score& score) {
+  auto goals = goals_text(score.home(), score.away());
+  const phrase_parameter is_home{"home", score.award() == TO_HOME};
+  if (score.award() == TO_NOBODY)
+    return phrase("email.both-lose", "{goals} (a defeat for both teams)", {{"goals", goals}});
+  if (score.award() != BY_GOALS && score.home() + score.away() == 0)
+    return phrase("email.walkover", "{home, select, true {home walkover} other {away walkover}}",
+                  {is_home});
+  if (score.award() != BY_GOALS)
+    return phrase("email.awarded",
+                  "{goals} (awarded to the {home, select, true {home} other {away}} team)",
+                  {{"goals", goals}, is_home});
+  if (!has_shoot_out(score))
+    return goals;
+  return phrase(
+    "email.penalties", "{goals} ({penalties} on penalties)",
+    {{"goals", goals}, {"penalties", goals_text(score.shootout_home(), score.shootout_away())}});
+}
+
+/// A match's result, or why it has none. Empty if it is still to be played.
+phrase result_text(const Fixture& match, const SeasonRules& rules) {
+  if (!match.has_score())
+    return match_off_text(match);
+  auto score = final_score_text(match.score());
+  if (is_struck(rules, match))
+    return phrase("email.not-counted", "{score} (does not count)", {{"score", score}});
+  if (match.state() == ABANDONED)
+    return phrase("email.abandoned-score", "{score} (abandoned)", {{"score", score}});
+  return score;
+}
+
+std::vector<std::string> table_lines(const LeagueTable& table, const email_language& language) {
   std::vector<std::string> out;
   for (auto& row : table.rows())
-    out.push_back(nodes::place_text(table, row) + ". " + row.name() + ", "
-                  + std::to_string(row.points()) + (row.points() == 1 ? " point" : " points")
-                  + " from " + std::to_string(row.played())
-                  + (row.played() == 1 ? " match" : " matches"));
+    out.push_back(
+      language.text_of(phrase("email.table-row",
+                              "{position}. {team}, {points, plural, one {# point} other {# "
+                              "points}} from {played, plural, one {# match} other {# matches}}",
+                              {{"position", nodes::place_text(table, row)},
+                               {"team", row.name()},
+                               {"points", row.points()},
+                               {"played", row.played()}})));
   return out;
-}
-
-/// One match by its name, several by their number.
-std::string subject_about(const std::vector<std::string>& matches, const std::string& one,
-                          const std::string& several) {
-  return matches.size() == 1 ? one + matches.front() : std::to_string(matches.size()) + several;
 }
 
 bool plays_here(const AccountDetails& who, const FixtureList& list) {
@@ -120,12 +170,20 @@ letter letter_writer::begin(const std::string& pyramid, const LeagueSettings& le
   out.id = pyramid + '.' + std::to_string(what.letter()) + '.' + std::to_string(what.made_ms())
            + settings_.from.substr(settings_.from.rfind('@'));
   out.date = date_text(now_ms, news_.time_zone_of(pyramid));
-  out.parts.push_back({"Hello " + to.name() + ','});
-  out.why = "You get this from " + out.from_name + " because the account " + to.account()
-            + " has this address.";
+  const auto& language = language_tagged(to.language());
+  out.language = language.tag;
+  out.translation_note = language.translation_note();
+  out.parts.push_back(
+    {language.text_of(phrase("email.greeting", "Hello {name},", {{"name", to.name()}}))});
+  out.why = language.text_of(
+    phrase("email.footer",
+           "{league} sent you this email because this is the address of your account, {account}.",
+           {{"league", out.from_name}, {"account", to.account()}}));
   if (!actors::can_unsubscribe(what.kind()))
     return out;
-  out.why += " Unsubscribe from emails about " + words_of(what.kind()) + ':';
+  out.why += ' '
+             + language.text_of(phrase("email.unsubscribe-link", "Unsubscribe from {emails}:",
+                                       {{"emails", words_of(what.kind())}}));
   out.turn_off
     = settings_.address + subscription_path + subscription_key(key_, {to.account(), what.kind()});
   return out;
@@ -145,14 +203,15 @@ letter_writer::written letter_writer::write(const std::string& pyramid, const Ma
   if (!league)
     return tl::unexpected{league.error()};
   auto out = begin(pyramid, league->settings(), what, **to, now_ms);
+  const auto& language = language_tagged(out.language);
   switch (what.kind()) {
     case INVITATIONS:
     case LOST_PASSWORDS:
       return write_code(std::move(out), what, **to, now_ms);
     case MOVED_MATCHES:
-      return write_moved(std::move(out), what);
+      return write_moved(std::move(out), what, language);
     case MISSING_RESULTS:
-      return write_missing(std::move(out), what);
+      return write_missing(std::move(out), what, language);
     case WEEKLY_SHEET:
       return write_week(std::move(out), what, **to, pyramid);
     default:
@@ -164,32 +223,46 @@ letter_writer::written letter_writer::write_code(letter out, const MailLetter& w
                                                  const AccountDetails& to, int64_t now_ms) {
   const auto link = settings_.address + "/#/invitation/"
                     + nodes::invitation_code(key_, {to.account(), what.invitation()});
+  const auto& language = language_tagged(out.language);
+  const phrase_parameter account{"account", to.account()};
   if (what.kind() == INVITATIONS) {
     // A later one has a letter of its own.
     if (to.invitation() != what.invitation())
       return std::nullopt;
-    out.subject = "Your account at " + out.from_name;
+    out.subject = language.text_of(
+      phrase("email.invitation-subject", "Your account at {league}", {{"league", out.from_name}}));
     out.parts.push_back(
-      {"There is an account for you, " + to.account() + ". Here you choose a password and begin:",
+      {language.text_of(phrase("email.invitation",
+                               "An account has been created for you. Your user name is {account}. "
+                               "Open this link to choose a password and sign in:",
+                               {account})),
        {},
        link});
-    out.parts.push_back({"The link is good for one use. Give it to nobody else."});
+    out.parts.push_back({language.text_of(
+      phrase("email.invitation-note", "The link works only once. Do not share it with anyone."))});
     return out;
   }
   if (now_ms >= what.made_ms() + actors::lost_password_ms)
     return std::nullopt;
-  out.subject = "Another password for " + to.account();
-  out.parts.push_back({"Somebody asked for another password for your account " + to.account()
-                         + ". Here you choose one, within an hour:",
-                       {},
-                       link});
-  out.parts.push_back({"If it was not you, do nothing: your password stays as it is."});
+  out.subject = language.text_of(
+    phrase("email.password-subject", "Reset the password for {account}", {account}));
+  out.parts.push_back(
+    {language.text_of(phrase("email.password",
+                             "Someone asked to reset the password for your account, {account}. "
+                             "Open this link within an hour to choose a new password:",
+                             {account})),
+     {},
+     link});
+  out.parts.push_back({language.text_of(phrase(
+    "email.password-note",
+    "If you did not ask for this, you can ignore this email. Your password will not change."))});
   return out;
 }
 
-letter_writer::written letter_writer::write_moved(letter out, const MailLetter& what) {
-  std::vector<std::string> matches;
-  letter_part changes{"The league has changed matches of yours:"};
+letter_writer::written letter_writer::write_moved(letter out, const MailLetter& what,
+                                                  const email_language& language) {
+  std::vector<phrase> matches;
+  letter_part changes;
   for (auto& x : what.matches()) {
     const auto list = news_.fixtures(season_of(x));
     if (!list)
@@ -200,20 +273,29 @@ letter_writer::written letter_writer::write_moved(letter out, const MailLetter& 
     if (!venue)
       return tl::unexpected{venue.error()};
     matches.push_back(match_text(**list, x.fixture()));
-    changes.lines.push_back(matches.back() + ": " + change_text(x.fixture(), *venue)
-                            + in_brackets(x.fixture().reason()));
+    changes.lines.push_back(language.text_of(
+      match_line(matches.back(), change_text(x.fixture(), *venue), x.fixture().reason())));
     changes.link = page_of(season_of(x), "fixtures");
   }
   if (matches.empty())
     return std::nullopt;
-  out.subject = subject_about(matches, "Changed: ", " matches have changed");
+  const phrase_parameter count{"count", matches.size()};
+  out.subject = language.text_of(
+    phrase("email.changes-subject",
+           "{count, plural, one {Fixture change: {match}} other {# fixture changes}}",
+           {count, {"match", matches.front()}}));
+  changes.text = language.text_of(phrase("email.changes",
+                                         "The league has changed {count, plural, one {one of your "
+                                         "matches} other {some of your matches}}:",
+                                         {count}));
   out.parts.push_back(std::move(changes));
   return out;
 }
 
-letter_writer::written letter_writer::write_missing(letter out, const MailLetter& what) {
-  std::vector<std::string> matches;
-  letter_part open{"The league does not know yet how these ended:"};
+letter_writer::written letter_writer::write_missing(letter out, const MailLetter& what,
+                                                    const email_language& language) {
+  std::vector<phrase> matches;
+  letter_part open;
   for (auto& x : what.matches()) {
     const auto list = news_.fixtures(season_of(x));
     if (!list)
@@ -226,12 +308,20 @@ letter_writer::written letter_writer::write_missing(letter out, const MailLetter
     if (now == all.end() || !is_scheduled(*now) || now->date() != x.fixture().date())
       continue;
     matches.push_back(match_text(**list, *now));
-    open.lines.push_back(matches.back() + ", " + day_text(*now));
+    open.lines.push_back(language.text_of(match_line(matches.back(), day_text(*now))));
     open.link = page_of(season_of(x), "fixtures");
   }
   if (matches.empty())
     return std::nullopt;
-  out.subject = subject_about(matches, "How did it end? ", " results are missing");
+  const phrase_parameter count{"count", matches.size()};
+  out.subject = language.text_of(
+    phrase("email.missing-subject",
+           "{count, plural, one {Result needed: {match}} other {# results needed}}",
+           {count, {"match", matches.front()}}));
+  open.text = language.text_of(phrase("email.missing",
+                                      "The league does not have {count, plural, one {the result of "
+                                      "this match} other {the results of these matches}} yet:",
+                                      {count}));
   out.parts.push_back(std::move(open));
   return out;
 }
@@ -247,6 +337,7 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
     return std::nullopt;
   const auto today = actors::to_text(
     std::chrono::year_month_day{std::chrono::sys_days{*end} - std::chrono::days{7}});
+  const auto& language = language_tagged(out.language);
   bool has_news = false;
   for (auto& season : *seasons) {
     const auto list = news_.fixtures(season);
@@ -254,39 +345,43 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
       return tl::unexpected{list.error()};
     if (!*list || !plays_here(to, **list))
       continue;
-    letter_part played{(*list)->league_name() + ", the last week:"};
-    letter_part next{"The next matches:"};
+    const phrase_parameter division{"division", (*list)->league_name()};
+    letter_part played;
+    letter_part next{language.text_of(phrase("email.this-week", "This week's matches:"))};
     for (const auto* x : by_date(**list)) {
       const auto& date = listed_date(*x);
       if (date < what.from() || date >= what.to())
         continue;
-      const auto outcome = outcome_text(*x, (*list)->rules(), ":");
+      const auto outcome = result_text(*x, (*list)->rules());
       auto& lines = date < today ? played.lines : next.lines;
       const auto venue = news_.venue(season.first, *x);
       if (!venue)
         return tl::unexpected{venue.error()};
-      if (!outcome.empty())
-        lines.push_back(match_text(**list, *x) + ' ' + outcome);
-      else if (date >= today)
-        lines.push_back(match_text(**list, *x) + ", " + slot_text(*x, *venue));
+      if (!outcome.empty() || date >= today)
+        lines.push_back(language.text_of(
+          match_line(match_text(**list, *x), outcome.empty() ? slot_text(*x, *venue) : outcome)));
     }
     if (played.lines.empty() && next.lines.empty())
       continue;
     has_news = true;
-    if (played.lines.empty())
-      played.text = (*list)->league_name() + " did not play last week.";
+    played.text = language.text_of(
+      played.lines.empty()
+        ? phrase("email.no-results", "There were no results in {division} last week.", {division})
+        : phrase("email.last-week", "Last week's results in {division}:", {division}));
     out.parts.push_back(std::move(played));
     const auto table = news_.table(season);
     if (!table)
       return tl::unexpected{table.error()};
     if (*table)
-      out.parts.push_back({"The table:", table_lines(**table), page_of(season, "table")});
+      out.parts.push_back({language.text_of(phrase("email.table", "Table:")),
+                           table_lines(**table, language), page_of(season, "table")});
     if (!next.lines.empty())
       out.parts.push_back(std::move(next));
   }
   if (!has_news)
     return std::nullopt;
-  out.subject = "The week at " + out.from_name;
+  out.subject = language.text_of(
+    phrase("email.weekly-subject", "Weekly summary from {league}", {{"league", out.from_name}}));
   return out;
 }
 

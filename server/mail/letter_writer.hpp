@@ -4,6 +4,7 @@
 
 #include "messages/mail.hpp"
 #include "nodes/security/identity_key.hpp"
+#include "server/mail/email_language.hpp"
 #include "server/mail/league_news.hpp"
 #include "server/mail/letter.hpp"
 #include "server/settings/mail_settings.hpp"
@@ -41,8 +42,8 @@ private:
   letter begin(const std::string& pyramid, const LeagueSettings& league, const MailLetter& what,
                const AccountDetails& to, int64_t now_ms);
   written write_code(letter out, const MailLetter& what, const AccountDetails& to, int64_t now_ms);
-  written write_moved(letter out, const MailLetter& what);
-  written write_missing(letter out, const MailLetter& what);
+  written write_moved(letter out, const MailLetter& what, const email_language& language);
+  written write_missing(letter out, const MailLetter& what, const email_language& language);
   written write_week(letter out, const MailLetter& what, const AccountDetails& to,
                      const std::string& pyramid);
   std::string page_of(const league_news::season_key& season, const char* page) const;

@@ -42,11 +42,12 @@ mail_sender::mail_sender(sender_surroundings around, nodes::mail_settings settin
   : around_{std::move(around)},
     settings_{std::move(settings)},
     delivered_{around_.system.metrics().counter_singleton(
-      "touchline", "mail-delivered", "Letters that a mail server took.", "1", true)},
+      "touchline", "mail-delivered", "Emails that the mail server accepted.", "1", true)},
     refused_{around_.system.metrics().counter_singleton(
-      "touchline", "mail-refused", "Letters that a mail server refused for good.", "1", true)},
+      "touchline", "mail-refused", "Emails that the mail server rejected permanently.", "1", true)},
     put_off_{around_.system.metrics().counter_singleton(
-      "touchline", "mail-put-off", "Attempts to send a letter that are repeated.", "1", true)},
+      "touchline", "mail-put-off", "Failed attempts to send an email that will be retried.", "1",
+      true)},
     thread_{[this] { run(); }} {}
 
 mail_sender::~mail_sender() {
@@ -146,10 +147,10 @@ void mail_sender::show_waiting() {
     failed += x.failed;
     paused += x.paused ? 1 : 0;
   }
-  nodes::show_gauge(around_.system, "mail-waiting", "Letters that wait to be sent by this node.",
+  nodes::show_gauge(around_.system, "mail-waiting", "Emails waiting to be sent by this node.",
                     waiting);
   nodes::show_gauge(around_.system, "mail-failed",
-                    "Letters that could not be sent and that somebody may repeat.", failed);
+                    "Emails that could not be sent. An administrator can resend them.", failed);
   nodes::show_gauge(around_.system, "mail-paused",
                     "Email queues that are paused because the mail server accepts nothing.",
                     paused);
@@ -209,24 +210,24 @@ void mail_sender::note(const MailLetter& what, const handover& outcome) {
   if (outcome.outcome == DELIVERED) {
     delivered_->inc();
     if (std::exchange(patience_ms_, 0) != 0)
-      spdlog::info("the mail server {} takes letters again", settings_.server);
+      spdlog::info("the mail server {} is accepting email again", settings_.server);
     return;
   }
   if (outcome.outcome == BOUNCED) {
     refused_->inc();
-    spdlog::warn("letter {} to the account {} was refused: {}", what.letter(),
-                 excerpt(what.account()), outcome.reason);
+    spdlog::warn("email {} to account {} was rejected: {}", what.letter(), excerpt(what.account()),
+                 outcome.reason);
     return;
   }
   put_off_->inc();
   if (outcome.fault == smtp_fault::email || outcome.fault == smtp_fault::unclear) {
     spdlog::log(outcome.fault == smtp_fault::unclear ? spdlog::level::warn : spdlog::level::info,
-                "letter {} to the account {} is sent later: {}", what.letter(),
+                "email {} to account {} will be retried: {}", what.letter(),
                 excerpt(what.account()), outcome.reason);
     return;
   }
   if (patience_ms_ == 0)
-    spdlog::warn("mail waits: {}", outcome.reason);
+    spdlog::warn("sending email failed and will be retried: {}", outcome.reason);
   patience_ms_ = std::clamp(2 * patience_ms_, first_quiet_ms, longest_quiet_ms);
   quiet_until_ms_ = now_ms() + patience_ms_;
 }
@@ -245,7 +246,7 @@ bool mail_sender::report(MailReport what, actors::client& client) {
       what.clear_unclear_rejection();
     }
     if (is_over()) {
-      spdlog::warn("what became of letter {} of {} is not recorded, it may come again: {}",
+      spdlog::warn("could not record the outcome of email {} of {}, so it may be sent twice: {}",
                    what.letter(), what.pyramid(), reply.text);
       return false;
     }

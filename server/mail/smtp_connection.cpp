@@ -151,18 +151,19 @@ private:
     constexpr int first_negative = 400;
     constexpr int first_permanent = 500;
     if (found_no_login(result))
-      return {PUT_OFF,
-              "The mail server " + settings_.server
-                + " offers no login with a password. Enable one there, or use another server.",
-              smtp_fault::server};
+      return {
+        PUT_OFF,
+        "The mail server " + settings_.server
+          + " does not offer password authentication. Enable it there, or use another server.",
+        smtp_fault::server};
     if (reply_.code() < first_negative)
       return {PUT_OFF,
-              "The mail server " + settings_.server
-                + " has not taken it: " + curl_easy_strerror(result),
+              "The email could not be sent to the mail server " + settings_.server + ": "
+                + curl_easy_strerror(result),
               is_about_letter_ ? smtp_fault::connection : smtp_fault::server};
     const auto fault = is_about_letter_ ? reply_.fault(has_sent_data_) : smtp_fault::server;
     return {fault == smtp_fault::email && reply_.code() >= first_permanent ? BOUNCED : PUT_OFF,
-            "The mail server says: " + without(reply_.text(), address), fault};
+            "The mail server replied: " + without(reply_.text(), address), fault};
   }
 
   static int look_at_end(void* self, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {

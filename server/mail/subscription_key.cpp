@@ -40,20 +40,16 @@ std::optional<subscription> read_subscription(const nodes::identity_key& key,
            : std::nullopt;
 }
 
-std::string words_of(MailKind kind) {
+phrase words_of(MailKind kind) {
   switch (kind) {
-    case INVITATIONS:
-      return "invitations";
-    case LOST_PASSWORDS:
-      return "lost passwords";
     case MOVED_MATCHES:
-      return "moved matches";
+      return phrase("email.kind-fixture-changes", "emails about fixture changes");
     case MISSING_RESULTS:
-      return "missing results";
+      return phrase("email.kind-missing-results", "reminders about missing results");
     case WEEKLY_SHEET:
-      return "the week in the league";
+      return phrase("email.kind-weekly", "the weekly summary");
     default:
-      return "the league";
+      return phrase("email.kind-other", "emails from the league");
   }
 }
 

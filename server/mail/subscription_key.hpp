@@ -3,6 +3,7 @@
 
 #include "messages/runtime/accounts.hpp"
 #include "nodes/security/identity_key.hpp"
+#include "touchline/phrase.hpp"
 
 #include <optional>
 #include <string>
@@ -26,7 +27,7 @@ std::optional<subscription> read_subscription(const nodes::identity_key& key,
 /// Where a front answers such a link; the key follows.
 inline constexpr const char* subscription_path = "/v1/mail/";
 
-/// What a kind of letter is about, within a sentence: "moved matches".
-std::string words_of(MailKind kind);
+/// A kind of email as the object of a sentence: "emails about fixture changes".
+phrase words_of(MailKind kind);
 
 } // namespace touchline::mail

@@ -19,8 +19,9 @@ void serve_lost_password(gateway& services, rate_limiter& letters, const shared_
   if (auto wait_ms
       = letters.take(own_network(x->request.peer), services.time.steady_ms() / letter_slowness);
       wait_ms > 0) {
-    auto why = wrong(OVERLOADED, "Too many letters were asked for from where you are; look whether "
-                                 "one has come, or try again in a minute.");
+    auto why = wrong(OVERLOADED, phrase("email.too-many-resets",
+                                        "Too many password resets were requested from your "
+                                        "network. Check your inbox, or try again in a minute."));
     why.retry_after_ms = wait_ms * letter_slowness;
     return x->refuse(why);
   }
@@ -46,25 +47,27 @@ void add_mail_routes(route_list& routes, gateway& services) {
         const shared_exchange& x) { serve_lost_password(services, *letters, x); };
   routes.add(
     {"POST", "/v1/accounts/{account}/lost-password", "password.lost", permission::anyone, lost,
-     route_description{
-       .summary = "Have a letter sent with which the holder of an account sets another password",
-       .parameters = {{"account", "path", "Its name"}},
-       .content_type = "text/plain"}});
+     route_description{.summary = "Send a password reset email to the holder of an account",
+                       .parameters = {{"account", "path", "The account's name"}},
+                       .content_type = "text/plain"}});
 
   const auto link = on_worker(services.account_worker, [&services](const exchange& x) {
     return answer_mail_link(x.request, x.path.field("key"), services.key,
                             *services.client_for(x.sender()));
   });
-  const route_parameter key{"key", "path", "The end of the link in a letter"};
-  routes.add({"GET", "/v1/mail/{key}", "mail-link.get", permission::anyone, link,
-              route_description{.summary = "Whether an account gets letters of one kind, as a page",
-                                .parameters = {key},
-                                .content_type = "text/html"}});
+  const route_parameter key{"key", "path", "The last part of the unsubscribe link in an email"};
+  routes.add(
+    {"GET", "/v1/mail/{key}", "mail-link.get", permission::anyone, link,
+     route_description{
+       .summary = "Show a page that says whether an account is subscribed to one kind of email",
+       .parameters = {key},
+       .content_type = "text/html"}});
   routes.add(
     {"POST", "/v1/mail/{key}", "mail-link.turn-off", permission::anyone, link,
-     route_description{.summary = "Turn letters of one kind off; with on=1 in the body on again",
-                       .parameters = {key},
-                       .content_type = "text/html"}});
+     route_description{
+       .summary = "Unsubscribe from one kind of email, or subscribe again with on=1 in the body",
+       .parameters = {key},
+       .content_type = "text/html"}});
 }
 
 } // namespace touchline::front

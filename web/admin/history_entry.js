@@ -12,7 +12,8 @@ import {
   strong,
   summary,
   ul
-} from '../components/elements.js';
+import { loadStyle } from '../components/load_style.js';
+import { phraseText } from '../components/phrases.js';
 import { loadStyle } from '../components/load_style.js';
 import { send } from '../office/outbox.js';
 import { action, problem } from './forms.js';
@@ -36,7 +37,12 @@ export function readHistory(where, query) {
   return read(`${seasonPath(where)}/history?${new URLSearchParams(given)}`);
 }
 
-function detailsOf(lines) {
+/** @param {{text: string, text_phrase: string}} entry */
+const sentenceOf = entry => phraseText(entry.text_phrase, entry.text);
+
+/** @param {{details: string[], detail_phrases: string[]}} entry */
+function detailsOf(entry) {
+  const lines = entry.details.map((x, i) => phraseText(entry.detail_phrases[i], x));
   const list = ul({ class: 'quiet' }, ...lines.map((x, i) => li({ key: i }, x)));
   if (lines.length > mostOpenDetails) return details({}, summary({}, texts.showDetails), list);
   return lines.length > 0 && list;
@@ -45,14 +51,15 @@ function detailsOf(lines) {
 /** Properties: `entry`, a HistoryEntry; `context`, texts that stand below its sentence. */
 export class HistoryEntry extends Component {
   async undo() {
-    const { undo, text } = this.props.entry;
-    if (undo.confirmation && !confirm(undo.confirmation)) return;
+    const { entry } = this.props;
+    const { undo } = entry;
+    if (undo.confirmation && !confirm(phraseText(undo.confirmation_phrase, undo.confirmation))) return;
     this.setState({ isBusy: true, refused: '' });
     const outcome = await send({
       method: undo.method,
       path: undo.path,
       body: undo.body ? JSON.parse(undo.body) : undefined,
-      label: texts.undoOf(text)
+      label: texts.undoOf(sentenceOf(entry))
     });
     this.setState({
       isBusy: false,
@@ -66,14 +73,15 @@ export class HistoryEntry extends Component {
 
   render({ entry, context }, { isBusy, sent, refused, warnings, notes = [] }) {
     const isUndone = entry.state === 'UNDONE';
-    const obstacle = !entry.undoes && (entry.obstacle || texts.obstacles[entry.state]);
+    const obstacle =
+      !entry.undoes && (phraseText(entry.obstacle_phrase, entry.obstacle) || texts.obstacles[entry.state]);
     return li(
       { class: classes('history-entry', isUndone && 'undone') },
       div(
         { class: 'grow' },
-        strong({}, entry.text),
+        strong({}, sentenceOf(entry)),
         entry.reason && p({}, texts.reason(entry.reason)),
-        detailsOf(entry.details),
+        detailsOf(entry),
         p({ class: 'quiet' }, [...context, entry.undoes && texts.undoing].filter(Boolean).join(' · ')),
         obstacle && p({ class: 'quiet' }, obstacle),
         ...notes.map(x => p({ role: 'status' }, x)),
@@ -83,7 +91,7 @@ export class HistoryEntry extends Component {
       entry.undo &&
         action(texts.undo, () => this.undo(), 'small', {
           disabled: isBusy || sent === entry.undo,
-          'aria-label': texts.undoOf(entry.text)
+          'aria-label': texts.undoOf(sentenceOf(entry))
         }),
       el(Warnings, { clashes: warnings })
     );

@@ -8,13 +8,16 @@ import {
   input,
   label,
   li,
+  option,
   p,
   section,
+  select,
   span,
   strong,
   ul
 } from '../components/elements.js';
 import { read, refresh } from '../components/data.js';
+import { language, languages } from '../components/language.js';
 import { audienceNote } from './audience.js';
 import { me, sendsMail } from './catalogue.js';
 import { send } from './outbox.js';
@@ -23,6 +26,31 @@ import { texts } from './texts.js';
 /** What somebody typed as a way to reach a person is where the league writes to him, if it can. */
 export const mailIn = contact =>
   !sendsMail() ? {} : { mail: /^[^@\s]+@[^@\s]+$/u.test(contact) ? contact : '' };
+
+/** A new account gets its emails in the language of the page on which it is created. */
+export const emailLanguage = () => (sendsMail() && language !== 'en' ? { language } : {});
+
+/**
+ * An account's `language` is empty for English.
+ * @param {string} tag
+ */
+const storedLanguage = tag => (tag === 'en' ? '' : tag);
+
+/** @param {string} chosen */
+const languageField = chosen =>
+  label(
+    { class: 'field' },
+    span({}, texts.mail.language),
+    select(
+      { name: 'language' },
+      ...languages().map(([tag, name]) =>
+        option(
+          { key: tag, value: storedLanguage(tag), defaultSelected: storedLanguage(tag) === chosen },
+          name
+        )
+      )
+    )
+  );
 
 /** The kinds of email that one can unsubscribe from. */
 const optionalKinds = ['MOVED_MATCHES', 'MISSING_RESULTS', 'WEEKLY_SHEET'];
@@ -44,6 +72,8 @@ export class MailForm extends Component {
       path: `/v1/accounts/${encodeURIComponent(this.props.account)}/mail`,
       body: {
         mail: elements.mail.value.trim(),
+        // Left out if unchanged, because a cluster refuses the field until its upgrade is finished.
+        ...(elements.language.value !== me()?.language && { language: elements.language.value }),
         on: chosen,
         off: optionalKinds.filter(kind => !chosen.includes(kind))
       },
@@ -72,6 +102,7 @@ export class MailForm extends Component {
           span({ class: 'quiet' }, texts.mail.help),
           audienceNote('account.setmail', 'mail')
         ),
+        languageField(own.language),
         ...optionalKinds.map(kind =>
           label(
             { key: kind },
