@@ -19,10 +19,10 @@ set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_BINARY_DIR} touchline server /)
 set(CPACK_PACKAGE_NAME touchline)
 set(CPACK_PACKAGE_VENDOR Touchline)
 set(CPACK_PACKAGE_CONTACT "Touchline <touchline@localhost>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "football leagues that survive crashes")
-set(CPACK_PACKAGE_DESCRIPTION "Runs football leagues on durable actors: fixtures, results, tables,
-transfers and money, in one process or in a cluster that keeps working when
-a node dies. It serves them as a web page and over HTTP.")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "server for running football leagues")
+set(CPACK_PACKAGE_DESCRIPTION "Manages fixtures, results, tables, transfers and finances, with a website
+and an HTTP API. It runs as a single process, or as a cluster that keeps
+working when a node fails.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)

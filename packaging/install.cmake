@@ -29,11 +29,11 @@ file(MAKE_DIRECTORY $ENV{DESTDIR}${var})
 # One node, as the configuration says, or one of the nodes of a file that several hosts share.
 file(READ ${source}/packaging/touchline.service unit)
 set(node "")
-set(title "Touchline, football leagues")
+set(title "Touchline football league server")
 string(CONFIGURE "${unit}" text @ONLY)
 write(${prefix}/lib/systemd/system/touchline.service "${text}")
 set(node " --id %i")
-set(title "Touchline, football leagues (node %i)")
+set(title "Touchline football league server (node %i)")
 string(CONFIGURE "${unit}" text @ONLY)
 write(${prefix}/lib/systemd/system/touchline@.service "${text}")
 

@@ -39,5 +39,5 @@ need_space() {
   while [ ! -d "$folder" ]; do folder=$(dirname -- "$folder"); done
   free_mb=$(($(df -Pk -- "$folder" | awk 'NR == 2 {print $4}') / 1024))
   [ "$free_mb" -ge "$2" ] ||
-    fail "$3 needs $2 MB of disk space below $1, where only $free_mb MB are free; make room and start again."
+    fail "$3 needs $2 MB of disk space in $1, but only $free_mb MB are free. Free some space and try again."
 }

@@ -25,13 +25,13 @@ library_arguments() {
       --where) where_only=yes ;;
       --sanitize) sanitize=${2:-}; [ $# -lt 2 ] || shift ;;
       -h | --help) sed -n "2,${help_end}s/^# \{0,1\}//p" "$0"; exit 0 ;;
-      *) fail "setup/${0##*/} does not know the argument '$1'; see setup/${0##*/} --help." ;;
+      *) fail "unknown argument '$1'. See setup/${0##*/} --help." ;;
     esac
     shift
   done
   case $sanitize in
     '' | thread | address) ;;
-    *) fail "$title is built for the sanitizers 'address' and 'thread', not for '$sanitize'." ;;
+    *) fail "the sanitizer must be 'address' or 'thread', not '$sanitize'." ;;
   esac
 }
 
@@ -68,7 +68,7 @@ download_from_debian() {
   apt-get "${private[@]}" update || return 1
   revision=$(apt-cache "${private[@]}" showsrc --only-source "$package" |
     awk -v version="$version-" '$1 == "Version:" && index($2, version) == 1 {print $2; exit}')
-  [ -n "$revision" ] || { echo "$suite does not have $package $version any more"; return 1; }
+  [ -n "$revision" ] || { echo "$suite no longer has $package $version"; return 1; }
   (cd "$folder" && apt-get "${private[@]}" source --tar-only --only-source "$package=$revision")
 }
 
@@ -85,14 +85,14 @@ fetch() {
   intact "$kept" && return
   say "Fetching the $title $version source package from Debian's $suite suite."
   if ! { download_from_debian "$1" >>"$log" 2>&1 && intact "$1/$tarball"; }; then
-    say "That did not work; fetching the library's own release archive instead."
+    say "That failed. Fetching the upstream release archive instead."
     rm -f -- "$1/$tarball"
     download_from_release "$1" >>"$log" 2>&1 ||
-      fail "$title $version could not be downloaded, neither from Debian's $suite suite nor from $archive; check the" \
+      fail "$title $version could not be downloaded from Debian's $suite suite or from $archive. Check the" \
         "network connection and see $log."
   fi
   intact "$1/$tarball" ||
-    fail "the $title archive from $archive does not have the checksum $checksum; it was damaged or replaced, so nothing" \
+    fail "the $title archive from $archive does not match the checksum $checksum. It is damaged or has been replaced, so nothing" \
       "was built."
   mkdir -p "$cache/downloads"
   mv -f -- "$1/$tarball" "$kept"
@@ -101,10 +101,10 @@ fetch() {
 # library_build_once: has `build FOLDER` fill FOLDER/stage$prefix from the archive, and prints the prefix.
 library_build_once() {
   local lock started building=building-${label%%-*}
-  mkdir -p "$cache" 2>/dev/null || fail "the cache folder $cache cannot be written; set TOUCHLINE_CACHE to a folder that can."
-  [ -w "$cache" ] || fail "the cache folder $cache cannot be written; set TOUCHLINE_CACHE to a folder that can."
+  mkdir -p "$cache" 2>/dev/null || fail "cannot write to the cache directory $cache. Set TOUCHLINE_CACHE to a writable one."
+  [ -w "$cache" ] || fail "cannot write to the cache directory $cache. Set TOUCHLINE_CACHE to a writable one."
   exec {lock}>"$cache/${label%%-*}.lock"
-  flock --nonblock "$lock" || { say "Another set-up on this machine is building $title; waiting for it."; flock "$lock"; }
+  flock --nonblock "$lock" || { say "Waiting for another process that is building $title."; flock "$lock"; }
   if [ ! -e "$prefix/$marker" ]; then
     need_space "$cache" "$megabytes" "Building $title"
     # Only the holder of the lock builds: what lies there was left by a build that was interrupted.
@@ -114,11 +114,11 @@ library_build_once() {
     log=$cache/$label.log
     : >"$log"
     fetch "$work"
-    say "Building $title $version${sanitize:+ for the $sanitize sanitizer}, once for this machine: $duration."
+    say "Building $title $version${sanitize:+ for the $sanitize sanitizer}. This is done once and takes $duration."
     started=$SECONDS
-    build "$work" || { tail -n 30 "$log" >&2; fail "$title $version did not build; the whole log is $log."; }
+    build "$work" || { tail -n 30 "$log" >&2; fail "$title $version failed to build. The full log is in $log."; }
     mv -- "$work/stage$prefix" "$prefix"
-    say "$title $version is ready after $((SECONDS - started)) s in $prefix."
+    say "$title $version was built in $((SECONDS - started)) s and installed in $prefix."
   fi
   printf '%s\n' "$prefix"
 }

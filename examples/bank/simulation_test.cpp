@@ -35,7 +35,7 @@ std::vector<std::string> run_transfers(uint64_t seed) {
   expect(cluster.state<account>("ann").cents() == 500, "Ann does not have 500 cents.");
   expect(cluster.state<account>("bob").cents() == 500, "Bob does not have 500 cents.");
   expect(stage("ann/later") == COMPLETED, "The delayed transfer was not completed.");
-  expect(stage("ann/cancelled") == CANCELLED, "The cancelled transfer went on.");
+  expect(stage("ann/cancelled") == CANCELLED, "The cancelled transfer was not stopped.");
   expect(stage("ann/too-much") == FAILED, "A transfer overdrew the account.");
   expect(stage("ann/refunded") == FAILED, "A transfer to a missing account did not fail.");
   return problems;

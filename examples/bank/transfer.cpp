@@ -34,7 +34,8 @@ Book debit(const StartTransfer& order) {
 decided<TransferEvent> transfer::decide(const state& current, const StartTransfer& order,
                                         const header& head) {
   if (current.stage() != UNKNOWN)
-    return refuse(touchline::ALREADY_EXISTS, "This transfer exists. Choose another name.");
+    return refuse(touchline::ALREADY_EXISTS,
+                  "A transfer with this name already exists. Choose another name.");
   if (order.cents() < 1 || order.cents() > max_cents)
     return refuse(touchline::INVALID_ARGUMENT, "Transfer 1 to 1,000,000,000 cents.");
   if (order.to().empty() || order.to() == order.account())

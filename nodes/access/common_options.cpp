@@ -18,11 +18,12 @@ tl::expected<std::string, std::string> find_token(const std::string& file) {
   std::ifstream in{file, std::ios::binary};
   std::string token(max_credential_bytes + 2, '\0');
   if (!in || !in.read(token.data(), static_cast<std::streamsize>(token.size())).eof())
-    return tl::unexpected{"The file " + file + " cannot be read, or is too long for a token."};
+    return tl::unexpected{"The token file " + file + " cannot be read or is too long."};
   token.resize(static_cast<size_t>(in.gcount()));
   token.erase(token.find_last_not_of(" \r\n") + 1);
   return token.empty()
-           ? tl::expected<std::string, std::string>{tl::unexpect, "The file " + file + " is empty."}
+           ? tl::expected<std::string, std::string>{tl::unexpect,
+                                                    "The token file " + file + " is empty."}
            : token;
 }
 

@@ -35,11 +35,11 @@ using cluster::Request;
 constexpr int64_t pause_ms = 50;
 
 refusal unreadable() {
-  return {DAMAGED, "The answer of the cluster is unreadable."};
+  return {DAMAGED, "The cluster's reply is unreadable."};
 }
 
 refusal not_wanted() {
-  return {UNAVAILABLE, "It was stopped before the cluster answered."};
+  return {UNAVAILABLE, "The request was cancelled before the cluster replied."};
 }
 
 /// Asks the actor that knows the nodes; the questions of several threads do not wait for each
@@ -129,7 +129,7 @@ private:
         return tl::unexpected{not_wanted()};
       if (code != UNAVAILABLE || time.steady_ms() > deadline)
         return tl::unexpected<refusal>{
-          {code, reply ? reply->text() : "The cluster does not answer."}};
+          {code, reply ? reply->text() : "The cluster is not responding."}};
       std::this_thread::sleep_for(std::chrono::milliseconds{pause_ms});
     }
   }
@@ -306,7 +306,7 @@ public:
     text.resize(static_cast<size_t>(in.gcount()));
     if (text.empty())
       return tl::unexpected<refusal>{
-        {INVALID_ARGUMENT, "The certificate " + certificate.string() + " cannot be read."}};
+        {INVALID_ARGUMENT, "Cannot read the certificate " + certificate.string() + "."}};
     if (auto works = sign_challenge(key, {}); !works)
       return tl::unexpected{works.error()};
     return use({{}, {}, std::move(text), key});
@@ -458,7 +458,7 @@ tl::expected<cluster::wire_welcome, refusal> meet(caf::actor_system& system,
     }
     caf::scoped_actor self{system};
     cluster::wire_welcome welcome;
-    welcome.refused = "no answer";
+    welcome.refused = "no response";
     // A stalled node hangs up, and a request would wait for its deadline all the same.
     self->monitor(*gateway);
     self->send(*gateway, hello);
@@ -471,15 +471,15 @@ tl::expected<cluster::wire_welcome, refusal> meet(caf::actor_system& system,
           other_application = std::move(wrong);
         }
       },
-      [&](const caf::down_msg&) { welcome.refused = "it hangs up"; }, [](const caf::error&) {},
-      caf::after(std::chrono::seconds{3}) >> [] {});
+      [&](const caf::down_msg&) { welcome.refused = "connection closed by the node"; },
+      [](const caf::error&) {}, caf::after(std::chrono::seconds{3}) >> [] {});
     if (welcome.refused.empty() && welcome.partitions > 0)
       return welcome;
     why += (why.empty() ? "" : "; ") + to_string(node) + ": " + welcome.refused;
   }
   if (other_application)
     return tl::unexpected<refusal>{{CONFLICT, std::move(*other_application)}};
-  return tl::unexpected<refusal>{{UNAVAILABLE, "No node answers. " + why + "."}};
+  return tl::unexpected<refusal>{{UNAVAILABLE, "Cannot connect to any node. " + why + "."}};
 }
 
 } // namespace
@@ -514,7 +514,7 @@ tl::expected<std::unique_ptr<cluster_access>, refusal> connect_for_command(
   if (!token->empty()) {
     // What needs no rights, as logging in again, works without it.
     if (auto done = (*access)->use_token(*token); !done)
-      std::cerr << "The token in TOUCHLINE_TOKEN is not used: " << done.error().text << '\n';
+      std::cerr << "Ignoring the token in TOUCHLINE_TOKEN: " << done.error().text << '\n';
   } else if (auto done = act_without_token(**access, *options.connect); !done) {
     return tl::unexpected{done.error()};
   }

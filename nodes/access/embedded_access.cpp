@@ -44,7 +44,7 @@ tl::expected<cluster::TailBatch, refusal> embedded_access::tail(const cluster::T
   for (uint32_t i = 0; i < partitions; ++i) {
     auto bounds = store().log_bounds(cluster::group_of(i));
     if (!bounds)
-      return tl::unexpected<refusal>{{UNAVAILABLE, "The log cannot be read."}};
+      return tl::unexpected<refusal>{{UNAVAILABLE, "Cannot read the replication log."}};
     committed[i] = *bounds ? (*bounds)->last : 0;
   }
   return cluster::read_tail(store(), query, committed, partitions);

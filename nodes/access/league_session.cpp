@@ -44,7 +44,8 @@ answer league_session::ask(const std::string& id,
                            std::shared_ptr<const google::protobuf::Message> body,
                            const message_info& info) {
   if (info.is_sent_by("operations"))
-    return {id, UNSUPPORTED, info.name + " is sent by nodes only, not from outside.", {}, 0, false};
+    return {id, UNSUPPORTED, info.name + " is an internal message that only nodes can send.",
+            {}, 0,           false};
   if (holder_)
     if (auto wrong = check_permission(*holder_, info, *body))
       return {id, wrong->code, wrong->text, {}, 0, false};

@@ -18,13 +18,13 @@ tl::unexpected<storage_error> closed(const std::string& what) {
 }
 
 tl::unexpected<storage_error> nodes_own() {
-  return closed("what a node keeps for itself is read on the node itself");
+  return closed("a node's local data can only be read on that node");
 }
 
 tl::unexpected<storage_error> malformed(std::uint32_t partition) {
   return tl::unexpected{
-    storage_error{error_code::damaged, "What the partition " + std::to_string(partition)
-                                         + " answered about its store makes no sense"}};
+    storage_error{error_code::damaged, "Partition " + std::to_string(partition)
+                                         + " sent an invalid reply to a storage read"}};
 }
 
 /// Sentences of the storage room end without a full stop.
@@ -295,7 +295,7 @@ result<std::vector<std::string>> remote_store::addresses(std::string_view prefix
 // -- what is not remote ---------------------------------------------------------------------------
 
 result<void> remote_store::commit(std::span<const storage::write_batch>) {
-  return closed("a cluster is written through its actors only");
+  return closed("a remote store is read-only");
 }
 
 result<std::optional<std::string>> remote_store::meta(std::string_view) const {

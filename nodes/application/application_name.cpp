@@ -11,9 +11,10 @@ std::optional<std::string> check_application_name(std::string_view found, std::s
   const auto owner = found.empty() ? application_without_name : found;
   if (owner == program_name())
     return std::nullopt;
-  return fmt::format(R"({0} belongs to the application "{1}", but this program is "{2}". Use the )"
-                     R"(program of "{1}", or check the path and the configuration.)",
-                     what, excerpt(owner), program_name());
+  return fmt::format(
+    R"({0} belongs to the application "{1}", but this program is "{2}". Run "{1}" )"
+    R"(instead, or check the path and the configuration.)",
+    what, excerpt(owner), program_name());
 }
 
 } // namespace touchline::nodes

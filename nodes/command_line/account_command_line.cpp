@@ -14,8 +14,9 @@ void add_rights(CLI::App& command, account_request& request) {
     = roles.size() == 1
         ? roles.back()
         : fmt::format("{} or {}", fmt::join(roles.begin(), roles.end() - 1, ", "), roles.back());
-  command.add_option("--role", request.role, listed)->check(CLI::IsMember(roles));
-  command.add_option("--name", request.name, "What the holder is called");
+  command.add_option("--role", request.role, "The account's role: " + listed)
+    ->check(CLI::IsMember(roles));
+  command.add_option("--name", request.name, "Name of the account holder");
 }
 
 using account_command = int (*)(const common_options&, const account_request&);
@@ -24,7 +25,7 @@ using account_command = int (*)(const common_options&, const account_request&);
 CLI::App* add_account_command(CLI::App& account, const char* name, const char* description,
                               account_command run, arguments& args, chosen_command& chosen) {
   auto* command = account.add_subcommand(name, description);
-  command->add_option("ACCOUNT", args.account.account, "The account's name")->required();
+  command->add_option("ACCOUNT", args.account.account, "Name of the account")->required();
   add_common(*command, args);
   command->callback([&args, &chosen, run] {
     chosen = [&args, run] {
@@ -49,34 +50,38 @@ void add_administration(CLI::App& account, arguments& args, chosen_command& chos
   };
   auto with_id = [&args](CLI::App* command) {
     command->add_option("--id", args.account.id,
-                        "The command's id, drawn when there is none; the same id has no second "
-                        "effect");
+                        "Command ID (default: generated). Repeating a command with the same ID has "
+                        "no further effect");
     return command;
   };
   auto* create
     = with_id(add("create", "Create an account and print its invitation code", create_account));
   add_rights(*create, args.account);
   create->get_option("--role")->required();
-  with_id(
-    add("invite", "Open a new invitation: the password and the tokens are void", invite_account));
-  auto* update = with_id(add("update", "Change what an account may do", update_account));
+  with_id(add("invite", "Issue a new invitation code; the old password and tokens stop working",
+              invite_account));
+  auto* update = with_id(
+    add("update", "Change an account's name or permissions, or suspend it", update_account));
   add_rights(*update, args.account);
-  auto* suspend = update->add_flag("--suspend", args.account.suspend, "Take its rights away");
-  update->add_flag("--restore", args.account.restore, "Give them back")->excludes(suspend);
-  add("show", "Print an account", show_account);
-  with_id(add("unlock", "Forget wrong passwords: nobody has to wait for them", unlock_account));
-  auto* revoke = with_id(add("revoke", "Revoke the tokens of an account", revoke_tokens));
-  revoke->add_option("--token-id", args.account.token_id, "Only this one");
+  auto* suspend = update->add_flag("--suspend", args.account.suspend, "Suspend the account");
+  update->add_flag("--restore", args.account.restore, "Lift the account's suspension")
+    ->excludes(suspend);
+  add("show", "Show an account's details", show_account);
+  with_id(add("unlock", "Clear the delay caused by failed sign-in attempts", unlock_account));
+  auto* revoke = with_id(add("revoke", "Revoke an account's access tokens", revoke_tokens));
+  revoke->add_option("--token-id", args.account.token_id, "Revoke only the token with this ID");
 }
 
 } // namespace
 
 void add_account_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
-  auto* account = app.add_subcommand("account", "Accounts, passwords and tokens");
+  auto* account = app.add_subcommand("account", "Manage accounts, passwords and access tokens");
   account->require_subcommand(1);
   add_administration(*account, args, chosen);
-  auto* activate = account->add_subcommand(
-    "activate", "Use an invitation; reads the new password from the terminal or standard input");
+  auto* activate
+    = account->add_subcommand("activate", "Activate an account with its invitation code");
+  activate->footer(
+    "Sets the account's first password, which is read from the terminal or from standard input.");
   activate->add_option("CODE", args.name, "The invitation code")->required();
   add_common(*activate, args);
   activate->callback([&args, &chosen] {
@@ -85,15 +90,20 @@ void add_account_commands(CLI::App& app, arguments& args, chosen_command& chosen
       return options ? activate_account(*options, args.name) : 1;
     };
   });
-  auto* login = add_account_command(
-    *account, "login", "Print a token; reads the password from the terminal or standard input",
-    log_in, args, chosen);
-  login->add_option("--minutes", args.account.minutes, "How long it is good for")
+  auto* login = add_account_command(*account, "login", "Sign in and print an access token", log_in,
+                                    args, chosen);
+  login->footer("The password is read from the terminal or from standard input.");
+  login->add_option("--minutes", args.account.minutes, "How long the token is valid (default: 15)")
     ->check(CLI::Range(1, 60));
   login->add_option("--token-file", args.account.token_file,
-                    "Write the token to this file, for its owner alone");
-  add_account_command(*account, "password", "Replace a password; reads the old one and the new one",
-                      change_password, args, chosen);
+                    "Write the token to this file, which only its owner can read");
+  add_account_command(*account, "password", "Change an account's password", change_password, args,
+                      chosen)
+    ->footer(
+      "The current password and the new one are read from the terminal or from standard input.");
+  account->footer(
+    "A new account has an invitation code, which can be used once to set its password. `"
+    + program_name() + " catalogue` lists the messages that each role may send.");
 }
 
 } // namespace touchline::nodes

@@ -35,7 +35,7 @@ int with_session(const common_options& options, const std::string& token, Then t
 /// Standard output is a result: when it cannot be written, the command failed.
 int print(const std::string& text) {
   std::cout << text << std::endl;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 /// Sends a command about an account and prints the account as it is then.
@@ -60,8 +60,8 @@ int send_and_print_code(league_session& session, const std::string& id, const Me
   auto code = session.signer().invitation(details);
   if (!code)
     return fail(code.error().text);
-  std::cerr << "The invitation of " << details.account() << ", good for one use with `"
-            << program_name() << " account activate`:\n";
+  std::cerr << "Invitation code for " << details.account() << " (use it once, with `"
+            << program_name() << " account activate`):\n";
   return print(*code);
 }
 
@@ -74,8 +74,7 @@ void set_lists(const account_request& from, google::protobuf::Message& to) {
 /// Writes a token where only its owner can read it.
 int write_token(const std::string& file, const std::string& token) {
   auto failed = [&file] {
-    return fail("The file " + file + " cannot be written: " + std::system_category().message(errno)
-                + ".");
+    return fail("Cannot write " + file + ": " + std::system_category().message(errno) + ".");
   };
   auto out = ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, S_IRUSR | S_IWUSR);
   if (out < 0)
@@ -156,13 +155,13 @@ int activate_account(const common_options& options, const std::string& code) {
     auto account = session.door().activate(code, *password);
     if (!account)
       return fail(account.error().text);
-    std::cerr << "The account " << *account << " is activated.\n";
+    std::cerr << "Activated the account " << *account << ".\n";
     return 0;
   });
 }
 
 int log_in(const common_options& options, const account_request& request) {
-  auto password = read_password("Password of " + request.account + ": ");
+  auto password = read_password("Password for " + request.account + ": ");
   if (!password)
     return fail(password.error());
   return with_session(options, {}, [&](league_session& session) {
@@ -175,7 +174,7 @@ int log_in(const common_options& options, const account_request& request) {
 }
 
 int change_password(const common_options& options, const account_request& request) {
-  auto password = read_password("Password of " + request.account + ": ");
+  auto password = read_password("Password for " + request.account + ": ");
   if (!password)
     return fail(password.error());
   auto new_password = read_new_password("New password: ");

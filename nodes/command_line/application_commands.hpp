@@ -30,8 +30,9 @@ public:
 
   virtual program_details details() const { return {}; }
 
-  /// Adds subcommands, which `--help` lists before the runtime's. Returns the storage for their
-  /// option values, which the caller keeps until the command has run.
+  /// Adds subcommands. `--help` lists them by their `group` (see help_layout.hpp), and those
+  /// without a group first. Returns the storage for their option values, which the caller keeps
+  /// until the command has run.
   virtual std::shared_ptr<void> add(CLI::App& /*app*/, chosen_command& /*chosen*/) const {
     return nullptr;
   }

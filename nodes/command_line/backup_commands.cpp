@@ -76,13 +76,13 @@ tl::expected<some_backups, std::string> find_some(const backup_arguments& args,
   if (series->usable.empty() && !series->problem.empty())
     return tl::unexpected{series->problem};
   if (series->usable.empty())
-    return tl::unexpected{"There are no backups in " + args.folder + "; `" + program_name()
-                          + " backup " + args.folder + "` makes one."};
+    return tl::unexpected{"There are no backups in " + args.folder + ". Create one with `"
+                          + program_name() + " backup " + args.folder + "`."};
   return some_backups{std::move(*place), std::move(series->usable), std::move(series->problem)};
 }
 
 int end_backup_output() {
-  return std::cout.flush() ? 0 : fail("Standard output cannot be written.");
+  return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
 }
 
 // -- backup ---------------------------------------------------------------------------------------
@@ -115,7 +115,7 @@ tl::expected<opened_league, std::string> open_league(common_options options,
     options.connect = find_door(options.config);
     if (!options.connect)
       return tl::unexpected{stored.error()
-                            + " A cluster that runs is named with --connect HOST:PORT."};
+                            + " To back up a running cluster, use --connect HOST:PORT."};
   }
   auto access = connect_for_command(options);
   if (!access)
@@ -152,7 +152,8 @@ int back_up(const common_options& options, const backup_arguments& args) {
   if (!made)
     return fail(made.error().text);
   const auto& head = made->head;
-  std::cout << "Backup " << head.number() << " has everything up to " << time_text(head.moment_ms())
+  std::cout << "Backup " << head.number() << " covers everything up to "
+            << time_text(head.moment_ms())
             << " UTC: " << counted(head.records(), head.number() == 1 ? "record" : "new record")
             << ", " << (made->file_bytes >> 10U) << " KiB in " << made->name << ".\n";
   if (head.number() == 1)
@@ -210,9 +211,9 @@ int verify_backups(const backup_arguments& args) {
   auto found = check_backups(all, *key, [&signals] { return signals.wait(0); });
   if (!found)
     return fail(found.error());
-  std::cout << "All " << counted(found->records, "record") << " of "
+  std::cout << "Verified " << counted(found->records, "record") << " of "
             << counted(found->entities, "entity", "entities") << " in "
-            << counted(all.size(), "backup") << " can be restored, up to "
+            << counted(all.size(), "backup") << ". You can restore to any time up to "
             << time_text(all.back().head.moment_ms()) << " UTC.\n";
   return end_backup_output();
 }
@@ -224,9 +225,9 @@ int print_problems(const std::vector<std::string>& problems, bool accepted) {
     std::cout << "  " << problem << '\n';
   std::cout << std::flush;
   return accepted ? 0
-                  : fail("What was restored does not add up, as the lines above say, so that there "
-                         "is nothing yet. The data may have been like that: --accept-problems "
-                         "takes it as it is.");
+                  : fail("The restored data failed the consistency check (see above), so no data "
+                         "directory was created. The original data may have had the same problems. "
+                         "Use --accept-problems to restore it anyway.");
 }
 
 /// Says how a league goes on that has a directory of its own now.
@@ -234,12 +235,13 @@ void print_next_steps(const directory_request& where, const restored_league& res
                       bool has_new_key) {
   if (!restored.warning.empty())
     std::cout << restored.warning << '\n';
-  std::cout << "It is node " << where.node
+  std::cout << "This directory is now node " << where.node
             << " of a new cluster. Start it with touchline.partitions = " << where.partitions
-            << "; other nodes join with empty data directories. Its backups need a new folder.\n";
+            << ". Other nodes must join with empty data directories. Use a new folder for this "
+               "cluster's backups.\n";
   if (has_new_key)
-    std::cout << "It has a new signing key: users must sign in again, and invitations and signed "
-                 "links must be sent again.\n";
+    std::cout << "The cluster has a new signing key. Users must sign in again, and invitations and "
+                 "signed links must be sent again.\n";
 }
 
 /// The moment that is asked for, if the backups have it.
@@ -249,14 +251,14 @@ tl::expected<std::int64_t, std::string> find_moment(const backup_arguments& args
   const auto moment
     = args.moment.empty() ? std::optional<std::int64_t>{newest} : parse_moment(args.moment);
   if (!moment)
-    return tl::unexpected{"--at takes a moment such as \"2026-12-23 14:30\", in UTC, not \""
+    return tl::unexpected{"--at needs a UTC time such as \"2026-12-23 14:30\", not \""
                           + excerpt(args.moment) + "\"."};
   // An older state is never restored in place of the one that was asked for.
   if (!some.problem.empty() && (args.moment.empty() || *moment > newest))
     return tl::unexpected{some.problem};
   if (*moment > newest)
-    return tl::unexpected{"The backups in " + args.folder + " go to " + time_text(newest)
-                          + " UTC, and " + time_text(*moment) + " is later."};
+    return tl::unexpected{"The backups in " + args.folder + " end at " + time_text(newest)
+                          + " UTC, so they cannot be restored to " + time_text(*moment) + "."};
   return *moment;
 }
 
@@ -280,8 +282,8 @@ std::uint32_t configured_node_id(const configuration& config) {
 
 int restore(const common_options& options, const arguments& common, const backup_arguments& args) {
   if (options.connect)
-    return fail("A backup is restored into a data directory that no node uses yet: name it with "
-                "--data-dir, and start the cluster from there.");
+    return fail("Cannot restore into a running cluster. Restore into a new data directory with "
+                "--data-dir, then start the cluster from it.");
   const end_signals signals;
   auto key = find_key(args);
   if (!key)
@@ -338,18 +340,18 @@ int restore(const common_options& options, const arguments& common, const backup
   if (!restored)
     return fail(restored.error());
   if (restored->league.records == 0)
-    return fail("The backups in " + args.folder + " have nothing "
+    return fail("The backups in " + args.folder + " contain no records "
                 + (args.tenant.empty() ? ""
-                                       : "of the " + extension<tenant_option>().name + ' '
+                                       : "for the " + extension<tenant_option>().name + ' '
                                            + excerpt(args.tenant) + ' ')
-                + "that is as old as " + time_text(*moment) + " UTC.");
+                + "at or before " + time_text(*moment) + " UTC.");
   if (!restored->problems.empty())
     if (auto status = print_problems(restored->problems, args.accept_problems); status != 0)
       return status;
   std::cout << "Restored " << counted(restored->league.records, "record") << " of "
             << counted(restored->league.entities, "entity", "entities") << ", as of "
             << time_text(*moment) << " UTC, into " << where.directory.string()
-            << (restored->problems.empty() ? ". Everything adds up.\n" : ".\n");
+            << (restored->problems.empty() ? ". The consistency check passed.\n" : ".\n");
   print_next_steps(where, *restored, !has_key);
   return end_backup_output();
 }
@@ -357,12 +359,12 @@ int restore(const common_options& options, const arguments& common, const backup
 // -- recover --------------------------------------------------------------------------------------
 
 std::string entry_text(const known_reach& x) {
-  return x.index == 0 ? "no copy"
+  return x.index == 0 ? "no replica"
                       : "entry " + std::to_string(x.index) + " of term " + std::to_string(x.term);
 }
 
 void print_remains(const survivors& left, std::int64_t newest_ms) {
-  std::cout << "What is left of the cluster " << left.cluster() << ", up to "
+  std::cout << "Surviving data of the cluster " << left.cluster() << ", up to "
             << time_text(newest_ms) << " UTC:\n\n";
   std::uint64_t missing = 0;
   for (auto& x : left.remains()) {
@@ -378,11 +380,11 @@ void print_remains(const survivors& left, std::int64_t newest_ms) {
   std::cout << '\n';
   for (auto& loss : left.losses())
     std::cout << loss << '\n';
-  std::cout << (missing == 0 ? "Nobody is known to have had more."
-                             : "Entries that may be missing: " + std::to_string(missing) + ".")
-            << " What other nodes acknowledged in the second before they were lost may be missing "
-               "as well.\n"
-            << std::flush;
+  std::cout
+    << (missing == 0 ? "No other node is known to have had later entries."
+                     : "Entries that may be missing: " + std::to_string(missing) + ".")
+    << " Writes that the lost nodes acknowledged in their last second may also be missing.\n"
+    << std::flush;
 }
 
 bool is_agreed(const backup_arguments& args) {
@@ -390,7 +392,8 @@ bool is_agreed(const backup_arguments& args) {
     return true;
   if (!input_is_terminal())
     return false;
-  std::cout << "\nMake a new cluster of this in " << args.into << "? [yes/no] " << std::flush;
+  std::cout << "\nCreate a new cluster from this data in " << args.into << "? [yes/no] "
+            << std::flush;
   std::string answer;
   std::getline(std::cin, answer);
   return answer == "yes" || answer == "y";
@@ -408,7 +411,7 @@ int recover(const backup_arguments& args) {
     return fail(newest.error());
   print_remains(**left, *newest);
   if (!is_agreed(args))
-    return fail("Nothing was made; --yes makes a new cluster of it.");
+    return fail("Nothing was changed. Use --yes to create a new cluster from this data.");
   directory_request where;
   where.directory = args.into;
   where.node = args.node != 0 ? args.node : (*left)->nodes().front();
@@ -427,43 +430,47 @@ int recover(const backup_arguments& args) {
             << counted(restored->league.entities, "entity", "entities") << " into " << args.into
             << ".\n";
   if (restored->league.without_cause > 0)
-    std::cout << counted(restored->league.without_cause, "record")
-              << " that followed from what is missing had to be left out.\n";
+    std::cout << "Skipped " << counted(restored->league.without_cause, "record")
+              << " that depended on missing entries.\n";
   print_next_steps(where, *restored, !where.key);
-  std::cout << "The old nodes cannot join it with the data that they have: empty their data "
-               "directories first.\n";
+  std::cout
+    << "The old nodes cannot join with their existing data. Empty their data directories first.\n";
   return end_backup_output();
 }
 
 // -- options --------------------------------------------------------------------------------------
 
 void add_key(CLI::App& command, const shared_backup_arguments& args) {
-  command.add_option("--key", args->key_file,
-                     "File with the key that the backups are encrypted with");
+  command.add_option("--key", args->key_file, "File containing the backup encryption key");
 }
 
 CLI::Option* add_folder(CLI::App& command, const shared_backup_arguments& args) {
   return command.add_option("FOLDER", args->folder,
-                            "Where the backups are: a folder, or s3://BUCKET/FOLDER");
+                            "Backup location: a local folder or s3://BUCKET/FOLDER");
 }
 
 void add_node(CLI::App& command, const shared_backup_arguments& args) {
-  command.add_option("--node", args->node, "Id of the node that gets the data")
+  command
+    .add_option(
+      "--node", args->node,
+      "ID of the node that gets the data (default: the configured or surviving node, otherwise 1)")
     ->check(CLI::Range(std::uint32_t{1}, max_node_id));
   command.add_flag("--accept-problems", args->accept_problems,
-                   "Continue even if the check of the data finds problems");
+                   "Continue even if the consistency check finds problems");
 }
 
 void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,
                 const shared_backup_arguments& args) {
-  auto* backup = app.add_subcommand(
-    "backup", "Back up a running or stopped cluster: everything since the last backup");
+  auto* backup = app.add_subcommand("backup", "Back up a running or stopped cluster");
+  backup->footer("Backups are incremental: each one adds the records written since the previous "
+                 "backup in FOLDER.");
   backup->require_subcommand(0, 1);
   add_folder(*backup, args);
   add_key(*backup, args);
   add_common(*backup, common);
-  auto* list = backup->add_subcommand("list", "Print the backups in a folder");
-  auto* verify = backup->add_subcommand("verify", "Read all of them, as a restore would");
+  auto* list = backup->add_subcommand("list", "List the backups in a folder");
+  auto* verify
+    = backup->add_subcommand("verify", "Check that every backup in a folder can be restored");
   for (auto* command : {list, verify}) {
     add_folder(*command, args)->required();
     add_key(*command, args);
@@ -492,14 +499,13 @@ void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
   add_key(*command, args);
   command->add_option(
     "--at", args->moment,
-    "As it was at this moment, such as \"2026-12-23 14:30\", in UTC (default: the "
-    "newest)");
+    "Restore to this UTC time, such as \"2026-12-23 14:30\" (default: the latest backup)");
   if (const auto& option = extension<tenant_option>(); option.tenant_of) {
     auto* tenant = command->add_option("--" + option.name, args->tenant, option.help);
     command
       ->add_option("--beside", args->directories,
-                   "Data directories of the nodes of a stopped cluster, from which everything else "
-                   "is taken")
+                   "Take all other data from these data directories of a stopped cluster. List "
+                   "every node's directory if there are more nodes than replicas")
       ->needs(tenant);
   }
   add_node(*command, args);
@@ -510,14 +516,18 @@ void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
 }
 
 void add_recover(CLI::App& app, chosen_command& chosen, const shared_backup_arguments& args) {
-  auto* command = app.add_subcommand(
-    "recover", "Make a new cluster of what is left of one that lost its majority");
+  auto* command
+    = app.add_subcommand("recover", "Rebuild a cluster that has permanently lost its quorum");
+  command->footer("Builds a new one-node cluster from the surviving nodes' data. It first shows "
+                  "which entries may be missing and asks for confirmation. The old nodes can join "
+                  "the new cluster only with empty data directories.");
   command
-    ->add_option("DIR", args->directories, "Data directories of the nodes that are left, stopped")
+    ->add_option("DIR", args->directories,
+                 "Data directories of the surviving nodes, which must be stopped")
     ->required();
-  command->add_option("--into", args->into, "The data directory to make")->required();
+  command->add_option("--into", args->into, "Data directory to create")->required();
   add_node(*command, args);
-  command->add_flag("--yes", args->yes, "Do not ask");
+  command->add_flag("--yes", args->yes, "Do not ask for confirmation");
   command->callback([&chosen, args] { chosen = [args] { return recover(*args); }; });
 }
 

@@ -42,10 +42,10 @@ using shared_arguments = std::shared_ptr<cluster_arguments>;
 constexpr const char* unsafe_option = "--unsafe-plain-text-beyond-loopback";
 
 void add_config(CLI::App& command, const shared_arguments& args) {
-  command.add_option("--config", args->config_file, "A cluster's configuration file")->required();
+  command.add_option("--config", args->config_file, "The cluster's configuration file")->required();
   command.add_flag(unsafe_option, args->unsafe_plain_text,
-                   "Listen beyond loopback without TLS: everybody on the network can read and "
-                   "change everything");
+                   "Allow non-loopback addresses without TLS. Anyone on the network can then read "
+                   "and change all data");
 }
 
 void add_accept_loss(CLI::App& command, const shared_arguments& args) {
@@ -74,9 +74,10 @@ void find_nodes(settings_file& file, const configuration& config, std::vector<ui
     if (id == 0)
       id = own_node(config);
     if (id == 0)
-      file.refuse_sentence("touchline.node", "touchline.node is " + config.node
-                                               + ", which is none of cluster.nodes; --id says "
-                                                 "which of them is to run.");
+      file.refuse_sentence(
+        "touchline.node",
+        "touchline.node is " + config.node
+          + ", which is not in cluster.nodes. Use --id to choose the node to run.");
     else if (!config.cluster->find(id))
       file.refuse_sentence("cluster.nodes",
                            "cluster.nodes has no node " + std::to_string(id) + '.');
@@ -93,8 +94,8 @@ tl::expected<described_cluster, std::string> read_for(const cluster_arguments& a
   auto config = read_configuration(*file, args.unsafe_plain_text);
   config.accept_loss = args.accept_loss;
   if (!config.cluster)
-    file->refuse_sentence("", "There is no section cluster { ... }. Add one with a name and a list "
-                              "of nodes, or run a single node with \""
+    file->refuse_sentence("", "The file has no cluster { ... } section. Add one with a name and a "
+                              "list of nodes, or run a single node with \""
                                 + program_name() + " front\".");
   else
     find_nodes(*file, config, nodes);
@@ -142,7 +143,7 @@ int start_node(const cluster_arguments& args) {
   const auto id = described->nodes.front();
   if (runs_as_service() && described->served && described->config.cluster->find(id)->front)
     if (auto wrong = try_page_port(described->served->server))
-      return fail("The page cannot be served. " + *wrong);
+      return fail("Cannot start the HTTP gateway. " + *wrong);
   auto log = described->config.log;
   log.file = with_node_id(log.file.string(), id);
   if (auto wrong = use_log(log, node_name(id)); !wrong.empty()) {
@@ -168,21 +169,24 @@ std::string check_join(const std::string& text) {
                 && std::ranges::all_of(port, [](char c) { return c >= '0' && c <= '9'; });
   auto number = digits ? std::stoi(port) : 0;
   return colon == 0 || number < 1 || number > 65'535
-           ? "an address is HOST:PORT, as in 127.0.0.1:7401, not " + text
+           ? "expected HOST:PORT, such as 127.0.0.1:7401, not " + text
            : std::string{};
 }
 
 void add_node(CLI::App& app, std::function<int()>& chosen) {
   auto args = std::make_shared<cluster_arguments>();
-  auto* node = app.add_subcommand("node", "Run one node of a cluster, until SIGINT or SIGTERM");
+  auto* node = app.add_subcommand("node", "Run one node of a cluster");
+  node->footer("Runs until SIGINT or SIGTERM, then transfers leadership of its partitions to other "
+               "nodes and exits. SIGHUP reopens the log file and reloads the certificates. The "
+               "exit status is 2 if the node rejects its configuration or its data.");
   add_config(*node, args);
   node
     ->add_option("--id", args->id,
-                 "Which of the file's nodes (default: touchline.node, which is node-1)")
+                 "ID of the node to run (default: the setting touchline.node, or 1)")
     ->check(CLI::Range(uint32_t{1}, max_node_id));
   node
     ->add_option("--join", args->join,
-                 "HOST:PORT of a node that is up, by which a new node finds its cluster")
+                 "HOST:PORT of a running node, through which this new node joins the cluster")
     ->check(CLI::Validator{check_join, ""});
   add_accept_loss(*node, args);
   node->callback([args, &chosen] { chosen = [args] { return start_node(*args); }; });
@@ -219,10 +223,11 @@ int launch_cluster(const cluster_arguments& args) {
 
 void add_cluster(CLI::App& app, std::function<int()>& chosen) {
   auto args = std::make_shared<cluster_arguments>();
-  auto* cluster = app.add_subcommand(
-    "cluster", "Run all nodes of a cluster on this machine, each as a process of its own");
+  auto* cluster = app.add_subcommand("cluster", "Run all nodes of a cluster on this machine");
+  cluster->footer(
+    "Runs each node as a separate process and restarts any that fail. Ctrl-C stops them all.");
   add_config(*cluster, args);
-  add_only(*cluster, args, "Only the node with this id; may come several times");
+  add_only(*cluster, args, "Run only the node with this ID (repeatable)");
   add_accept_loss(*cluster, args);
   cluster->callback([args, &chosen] { chosen = [args] { return launch_cluster(*args); }; });
 }
@@ -231,15 +236,16 @@ void add_cluster(CLI::App& app, std::function<int()>& chosen) {
 
 void add_config_check(CLI::App& app, std::function<int()>& chosen) {
   auto args = std::make_shared<cluster_arguments>();
-  auto* config = app.add_subcommand("config", "Configuration files");
+  auto* config = app.add_subcommand("config", "Check configuration files");
   config->require_subcommand(1);
-  auto* check = config->add_subcommand(
-    "check", "Explain every mistake in a configuration with its line, or say what it describes");
-  check->add_option("FILE", args->config_file, "The configuration to check")
+  auto* check = config->add_subcommand("check", "Check a configuration file for errors");
+  check->footer(
+    "Reports each error with its line number, or summarises the configuration if it is valid. When "
+    "run as root, it also reports files that the owner of the data directory cannot read.");
+  check->add_option("FILE", args->config_file, "Configuration file to check")
     ->required(!this_program().is_packaged);
-  add_only(*check, args,
-           "Look for the certificates of this node alone, as on its host; may come several times");
-  check->add_option("--format", args->format, "text or json")
+  add_only(*check, args, "Check only this node's certificates, as on its own host (repeatable)");
+  check->add_option("--format", args->format, "Output format (default: text)")
     ->check(CLI::IsMember({"text", "json"}));
   check->callback([args, &chosen] {
     chosen = [args] {
@@ -264,29 +270,39 @@ int make_and_list(const certificate_request& request) {
 void add_certs(CLI::App& app, std::function<int()>& chosen) {
   auto args = std::make_shared<cluster_arguments>();
   auto& request = args->certificates;
-  auto* certs = app.add_subcommand(
-    "certs", "Make an authority and certificates for the nodes and clients of a trial cluster");
-  certs->add_option("--out", request.folder, "The folder; an authority that is there signs")
+  auto* certs = app.add_subcommand("certs", "Create a CA and TLS certificates for a test cluster");
+  certs
+    ->add_option(
+      "--out", request.folder,
+      "Output directory. If it already contains a CA, that CA signs the new certificates")
     ->required();
-  certs->add_option("--nodes", request.nodes, "Ids of nodes, as in 1,2,3")->delimiter(',');
+  certs
+    ->add_option("--nodes", request.nodes,
+                 "IDs of the nodes that need a certificate, such as 1,2,3")
+    ->delimiter(',');
   certs
     ->add_option("--hosts", request.hosts,
-                 "Names and IP addresses of the nodes' hosts (default: localhost,127.0.0.1,::1)")
+                 "Host names and IP addresses of the nodes (default: localhost,127.0.0.1,::1)")
     ->delimiter(',');
-  certs->add_option("--client", request.clients, "Name of a client; may come several times")
+  certs
+    ->add_option("--client", request.clients,
+                 "Name of a client that needs a certificate (repeatable)")
     ->take_all()
     ->expected(1)
     ->allow_extra_args(false);
   certs
     ->add_option("--role", request.role,
-                 "What the clients may be in `" + program_name()
-                   + " shell`, as in operator (default: nothing)")
+                 "Role that the client certificates grant in `" + program_name()
+                   + " shell`, such as operator (default: none)")
     ->check(CLI::IsMember(account_roles()));
   certs->add_option("--cluster", request.cluster,
-                    "The cluster's name (default: that of the authority, or trial)");
-  certs->add_option("--days", request.days, "How long they are good for (default: 365)")
+                    "Cluster name (default: the name in the existing CA, or trial)");
+  certs
+    ->add_option("--days", request.days,
+                 "Number of days that the certificates are valid (default: 365)")
     ->check(CLI::Range(1, max_certificate_days));
-  certs->add_flag("--force", request.force, "Replace those of the nodes and clients named");
+  certs->add_flag("--force", request.force,
+                  "Overwrite existing certificates of these nodes and clients");
   certs->callback(
     [args, &chosen] { chosen = [args] { return make_and_list(args->certificates); }; });
 }

@@ -38,9 +38,10 @@ tl::expected<tls_files, std::string> complete(tls_files tls, const configuration
     }
   if (tls.ca.empty() != tls.certificate.empty())
     return tl::unexpected<std::string>{
-      tls.ca.empty() ? "A certificate is not enough: --tls-ca says who signed those of the nodes."
-                     : "The cluster wants to see a client's certificate: give --tls-certificate "
-                       "and --tls-key."};
+      tls.ca.empty()
+        ? "The CA certificate is missing. Use --tls-ca to name the CA that signed the nodes' "
+          "certificates."
+        : "The cluster requires a client certificate. Use --tls-certificate and --tls-key."};
   return tls;
 }
 
@@ -63,8 +64,8 @@ std::string why_not_local(const configuration& config) {
     return no_local_node;
   if (std::filesystem::exists(directory / node_name(1) / "data.mdb", ignored))
     return directory.string()
-           + " holds the data of a cluster. Name the cluster's configuration with --config FILE, "
-             "or another directory with --data-dir DIR.";
+           + " holds a cluster's data. Use --config FILE with the cluster's configuration, or "
+             "choose another directory with --data-dir DIR.";
   return {};
 }
 
@@ -82,20 +83,25 @@ std::filesystem::path configuration_for(const arguments& args, cluster_file use)
 
 void add_common(CLI::App& command, arguments& args) {
   command.add_option("--config", args.config_file,
-                     "A node's configuration file. With that of a server, the "
-                     "command works against its running cluster");
-  auto* data = command.add_option("--data-dir", args.data_directory, "Where the state is kept");
-  auto* connect = command.add_option("--connect", args.connect,
-                                     "HOST:PORT[,HOST:PORT...]: work against the cluster of these "
-                                     "nodes instead of a node of this process");
+                     "Configuration file. If it describes a cluster with a node on this machine, "
+                     "the command connects to that cluster");
+  auto* data
+    = command.add_option("--data-dir", args.data_directory,
+                         "Data directory (default: the one in the configuration, or "
+                           + configuration{}.data_directory.string()
+                           + "). If a server is using it, the command goes through that server");
+  auto* connect
+    = command.add_option("--connect", args.connect,
+                         "Connect to a running cluster at HOST:PORT[,HOST:PORT...]. One address is "
+                         "enough; others are tried if that node is down");
   auto* accept = command.add_flag("--accept-loss", args.accept_loss, accept_loss_help);
   connect->excludes(data)->excludes(accept)->check(CLI::Validator{wrong_addresses, ""});
   auto* ca = command.add_option(
-    "--tls-ca", args.tls.ca,
-    "Who signed the nodes' certificates (default: cluster.tls.ca of --config)");
+    "--tls-ca", args.tls.ca, "CA certificate of the cluster (default: cluster.tls.ca in --config)");
   auto* certificate = command.add_option("--tls-certificate", args.tls.certificate,
-                                         "The certificate that --connect shows");
-  auto* key = command.add_option("--tls-key", args.tls.key, "Its private key");
+                                         "Client certificate for --connect");
+  auto* key
+    = command.add_option("--tls-key", args.tls.key, "Private key of the client certificate");
   for (auto* file : {ca, certificate, key})
     file->needs(connect)->check(CLI::ExistingFile);
   certificate->needs(key);
@@ -103,19 +109,19 @@ void add_common(CLI::App& command, arguments& args) {
 }
 
 void add_output(CLI::App& command, arguments& args) {
-  command.add_option("--format", args.format, "text, json or csv")
+  command.add_option("--format", args.format, "Output format (default: text)")
     ->check(CLI::IsMember({"text", "json", "csv"}));
 }
 
 void add_report_output(CLI::App& command, arguments& args) {
-  command.add_option("--format", args.format, "text or json")
+  command.add_option("--format", args.format, "Output format (default: text)")
     ->check(CLI::IsMember({"text", "json"}));
 }
 
 void add_token(CLI::App& command, arguments& args) {
   command.add_option("--token-file", args.token_file,
-                     "Act as the account whose token is in the file, or in TOUCHLINE_TOKEN; "
-                     "without any as the local operator");
+                     "Act as the account whose access token is in this file (default: the token in "
+                     "TOUCHLINE_TOKEN, otherwise the local operator or the client certificate)");
 }
 
 std::optional<common_options> resolve(const arguments& args, cluster_file use) {
@@ -139,7 +145,7 @@ std::optional<common_options> resolve(const arguments& args, cluster_file use) {
   result.config.accept_loss = args.accept_loss;
   // The options of a command and of its subcommand do not exclude each other.
   if (!args.connect.empty() && !args.data_directory.empty()) {
-    fail("A cluster keeps its own data: give --connect or --data-dir, not both.");
+    fail("Use either --connect or --data-dir, not both.");
     return std::nullopt;
   }
   if (!args.connect.empty()) {

@@ -43,7 +43,7 @@ std::string protection(const cluster_configuration& cluster) {
   if (cluster.tls)
     return "TLS";
   auto local = std::ranges::all_of(cluster.nodes, [](auto& x) { return is_loopback(x.host); });
-  return local ? "plain text on loopback" : "plain text beyond loopback";
+  return local ? "no TLS (loopback only)" : "no TLS (exposed to the network)";
 }
 
 std::vector<std::string> roles_of(const node_configuration& node) {
@@ -83,14 +83,14 @@ void print_text(const std::filesystem::path& file, const checked_configuration& 
   if (!checked.usable()) {
     auto warnings = std::ranges::count_if(checked.mistakes, &mistake::warning);
     auto number = checked.mistakes.size() - static_cast<size_t>(warnings);
-    std::cout << with_noun(number, "mistake") << ".\n";
+    std::cout << with_noun(number, "error") << ".\n";
     return;
   }
   if (checked.config->cluster)
     print_cluster(*checked.config);
   else
-    std::cout << "A node with " << with_noun(checked.config->runtime.partitions, "partition")
-              << " that keeps its state in " << checked.config->data_directory.string() << ".\n";
+    std::cout << "Single node with " << with_noun(checked.config->runtime.partitions, "partition")
+              << " and the data directory " << checked.config->data_directory.string() << ".\n";
   for (auto& summary : checked.summaries)
     std::cout << summary.text << '\n';
 }

@@ -22,8 +22,8 @@ tl::expected<DeadLetter, std::string> find_letter(const storage::store& store,
   if (!bytes)
     return tl::unexpected{bytes.error().text + '.'};
   if (!*bytes)
-    return tl::unexpected{"There is no dead letter \"" + id + "\"; " + program_name()
-                          + " dead-letters lists them."};
+    return tl::unexpected{"There is no dead letter \"" + id + "\". List them with `"
+                          + program_name() + " dead-letters`."};
   DeadLetter letter;
   if (!letter.ParseFromString(**bytes))
     return tl::unexpected{"The dead letter " + id + " is unreadable."};
@@ -31,7 +31,7 @@ tl::expected<DeadLetter, std::string> find_letter(const storage::store& store,
 }
 
 int printed() {
-  return std::cout.flush() ? 0 : fail("Standard output cannot be written.");
+  return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
 }
 
 /// A league system that exists: a data directory that holds no data is not made one.

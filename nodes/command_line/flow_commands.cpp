@@ -28,7 +28,7 @@ int print_flows(const common_options& options, const std::string& state, size_t 
   } else {
     print_flow_list(std::cout, counts, listed, now_ms);
   }
-  return std::cout.flush() ? 0 : fail("Standard output cannot be written.");
+  return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
 }
 
 int print_flow(const common_options& options, const std::string& id) {
@@ -39,13 +39,13 @@ int print_flow(const common_options& options, const std::string& id) {
   if (!story)
     return fail(story.error().text + '.');
   if (story->steps.empty())
-    return fail("There is no flow \"" + id + "\"; " + program_name() + " flows lists them.");
+    return fail("There is no flow \"" + id + "\". List flows with `" + program_name() + " flows`.");
   auto now_ms = actors::system_clock().now_ms();
   if (options.format == output_format::json)
     std::cout << flow_json(*story, now_ms).dump(2) << '\n';
   else
     print_flow_story(std::cout, *story, now_ms);
-  return std::cout.flush() ? 0 : fail("Standard output cannot be written.");
+  return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
 }
 
 } // namespace touchline::nodes

@@ -35,7 +35,7 @@ tl::expected<front_configuration, std::string> read_for(const front_arguments& a
   if (!config_file.empty()) {
     auto file = nodes::settings_file::read(config_file);
     if (!file)
-      return tl::unexpected{"The configuration " + config_file + " cannot be read."};
+      return tl::unexpected{"Cannot read the configuration file " + config_file + "."};
     out = read_front_or(*file, {});
     if (auto wrong = file->first_problem())
       return tl::unexpected{*wrong};
@@ -64,14 +64,14 @@ int serve(const nodes::common_options& options, const front_configuration& confi
       spdlog::error("{}", wrong);
     if (served)
       served->reload();
-    spdlog::info("opened its log and read its certificate anew");
+    spdlog::info("reopened the log file and reloaded the certificate");
   }};
   // A client that has gone is no reason to end.
   std::signal(SIGPIPE, SIG_IGN);
   if (options.connect)
-    return nodes::fail(
-      "A cluster is served by its nodes, which have the key that tokens are signed "
-      "with: give the file a section front, and nodes the role front.");
+    return nodes::fail("The front command cannot serve a cluster, because only the nodes have the "
+                       "token signing key. Add a front section to the cluster's configuration and "
+                       "give some nodes the front role.");
   auto league = nodes::embedded_access::start(options.config, true);
   if (!league)
     return nodes::fail(league.error().text);
@@ -86,7 +86,7 @@ int serve(const nodes::common_options& options, const front_configuration& confi
     options.config, {(*league)->system(), (*league)->node().runtime(),
                      [key = *key] { return std::optional{key}; }});
   served = running->get();
-  spdlog::info("serves http{}://{}", config.server.certificate.empty() ? "" : "s",
+  spdlog::info("serving http{}://{}", config.server.certificate.empty() ? "" : "s",
                to_string(config.server.listen));
   if (auto first = (*running)->first_steps())
     std::cerr << *first << std::endl;
@@ -94,10 +94,10 @@ int serve(const nodes::common_options& options, const front_configuration& confi
   while (!signals.wait(step_ms))
     if (auto why = (*league)->failure())
       return nodes::fail(why->text);
-  spdlog::info("answers what is under way and ends");
+  spdlog::info("shutting down after the requests in progress");
   tasks.reset();
   if (!(*running)->drain())
-    spdlog::warn("ends although clients have not taken their responses");
+    spdlog::warn("exiting before some clients have received their responses");
   return 0;
 }
 
@@ -105,19 +105,20 @@ int serve(const nodes::common_options& options, const front_configuration& confi
 
 void add_front_command(CLI::App& app, nodes::arguments& args, std::function<int()>& chosen) {
   auto own = std::make_shared<front_arguments>();
-  auto* command = app.add_subcommand(
-    "front", "Serve a node of this process over HTTP, until SIGINT or SIGTERM");
-  command->add_option("--listen", own->listen, "HOST:PORT (default: 127.0.0.1:8080)");
-  auto* certificate
-    = command->add_option("--https-certificate", own->certificate, "What clients are shown, PEM");
-  auto* key = command->add_option("--https-key", own->key, "Its private key");
+  auto* command = app.add_subcommand("front", "Run a single-node server with its HTTP gateway");
+  command->footer("Serves a data directory until SIGINT or SIGTERM. It never connects to a "
+                  "cluster, even with --config: a cluster's own nodes serve HTTP.");
+  command->add_option("--listen", own->listen, "HOST:PORT to listen on (default: 127.0.0.1:8080)");
+  auto* certificate = command->add_option("--https-certificate", own->certificate,
+                                          "HTTPS certificate chain in PEM format");
+  auto* key = command->add_option("--https-key", own->key, "Private key of the HTTPS certificate");
   certificate->needs(key)->check(CLI::ExistingFile);
   key->needs(certificate)->check(CLI::ExistingFile);
   command->add_flag("--public-reads", own->public_reads,
-                    "Let everybody read without a token, as a viewer may");
+                    "Give everyone a viewer's read access without signing in");
   command->add_flag("--unsafe-plain-http-beyond-loopback", own->unsafe_plain_http,
-                    "Listen beyond loopback without TLS: everybody on the network can read "
-                    "passwords and tokens");
+                    "Allow a non-loopback address without HTTPS. Anyone on the network can then "
+                    "read passwords and tokens");
   nodes::on_chosen(
     *command, args, chosen,
     [own, &args](const nodes::common_options& options) {

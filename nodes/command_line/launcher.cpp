@@ -88,7 +88,7 @@ struct ending {
     if (exited_with(exit_not_started))
       return "could not be started";
     if (WIFEXITED(status))
-      return "ended with status " + std::to_string(WEXITSTATUS(status));
+      return "exited with status " + std::to_string(WEXITSTATUS(status));
     // Real-time signals have no description.
     const auto* description = ::sigdescr_np(WTERMSIG(status));
     return "was killed by signal " + std::to_string(WTERMSIG(status))
@@ -140,7 +140,7 @@ void handle_broken_pipes(sighandler_t how) {
   handle_broken_pipes(SIG_DFL);
   ::sigprocmask(SIG_SETMASK, &mask, nullptr);
   ::execv(arguments.front(), arguments.data());
-  constexpr std::string_view why = "the program cannot be executed\n";
+  constexpr std::string_view why = "cannot execute the program\n";
   [[maybe_unused]] auto written = ::write(STDERR_FILENO, why.data(), why.size());
   ::_exit(exit_not_started);
 }
@@ -161,7 +161,7 @@ public:
 
   int run() {
     if (!take_signals()) {
-      say("Signals cannot be received: " + system_error_text() + '.');
+      say("Cannot set up signal handling: " + system_error_text() + '.');
       out_.finish(last_lines_ms);
       return 1;
     }
@@ -246,7 +246,7 @@ private:
     x.pid = pid;
     x.was_started = true;
     x.output = std::move(read_end);
-    say(x.what->name + " is process " + std::to_string(pid) + '.');
+    say(x.what->name + " started as process " + std::to_string(pid) + '.');
     return true;
   }
 
@@ -255,8 +255,7 @@ private:
     x.delay_ms = x.delay_ms == 0 || stable ? options_.backoff_min_ms
                                            : std::min(2 * x.delay_ms, options_.backoff_max_ms);
     x.start_at_ms = now_ms() + x.delay_ms;
-    say(x.what->name + ' ' + why + "; it is started again in " + std::to_string(x.delay_ms)
-        + " ms.");
+    say(x.what->name + ' ' + why + ". Restarting it in " + std::to_string(x.delay_ms) + " ms.");
   }
 
   // -- waiting ------------------------------------------------------------------------------------
@@ -334,9 +333,9 @@ private:
     x.pid = -1;
     x.in_order = how.exited_with(0) || (stopping_ && how.killed_by(SIGTERM));
     if (stopping_ || x.in_order)
-      say(x.what->name + ' ' + (x.in_order ? "has ended" : how.text()) + '.');
+      say(x.what->name + ' ' + (x.in_order ? "has stopped" : how.text()) + '.');
     else if (how.exited_with(exit_refused))
-      say(x.what->name + " refuses its configuration and is not started again.");
+      say(x.what->name + " rejected its configuration or data and will not be restarted.");
     else
       start_later(x, how.text());
   }
@@ -365,7 +364,7 @@ private:
     for (auto& x : children_) {
       if (!x->running())
         continue;
-      say(x->what->name + " has not ended in time and is killed.");
+      say(x->what->name + " did not stop in time. Killing it.");
       ::kill(-x->pid, SIGKILL);
       ::kill(x->pid, SIGKILL);
     }

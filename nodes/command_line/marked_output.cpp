@@ -1,5 +1,7 @@
 #include "nodes/command_line/marked_output.hpp"
 
+#include "text/counted.hpp"
+
 #include <algorithm>
 #include <cerrno>
 #include <climits>
@@ -17,8 +19,8 @@ void patient_output::add(std::string_view mark, std::string_view line) {
     return;
   }
   if (left_out_ > 0) {
-    buffer_.append(mark).append("(" + std::to_string(left_out_)
-                                + " lines were left out, as nobody read them)\n");
+    buffer_.append(mark).append("(" + counted(left_out_, "line")
+                                + " dropped because the output was not being read)\n");
     left_out_ = 0;
   }
   buffer_.append(mark).append(line).append("\n");

@@ -8,11 +8,11 @@
 namespace touchline::nodes {
 
 void add_membership_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
-  auto* nodes = app.add_subcommand("nodes", "The nodes of a cluster");
+  auto* nodes = app.add_subcommand("nodes", "List, drain or remove the nodes of a cluster");
   nodes->require_subcommand(0, 1);
   auto add = [&](cluster::ChangeNode::Wish wish, const char* description) {
     auto* command = nodes->add_subcommand(std::string(name_of(wish)), description);
-    command->add_option("ID", args.node, "Of the node")->required()->check(CLI::Range(1, 65'535));
+    command->add_option("ID", args.node, "Node ID")->required()->check(CLI::Range(1, 65'535));
     on_chosen(
       *command, args, chosen,
       [&args, wish](const common_options& options) {
@@ -20,10 +20,9 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
       },
       cluster_file::connect_by_default);
   };
-  add(cluster::ChangeNode::DRAIN,
-      "Let it hand over what it leads, then its replicas, and give it nothing new");
-  add(cluster::ChangeNode::UNDRAIN, "Use it again");
-  add(cluster::ChangeNode::REMOVE, "Forget it: its replicas go to the others");
+  add(cluster::ChangeNode::DRAIN, "Move all leaders and replicas off a node");
+  add(cluster::ChangeNode::UNDRAIN, "Put a drained node back into service");
+  add(cluster::ChangeNode::REMOVE, "Remove a node from the cluster and reassign its replicas");
   add_report_output(*nodes, args);
   add_common(*nodes, args);
   nodes->callback([nodes, &args, &chosen] {
@@ -33,11 +32,13 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
         return options ? print_nodes(*options) : 1;
       };
   });
-  auto* partitions = app.add_subcommand("partitions", "The partitions of a cluster");
+  auto* partitions
+    = app.add_subcommand("partitions", "List partitions with their leaders and replicas");
   partitions->require_subcommand(0, 1);
-  auto* transfer = partitions->add_subcommand("transfer", "Hand the leadership to a node");
-  transfer->add_option("PARTITION", args.partition, "From 0")->required();
-  transfer->add_option("NODE", args.node, "Which is to lead it")->required();
+  auto* transfer
+    = partitions->add_subcommand("transfer", "Transfer leadership of a partition to another node");
+  transfer->add_option("PARTITION", args.partition, "Partition number, starting at 0")->required();
+  transfer->add_option("NODE", args.node, "ID of the new leader")->required();
   on_chosen(
     *transfer, args, chosen,
     [&args](const common_options& options) {

@@ -23,8 +23,8 @@ tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_
   if (!options.connect && options.config.cluster)
     return tl::unexpected{std::string{no_local_node}};
   if (!options.connect)
-    return tl::unexpected{std::string{"This command is about a cluster; name one of its nodes with "
-                                      "--connect HOST:PORT."}};
+    return tl::unexpected{std::string{"This command needs a running cluster. Use --connect "
+                                      "HOST:PORT with the address of one of its nodes."}};
   auto access = connect_for_command(options);
   if (!access)
     return tl::unexpected{access.error().text};
@@ -33,7 +33,7 @@ tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_
 
 int print_json(const json& out) {
   std::cout << out.dump(2) << '\n' << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 /// The revision that the cluster uses; nothing when the node does not answer or has no map yet.
@@ -52,26 +52,26 @@ int print_nodes(const common_options& options) {
   auto known = read_known_nodes(**access);
   if (options.format == output_format::json)
     return print_json(nodes_json(found, known));
-  std::cout
-    << "Node  Address                State     Version    Leads  Has   Memory     Disk  Uptime\n";
+  std::cout << "Node  Address                State     Version    Leads  Replicas   Memory     "
+               "Disk  Uptime\n";
   for (auto& x : found) {
     auto health = health_of(found, x);
     std::cout << std::setw(4) << x.node().id() << "  " << std::left << std::setw(21)
               << address_of(x.node()) << "  " << std::setw(8) << state_of(x) << "  " << std::setw(9)
-              << x.node().version() << std::right << std::setw(7) << led_by(x) << std::setw(5)
+              << x.node().version() << std::right << std::setw(7) << led_by(x) << std::setw(10)
               << x.replica_size() << std::setw(5) << (x.memory_bytes() >> 20) << " MiB"
               << std::setw(5) << (x.disk_bytes() >> 20) << " MiB" << std::setw(6)
               << x.uptime_ms() / 1'000 << " s" << (health.empty() ? "" : "  " + health) << '\n';
   }
   for (auto id : known)
     if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
-      std::cout << std::setw(4) << id << "  not reached" << troubles_text(found, id) << '\n';
+      std::cout << std::setw(4) << id << "  unreachable" << troubles_text(found, id) << '\n';
   if (auto revision = ask_revision(**access); revision && *revision < current_revision())
     std::cout << "The features of version " << version_of_revision(*revision + 1)
-              << " are switched off; when all nodes are upgraded, run \"" << program_name()
+              << " are not enabled yet. Once all nodes are upgraded, run \"" << program_name()
               << " upgrade finish\".\n";
   std::cout << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 int print_partitions(const common_options& options) {
@@ -81,20 +81,20 @@ int print_partitions(const common_options& options) {
   auto partitions = replicas_of(read_statuses(**access));
   if (options.format == output_format::json)
     return print_json(partitions_json(partitions));
-  std::cout << "Partition  Term  Replicas: node, role, applied of last (first in the log)\n";
+  std::cout << "Partition  Term  Replicas: node, role, applied/last index (first index)\n";
   for (auto& [partition, replicas] : partitions) {
     uint64_t term = 0;
     std::ostringstream line;
     for (auto& [node, x] : replicas) {
       term = std::max(term, x.term());
       line << "  " << node << ' ' << x.role() << ' ' << x.applied_index() << '/' << x.last_index()
-           << " (" << x.first_index() << ')' << (x.installing() ? " fetching" : "")
+           << " (" << x.first_index() << ')' << (x.installing() ? " fetching snapshot" : "")
            << (x.failure().empty() ? "" : " " + x.failure());
     }
     std::cout << std::setw(9) << partition << std::setw(6) << term << line.str() << '\n';
   }
   std::cout << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node) {
@@ -121,10 +121,10 @@ int finish_upgrade(const common_options& options) {
   wish.set_finish_upgrade(true);
   if (auto reply = (*access)->ask(wish); !reply)
     return fail(reply.error().text);
-  std::cout << "The upgrade is finished: everything new is switched on, and older nodes are turned "
-               "away.\n"
+  std::cout << "The upgrade is finished. The new features are enabled, and nodes with an older "
+               "version can no longer join.\n"
             << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 int transfer_partition(const common_options& options, uint32_t partition, uint32_t node) {

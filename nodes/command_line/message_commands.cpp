@@ -27,9 +27,8 @@ int send_message(const common_options& options, const std::string& name,
   if (!info)
     return fail(unknown_message(name, program_name() + " catalogue"));
   if (is_for_built_in(*info) && may_hold_secrets(*info->descriptor))
-    return fail(name + " carries secrets, and arguments are seen by others; use `" + program_name()
-                + " account`, "
-                  "which reads passwords from the terminal.");
+    return fail(name + " contains secrets, and other users can see a command's arguments. Use `"
+                + program_name() + " account`, which reads passwords from the terminal.");
   std::vector<std::string> warnings;
   auto message = make_message(*info, fields, &warnings);
   if (!message)
@@ -39,8 +38,7 @@ int send_message(const common_options& options, const std::string& name,
       "Other users of this machine can see a command's arguments. Send secret fields with `"
       + program_name() + " shell`, or over HTTP.");
   if (info->mode != message_mode::read && id.empty())
-    return fail("A command needs an id of its own: --id ID. Sent again under the same id, it has "
-                "no second effect.");
+    return fail("A command needs a unique ID, so that it is safe to retry. Add --id ID.");
   auto session = league_session::start(options, token);
   if (!session)
     return fail(session.error().text);
@@ -64,7 +62,7 @@ int send_message(const common_options& options, const std::string& name,
 
 int print_catalogue() {
   std::cout << catalogue_document() << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 int print_history(const common_options& options, const std::string& address) {

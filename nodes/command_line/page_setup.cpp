@@ -112,7 +112,7 @@ tl::expected<std::vector<std::string>, std::string> change_page(const fs::path& 
   auto text = before;
   for (auto& [key, value] : wanted)
     if (!replace_setting(text, *file, key, value))
-      return tl::unexpected{"The setting " + key + " cannot be changed automatically. Set it to "
+      return tl::unexpected{"Cannot change " + key + " automatically. Set it to "
                             + quoted_setting(value) + " in " + config_file.string() + '.'};
 
   if (!request.certificate.empty())

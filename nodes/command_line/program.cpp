@@ -5,6 +5,7 @@
 #include "nodes/command_line/cluster_commands.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/front_command.hpp"
+#include "nodes/command_line/help_layout.hpp"
 #include "nodes/command_line/setup_command.hpp"
 #include "nodes/command_line/simulation_command.hpp"
 #include "nodes/command_line/upgrade_command.hpp"
@@ -17,34 +18,57 @@
 
 namespace touchline::nodes {
 
-namespace {
+/// The notes of the top-level help.
+std::string general_notes() {
+  return "Run `" + program_name()
+         + " COMMAND --help` for the options of a command.\n"
+           "Most commands work either on a data directory (--data-dir) or on a running cluster "
+           "(--connect). On a machine that runs a node, --config with the cluster's configuration "
+           "file is enough to reach the cluster. The command then acts as an operator, using "
+           "client-operator.pem from the directory of cluster.tls.ca, or else the node's own "
+           "certificate and identity.key. The commands nodes, partitions, shell and upgrade use "
+           "the service's configuration file by default.\n"
+           "A command will not create data in the default data directory if that directory holds a "
+           "cluster's nodes, or if --config names a cluster that has never run on this machine. "
+           "Use --data-dir to choose a directory explicitly.\n"
+           "Results go to standard output. Progress, logs and errors go to standard error. The "
+           "exit status is 0 on success, 1 if the command fails or is refused, 2 for a usage "
+           "error, and 130 if Ctrl-C interrupts it before it has finished.";
+}
 
 int run_program(int argc, char** argv) {
   const auto& own = extension<application_commands>();
   spdlog::set_default_logger(spdlog::stderr_color_mt(program_name()));
   CLI::App app{own.details().description, program_name()};
-  app.set_version_flag("--version", program_version());
+  use_help_layout(app);
+  app.set_version_flag("--version", program_version(), "Print the version and exit");
   app.require_subcommand(1);
   arguments args;
   chosen_command chosen;
   const auto own_arguments = own.add(app, chosen);
-  add_account_commands(app, args, chosen);
-  add_inspection_commands(app, args, chosen);
-  add_membership_commands(app, args, chosen);
-  add_shell_command(app, args, chosen);
+  // A command joins the group that `app` has when the command is added.
+  app.group(help_groups::try_it);
+  simulated::add_simulate_cluster(app, chosen);
+  app.group(help_groups::server);
   add_setup_command(app, chosen);
+  front::add_front_command(app, args, chosen);
+  add_cluster_commands(app, chosen);
+  add_membership_commands(app, args, chosen);
+  add_account_commands(app, args, chosen);
+  app.group(help_groups::inspect);
+  add_shell_command(app, args, chosen);
+  add_inspection_commands(app, args, chosen);
+  app.group(help_groups::backup);
   add_backup_commands(app, args, chosen);
   add_upgrade_command(app, args, chosen);
-  add_cluster_commands(app, chosen);
-  front::add_front_command(app, args, chosen);
-  simulated::add_simulate_cluster(app, chosen);
+  app.footer(general_notes());
   own.adapt(app, args);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& wrong) {
     if (wrong.get_exit_code() == 0)
       return app.exit(wrong);
-    std::cerr << program_name() << ": " << wrong.what() << "\nRun with --help for the usage.\n";
+    std::cerr << program_name() << ": " << wrong.what() << "\nRun with --help for usage.\n";
     return 2;
   }
   return chosen();

@@ -44,7 +44,7 @@ void read_anew(const cluster_configuration& cluster, uint32_t id,
       spdlog::warn("{}", found.text);
   if (beside)
     beside->reload();
-  spdlog::info("opened its log and read its certificates anew");
+  spdlog::info("reopened the log file and reloaded the certificates");
 }
 
 /// What the whole cluster has stored, through a connection that lives as long as it is read.
@@ -52,7 +52,7 @@ whole_store_opener::result_type connect_to_store(const cluster_node_options& opt
                                                  cluster_node& node, std::function<bool()> stop) {
   const auto key = node.key();
   if (!key)
-    return tl::unexpected{refusal{UNAVAILABLE, "The node does not know its cluster yet."}};
+    return tl::unexpected{refusal{UNAVAILABLE, "The node has not joined its cluster yet."}};
   auto opened = connect_beside(options.config, options.id, *key,
                                "reader-of-node-" + std::to_string(options.id), std::move(stop));
   if (!opened)
@@ -75,7 +75,7 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> start_when_there_is_room(
     if (node || node.error().code != DISK_FULL)
       return node;
     if (is_first)
-      spdlog::error("this node waits until there is room on its disk: {}", node.error().text);
+      spdlog::error("waiting for free disk space: {}", node.error().text);
     manager.look(true, true);
     if (signals.wait(retry_ms))
       return nullptr;
@@ -119,9 +119,9 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
   tasks.reset();
   if (beside)
     beside->drain();
-  spdlog::info("hands over what it leads and ends");
+  spdlog::info("transferring leadership and shutting down");
   if (!(*node)->drain(options.config.cluster->drain_timeout_ms / 2))
-    spdlog::warn("ends although it leads something that nobody else took over");
+    spdlog::warn("shutting down although no other node took over some of its partitions");
   return 0;
 }
 

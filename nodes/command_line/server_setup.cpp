@@ -76,14 +76,14 @@ std::string text_of(const plan& x, const caf::settings& before) {
 )";
   std::ostringstream out;
   const auto& name = program_name();
-  out << "# Made by \"" << name << " setup\". ";
+  out << "# Written by \"" << name << " setup\". ";
   if (this_program().is_packaged)
-    out << name << ".conf(5) explains every setting, and \"" << name
-        << " config check\"\n# every mistake.";
+    out << "See " << name << ".conf(5) for all settings.\n# Check this file with \"" << name
+        << " config check\".";
   else
-    out << '"' << name << " config check FILE\" explains every mistake.";
+    out << "Check this file with \"" << name << " config check FILE\".";
   out << "\n\ncluster {\n  name = " << quoted_setting(x.cluster)
-      << "\n  # Copies of each partition, as soon as so many nodes have joined.\n  replicas = "
+      << "\n  # Replicas of each partition, once enough nodes have joined.\n  replicas = "
       << caf::get_or(before, "cluster.replicas", int64_t{default_replicas}) << "\n  nodes = [\n";
   for (auto& other : x.others) {
     write_node(out, other, false);
@@ -97,10 +97,11 @@ std::string text_of(const plan& x, const caf::settings& before) {
       << other_settings(before, "front", {"listen"}, 1);
   if (!caf::get_if(&before, "front.tls"))
     out << "\n  tls {\n" << files;
-  out << "}\n\ntouchline {\n  # Which of the nodes this server is.\n  node = "
+  out << "}\n\ntouchline {\n  # The node that runs on this server.\n  node = "
       << quoted_setting(x.own.name())
       << "\n  data-directory = " << quoted_setting(x.data_directory.string())
-      << "\n  # Fixed when the cluster begins.\n  partitions = " << x.partitions << '\n'
+      << "\n  # Cannot be changed after the cluster's first start.\n  partitions = " << x.partitions
+      << '\n'
       << other_settings(before, "touchline", {"node", "data-directory", "partitions"}, 1) << "}\n"
       << other_settings(before, "", {"cluster", "front", "touchline"}, 0);
   return out.str();
@@ -112,8 +113,8 @@ tl::expected<void, std::string> make_folder(const fs::path& folder) {
   std::error_code failed;
   fs::create_directories(folder, failed);
   if (failed)
-    return tl::unexpected{"The folder " + folder.string()
-                          + " cannot be created: " + failed.message() + '.'};
+    return tl::unexpected{"Cannot create the directory " + folder.string() + ": " + failed.message()
+                          + '.'};
   return {};
 }
 
@@ -143,7 +144,7 @@ tl::expected<fs::path, std::string> replace_configuration(const fs::path& file, 
   if (!checked.usable()) {
     fs::remove(next, failed);
     auto wrong = std::ranges::find(checked.mistakes, false, &mistake::warning);
-    return tl::unexpected{"The configuration would be wrong: " + wrong->text};
+    return tl::unexpected{"The new configuration would be invalid: " + wrong->text};
   }
   fs::path before;
   if (fs::exists(file, failed)) {
@@ -154,7 +155,7 @@ tl::expected<fs::path, std::string> replace_configuration(const fs::path& file, 
   if (!failed)
     fs::rename(next, file, failed);
   if (failed)
-    return tl::unexpected{file.string() + " cannot be written: " + failed.message() + '.'};
+    return tl::unexpected{"Cannot write " + file.string() + ": " + failed.message() + '.'};
   return before;
 }
 
@@ -172,10 +173,9 @@ tl::expected<std::optional<configuration>, std::string> read_present(const fs::p
 std::optional<std::string> check_address(const std::string& host) {
   if (is_host(host) && host != "0.0.0.0" && host != "::")
     return std::nullopt;
-  return "The address must be this server's name or IP address, without a port, as others reach "
-         "it, "
-         "not \""
-         + excerpt(host) + "\".";
+  return "\"" + excerpt(host)
+         + "\" is not a valid address. Give the host name or IP address that others use to reach "
+           "this server, without a port.";
 }
 
 /// Where the league is kept, and is to be.
@@ -323,8 +323,8 @@ tl::expected<made_server, std::string> found_server(const server_request& reques
   const auto* known = *present && (*present)->cluster ? &*(*present)->cluster : nullptr;
   if (known && known->nodes.size() > 1)
     return tl::unexpected{request.config_file.string()
-                          + " describes a cluster of several nodes; change it by hand, or move it "
-                            "away to begin a new cluster."};
+                          + " describes a cluster with several nodes. Edit it by hand, or move it "
+                            "away to start a new cluster."};
   what.data_directory = data_directory_of(request, *present);
   if (*present)
     what.partitions = (*present)->runtime.partitions;
@@ -341,9 +341,7 @@ tl::expected<made_server, std::string> found_server(const server_request& reques
   if (known && what.cluster != known->name
       && fs::exists(what.data_directory / what.own.name() / "data.mdb", none))
     return tl::unexpected{"The data in " + what.data_directory.string() + " belongs to the cluster "
-                          + known->name
-                          + "; leave the name as it is, or name another data "
-                            "directory."};
+                          + known->name + ". Keep that name, or choose another data directory."};
   auto made = make_server(request.config_file, what);
   if (!made)
     return made;

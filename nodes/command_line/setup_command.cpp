@@ -41,10 +41,12 @@ std::string ask(const std::string& question, const std::string& usual) {
 
 void ask_for_rest(setup_arguments& args) {
   auto& request = args.request;
-  request.address = ask("Name or address at which browsers and other servers reach this one", "");
+  request.address
+    = ask("Host name or IP address of this server, as browsers and other servers see it", "");
   if (request.cluster.empty())
-    request.cluster
-      = ask("Name of the cluster, the one that there is or " + this_program().cluster_name, "");
+    request.cluster = ask("Cluster name (leave empty for the current name, or \""
+                            + this_program().cluster_name + "\" if there is none)",
+                          "");
   if (!args.alone)
     args.alone = ask("Will other servers join, now or later?", "yes").starts_with('n');
 }
@@ -73,8 +75,8 @@ int print_invitation(const std::filesystem::path& config_file) {
   if (!config)
     return fail(config.error());
   if (!config->cluster || !config->cluster->tls)
-    return fail(config_file.string() + " describes a server that others cannot join; "
-                + program_name() + " setup makes one that they can.");
+    return fail(config_file.string() + " describes a server that others cannot join. Run `"
+                + program_name() + " setup` without --alone to allow that.");
   for (auto& node : config->cluster->nodes)
     if (node.name() == config->node) {
       auto line = joining_line(certificates_beside(config_file), {node.host, node.port});
@@ -83,7 +85,8 @@ int print_invitation(const std::filesystem::path& config_file) {
       std::cout << *line << std::endl;
       return 0;
     }
-  return fail(config_file.string() + " does not say which node this server is: touchline.node.");
+  return fail(config_file.string()
+              + " does not say which node runs on this server. Set touchline.node.");
 }
 
 void print_changed_settings(const std::vector<std::string>& changes) {
@@ -110,7 +113,7 @@ int set_up_page(const std::filesystem::path& config_file, const page_request& pa
     std::cout << "The certificate and its key were copied to "
               << certificates_beside(config_file).string() << ".\n";
   else
-    std::cout << "The page is at port " << page.port << ".\n";
+    std::cout << "The web page is served on port " << page.port << ".\n";
   print_changed_settings(*changes);
   if (!changes->empty())
     std::cout << "\nRestart the service to apply them:\n\n  " << start_command(config_file) << '\n';
@@ -121,12 +124,12 @@ void print_made(const server_request& request, const made_server& server) {
   std::cout << "This server is node " << server.node << " of the cluster " << server.cluster
             << ".\n\n  Configuration  " << request.config_file.string();
   if (!server.before.empty())
-    std::cout << " (before: " << server.before.string() << ')';
+    std::cout << " (previous version: " << server.before.string() << ')';
   std::cout << "\n  Certificates   " << server.certificates.string() << "\n  Data           "
-            << server.data_directory.string() << "\n  Page           https://"
+            << server.data_directory.string() << "\n  Web page       https://"
             << to_string(server.page) << "/\n";
   print_changed_settings(server.changes);
-  std::cout << "\nStart it:\n\n  " << start_command(request.config_file) << '\n';
+  std::cout << "\nStart the server:\n\n  " << start_command(request.config_file) << '\n';
   if (!server.first_account.empty())
     std::cout << "\nIf there is no account yet, create the first one here:\n\n  "
               << server.first_account << '\n';
@@ -145,7 +148,7 @@ int set_up(setup_arguments args) {
     return set_up_page(request.config_file, args.page);
   if (!args.join.empty()) {
     auto member = parse_host_port(args.join);
-    auto code = member ? read_password("Code of the first server: ")
+    auto code = member ? read_password("Join code from the first server: ")
                        : tl::expected<std::string, std::string>{tl::unexpect, member.error()};
     auto made = code ? join_server(request, *member, *code)
                      : tl::expected<made_server, std::string>{tl::unexpect, code.error()};
@@ -166,9 +169,9 @@ int set_up(setup_arguments args) {
   auto line = joining_line(made->certificates, made->address);
   if (!line)
     return fail(line.error());
-  std::cout << "\nFurther servers join with this line, once " << this_program().title
-            << " is installed there and this "
-               "one runs. Whoever has it\ncan read and change everything:\n\n  "
+  std::cout << "\nTo add another server, start this one, install " << this_program().title
+            << " on the other and run this command there.\nKeep it secret: anyone who has it can "
+               "read and change all data.\n\n  "
             << *line << '\n';
   return 0;
 }
@@ -179,39 +182,46 @@ void add_setup_command(CLI::App& app, std::function<int()>& chosen) {
   auto args = std::make_shared<setup_arguments>();
   auto& request = args->request;
   const auto program = this_program();
-  auto* setup = app.add_subcommand(
-    "setup", "Make a server of this machine: configuration, certificates, first account");
+  auto* setup = app.add_subcommand("setup", "Set up this machine as a server");
+  setup->footer("Writes the configuration file and TLS certificates, then prints how to start the "
+                "server and create the first account. On a server that is already set up, "
+                "--page-port on its own changes only that port.");
   setup->add_option("--address", request.address,
-                    "Name or address at which browsers and other servers reach this one");
+                    "Host name or IP address that browsers and other servers use to reach this "
+                    "server (default: ask)");
   setup->add_option("--name", request.cluster,
-                    "Name of the cluster (default: " + program.cluster_name + ')');
-  auto* alone = setup->add_flag("--alone", args->alone, "No other server will join");
-  auto* join
-    = setup->add_option("--join", args->join,
-                        "HOST:PORT of a server that runs: join its cluster, with the code on "
-                        "standard input");
-  setup->add_flag("--invite", args->invite, "Only print the line with which other servers join")
+                    "Cluster name (default: " + program.cluster_name + ')');
+  auto* alone
+    = setup->add_flag("--alone", args->alone, "Set up a single server that no others will join");
+  auto* join = setup->add_option("--join", args->join,
+                                 "Join the cluster of the running server at HOST:PORT. Its join "
+                                 "code is read from standard input");
+  setup
+    ->add_flag("--invite", args->invite,
+               "Print the command that joins another server to this cluster, and change nothing")
     ->excludes(join)
     ->excludes(alone);
   join->excludes(alone)->excludes(setup->get_option("--name"));
   setup
-    ->add_option("--page-port", request.page_port, "Port of the page (default: as it is, or 8443)")
+    ->add_option("--page-port", request.page_port,
+                 "HTTPS port for browsers (default: the current port, or 8443)")
     ->check(CLI::Range(1, 65'535));
   setup
     ->add_option("--node-port", request.node_port,
-                 "Port for other nodes (default: as it is, or 7401)")
+                 "Port for traffic between nodes (default: the current port, or 7401)")
     ->check(CLI::Range(1, 65'535));
   setup
     ->add_option("--config", request.config_file,
-                 program.is_packaged ? "The configuration to write (default: the service's)"
-                                     : "The configuration to write")
+                 program.is_packaged ? "Configuration file to write (default: the service's)"
+                                     : "Configuration file to write")
     ->required(!program.is_packaged);
   setup->add_option("--data-dir", request.data_directory,
-                    "Where the data is kept (default: as in the configuration that is there)");
+                    "Data directory (default: the one in the existing configuration)");
   auto* certificate = setup->add_option(
     "--page-certificate", args->page.certificate,
-    "On a server that is set up: install a copy of this PEM certificate chain for the page");
-  auto* key = setup->add_option("--page-key", args->page.key, "Its private key");
+    "Install a copy of this PEM certificate chain for HTTPS, on a server that is already set up");
+  auto* key
+    = setup->add_option("--page-key", args->page.key, "Private key of the HTTPS certificate");
   certificate->needs(key);
   key->needs(certificate);
   for (const auto* other :

@@ -10,22 +10,23 @@ namespace touchline::nodes {
 
 void add_shell_command(CLI::App& app, arguments& args, chosen_command& chosen) {
   auto request = std::make_shared<shell::shell_request>();
-  auto* command = app.add_subcommand(
-    "shell", "See into a running cluster and act on it: a terminal with help, or a script");
+  auto* command = app.add_subcommand("shell", "Open an admin shell on a running server or cluster");
+  command->footer("Type help in the shell to list its commands. If standard input is not a "
+                  "terminal, the shell runs it as a script.");
   command
-    ->add_option("-c,--command", request->commands,
-                 "Run this command and end; may be given several times (default: lines from "
-                 "standard input)")
+    ->add_option(
+      "-c,--command", request->commands,
+      "Run this command and exit (repeatable; default: read commands from standard input)")
     ->take_all()
     ->expected(1)
     ->allow_extra_args(false);
   command->add_option("--user", request->user,
-                      "Log in as this account; the password is asked for, or is the first line of "
-                      "standard input");
-  command->add_flag("--yes", request->yes, "Do what cannot be undone without asking");
+                      "Sign in as this account. The password is read from the terminal, or from "
+                      "the first line of standard input");
+  command->add_flag("--yes", request->yes, "Do not ask for confirmation");
   command->add_flag(
     "--keep-going", request->keep_going,
-    "Go on behind a command that failed (default: the first failure ends a script)");
+    "Continue after a command fails (default: a script stops at the first failure)");
   add_token(*command, args);
   add_output(*command, args);
   on_chosen(
@@ -34,9 +35,9 @@ void add_shell_command(CLI::App& app, arguments& args, chosen_command& chosen) {
       if (!options.connect)
         options.connect = find_door(options.config);
       if (!options.connect)
-        return fail("The shell works against what runs: name a node of a cluster with --connect "
-                    "HOST:PORT, or with --data-dir the data directory that `"
-                    + program_name() + " front` serves.");
+        return fail("The shell needs a running server. Use --connect HOST:PORT for a cluster, or "
+                    "--data-dir with the directory that `"
+                    + program_name() + " front` is serving.");
       if (request->user.empty()) {
         auto token = find_token(args.token_file);
         if (!token)

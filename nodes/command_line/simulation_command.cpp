@@ -27,7 +27,7 @@ void print_failure(const choice& what, uint64_t seed, const run_outcome& outcome
   std::cout << "seed " << seed << ":";
   for (auto& problem : outcome.problems)
     std::cout << ' ' << problem;
-  std::cout << " Again: " << program_name() << " simulate-cluster --nodes " << what.nodes
+  std::cout << " To reproduce: " << program_name() << " simulate-cluster --nodes " << what.nodes
             << " --seeds 1"
             << " --first-seed " << seed << " --verbose" << std::endl;
 }
@@ -46,7 +46,7 @@ int simulate(const choice& what) {
     if (what.verbose)
       std::cerr << "seed " << seed << ": " << outcome.simulated_ms << " ms, " << outcome.messages
                 << " messages, " << outcome.crashes << " crashes, " << outcome.losses
-                << " lost or old disks and twins, "
+                << " lost disks, stale disks or duplicate nodes, "
                 << (outcome.had_conflict ? "a conflict" : "no conflict") << ", trace " << std::hex
                 << outcome.trace << std::dec << '\n';
     else if (shows || i + 1 == what.seeds)
@@ -66,11 +66,16 @@ void add_simulate_cluster(CLI::App& app, std::function<int()>& chosen) {
     return;
   auto what = std::make_shared<choice>();
   auto* command = app.add_subcommand("simulate-cluster", extension.description);
-  command->add_option("--seeds", what->seeds, "How many")->check(CLI::Range(1, 1'000'000'000));
-  command->add_option("--first-seed", what->first_seed, "The others follow it");
-  command->add_option("--nodes", what->nodes, "Of each cluster, 3 or 5")
+  command->footer("Each seed runs one simulated cluster with network, disk and clock faults, and "
+                  "checks that no acknowledged write is lost. Every run ends with a power cut and "
+                  "a node restored from a disk image. The exit status is 1 if any seed fails.");
+  command->add_option("--seeds", what->seeds, "Number of seeds to run (default: 100)")
+    ->check(CLI::Range(1, 1'000'000'000));
+  command->add_option("--first-seed", what->first_seed,
+                      "First seed; the rest are consecutive (default: 1)");
+  command->add_option("--nodes", what->nodes, "Number of nodes in each cluster (default: 3)")
     ->check(CLI::IsMember({3, 5}));
-  command->add_flag("--verbose", what->verbose, "With the nodes' log");
+  command->add_flag("--verbose", what->verbose, "Print the nodes' logs");
   command->callback([what, &chosen] { chosen = [what] { return simulate(*what); }; });
 }
 

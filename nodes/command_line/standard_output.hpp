@@ -11,7 +11,7 @@ namespace touchline::nodes {
 /// The exit status: that of a failure when the text cannot be written.
 inline int print_result(const std::string& text) {
   std::cout << text << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 } // namespace touchline::nodes

@@ -37,9 +37,8 @@ std::optional<bool> check_records(common_options options, std::optional<connecti
     // A process that works on the directory, and lets others in, is asked instead.
     auto beside = options.config.data_directory;
     beside += ".upgrade-check";
-    auto made
-      = directory_copy::make(options.config.data_directory, beside,
-                             "; name a node of the cluster with --connect to check one that runs.");
+    auto made = directory_copy::make(options.config.data_directory, beside,
+                                     ". To check a running cluster, use --connect HOST:PORT.");
     if (!made && running) {
       options.connect = std::move(running);
       why_not_copied = ' ' + made.error();
@@ -59,8 +58,8 @@ std::optional<bool> check_records(common_options options, std::optional<connecti
     return failed(found.error());
   std::cout << "Records: " << found->records << " of "
             << counted(found->entities, "entity", "entities") << ", "
-            << (found->unreadable == 0 ? "all understood"
-                                       : std::to_string(found->unreadable) + " not understood")
+            << (found->unreadable == 0 ? "all readable"
+                                       : std::to_string(found->unreadable) + " unreadable")
             << ".\n";
   for (auto& problem : found->problems)
     std::cout << "  " << problem << '\n';
@@ -104,22 +103,27 @@ int check_upgrade(arguments args) {
     return 1;
   is_fine &= *understood;
   std::cout << this_program().title << ' ' << program_version()
-            << (is_fine ? " can go on with this.\n" : " cannot go on with this.\n") << std::flush;
+            << (is_fine ? " can use this configuration and data.\n"
+                        : " cannot use this configuration and data.\n")
+            << std::flush;
   return is_fine ? 0 : 1;
 }
 
 } // namespace
 
 void add_upgrade_command(CLI::App& app, arguments& args, chosen_command& chosen) {
-  auto* upgrade = app.add_subcommand("upgrade", "Before and after another version takes over");
+  auto* upgrade = app.add_subcommand("upgrade", "Check or finish an upgrade to this version");
   upgrade->require_subcommand(1);
-  auto* check = upgrade->add_subcommand(
-    "check", "Say whether this program reads all that is there: configuration, certificates, and "
-             "every event of every entity");
+  auto* check
+    = upgrade->add_subcommand("check", "Check that this version can read the existing data");
+  check->footer("Checks the configuration, the certificates and every event of every entity, "
+                "without changing them. The exit status is 1 if this version cannot use them.");
   add_common(*check, args);
   check->callback([&args, &chosen] { chosen = [&args] { return check_upgrade(args); }; });
-  auto* finish = upgrade->add_subcommand(
-    "finish", "Switch on what is new, when all nodes have this version; there is no way back");
+  auto* finish
+    = upgrade->add_subcommand("finish", "Enable this version's features once all nodes run it");
+  finish->footer(
+    "This cannot be undone: nodes with an older version can no longer join the cluster.");
   on_chosen(*finish, args, chosen, finish_upgrade, cluster_file::connect_by_default);
 }
 

@@ -23,12 +23,12 @@ tl::expected<const message_info*, std::string> find_sendable(const std::string& 
   if (!info)
     return tl::unexpected{nodes::unknown_message(name, "help messages")};
   if (is_for_built_in(*info) && may_hold_secrets(*info->descriptor))
-    return tl::unexpected{name + " carries secrets, which do not belong on a screen; `"
-                          + program_name() + " account` asks for them."};
+    return tl::unexpected{name + " contains secrets that should not appear on screen. Use `"
+                          + program_name() + " account`, which prompts for them."};
   if (!info->is_sent_by("outside"))
-    return tl::unexpected{name + " is sent by "
+    return tl::unexpected{name + " is an internal message, sent only by "
                           + (info->senders.empty() ? "entities" : info->senders.front())
-                          + " alone, not from outside; `help messages` lists those that are."};
+                          + ". `help messages` lists the messages that you can send."};
   return info;
 }
 
@@ -55,7 +55,7 @@ result send(session& with, const invocation& how) {
     with.questions().note(what, reply.ok() ? "ok" : std::string{error_name(reply.code)});
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})
-                          + (is_read ? "" : " The command's id is " + id + '.')};
+                          + (is_read ? "" : " The command ID is " + id + '.')};
   nodes::extension<nodes::answer_review>().review(with.access(), **info, *sent, reply.body);
   auto body = nodes::body_of(reply, **info);
   json data{{"message", (*info)->name}, {"to", to}, {"answer", body}};
@@ -75,9 +75,9 @@ result send(session& with, const invocation& how) {
   else if (is_read)
     out.before = "{}\n";
   if (!is_read)
-    out.before += (reply.repeated ? "It was handled before, as record " : "Handled as record ")
-                  + std::to_string(reply.position) + " of " + to + "; `flow " + id
-                  + "` shows what follows.\n";
+    out.before += (reply.repeated ? "Already handled as record " : "Handled as record ")
+                  + std::to_string(reply.position) + " of " + to + ". `flow " + id
+                  + "` shows its effects.\n";
   with.remember(word_kind::flow, {id});
   return out;
 }
@@ -101,12 +101,13 @@ std::vector<command> action_family() {
   return {
     {"send",
      {{"MESSAGE", word_kind::message}, {"FIELD=VALUE", word_kind::field, false, true}},
-     {{"--id", "ID", word_kind::text, "the command's id; drawn when there is none"}},
-     "Send a message of the catalogue, or read, and show the answer",
-     "Write nested fields with points, list elements by their index, and enums by name:\n"
+     {{"--id", "ID", word_kind::text, "command ID (default: generated)"}},
+     "Send a command or a query and show the reply",
+     "Write nested fields with dots, list elements by index and enum values by name:\n"
      "  address.city=Leeds items.0.count=2 colour=RED\n"
-     "A whole part can be JSON: address='{\"city\":\"Leeds\"}'. Sending a command again with the\n"
-     "same --id has no second effect. `help MESSAGE` lists the fields of a message.",
+     "A nested field can also be JSON: address='{\"city\":\"Leeds\"}'. Repeating a command with "
+     "the\n"
+     "same --id has no further effect. `help MESSAGE` lists a message's fields.",
      send_example(),
      nullptr,
      send},

@@ -31,16 +31,18 @@ constexpr uint64_t max_rows = 1'000'000;
 std::string missing_text(const auto& unreached) {
   std::string out;
   for (auto node : unreached)
-    out += (out.empty() ? "This is incomplete, because these nodes do not answer: " : ", ")
-           + std::to_string(node);
+    out
+      += (out.empty() ? "The output is incomplete because these nodes are not responding: " : ", ")
+         + std::to_string(node);
   return out.empty() ? out : out + ".\n";
 }
 
 std::string missing_partitions(const auto& partitions) {
   std::string out;
   for (auto x : partitions)
-    out += (out.empty() ? "This is incomplete, because these partitions have no leader: " : ", ")
-           + std::to_string(x);
+    out
+      += (out.empty() ? "The output is incomplete because these partitions have no leader: " : ", ")
+         + std::to_string(x);
   return out.empty() ? out : out + ".\n";
 }
 
@@ -100,12 +102,11 @@ result show_actors(session& with, const invocation& how) {
   out.data["missing_partitions"] = missing;
   out.after = missing_text(unreached) + missing_partitions(missing);
   if (!out.data["next"].is_null())
-    out.after += "There are more: --after " + query.after()
-                 + " goes on, --limit N shows more at "
-                   "once.\n";
+    out.after += "There are more entities. Use --after " + query.after()
+                 + " for the next page, or a higher --limit.\n";
   if (out.table->rows.empty())
-    out.after += "No entity is called " + (how.argument(0).empty() ? "*" : how.argument(0))
-                 + "; * stands for any text, as in " + application_shell().example_kind() + "/*.\n";
+    out.after += "No entity matches " + (how.argument(0).empty() ? "*" : how.argument(0))
+                 + ". Use * as a wildcard, as in " + application_shell().example_kind() + "/*.\n";
   return out;
 }
 
@@ -169,13 +170,14 @@ result inspect_at(session& with, const invocation& how) {
 /// The tree below one node, as people read it.
 std::string tree_of(const cluster::NodeSupervisor& node) {
   std::ostringstream out;
-  out << "node-" << node.node() << ", " << node.failures() << " failures\n";
+  out << "node-" << node.node() << ", " << counted(node.failures(), "failure") << '\n';
   for (auto& x : node.partition()) {
-    out << "  partition " << x.partition() << (x.running() ? "" : ", not running") << ", restarted "
-        << x.restarts() << " times, its entities " << x.entity_restarts() << " times\n";
+    out << "  partition " << x.partition() << (x.running() ? "" : ", not running") << ", "
+        << counted(x.restarts(), "restart") << ", "
+        << counted(x.entity_restarts(), "entity restart") << '\n';
     for (auto& kind : x.kind())
-      out << "    " << kind.active() << ' ' << kind.kind() << ", restarted " << kind.restarts()
-          << " times\n";
+      out << "    " << kind.active() << ' ' << kind.kind() << ", "
+          << counted(kind.restarts(), "restart") << '\n';
   }
   for (auto& x : node.failure())
     out << "  " << nodes::time_text(x.time_ms()) << ' '
@@ -225,7 +227,8 @@ result show_metrics(session& with, const invocation& how) {
   }
   out.after = missing_text(found->unreached);
   if (found->value.cut())
-    out.after += "There are more than fit; give a pattern, as in metrics touchline*.\n";
+    out.after
+      += "There are too many metrics to show. Add a pattern, such as `metrics touchline*`.\n";
   return out;
 }
 
@@ -261,7 +264,7 @@ public:
       return;
     auto text = missing_text(unreached) + missing_partitions(missing);
     if (text.empty())
-      text = "Everybody answers again; what was committed meanwhile follows.\n";
+      text = "All nodes are responding again. Records committed in the meantime follow.\n";
     with_.show({{{"unreached", unreached}, {"missing_partitions", missing}}, {}, text});
     unreached_ = std::move(unreached);
     missing_ = std::move(missing);
@@ -295,10 +298,10 @@ result tail(session& with, const invocation& how) {
     auto& x = batch->value;
     if (x.dropped() + x.lost_entries() > 0) {
       dropped += x.dropped();
-      with.show(sentence("… " + std::to_string(x.dropped())
-                           + " records came too fast and are left out"
-                           + (x.lost_entries() > 0 ? ", and some whose log was cut already" : ""),
-                         {{"dropped", x.dropped()}, {"lost_entries", x.lost_entries()}}));
+      with.show(sentence(
+        "… skipped " + counted(x.dropped(), "record") + " that arrived too fast"
+          + (x.lost_entries() > 0 ? ", and some that were already compacted out of the log" : ""),
+        {{"dropped", x.dropped()}, {"lost_entries", x.lost_entries()}}));
     }
     for (auto& record : x.record()) {
       if (is_over())
@@ -310,7 +313,7 @@ result tail(session& with, const invocation& how) {
     if (static_cast<uint32_t>(x.record_size()) < at_once && !is_over())
       with.pause(moment);
   }
-  return sentence(std::to_string(shown) + " records, " + std::to_string(dropped) + " left out.",
+  return sentence(counted(shown, "record") + " shown, " + std::to_string(dropped) + " skipped.",
                   {{"shown", shown}, {"dropped", dropped}});
 }
 
@@ -326,22 +329,24 @@ result told(session& with, const nodes::operator_result<nodes::done>& done, std:
 result restart(session& with, const invocation& how) {
   const auto& address = how.argument(0);
   return told(with, with.questions().restart(address),
-              address + " is ended; its supervisor starts it again from what is stored.",
+              "Stopped " + address + ". Its supervisor will restart it from its stored state.",
               {{"address", address}});
 }
 
 result passivate(session& with, const invocation& how) {
   const auto& address = how.argument(0);
   return told(with, with.questions().passivate(address),
-              address + " leaves memory; the next message brings it back.", {{"address", address}});
+              "Unloading " + address + " from memory. Its next message will load it again.",
+              {{"address", address}});
 }
 
 result set_log_level(session& with, const invocation& how) {
   auto level = how.argument(1) == "warn" ? "warning" : how.argument(1);
   if (std::ranges::find(log_levels, level) == log_levels.end())
-    return tl::unexpected{std::string{"A log level is trace, debug, info, warning, error or off."}};
+    return tl::unexpected{
+      std::string{"The log level must be trace, debug, info, warning, error or off."}};
   return told(with, with.questions().set_log_level(how.node(0), level),
-              "Node " + std::to_string(how.node(0)) + " logs " + level + " from now on.",
+              "Set the log level of node " + std::to_string(how.node(0)) + " to " + level + ".",
               {{"node", how.node(0)}, {"level", level}});
 }
 
@@ -351,15 +356,15 @@ result snapshot(session& with, const invocation&) {
     return tl::unexpected{with.explain(begun.error())};
   const auto& x = begun->value;
   auto out
-    = sentence(counted(x.entities(), "entity writes a snapshot", "entities write snapshots")
-                 + ", and " + counted(x.logs(), "log is", "logs are") + " cut.",
+    = sentence("Writing snapshots of " + counted(x.entities(), "entity", "entities")
+                 + " and compacting " + counted(x.logs(), "log") + ".",
                {{"entities", x.entities()}, {"logs", x.logs()}, {"unreached", begun->unreached}});
   out.after = missing_text(begun->unreached);
   return out;
 }
 
 std::string ask_restart(const invocation& how) {
-  return "The actor of " + how.argument(0) + " is ended and started again. Go on?";
+  return "Restart the actor of " + how.argument(0) + "?";
 }
 
 } // namespace
@@ -372,36 +377,36 @@ std::vector<command> actor_family() {
   return {
     {"actors",
      {pattern},
-     {{"--active", "", word_kind::text, "only those in memory"},
-      {"--limit", "N", word_kind::number, "at most so many (100)"},
-      {"--after", "ADDRESS", word_kind::address, "those behind this one"}},
-     "The entities: where they are, and what they do",
-     "A pattern has * for any text and ? for one byte. Mailbox: messages that wait. Handled: since "
-     "it\n"
-     "came into memory. Position: its last record. A passive one is not in memory.",
+     {{"--active", "", word_kind::text, "list only entities that are in memory"},
+      {"--limit", "N", word_kind::number, "maximum number of entities (default: 100)"},
+      {"--after", "ADDRESS", word_kind::address, "start after this address"}},
+     "List entities with their location and activity",
+     "In a pattern, * matches any text and ? matches one byte. Mailbox is the number of queued\n"
+     "messages, Handled the number since the entity was loaded, and Position its latest record.\n"
+     "A passive entity is not in memory.",
      "actors " + kind + "/*",
      nullptr,
      show_actors},
     {"inspect",
      {address},
      {},
-     "The state of an entity as JSON",
-     "As of its last record. `at ADDRESS N` shows an earlier one, `history ADDRESS` the records.",
+     "Show an entity's state as JSON",
+     "Use `at ADDRESS N` for an earlier state, and `history ADDRESS` for the records.",
      "inspect " + example,
      nullptr,
      inspect},
     {"at",
      {address, {"N", word_kind::number}},
      {},
-     "The state of an entity after record N",
-     "Made from the records, so that the entity itself notices nothing.",
+     "Show an entity's state after record N",
+     "The state is rebuilt from the records. The running entity is not affected.",
      "at " + example + " 12",
      nullptr,
      inspect_at},
     {"supervisors",
      {},
      {},
-     "The tree of supervisors, restarts and their last causes",
+     "Show the supervision tree, restarts and recent failures",
      "",
      "supervisors",
      nullptr,
@@ -409,31 +414,31 @@ std::vector<command> actor_family() {
     {"metrics",
      {{"PATTERN", word_kind::text, false}},
      {},
-     "The metrics of every node",
+     "Show the metrics of every node",
      "",
      "metrics touchline*",
      nullptr,
      show_metrics},
     {"tail",
      {pattern},
-     {{"--count", "N", word_kind::number, "end after so many records"}},
-     "Records as they are committed, across the cluster, until Ctrl-C",
-     "What comes faster than it can be shown is left out and counted.",
+     {{"--count", "N", word_kind::number, "stop after this many records"}},
+     "Follow new records across the cluster until Ctrl-C",
+     "Records that arrive too fast to display are skipped and counted.",
      "tail " + kind + "/*",
      nullptr,
      tail},
     {"restart",
      {address},
      {},
-     "End an entity's actor; its supervisor starts it again",
-     "It comes back from its snapshot and records; messages that wait for it are kept.",
+     "Restart an entity's actor",
+     "The actor reloads its snapshot and records. Queued messages are kept.",
      "restart " + example,
      ask_restart,
      restart},
     {"passivate",
      {address},
      {},
-     "Let an entity leave memory",
+     "Unload an entity from memory",
      "",
      "passivate " + example,
      nullptr,
@@ -441,12 +446,20 @@ std::vector<command> actor_family() {
     {"log-level",
      {{"NODE", word_kind::node}, {"LEVEL", word_kind::log_level}},
      {},
-     "Set what a node logs",
-     "trace, debug, info, warning, error or off; until it is set again or the node begins anew.",
+     "Set a node's log level",
+     "LEVEL is trace, debug, info, warning, error or off. The change lasts until the node "
+     "restarts.",
      "log-level 2 debug",
      nullptr,
      set_log_level},
-    {"snapshot", {}, {}, "Write snapshots and cut the logs now", "", "snapshot", nullptr, snapshot},
+    {"snapshot",
+     {},
+     {},
+     "Write snapshots and compact the logs now",
+     "",
+     "snapshot",
+     nullptr,
+     snapshot},
   };
 }
 

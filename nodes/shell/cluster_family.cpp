@@ -48,7 +48,7 @@ std::string roles_of(const cluster::NodeStatus& x) {
 tl::expected<std::vector<cluster::NodeStatus>, std::string> statuses(session& with) {
   auto out = nodes::read_statuses(with.access());
   if (out.empty())
-    return tl::unexpected{with.explain({UNAVAILABLE, "No node of the cluster answers."})};
+    return tl::unexpected{with.explain({UNAVAILABLE, "No node in the cluster is responding."})};
   return out;
 }
 
@@ -62,7 +62,7 @@ std::string records_of(const cluster::NodeStatus& x) {
 
 /// What the map says of a node, for people.
 std::string state_text(const cluster::NodeStatus& x) {
-  return std::string{nodes::state_of(x)} + (x.node().hosts() ? "" : ", hosts nothing");
+  return std::string{nodes::state_of(x)} + (x.node().hosts() ? "" : ", no partitions");
 }
 
 result show_nodes(session& with, const invocation&) {
@@ -74,9 +74,9 @@ result show_nodes(session& with, const invocation&) {
                     {"Address", false, 12},
                     {"State"},
                     {"Roles", false, 6},
-                    {"Ver", false, 5},
+                    {"Version", false, 5, "ver"},
                     {"Leads", true},
-                    {"Has", true},
+                    {"Replicas", true, 0, "has"},
                     {"Records", true},
                     {"Load", true},
                     {"Memory", true},
@@ -151,19 +151,18 @@ result change(session& with, const invocation& how, cluster::ChangeNode::Wish wi
 }
 
 result drain(session& with, const invocation& how) {
-  return change(
-    with, how, cluster::ChangeNode::DRAIN,
-    "is draining: it hands over what it leads, then its replicas. `nodes` shows how far "
-    "it is.");
+  return change(with, how, cluster::ChangeNode::DRAIN,
+                "is draining: its leaders move to other nodes first, then its replicas. `nodes` "
+                "shows the progress.");
 }
 
 result undrain(session& with, const invocation& how) {
-  return change(with, how, cluster::ChangeNode::UNDRAIN, "is used again.");
+  return change(with, how, cluster::ChangeNode::UNDRAIN, "is back in service.");
 }
 
 result remove_node(session& with, const invocation& how) {
   return change(with, how, cluster::ChangeNode::REMOVE,
-                "is forgotten; its replicas go to the others.");
+                "has been removed. Its replicas are being reassigned to other nodes.");
 }
 
 result transfer(session& with, const invocation& how) {
@@ -175,8 +174,8 @@ result transfer(session& with, const invocation& how) {
   auto done = with.questions().transfer(partition, how.node(1));
   if (!done)
     return tl::unexpected{with.explain(done.error())};
-  const auto moved = "The leadership of partition " + std::to_string(partition) + " goes to node "
-                     + std::to_string(how.node(1)) + ".";
+  const auto moved = "Transferring leadership of partition " + std::to_string(partition)
+                     + " to node " + std::to_string(how.node(1)) + ".";
   return sentence(done->value.note.empty() ? moved : done->value.note,
                   {{"partition", partition}, {"node", how.node(1)}});
 }
@@ -194,27 +193,24 @@ result join(session& with, const invocation&) {
   }
   auto line
     = program_name() + " node --config FILE --id " + std::to_string(free) + " --join " + where;
-  return sentence("A node joins when it is started, on its own host, with an id that is free:\n\n  "
-                    + line
-                    + "\n\nFILE is the cluster's configuration with the new node in its "
-                      "`cluster.nodes`; the data directory must be empty. `nodes` shows it when it "
-                      "is there.",
-                  {{"command", line}, {"free_id", free}});
+  return sentence(
+    "To add a node, start it on its own host with an unused ID:\n\n  " + line
+      + "\n\nFILE is the cluster's configuration, with the new node added to `cluster.nodes`. The "
+        "data directory must be empty. `nodes` lists the node once it has joined.",
+    {{"command", line}, {"free_id", free}});
 }
 
 std::string ask_drain(const invocation& how) {
-  return "Node " + std::to_string(how.node(0))
-         + " hands over everything that it leads and has. Go "
-           "on?";
+  return "Move all leaders and replicas off node " + std::to_string(how.node(0)) + "?";
 }
 
 std::string ask_remove(const invocation& how) {
-  return "Node " + std::to_string(how.node(0)) + " is forgotten, and its replicas with it. Go on?";
+  return "Remove node " + std::to_string(how.node(0)) + " and its replicas from the cluster?";
 }
 
 std::string ask_transfer(const invocation& how) {
-  return "Partition " + how.argument(0) + " is led by node " + std::to_string(how.node(1))
-         + " from now on; it does not serve for a moment. Go on?";
+  return "Partition " + how.argument(0) + " will be briefly unavailable. Make node "
+         + std::to_string(how.node(1)) + " its leader?";
 }
 
 } // namespace
@@ -225,50 +221,53 @@ std::vector<command> cluster_family() {
     {"nodes",
      {},
      {},
-     "The nodes: state, what they lead and have, load, memory, disk",
-     "Leads: partitions that the node leads. Has: its replicas. Records: those it made since it "
-     "began.\n"
-     "A node that does not answer is named all the same; a partition of which it has a replica "
-     "goes\n"
-     "on while a majority of its replicas is there.",
+     "List the nodes with their state, load, memory and disk use",
+     "Leads is the number of partitions that the node leads, and Records the number of records\n"
+     "it has written since it started. Unreachable nodes are listed too. A partition stays\n"
+     "available as long as a majority of its replicas is up.",
      "nodes",
      nullptr,
      show_nodes},
     {"partitions",
      {},
      {},
-     "The partitions: leader, replicas, how far they are",
-     "Lag: log entries that the slowest replica that answers has not applied yet. Last snapshot: "
-     "the entry up "
-     "to\n"
-     "which the log was replaced by the content. A partition without a leader serves nobody: look\n"
-     "with `nodes` whether a majority of its voters is there.",
+     "List the partitions with their leaders, replicas and lag",
+     "Lag is the number of log entries that the slowest reachable replica has yet to apply.\n"
+     "Last snapshot is the index up to which the log has been compacted. A partition without a\n"
+     "leader is unavailable: use `nodes` to check that a majority of its voters is up.",
      "partitions",
      nullptr,
      show_partitions},
     {"transfer",
      {{"PARTITION", word_kind::partition}, node},
      {},
-     "Hand the leadership of a partition to a node",
-     "The node must have a replica that has caught up.",
+     "Transfer leadership of a partition to another node",
+     "The node must hold an up-to-date replica of the partition.",
      "transfer 3 node-2",
      ask_transfer,
      transfer},
     {"drain",
      {node},
      {},
-     "Let a node hand over what it leads, then its replicas",
-     "Before maintenance, or before `remove`. `undrain` takes it back.",
+     "Move all leaders and replicas off a node",
+     "Use this before maintenance or before `remove`. `undrain` reverses it.",
      "drain 2",
      ask_drain,
      drain},
-    {"undrain", {node}, {}, "Use a node again", "", "undrain 2", nullptr, undrain},
-    {"join", {}, {}, "How a new node joins", "", "join", nullptr, join},
+    {"undrain",
+     {node},
+     {},
+     "Put a drained node back into service",
+     "",
+     "undrain 2",
+     nullptr,
+     undrain},
+    {"join", {}, {}, "Show how to add a node", "", "join", nullptr, join},
     {"remove",
      {node},
      {},
-     "Forget a node: its replicas go to the others",
-     "For one that was drained, or that never comes back.",
+     "Remove a node from the cluster and reassign its replicas",
+     "Use this for a node that has been drained or is permanently lost.",
      "remove 2",
      ask_remove,
      remove_node},

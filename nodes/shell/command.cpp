@@ -24,14 +24,14 @@ std::string in_quotes(const std::string& text) {
 /// Whether a word is what its place wants; what the name of the place is.
 checked check_word(const std::string& text, word_kind kind, const std::string& name) {
   if (!count_code_points(text))
-    return tl::unexpected{"The value of " + name + " is not UTF-8."};
+    return tl::unexpected{"The value of " + name + " is not valid UTF-8."};
   if (kind == word_kind::node && !to_node(text))
-    return tl::unexpected{in_quotes(text) + " is no node; " + name
-                          + " is its number, as 2 or node-2."};
+    return tl::unexpected{in_quotes(text) + " is not a valid node. " + name
+                          + " must be a node ID, such as 2 or node-2."};
   auto wants_number = kind == word_kind::number || kind == word_kind::partition;
   if (wants_number && !to_number(text))
-    return tl::unexpected{in_quotes(text) + " is no number; " + name
-                          + " takes a whole number from 0."};
+    return tl::unexpected{in_quotes(text) + " is not a valid number. " + name
+                          + " must be a whole number, 0 or more."};
   return {};
 }
 
@@ -52,8 +52,8 @@ public:
     }
     for (size_t i = out_.arguments.size(); i < what_.parameters.size(); ++i)
       if (what_.parameters[i].required)
-        return tl::unexpected{what_.name + " needs " + what_.parameters[i].name + ": "
-                              + what_.usage() + "; `help " + what_.name + "` has an example."};
+        return tl::unexpected{what_.name + " needs " + what_.parameters[i].name + ". Usage: "
+                              + what_.usage() + ". See `help " + what_.name + "` for an example."};
     return std::move(out_);
   }
 
@@ -66,8 +66,8 @@ private:
     const auto& places = what_.parameters;
     auto place = out_.arguments.size();
     if (place >= places.size() && (places.empty() || !places.back().repeated))
-      return tl::unexpected{what_.name + " takes no " + in_quotes(text)
-                            + "; it is used so: " + what_.usage() + "."};
+      return tl::unexpected{"Unexpected argument " + in_quotes(text) + ". Usage: " + what_.usage()
+                            + "."};
     const auto& parameter = places[std::min(place, places.size() - 1)];
     if (auto good = check_word(text, parameter.kind, parameter.name); !good)
       return good;
@@ -83,7 +83,7 @@ private:
       return tl::unexpected{unknown_option(name)};
     if (known->value.empty()) {
       if (equals != std::string::npos)
-        return tl::unexpected{name + " takes no value."};
+        return tl::unexpected{name + " does not take a value."};
       out_.options[name] = {};
       return {};
     }
@@ -102,7 +102,7 @@ private:
       names.insert(x.name);
     auto near = nodes::nearest_name(name, names);
     return what_.name + " has no option " + in_quotes(name)
-           + (near ? "; did you mean " + *near + "?" : "; it is used so: " + what_.usage() + ".");
+           + (near ? ". Did you mean " + *near + "?" : ". Usage: " + what_.usage() + ".");
   }
 
   const command& what_;
@@ -215,10 +215,10 @@ std::string command_table::unknown(const std::string& name) const {
       longer += (longer.empty() ? "" : " or ") + x.name;
   }
   if (!longer.empty())
-    return name + " needs another word: " + longer + '.';
+    return name + " needs a subcommand: " + longer + '.';
   auto near = nodes::nearest_name(name, names);
   return "There is no command " + in_quotes(name)
-         + (near ? "; did you mean " + *near + "?" : "; `help` lists the commands.");
+         + (near ? ". Did you mean " + *near + "?" : ". Type `help` to list the commands.");
 }
 
 } // namespace touchline::shell

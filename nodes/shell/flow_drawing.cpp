@@ -131,14 +131,13 @@ private:
 };
 
 std::string waits_text(const open_step& step, int64_t now_ms) {
-  auto what = "Waits for " + step.to + " to handle " + step.message;
+  auto what = "Waiting for " + step.to + " to handle " + step.message;
   if (!step.dead_letter.empty())
-    return what + ": it is the dead letter " + step.dead_letter + "; `dead-letters show "
-           + step.dead_letter + "` says why, then retry or drop it.\n";
+    return what + ", which is now dead letter " + step.dead_letter + ". Run `dead-letters show "
+           + step.dead_letter + "` to see the error, then retry or drop it.\n";
   auto late_ms = step.deadline_ms == 0 ? 0 : now_ms - step.deadline_ms;
-  return what
-         + (late_ms > 0 ? ", " + std::to_string(late_ms / 1'000) + " s beyond its deadline" : "")
-         + "; `inspect " + step.to + "` and `partitions` show whether it can.\n";
+  return what + (late_ms > 0 ? ", " + std::to_string(late_ms / 1'000) + " s past its deadline" : "")
+         + ". Check the receiver with `inspect " + step.to + "` and `partitions`.\n";
 }
 
 } // namespace
@@ -152,12 +151,13 @@ std::string draw_flow(const flow_story& story, int64_t now_ms, const text_style&
     return out.str();
   }
   auto state = std::string{name_of(x.state_at(now_ms))};
-  auto out
-    = bold(x.id, style) + '\n' + nodes::flow_name(x.message) + ": "
-      + (state == "overdue" ? red(state, style) : state) + "; began " + nodes::time_text(x.began_ms)
-      + " UTC, last step after " + std::to_string(x.ended_ms - x.began_ms) + " ms, deadline "
-      + nodes::time_text(x.deadline_ms) + "\n\n" + picture.draw() + '\n' + std::to_string(x.handled)
-      + (x.handled == 1 ? " message" : " messages") + " handled.\n";
+  auto out = bold(x.id, style) + '\n' + nodes::flow_name(x.message) + ": "
+             + (state == "overdue" ? red(state, style) : state) + "; started "
+             + nodes::time_text(x.began_ms) + " UTC, last step after "
+             + std::to_string(x.ended_ms - x.began_ms) + " ms, deadline "
+             + nodes::time_text(x.deadline_ms) + "\n\n" + picture.draw() + '\n'
+             + std::to_string(x.handled) + (x.handled == 1 ? " message" : " messages")
+             + " handled.\n";
   for (auto& step : x.open)
     out += waits_text(step, now_ms);
   for (auto& step : x.lost)

@@ -20,14 +20,14 @@ using nlohmann::json;
 
 help_contents overview_contents(const command_table& commands) {
   help_contents out{
-    {{"The cluster",
+    {{"Inspect the cluster",
       {"nodes", "partitions", "actors", "inspect", "at", "supervisors", "metrics", "tail"}},
-     {"What happened", {"history", "flows", "flow", "dead-letters", "dead-letters show"}},
-     {"Acting",
+     {"Trace messages", {"history", "flows", "flow", "dead-letters", "dead-letters show"}},
+     {"Make changes",
       {"send", "dead-letters retry", "dead-letters drop", "transfer", "drain", "undrain", "join",
        "remove", "restart", "passivate", "log-level", "snapshot"}},
-     {"The shell", {"help", "login", "whoami", "exit"}}},
-    "`help messages` lists the messages that you can send, and `help MESSAGE` their fields.\n"};
+     {"Use the shell", {"help", "login", "whoami", "exit"}}},
+    "`help messages` lists the messages that you can send. `help MESSAGE` lists their fields.\n"};
   application_shell().change_help(out);
   command_group others{"Other commands", {}};
   for (const auto& x : commands.all())
@@ -41,13 +41,13 @@ help_contents overview_contents(const command_table& commands) {
 }
 
 constexpr std::string_view stuck
-  = "A flow is stuck? `flows --overdue` lists those that wait too long, `flow ID` draws one and\n"
-    "says what it waits for; `dead-letters show ID` has the error of a message that was set "
-    "aside.\n"
-    "TAB completes, `help COMMAND` explains, Ctrl-C stops a command, Ctrl-D ends the shell.\n";
+  = "If a flow is stuck, find it with `flows --overdue` and run `flow ID` to see what it is\n"
+    "waiting for. `dead-letters show ID` shows why a message could not be handled.\n"
+    "Tab completes, `help COMMAND` gives details, Ctrl-C stops a command and Ctrl-D exits.\n";
 
 report help_messages() {
-  report out{json::array(), text_table{{{"Message"}, {"Kind"}, {"What", false, 20}}, {}}};
+  report out{json::array(),
+             text_table{{{"Message"}, {"Kind"}, {"Description", false, 20, "what"}}, {}}};
   for (auto& x : catalogue_data::messages()) {
     if (!nodes::may_be_typed(x))
       continue;
@@ -114,7 +114,7 @@ report help_command(const command& what) {
     out.before += '\n' + text.substr(text.find('\n') + 1);
   }
   if (what.question)
-    out.before += "\nIt asks first; a script has to give --yes.\n";
+    out.before += "\nThis command asks for confirmation. In a script, add --yes.\n";
   out.before += "\nExample: " + what.example + '\n';
   return out;
 }
@@ -174,7 +174,7 @@ tl::expected<report, std::string> help_about(const command_table& commands,
   if (const auto* info = catalogue_data::find(topic))
     return help_message(*info);
   return tl::unexpected{commands.unknown(topic)
-                        + " `help messages` lists the messages of the catalogue."};
+                        + " `help messages` lists the messages that you can send."};
 }
 
 } // namespace touchline::shell

@@ -93,7 +93,7 @@ std::vector<std::string> audit_row(const json& x) {
     = x.contains("facts") ? x["facts"].front().value("acted", json::object()) : json::object();
   return {x["position"].dump(),
           nodes::time_text(x["handled_ms"].get<int64_t>()),
-          acted.value("who", "nobody in particular"),
+          acted.value("who", "anonymous"),
           acted.value("role", ""),
           acted.value("from", ""),
           acted.value("what", cell_text(x["message"])),
@@ -125,7 +125,7 @@ std::string counts_text(const nodes::flow_counts& counts) {
   }
   return std::to_string(completed) + " completed, " + std::to_string(running) + " running, "
          + std::to_string(overdue) + " overdue, " + std::to_string(lost)
-         + " lost a step; `flow ID` draws one.\n";
+         + " lost a step. `flow ID` shows one in detail.\n";
 }
 
 result show_flows(session& with, const invocation& how) {
@@ -138,17 +138,17 @@ result show_flows(session& with, const invocation& how) {
     state = "overdue";
   if (!state.empty() && state != "completed" && state != "running" && state != "overdue"
       && state != "lost")
-    return tl::unexpected{
-      std::string{"A flow is completed, running or overdue, or it lost a step (lost)."}};
+    return tl::unexpected{std::string{"--state must be completed, running, overdue or lost."}};
   auto counts = nodes::count_flows(*flows, now_ms);
   auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
   auto listed = nodes::choose_flows(*flows, state, limit, now_ms);
-  report out{nodes::flows_json(counts, listed, now_ms), text_table{{{"State"},
-                                                                    {"Began (UTC)", false, 12},
-                                                                    {"Flow", false, 10},
-                                                                    {"Id"},
-                                                                    {"Waits for", false, 12}},
-                                                                   {}}};
+  report out{nodes::flows_json(counts, listed, now_ms),
+             text_table{{{"State"},
+                         {"Started (UTC)", false, 12, "began-(utc)"},
+                         {"Flow", false, 10},
+                         {"ID"},
+                         {"Waiting for", false, 12, "waits-for"}},
+                        {}}};
   std::vector<std::string> ids;
   for (const auto* x : listed) {
     ids.push_back(x->id);
@@ -167,9 +167,9 @@ result show_flow(session& with, const invocation& how) {
   if (!story)
     return tl::unexpected{with.explain(story.error())};
   if (story->steps.empty())
-    return tl::unexpected{"There is no flow \"" + id
-                          + "\"; `flows` lists those that wait, `flows "
-                            "--state completed` the others."};
+    return tl::unexpected{
+      "There is no flow \"" + id
+      + "\". `flows` lists unfinished flows, and `flows --state completed` lists the rest."};
   auto now_ms = actors::system_clock().now_ms();
   report out{nodes::flow_json(*story, now_ms)};
   out.before = draw_flow(*story, now_ms, with.options().style);
@@ -184,7 +184,7 @@ tl::expected<DeadLetter, std::string> find_letter(session& with, const std::stri
     return tl::unexpected{with.explain(bytes.error())};
   DeadLetter letter;
   if (!*bytes)
-    return tl::unexpected{"There is no dead letter \"" + id + "\"; `dead-letters` lists them."};
+    return tl::unexpected{"There is no dead letter \"" + id + "\". List them with `dead-letters`."};
   if (!letter.ParseFromString(**bytes))
     return tl::unexpected{"The dead letter " + id + " is unreadable."};
   return letter;
@@ -193,7 +193,7 @@ tl::expected<DeadLetter, std::string> find_letter(session& with, const std::stri
 result list_letters(session& with, const invocation& how) {
   constexpr size_t page = 64;
   auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
-  report out{json::array(), text_table{{{"Id"},
+  report out{json::array(), text_table{{{"ID"},
                                         {"Message"},
                                         {"From", false, 10},
                                         {"Flow", false, 8},
@@ -222,9 +222,10 @@ result list_letters(session& with, const invocation& how) {
     }
   }
   if (ids.empty())
-    out.after = "No message was set aside.\n";
+    out.after = "There are no dead letters.\n";
   else
-    out.after = "`dead-letters show ID` prints one, `dead-letters retry ID` sends it again.\n";
+    out.after
+      = "Use `dead-letters show ID` for details, or `dead-letters retry ID` to resend one.\n";
   return out;
 }
 
@@ -248,7 +249,7 @@ result retry_letter(session& with, const invocation& how) {
   with.questions().note(what, reply.ok() ? "handled" : reply.text);
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})};
-  return sentence("The message is handled; the dead letter is gone.",
+  return sentence("The message was handled, and the dead letter has been removed.",
                   {{"id", how.argument(0)}, {"handled", true}});
 }
 
@@ -258,12 +259,12 @@ result drop_letter(session& with, const invocation& how) {
   auto done = with.questions().drop_dead_letter(how.argument(0));
   if (!done)
     return tl::unexpected{with.explain(done.error())};
-  return sentence("The dead letter is dropped; its flow has lost a step.",
+  return sentence("Dropped the dead letter. Its flow is now marked as lost.",
                   {{"id", how.argument(0)}, {"dropped", true}});
 }
 
 std::string ask_drop(const invocation& how) {
-  return "The message in " + how.argument(0) + " is lost for good. Go on?";
+  return "Permanently delete the message in " + how.argument(0) + "?";
 }
 
 } // namespace
@@ -274,8 +275,8 @@ result show_history(session& with, const invocation& how) {
   if (!last)
     return tl::unexpected{with.explain(last.error())};
   if (*last == 0)
-    return tl::unexpected{"There is no entity " + address + "; `actors " + address
-                          + "*` lists those that are."};
+    return tl::unexpected{"There is no entity " + address + ". Use `actors " + address
+                          + "*` to look for similar addresses."};
   auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
   auto to = std::min(how.number("--to", *last), *last);
   // Without a beginning the newest records are shown.
@@ -306,21 +307,21 @@ result show_history(session& with, const invocation& how) {
   auto shown_to = from + out.data.size();
   if (from > 1 || shown_to <= *last)
     out.after = "Records " + std::to_string(from) + " to " + std::to_string(shown_to - 1) + " of "
-                + std::to_string(*last) + "; --from N, --to N and --limit N show others.\n";
+                + std::to_string(*last) + ". Use --from N, --to N or --limit N to see others.\n";
   return out;
 }
 
 std::vector<command> record_family() {
-  const option limit{"--limit", "N", word_kind::number, "at most so many"};
+  const option limit{"--limit", "N", word_kind::number, "maximum number of rows"};
   const auto example = application_shell().example_kind() + "/KEY";
   const parameter letter{"ID", word_kind::dead_letter};
   return {
     {"history",
      {{"ADDRESS", word_kind::address}},
-     {{"--from", "N", word_kind::number, "from this record on"},
-      {"--to", "N", word_kind::number, "up to this record"},
+     {{"--from", "N", word_kind::number, "start at this record"},
+      {"--to", "N", word_kind::number, "end at this record"},
       limit},
-     "The records of an entity: what it handled, when, and what followed",
+     "Show the messages that an entity handled and sent",
      "Shows the newest 100 records by default. `at ADDRESS N` shows the state after record N, and\n"
      "`flow ID` the other records of the same flow.",
      "history " + example,
@@ -328,44 +329,41 @@ std::vector<command> record_family() {
      show_history},
     {"flows",
      {},
-     {{"--overdue", "", word_kind::text, "only those beyond their deadline"},
-      {"--state", "STATE", word_kind::text, "completed, running, overdue or lost"},
+     {{"--overdue", "", word_kind::text, "list only overdue flows"},
+      {"--state", "STATE", word_kind::text, "list only completed, running, overdue or lost flows"},
       limit},
-     "Flows that run, wait, or lost a step, and what they wait for",
-     "A flow is everything that follows from one command. It is overdue when a message of it "
-     "waits\n"
-     "beyond its deadline. To find out why one is stuck: `flow ID` draws it and says what it "
-     "waits\n"
-     "for; if that is a dead letter, `dead-letters show ID` has the error; if it is an entity,\n"
-     "`inspect ADDRESS` and `partitions` show whether it can work.",
+     "List unfinished flows and what they are waiting for",
+     "A flow is all the messages that one command causes. It is overdue if one of them is still\n"
+     "waiting after the deadline. Run `flow ID` to see what a stuck flow is waiting for. For a\n"
+     "dead letter, `dead-letters show ID` shows the error. For an entity, check\n"
+     "`inspect ADDRESS` and `partitions`.",
      "flows --overdue",
      nullptr,
      show_flows},
     {"flow",
      {{"ID", word_kind::flow}},
      {},
-     "One flow, drawn as a sequence between actors and nodes",
-     "Each line is a message: when it was handled and on which node, an arrow from its sender to "
-     "its\n"
-     "receiver. An arrow that ends in ? is a message that still waits, one that ends in x was set\n"
-     "aside as a dead letter.",
+     "Draw a flow as a sequence diagram",
+     "Each line shows one message: when and on which node it was handled, and an arrow from\n"
+     "sender to receiver. An arrow ends in ? if the message is still waiting, and in x if it\n"
+     "became a dead letter.",
      "flow t2",
      nullptr,
      show_flow},
     {"dead-letters",
      {},
      {limit},
-     "Messages that were set aside because they could not be handled",
-     "A handler that fails three times in a row, or a refusal between entities, makes one. Repair "
-     "the\n"
-     "cause, then `dead-letters retry ID`; what makes no sense any more, `dead-letters drop ID`.",
+     "List messages that could not be handled",
+     "A message becomes a dead letter if its handler fails three times in a row, or if one entity\n"
+     "rejects it from another. Fix the cause and run `dead-letters retry ID`, or discard the\n"
+     "message with `dead-letters drop ID`.",
      "dead-letters",
      nullptr,
      list_letters},
     {"dead-letters show",
      {letter},
      {},
-     "One of them, with the message itself",
+     "Show a dead letter, including its message",
      "",
      "dead-letters show " + example + "@7",
      nullptr,
@@ -373,16 +371,16 @@ std::vector<command> record_family() {
     {"dead-letters retry",
      {letter},
      {},
-     "Send it to its receiver again",
-     "It is dropped when it is handled, and stays when it fails again.",
+     "Resend a dead letter to its receiver",
+     "The dead letter is removed if the message is handled, and kept if it fails again.",
      "dead-letters retry " + example + "@7",
      nullptr,
      retry_letter},
     {"dead-letters drop",
      {letter},
      {},
-     "Forget it for good",
-     "Its flow has lost a step then, and `flows --state lost` says so.",
+     "Delete a dead letter permanently",
+     "Its flow is marked as lost, and appears in `flows --state lost`.",
      "dead-letters drop " + example + "@7",
      ask_drop,
      drop_letter},

@@ -68,10 +68,10 @@ tl::expected<std::unique_ptr<session>, std::string> session::open(
   if (!access && access.error().code == CONFLICT)
     return tl::unexpected{access.error().text};
   if (!access)
-    return tl::unexpected{access.error().text + " Look whether a node runs there (`"
-                          + program_name()
-                          + " nodes`, its log), and "
-                            "whether the cluster wants --tls-ca, --tls-certificate and --tls-key."};
+    return tl::unexpected{
+      access.error().text + " Check that a node is running at that address (see its log, or `"
+      + program_name()
+      + " nodes`), and whether the cluster needs --tls-ca, --tls-certificate and --tls-key."};
   std::unique_ptr<session> out{new session{common, options, std::move(*access)}};
   if (const auto& tls = common.connect->tls;
       !tls.certificate.empty() && common.connect->owned.empty())
@@ -133,11 +133,13 @@ std::optional<std::string> session::news() {
   if (node_ == before)
     return std::nullopt;
   if (node_ == 0)
-    return nodes::node_name(before) + " is gone, and no other node is connected; trying again.";
+    return "Lost the connection to " + nodes::node_name(before)
+           + ", and no other node is reachable. Retrying.";
   if (before == 0)
     return known_.empty() ? std::nullopt
-                          : std::optional{nodes::node_name(node_) + " is there; going on with it."};
-  return nodes::node_name(before) + " is gone; going on with " + nodes::node_name(node_) + '.';
+                          : std::optional{"Reconnected to " + nodes::node_name(node_) + '.'};
+  return "Lost the connection to " + nodes::node_name(before) + ". Now connected to "
+         + nodes::node_name(node_) + '.';
 }
 
 answer session::wait(const std::string& id, std::optional<answer>& reply) {
@@ -148,8 +150,8 @@ answer session::wait(const std::string& id, std::optional<answer>& reply) {
   client_->abandon();
   return {id,
           UNAVAILABLE,
-          "It was stopped before the answer came; whether it took effect is unknown, send it again "
-          "under the same id to find out.",
+          "Stopped before the reply arrived, so the command may or may not have taken effect. Send "
+          "it again with the same --id to find out.",
           {},
           0,
           false};
@@ -195,7 +197,8 @@ std::string session::explain(const refusal& why) const {
     return why.text + " Try `login ACCOUNT`.";
   if (why.code == UNAVAILABLE || why.code == DEADLINE_EXCEEDED)
     return why.text
-           + " Look at `nodes` and `partitions`: each partition needs a majority of its replicas.";
+           + " Check `nodes` and `partitions`: each partition needs a majority of its replicas to "
+             "be up.";
   return why.text;
 }
 

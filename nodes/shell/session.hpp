@@ -80,7 +80,7 @@ public:
     if (!reply.ok())
       return tl::unexpected{explain({reply.code, reply.text})};
     if (!body.ParseFromString(reply.body))
-      return tl::unexpected{"The answer of " + body.GetTypeName() + " is unreadable."};
+      return tl::unexpected{"The reply is not a valid " + body.GetTypeName() + "."};
     return body;
   }
 

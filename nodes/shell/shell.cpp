@@ -79,7 +79,7 @@ private:
       return tell(where + result.error());
     if (!over_)
       with_.show(*result);
-    return std::cout || tell("Standard output cannot be written.");
+    return std::cout || tell("Cannot write to standard output.");
   }
 
   /// Whether what cannot be undone may be done; one sentence when not.
@@ -88,11 +88,12 @@ private:
       return {};
     auto question = x.what->question(x.how);
     if (!with_.options().interactive)
-      return tl::unexpected{
-        x.what->name + " asks first, and nobody is here to answer: give --yes. (" + question + ')'};
+      return tl::unexpected{x.what->name
+                            + " needs confirmation. Add --yes to run it without a terminal. ("
+                            + question + ')'};
     if (ask(question))
       return {};
-    return tl::unexpected{std::string{"Nothing was done."}};
+    return tl::unexpected{std::string{"Cancelled. Nothing was changed."}};
   }
 
   bool tell(const std::string& sentence) const {
@@ -160,7 +161,7 @@ void greet(session& with) {
             << (with.cluster().empty() ? "" : " of the cluster " + with.cluster()) << '.';
   if (auto who = with.questions().who_am_i(); who && !who->authority.note().empty())
     std::cout << ' ' << who->authority.note();
-  std::cout << " `help` lists the commands, TAB completes them.\n" << std::flush;
+  std::cout << " Type `help` to list the commands, or press Tab to complete one.\n" << std::flush;
 }
 
 int run_terminal(shell& commands, session& with) {
@@ -193,7 +194,7 @@ tl::expected<void, std::string> log_in(session& with, const shell_request& reque
     return with.use_token(request.token);
   if (request.user.empty())
     return {};
-  auto password = nodes::read_password("Password of " + request.user + ": ");
+  auto password = nodes::read_password("Password for " + request.user + ": ");
   if (!password)
     return tl::unexpected{password.error()};
   return with.log_in(request.user, *password);

@@ -24,12 +24,12 @@ result help(session&, const invocation& how) {
 }
 
 result login(session& with, const invocation& how) {
-  auto password = nodes::read_password("Password of " + how.argument(0) + ": ");
+  auto password = nodes::read_password("Password for " + how.argument(0) + ": ");
   if (!password)
     return tl::unexpected{password.error()};
   if (auto done = with.log_in(how.argument(0), *password); !done)
     return tl::unexpected{done.error()};
-  return sentence("Logged in as " + with.account() + ", for 15 minutes.",
+  return sentence("Signed in as " + with.account() + " for 15 minutes.",
                   {{"account", with.account()}});
 }
 
@@ -38,8 +38,10 @@ result whoami(session& with, const invocation&) {
   if (!who)
     return tl::unexpected{with.explain(who.error())};
   const auto& x = who->authority;
-  auto name = x.name().empty() ? std::string{"nobody in particular"} : x.name();
-  auto may = x.may_act() ? "may look and act" : x.may_look() ? "may look" : "may do nothing here";
+  auto name = x.name().empty() ? std::string{"anonymous"} : x.name();
+  auto may = x.may_act()    ? "read and write access"
+             : x.may_look() ? "read-only access"
+                            : "no access";
   return sentence(name + (x.role().empty() ? "" : ", " + x.role()) + ": " + may + '.'
                     + (x.note().empty() ? "" : ' ' + x.note()),
                   {{"name", x.name()},
@@ -60,28 +62,21 @@ std::vector<command> shell_family() {
     {"help",
      {{"TOPIC", word_kind::command, false, true}},
      {},
-     "The commands, or one of them, or a message",
-     "`help messages` lists the messages that can be sent, `help MESSAGE` the fields of one.",
+     "List the commands, or explain a command or a message",
+     "`help messages` lists the messages that you can send. `help MESSAGE` lists their fields.",
      "help flows",
      nullptr,
      help},
     {"login",
      {{"ACCOUNT"}},
      {},
-     "Ask as an account from now on",
-     "The password is asked for and not shown. After 15 minutes it is asked for again.",
+     "Sign in to an account",
+     "Prompts for the password without showing it. You must sign in again after 15 minutes.",
      "login ann",
      nullptr,
      login},
-    {"whoami",
-     {},
-     {},
-     "As whom the cluster takes you, and what you may",
-     "",
-     "whoami",
-     nullptr,
-     whoami},
-    {"exit", {}, {}, "End the shell", "Ctrl-D does the same.", "exit", nullptr, leave},
+    {"whoami", {}, {}, "Show your identity and permissions", "", "whoami", nullptr, whoami},
+    {"exit", {}, {}, "Exit the shell", "Ctrl-D does the same.", "exit", nullptr, leave},
   };
 }
 
@@ -94,7 +89,7 @@ command_table make_table() {
   application_shell().change_commands(all);
   for (auto& x : all)
     if (x.question)
-      x.options.push_back({"--yes", "", word_kind::text, "do it without asking"});
+      x.options.push_back({"--yes", "", word_kind::text, "do not ask for confirmation"});
   return command_table{std::move(all)};
 }
 

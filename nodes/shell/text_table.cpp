@@ -141,7 +141,7 @@ std::string to_csv(const text_table& table) {
   };
   std::vector<std::string> titles;
   for (auto& column : table.columns) {
-    auto& title = titles.emplace_back(column.title);
+    auto& title = titles.emplace_back(column.csv_title ? column.csv_title : column.title);
     for (auto& c : title)
       c = c == ' ' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
   }

@@ -16,6 +16,8 @@ struct text_column {
   /// Where the window is too small, the widest columns are cut, down to this many characters; 0 for
   /// one that is never cut.
   size_t least = 0;
+  /// The released CSV title, where it differs from the one that `title` gives.
+  const char* csv_title = nullptr;
 };
 
 /// Rows have as many cells as there are columns; cells are single lines of UTF-8.

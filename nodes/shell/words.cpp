@@ -48,15 +48,15 @@ typed_line cut_line(std::string_view line) {
 
 tl::expected<std::vector<word>, std::string> split_words(std::string_view line) {
   if (line.size() > max_line_bytes)
-    return tl::unexpected<std::string>{"A line has at most " + std::to_string(max_line_bytes)
-                                       + " bytes."};
+    return tl::unexpected<std::string>{"The line is too long. The limit is "
+                                       + std::to_string(max_line_bytes) + " bytes."};
   auto cut = cut_line(line);
   if (cut.open_quote == '"')
     return tl::unexpected<std::string>{
-      "The quote \" is not closed; put another one where the text ends."};
+      "A double quote is not closed. Add \" at the end of the text."};
   if (cut.open_quote == '\'')
     return tl::unexpected<std::string>{
-      "The quote ' is not closed; put another one where the text ends."};
+      "A single quote is not closed. Add ' at the end of the text."};
   return std::move(cut.words);
 }
 

@@ -6,6 +6,7 @@
 #include "nodes/records/stored_flows.hpp"
 #include "server/commands/league_command_line.hpp"
 #include "server/history/audit.hpp"
+#include "text/counted.hpp"
 
 #include <algorithm>
 #include <iostream>
@@ -47,14 +48,15 @@ json to_json(const pyramid_audit& x) {
 void print_text(const pyramid_audit& x) {
   std::cout << x.pyramid << '\n';
   for (auto& [league, teams] : x.leagues)
-    std::cout << "  " << league << ": " << teams << " teams\n";
+    std::cout << "  " << league << ": " << counted(teams, "team") << '\n';
   std::cout << "  players: " << x.players_in_squads << " in squads, " << x.players_in_transfer
-            << " in transfer\n";
+            << " being transferred\n";
   for (auto& [currency, money] : x.money)
-    std::cout << "  " << currency << ", minor units: " << money.balances << " with the teams, "
-              << money.in_transfers << " in transfers, " << money.outside << " outside; "
-              << money.capital << " of capital, " << money.paid_by_sponsors << " paid by sponsors, "
-              << money.on_the_way << " of it on the way"
+    std::cout << "  " << currency << " in minor units: " << money.balances << " held by teams, "
+              << money.in_transfers << " in open transfers, " << money.outside
+              << " paid outside the league; " << money.capital << " starting capital, "
+              << money.paid_by_sponsors << " paid by sponsors (" << money.on_the_way
+              << " still in transit)"
               << (money.from_fines == 0
                     ? std::string{}
                     : ", " + std::to_string(-money.from_fines) + " paid in fines")
@@ -80,7 +82,7 @@ tl::expected<std::string, refusal> conflicts_of_cluster(const common_options& op
 
 /// Each side of a conflict adds up by itself, although it lacks acknowledged commands.
 int fail_for_conflicts(const std::string& conflicts) {
-  return fail("The audit fails while a conflict is open: " + conflicts + '.');
+  return fail("The audit cannot pass until this conflict is resolved: " + conflicts + '.');
 }
 
 int print_audit(const common_options& options) {
@@ -118,19 +120,20 @@ int print_audit(const common_options& options) {
   } else {
     for (auto& x : *pyramids)
       print_text(x);
-    std::cout << "Messages on their way: " << waiting << ", dead letters: " << dead << '\n'
-              << (sound ? "Everything adds up.\n" : "It does not add up.\n");
+    std::cout << "Messages in transit: " << waiting << ", dead letters: " << dead << '\n'
+              << (sound ? "Everything adds up.\n" : "The data is inconsistent.\n");
   }
   if (!std::cout.flush())
-    return fail("Standard output cannot be written.");
-  return sound ? 0 : fail("What is stored does not add up; the audit says where.");
+    return fail("Cannot write to standard output.");
+  return sound ? 0 : fail("The audit found inconsistent data. See its report for details.");
 }
 
 } // namespace
 
 void add_audit_command(CLI::App& app, arguments& args, chosen_command& chosen) {
   auto* audit
-    = app.add_subcommand("audit", "Check that teams, players and money add up in what is stored");
+    = app.add_subcommand("audit", "Check the stored teams, players and money for consistency");
+  audit->footer("The exit status is 1 if the audit finds a problem.");
   add_report_output(*audit, args);
   on_chosen(*audit, args, chosen, print_audit);
 }

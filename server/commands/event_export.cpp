@@ -19,10 +19,11 @@
 #include "server/history/privacy_facts.hpp"
 #include "server/seasons/table_format.hpp"
 #include "storage/private_files.hpp"
+#include "text/counted.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #include <deque>
+#include <iostream>
 #include <limits>
 #include <map>
 #include <optional>
@@ -101,7 +102,7 @@ public:
       auto again = from_.read_record(address_, found.position);
       if (!again || !*again)
         return tl::unexpected{"Record " + std::to_string(found.position) + " of " + address_
-                              + " cannot be read again."};
+                              + " could not be read a second time."};
       found.bytes = std::move(**again);
     }
     out.set_record(std::move(found.bytes));
@@ -142,8 +143,8 @@ tl::expected<event_filter, std::string> find_filter(const export_request& what,
   for (auto& name : what.messages) {
     const auto* info = catalogue_data::find(std::string_view{name});
     if (!info)
-      return tl::unexpected{"There is no message " + excerpt(name)
-                            + "; `touchline catalogue` has all of them."};
+      return tl::unexpected{"There is no message called " + excerpt(name)
+                            + ". `touchline catalogue` lists all messages."};
     out.names.insert(info->name);
   }
   auto is_there = [&entities](const std::string& kind, const std::string& key) {
@@ -153,7 +154,7 @@ tl::expected<event_filter, std::string> find_filter(const export_request& what,
     });
   };
   if (!what.league.empty() && !is_there("", what.league))
-    return tl::unexpected{"There is no league " + excerpt(what.league) + "."};
+    return tl::unexpected{"There is no division or league " + excerpt(what.league) + "."};
   if (!what.team.empty() && !is_there("team/", what.team))
     return tl::unexpected{"There is no team " + excerpt(what.team) + "."};
   for (const auto& key : {what.league, what.team})
@@ -181,8 +182,7 @@ public:
     const auto pyramid = pyramid_of_address(x.address());
     const auto* rules = rules_at(x.address());
     if (!rules)
-      return tl::unexpected{"The records that say what is public about " + x.address()
-                            + " cannot be read."};
+      return tl::unexpected{"Cannot read the privacy settings for " + x.address() + "."};
     if (!may_read_entity({}, pyramid, *rules, true))
       return std::nullopt;
     const auto team = team_of_address(x.address());
@@ -311,8 +311,7 @@ int export_events(const common_options& options, const export_request& what) {
   if (auto finished = out->finish(); !finished)
     return fail(finished.error());
   if (what.file != "-")
-    std::fprintf(stderr, "%llu events are in %s.\n", static_cast<unsigned long long>(*count),
-                 what.file.c_str());
+    std::cerr << "Exported " << counted(*count, "event") << " to " << what.file << ".\n";
   return 0;
 }
 

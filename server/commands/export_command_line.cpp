@@ -8,19 +8,27 @@ namespace touchline::nodes {
 
 void add_export_command(CLI::App& app, arguments& args, chosen_command& chosen) {
   auto what = std::make_shared<export_request>();
-  auto* command = app.add_subcommand("export", "Write the events of all seasons to a file");
-  command->add_option("FILE", what->file, "Where to; - for standard output")->required();
-  command->add_flag("--force", what->force, "Replace a file that is there");
-  command->add_option("--league", what->league, "Only what names this league");
-  command->add_option("--team", what->team, "Only what names this team");
+  auto* command = app.add_subcommand("export", "Export the events of all seasons to a file");
+  command->footer(
+    "Writes committed events in the order in which they were handled, in the format of the API's "
+    "live events but with all their facts. The same data always gives the same file.\n"
+    "The file appears only once it is complete. Only its owner can read it, even with --public. To "
+    "publish it, change its permissions or redirect standard output.");
+  command->add_option("FILE", what->file, "Output file, or - for standard output")->required();
+  command->add_flag("--force", what->force, "Overwrite the file if it exists");
+  command->add_option("--league", what->league,
+                      "Export only events about the division with this key");
+  command->add_option("--team", what->team, "Export only events about the team with this key");
   command
     ->add_option("--message", what->messages,
-                 "Only of these messages, as in result.create,team.update")
+                 "Export only events from these messages, such as result.create,team.update")
     ->delimiter(',');
-  command->add_flag("--public", what->is_public,
-                    "Only what everybody sees: no wages, and no people whom a league hides");
+  command->add_flag(
+    "--public", what->is_public,
+    "Export only public data, without wages or the people that a league has hidden");
   command
-    ->add_option("--format", what->format, "jsonl, a JSON object a line, or csv (default: jsonl)")
+    ->add_option("--format", what->format,
+                 "Output format (default: jsonl, one JSON object per line)")
     ->check(CLI::IsMember({"jsonl", "csv"}));
   on_chosen(*command, args, chosen,
             [what](const common_options& options) { return export_events(options, *what); });

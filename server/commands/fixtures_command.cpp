@@ -45,18 +45,18 @@ tl::expected<std::string, std::string> read_text(const std::string& file) {
     if (!std::filesystem::exists(file, failed))
       return tl::unexpected{"There is no file " + file + "."};
     if (std::filesystem::is_directory(file, failed))
-      return tl::unexpected{file + " is a folder; name a file in it."};
+      return tl::unexpected{file + " is a folder, not a file."};
     opened.open(file, std::ios::binary);
     if (!opened)
-      return tl::unexpected{file + " cannot be read; check its permissions."};
+      return tl::unexpected{"Cannot read " + file + ". Check its permissions."};
   }
   auto& in = file == "-" ? std::cin : opened;
   std::string text(max_fixtures_file_bytes + 1, '\0');
   in.read(text.data(), static_cast<std::streamsize>(text.size()));
   text.resize(static_cast<size_t>(in.gcount()));
   if (text.size() > max_fixtures_file_bytes)
-    return tl::unexpected{file + " has more than " + std::to_string(max_fixtures_file_bytes)
-                          + " bytes; that is no list of wishes."};
+    return tl::unexpected{file + " is too large. The limit is "
+                          + std::to_string(max_fixtures_file_bytes) + " bytes."};
   return text;
 }
 
@@ -67,7 +67,7 @@ public:
     if (shows_)
       std::cerr << "\r" << now.steps * 100 / std::max<uint64_t>(now.all_steps, 1)
                 << " %, broken rules: " << now.best.hard << ", cost: " << now.best.soft
-                << "   (Ctrl-C for the best so far) " << std::flush;
+                << "   (Ctrl-C keeps the best so far) " << std::flush;
     return !signals_.wait(0);
   }
 
@@ -172,7 +172,7 @@ int meet_wishes(const generation& what, std::string text) {
     const auto before = grounds.bookings.size();
     add_bookings(*other, file, grounds);
     if (grounds.bookings.size() == before)
-      return fail(file + " has no match with a day and a ground; give it a column \"ground\".");
+      return fail(file + " has no match with both a date and a ground. Add a \"ground\" column.");
   }
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
   auto wishes = timetable::read_wishes(text, today, {}, grounds);
@@ -219,24 +219,33 @@ int generate(const generation& what) {
 void add_fixtures_command(CLI::App& app, chosen_command& chosen) {
   constexpr uint64_t longest = 86'400;
   auto what = std::make_shared<generation>();
-  auto* fixtures = app.add_subcommand("fixtures", "Make fixture lists");
+  auto* fixtures = app.add_subcommand("fixtures", "Generate fixture lists");
   fixtures->require_subcommand(1);
   auto* command = fixtures->add_subcommand(
-    "generate", "Make a fixture list from wishes, or solve an instance in the RobinX format");
-  command->add_option("FILE", what->file, "Wishes, one in a line, or an instance; - for the input")
+    "generate", "Generate a fixture list, or solve a RobinX timetabling instance");
+  command->footer(
+    "The exit status is 1 if the best fixture list found breaks a rule that must be kept.");
+  command
+    ->add_option("FILE", what->file,
+                 "Scheduling rules, one per line, or a RobinX instance; - for standard input")
     ->required();
   command->add_option("--output", what->output,
-                      "Write the list as CSV, or the timetable as RobinX; - for standard output");
-  command->add_flag("--force", what->force, "Replace the file of --output if it is there");
-  command->add_option("--keep", what->keep,
-                      "A list (CSV or football.json) to change as little as possible");
+                      "Write the fixture list as CSV, or the solution as RobinX, to this file; - "
+                      "for standard output");
+  command->add_flag("--force", what->force, "Overwrite the output file if it exists");
+  command->add_option(
+    "--keep", what->keep,
+    "Existing fixture list (CSV or football.json) to change as little as possible");
   command
     ->add_option("--beside", what->beside,
-                 "The list of a division that shares grounds; may be repeated")
+                 "Fixture list of another division that shares grounds with this one (repeatable)")
     ->allow_extra_args(false);
-  command->add_option("--seconds", what->seconds, "How long to search, about")
+  command
+    ->add_option("--seconds", what->seconds,
+                 "Approximate search time (default: 2, or 60 for a RobinX instance)")
     ->check(CLI::Range(uint64_t{1}, longest));
-  command->add_option("--seed", what->seed, "The same seed, the same list");
+  command->add_option("--seed", what->seed,
+                      "Random seed; the same seed gives the same fixture list (default: 0)");
   command->callback([what, &chosen] { chosen = [what] { return generate(*what); }; });
 }
 

@@ -116,16 +116,23 @@ int print_outlook(const outlook_request& request, const league_arguments& args) 
 
 std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments& args) {
   auto request = std::make_shared<outlook_request>();
-  command.add_option("WHAT", request->what,
-                     "Files, of which the newest season is forecast; or a league and a season");
-  command.add_option("--after", request->after, "Only what was known after this round, or day");
-  command.add_option("--if", request->assumed, "HOME-AWAY=2-1: what if a match to come ended so")
+  command.add_option(
+    "WHAT", request->what,
+    "Season files (the newest season is forecast), or the keys of a stored division and season");
+  command.add_option("--after", request->after,
+                     "Use only the results up to this round, or up to a date such as 2026-03-01");
+  command
+    .add_option("--if", request->assumed,
+                "Assume a result for an unplayed match, as HOME-AWAY=2-1 (repeatable)")
     ->take_all()
     ->expected(1)
     ->allow_extra_args(false);
-  command.add_option("--runs", request->options.runs, "How often the rest is played")
+  command
+    .add_option("--runs", request->options.runs,
+                "Number of times to simulate the rest of the season (default: 10000)")
     ->check(CLI::Range(uint32_t{1}, forecast::max_outlook_runs));
-  command.add_option("--seed", request->options.seed, "The same seed, the same forecast");
+  command.add_option("--seed", request->options.seed,
+                     "Random seed; the same seed gives the same forecast (default: 1)");
   add_reading(command, args);
   add_deductions(command, args);
   add_common(command, args);
@@ -136,7 +143,7 @@ std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments
 int run_outlook(const outlook_request& request, league_arguments& args) {
   if (request.what.empty()) {
     constexpr int wrong_usage = 2;
-    fail("Name the file of a season, or the keys of a league and a season.");
+    fail("Give a season file, or the keys of a division and a season.");
     return wrong_usage;
   }
   return parse_reading(args) && parse_deductions(args) ? print_outlook(request, args) : 1;
@@ -144,11 +151,12 @@ int run_outlook(const outlook_request& request, league_arguments& args) {
 
 void add_matches(CLI::App& forecast, league_arguments& args, chosen_command& chosen) {
   auto* matches
-    = forecast.add_subcommand("matches", "Say of each match to come how it may end, and what "
-                                         "hangs on it");
+    = forecast.add_subcommand("matches", "Forecast upcoming matches and show what is at stake");
   auto request = add_outlook(*matches, args);
   request->each_match = true;
-  matches->add_option("--days", request->days, "How many days from the next match on")
+  matches
+    ->add_option("--days", request->days,
+                 "Number of days to cover, starting with the next match (default: 7)")
     ->check(CLI::Range(1, 400));
   matches->callback([request, &args, &chosen] {
     chosen = [request, &args] { return run_outlook(*request, args); };
@@ -166,8 +174,8 @@ int evaluate_files(const std::vector<std::string>& files, const league_arguments
     seasons.push_back(forecast::to_dated_season(season));
   auto found = forecast::evaluate(seasons);
   if (found.matches == 0)
-    return fail("There is no result to hold a forecast against; name files of seasons that were "
-                "played.");
+    return fail("There are no results to compare the forecasts with. Use files of seasons that "
+                "have been played.");
   for (auto& note : found.notes)
     std::cerr << note << '\n';
   return print_result(
@@ -176,9 +184,11 @@ int evaluate_files(const std::vector<std::string>& files, const league_arguments
 
 void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& chosen) {
   auto files = std::make_shared<std::vector<std::string>>();
-  auto* evaluate = forecast.add_subcommand(
-    "evaluate", "Forecast the matches of past seasons from earlier days, and say how good it was");
-  evaluate->add_option("FILE", *files, "Seasons: football.json, CSV, XLSX, Football.TXT")
+  auto* evaluate
+    = forecast.add_subcommand("evaluate", "Measure the accuracy of forecasts against past seasons");
+  evaluate->footer("Forecasts each match using only earlier results, then compares the forecast "
+                   "with the actual result.");
+  evaluate->add_option("FILE", *files, "Season files: football.json, CSV, XLSX or Football.TXT")
     ->required();
   add_reading(*evaluate, args);
   add_report_output(*evaluate, args);
@@ -190,7 +200,7 @@ void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& ch
 } // namespace
 
 void add_forecast_commands(CLI::App& app, league_arguments& args, chosen_command& chosen) {
-  auto* forecast = app.add_subcommand("forecast", "Say how a season will end");
+  auto* forecast = app.add_subcommand("forecast", "Forecast a season's final points and positions");
   auto request = add_outlook(*forecast, args);
   add_matches(*forecast, args, chosen);
   add_evaluate(*forecast, args, chosen);

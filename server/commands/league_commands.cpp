@@ -2,6 +2,7 @@
 
 #include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/background_tasks.hpp"
+#include "nodes/command_line/help_layout.hpp"
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
@@ -16,17 +17,21 @@ class league_commands final : public application_commands {
 public:
   program_details details() const override {
     return {.title = "Touchline",
-            .description = "Touchline runs football leagues on actors that keep their state.",
+            .description = "Touchline runs football leagues: fixtures, results, tables and squads.",
             .cluster_name = "league",
             .is_packaged = true};
   }
 
   std::shared_ptr<void> add(CLI::App& app, chosen_command& chosen) const override {
     auto args = std::make_shared<league_arguments>();
+    // A command joins the group that `app` has when the command is added.
+    app.group("Run a league");
     add_season_commands(app, *args, chosen);
+    app.get_subcommand("run")->group(help_groups::try_it);
     add_fixtures_command(app, chosen);
     add_forecast_commands(app, *args, chosen);
     add_export_command(app, *args, chosen);
+    app.group(help_groups::inspect);
     add_audit_command(app, *args, chosen);
     return args;
   }
@@ -40,8 +45,9 @@ public:
           ->expected(1)
           ->allow_extra_args(false);
       };
-      add_list("--team", "teams", "Key of a team that the account owns");
-      add_list("--sponsor", "sponsors", "Key of a sponsor that the account is");
+      add_list("--team", "teams", "Key of a team that the account manages (repeatable)");
+      add_list("--sponsor", "sponsors",
+               "Key of a sponsor that the account represents (repeatable)");
     }
     use_league_help(app);
   }

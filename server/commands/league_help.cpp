@@ -16,27 +16,30 @@ struct option_help {
   const char* text;
 };
 
-constexpr const char* cluster_file_help = "A cluster's file, as config/cluster-3.conf";
+constexpr const char* cluster_file_help
+  = "The cluster's configuration file, such as config/cluster-3.conf";
 
 constexpr auto league_options = std::to_array<option_help>({
-  {"account", "ACCOUNT", "PYRAMID/NAME, or NAME for an account that belongs to no pyramid"},
-  {"send", "MESSAGE", "Its name, as in team.update or stats.get"},
-  {"history", "ADDRESS", "As in fixture-manager/english-premier-league/2022-23"},
-  {"dead-letters", "ID", "As in team/en/arsenal-fc@7"},
-  {"setup", "--data-dir",
-   "Where leagues are kept (default: as in the configuration that is there)"},
+  {"account", "ACCOUNT",
+   "LEAGUE/NAME, or just NAME for an account that belongs to no league. A team's own account is "
+   "LEAGUE/TEAM"},
+  {"send", "MESSAGE", "Message name, such as team.update or stats.get"},
+  {"history", "ADDRESS", "Entity address, such as fixture-manager/english-premier-league/2022-23"},
+  {"dead-letters", "ID", "Dead letter ID, such as team/en/arsenal-fc@7"},
   {"node", "--config", cluster_file_help},
   {"cluster", "--config", cluster_file_help},
-  {"config", "FILE", "As config/default.conf or config/cluster-3.conf (default: the service's)"},
-  {"front", "--public-reads", "Let everybody read leagues without a token, as a viewer may"},
+  {"config", "FILE",
+   "Configuration file to check, such as config/cluster-3.conf (default: the service's)"},
+  {"front", "--public-reads", "Give everyone a viewer's read access to leagues without signing in"},
 });
 
 void reword(CLI::App& command, std::string_view top_command) {
   // The commands that have `--connect` share one `--config`.
   if (auto* config = command.get_option_no_throw("--config");
       config && command.get_option_no_throw("--connect"))
-    config->description("A node's configuration, as config/default.conf. With that of a server, "
-                        "the command works against its running cluster");
+    config->description(
+      "Configuration file; config/default.conf explains the settings. If it describes a cluster "
+      "with a node on this machine, the command connects to that cluster");
   for (const auto& help : league_options)
     if (auto* option = command.get_option_no_throw(help.option);
         option && help.command == top_command)

@@ -21,8 +21,8 @@ namespace {
 std::string speed(uint32_t seasons, uint32_t matches, int64_t elapsed_ms) {
   auto seconds = static_cast<double>(std::max<int64_t>(elapsed_ms, 1)) / 1000;
   std::ostringstream out;
-  out << std::fixed << "Matches played now              " << matches
-      << "\nSeasons a second                " << std::setprecision(2) << seasons / seconds
+  out << std::fixed << "Matches played in this run      " << matches
+      << "\nSeasons per second              " << std::setprecision(2) << seasons / seconds
       << "\nResident memory                 " << std::setprecision(0) << resident_mib() << " MiB\n";
   return out.str();
 }
@@ -47,7 +47,7 @@ int simulate_pyramid(const season_options& options, const pyramid_configuration&
             << speed(what.seasons, played->played_now,
                      actors::system_clock().steady_ms() - began_ms);
   std::cout << format_seasons(played->seasons, options.format) << std::flush;
-  return std::cout ? 0 : fail("Standard output cannot be written.");
+  return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
 } // namespace touchline::nodes

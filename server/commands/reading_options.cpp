@@ -22,7 +22,7 @@ bool parse_pairs(const std::vector<std::string>& texts, const char* option,
   for (auto& text : texts) {
     const auto equals = text.rfind('=');
     if (equals == 0 || equals == std::string::npos) {
-      fail(std::string{option} + " takes two names with = between them, not \"" + text + "\".");
+      fail(std::string{option} + " needs two names separated by =, not \"" + text + "\".");
       return false;
     }
     into[text.substr(0, equals)] = text.substr(equals + 1);
@@ -33,27 +33,34 @@ bool parse_pairs(const std::vector<std::string>& texts, const char* option,
 } // namespace
 
 void add_reading(CLI::App& command, league_arguments& args) {
-  command.add_option("--name", args.choice.reading.name,
-                     "League and season, as \"Sunday League 2026/27\" (default: from the file)");
   command.add_option(
-    "--rules", args.choice.rules.rule_set,
-    "england, spain, italy, germany, france or standard (default: from the file's name)");
+    "--name", args.choice.reading.name,
+    "Name of the division and season, such as \"Sunday League 2026/27\" (default: from the file)");
+  command.add_option("--rules", args.choice.rules.rule_set,
+                     "Rule set: england, spain, italy, germany, france or standard (default: the "
+                     "country in the file name, as in en.1.json, otherwise standard)");
   command
     .add_option("--meetings", args.choice.reading.meetings,
-                "How often every two teams meet, 1 to 4 (default: as the matches tell, 2 at least)")
+                "Number of times that each pair of teams meets (default: worked out from the "
+                "matches, but at least 2)")
     ->check(CLI::Range(1, 4));
-  command.add_option("--dates", args.dates, "What stands first in 05/09/2026: day or month")
+  command
+    .add_option("--dates", args.dates,
+                "Whether the day or the month comes first in dates such as 05/09/2026")
     ->check(CLI::IsMember({"day", "month"}));
   command
-    .add_option("--column", args.columns,
-                "WHAT=HEADING: how the file calls a column, as home=\"Club A\"")
+    .add_option(
+      "--column", args.columns,
+      "Identify a column by its heading, as FIELD=HEADING, such as home=\"Club A\" (repeatable)")
     ->take_all()
     ->expected(1)
     ->allow_extra_args(false);
 }
 
 void add_deductions(CLI::App& command, league_arguments& args) {
-  command.add_option("--deduct", args.deductions, "TEAM=POINTS: take points from a team")
+  command
+    .add_option("--deduct", args.deductions,
+                "Deduct points from a team, as TEAM=POINTS (repeatable)")
     ->take_all()
     ->expected(1)
     ->allow_extra_args(false);
@@ -68,7 +75,7 @@ bool parse_deductions(league_arguments& args) {
     auto end = text.data() + text.size();
     auto [stop, error] = std::from_chars(begin, end, points);
     if (equals == 0 || error != std::errc{} || stop != end || points < 1) {
-      fail("--deduct takes TEAM=POINTS with a whole number of points above 0, not \"" + text
+      fail("--deduct needs TEAM=POINTS, where POINTS is a whole number above 0, not \"" + text
            + "\".");
       return false;
     }
@@ -79,8 +86,8 @@ bool parse_deductions(league_arguments& args) {
 
 void allow_rules_file(CLI::App& command) {
   command.get_option("--rules")->description(
-    "england, spain, italy, germany, france, standard, or a file with rules that are "
-    "written out (default: from the file's name)");
+    "Rule set for a new season: england, spain, italy, germany, france, standard, or a JSON file "
+    "of rules (default: the country in the file name, as in en.1.json, otherwise standard)");
 }
 
 bool parse_rules(league_arguments& args) {
@@ -91,15 +98,16 @@ bool parse_rules(league_arguments& args) {
   const auto bytes = std::filesystem::file_size(chosen, failed);
   std::ifstream in{chosen, std::ios::binary};
   if (failed || !in || bytes > max_rules_bytes) {
-    fail("The file of rules " + chosen
-         + " cannot be read; --rules takes the name of a rule set, or a file of at most 1 MiB.");
+    fail("Cannot read the rules file " + chosen
+         + ". --rules needs the name of a rule set, or a file of at most 1 MiB.");
     return false;
   }
   const std::string text{std::istreambuf_iterator<char>{in}, {}};
   auto made = make_message(*catalogue_data::find("season.update"),
                            {"league=a", "season=a", "rules=" + text});
   if (!made) {
-    fail(chosen + " has no rules as JSON, as in {\"rule_set\": \"standard\", \"relegated\": 1}: "
+    fail(chosen
+         + " must contain rules as JSON, such as {\"rule_set\": \"standard\", \"relegated\": 1}. "
          + made.error());
     return false;
   }

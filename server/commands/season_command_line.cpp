@@ -11,8 +11,12 @@ namespace {
 
 constexpr const char* default_config_file = "config/default.conf";
 
+constexpr const char* season_file_help = "Season file: football.json, CSV, XLSX or Football.TXT";
+
 void add_pace(CLI::App& command, league_arguments& args) {
-  command.add_option("--pace", args.pace, "At most so many matches a second")
+  command
+    .add_option("--pace", args.pace,
+                "Maximum number of matches to play per second (default: no limit)")
     ->check(CLI::Range(0.001, 1e9));
 }
 
@@ -43,11 +47,15 @@ int run_as_seen(const season_options& options, const league_arguments& args) {
 
 void add_run(CLI::App& app, league_arguments& args, chosen_command& chosen) {
   auto* run
-    = app.add_subcommand("run", "Play the configured season on the default node; on a terminal "
-                                "with the page beside it, until Ctrl-C");
+    = app.add_subcommand("run", "Play the season named in the configuration and print its table");
+  run->footer("In a terminal, this also serves the web page until you press Ctrl-C. An interrupted "
+              "season continues when you run the command again, and results that are already "
+              "recorded are kept. It never connects to a cluster unless you use --connect.");
   add_common(*run, args);
   add_pace(*run, args);
-  run->add_flag("--fresh", args.fresh, "Start over: forget what the data directory holds")
+  run
+    ->add_flag("--fresh", args.fresh,
+               "Delete all leagues and accounts in the data directory and start again")
     ->excludes(run->get_option("--connect"));
   run->callback([&args, &chosen] {
     chosen = [&args] {
@@ -60,13 +68,22 @@ void add_run(CLI::App& app, league_arguments& args, chosen_command& chosen) {
 }
 
 void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen) {
-  auto* replay = season.add_subcommand("replay", "Play a season that was played, from a file");
-  replay->add_option("FILE", args.file, "football.json, CSV, XLSX, Football.TXT")->required();
+  auto* replay = season.add_subcommand("replay", "Replay a season from a file and print its table");
+  replay->footer(
+    "Imports the season with the sponsors in the configuration. If the file has unplayed matches, "
+    "the table so far is printed. Run the command again to continue an interrupted replay. A file "
+    "that contradicts a recorded result is refused.\n"
+    "With --format json, a season is an object with league, season, complete, note and table. Each "
+    "table row has position, team, played, won, drawn, lost, goals_for, goals_against, "
+    "goal_difference, points, deducted, note, place, decided_by and group. The field complete is "
+    "true once every match has been played, or the season has been decided on points per game. "
+    "Several seasons are printed as {\"seasons\": [...]}.");
+  replay->add_option("FILE", args.file, season_file_help)->required();
   add_reading(*replay, args);
   allow_rules_file(*replay);
   add_deductions(*replay, args);
   replay->add_flag("--points-per-game", args.choice.rules.points_per_game,
-                   "Decide a season that was not finished by points per game");
+                   "Decide an unfinished season on points per game");
   add_common(*replay, args);
   add_output(*replay, args);
   add_pace(*replay, args);
@@ -82,18 +99,21 @@ void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen
 
 void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen) {
   // clang-format takes a variable "import" for a keyword.
-  auto* command
-    = season.add_subcommand("import", "Bring a season up to date from a file, again and again");
-  command->add_option("FILE", args.file, "football.json, CSV, XLSX, Football.TXT")->required();
-  command->add_flag("--preview", args.preview, "Show what would change, and change nothing");
+  auto* command = season.add_subcommand("import", "Create or update a season from a file");
+  command->footer("Prints what changed. You can import a file again whenever it is updated. An "
+                  "existing season keeps its rules. The exit status is 1 if the import has "
+                  "questions for you, such as which team a name refers to.");
+  command->add_option("FILE", args.file, season_file_help)->required();
+  command->add_flag("--preview", args.preview, "Show the changes without making them");
   command->add_flag("--corrections", args.choice.corrections,
-                    "Take results that the file has otherwise than the league");
-  command->add_option("--into", args.choice.league, "Key of the league (default: from its name)");
+                    "Replace recorded results that differ from those in the file");
+  command->add_option("--into", args.choice.league,
+                      "Key of the division to import into (default: derived from its name)");
   command->add_option("--season", args.choice.season, "Key of the season (default: from the file)");
   command
-    ->add_option("--team", args.teams,
-                 "NAME=TEAM: a name of the file and the team that it is; "
-                 "NAME= for a new team")
+    ->add_option(
+      "--team", args.teams,
+      "Match a name in the file to a team, as NAME=TEAM, or NAME= for a new team (repeatable)")
     ->take_all()
     ->expected(1)
     ->allow_extra_args(false);
@@ -112,10 +132,10 @@ void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen
 }
 
 void add_undo_import(CLI::App& season, league_arguments& args, chosen_command& chosen) {
-  auto* command = season.add_subcommand("undo-import", "Take an import back as a whole");
-  command->add_option("LEAGUE", args.choice.league, "Key of the league")->required();
+  auto* command = season.add_subcommand("undo-import", "Undo an import");
+  command->add_option("LEAGUE", args.choice.league, "Key of the division")->required();
   command->add_option("SEASON", args.choice.season, "Key of the season")->required();
-  command->add_option("IMPORT", args.id, "Which import (default: the newest)");
+  command->add_option("IMPORT", args.id, "ID of the import (default: the latest)");
   on_chosen(*command, args, chosen, [&args](const common_options& options) {
     return undo_import(options, args.choice.league, args.choice.season, args.id);
   });
@@ -140,23 +160,36 @@ int play_simulation(league_arguments& args) {
 }
 
 void add_simulate(CLI::App& season, league_arguments& args, chosen_command& chosen) {
-  auto* simulate = season.add_subcommand("simulate", "Play seasons that are drawn from a seed");
-  auto* league = simulate->add_option_group("league", "Who plays");
-  league->add_option("--teams", args.simulated.teams, "A league of 2 to 64 drawn teams")
+  auto* simulate = season.add_subcommand("simulate", "Simulate seasons with random results");
+  simulate->footer(
+    "Run the command again to continue an interrupted simulation.\n"
+    "With --format json, seasons have the same form as in `touchline season replay`. With "
+    "--pyramid, the output is a list of objects with season and leagues, and each entry in leagues "
+    "also has promoted, play_off_winner and relegated.");
+  auto* league = simulate->add_option_group("league", "The league to simulate");
+  league
+    ->add_option("--teams", args.simulated.teams,
+                 "Simulate one division with this many generated teams")
     ->check(CLI::Range(2, 64));
   league->add_option("--pyramid", args.pyramid_file,
-                     "The leagues of a configuration, as config/england.conf");
+                     "Simulate the divisions in this file, such as config/england.conf, with "
+                     "promotion, transfers and sponsors");
   league->require_option(1);
-  simulate->add_option("--seasons", args.simulated.seasons, "1 to 1000, one after another")
+  simulate
+    ->add_option("--seasons", args.simulated.seasons, "Number of consecutive seasons (default: 1)")
     ->check(CLI::Range(1, 1000));
   simulate
     ->add_option("--model", args.simulated.model,
-                 "1 draws the seasons of version 0.1.0; what was begun keeps its model")
+                 "Model that generates the results; 1 reproduces version 0.1.0 (default: 2). A "
+                 "simulation that has started keeps its model")
     ->check(CLI::Range(1U, touchline::league::newest_model));
-  simulate->add_option("--seed", args.simulated.seed, "The same seed, the same seasons")
+  simulate
+    ->add_option("--seed", args.simulated.seed,
+                 "Random seed; the same seed gives exactly the same seasons (default: 1)")
     ->check(CLI::Validator{[](const std::string& text) {
-                             return text.starts_with('-') ? "a seed is a whole number from 0"
-                                                          : std::string{};
+                             return text.starts_with('-')
+                                      ? "the seed must be a whole number, 0 or more"
+                                      : std::string{};
                            },
                            ""});
   add_common(*simulate, args);

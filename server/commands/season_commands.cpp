@@ -17,6 +17,7 @@
 #include "server/seasons/season_messages.hpp"
 #include "server/seasons/table_format.hpp"
 #include "storage/data_directory.hpp"
+#include "text/counted.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -38,14 +39,14 @@ std::string sponsor_lines(const played_season& season) {
     const auto& promised = x.amount_per_season();
     Money paid;
     paid.set_currency(promised.currency());
-    int teams = 0;
+    size_t teams = 0;
     for (auto& payment : x.payments())
       if (payment.season() == season.table.season()) {
         paid.set_minor_units(paid.minor_units() + payment.minor_units());
         ++teams;
       }
     out += x.name() + " paid " + amount_text(paid) + " of " + amount_text(promised) + " to "
-           + std::to_string(teams) + " teams\n";
+           + counted(teams, "team") + '\n';
   }
   return out;
 }
@@ -64,8 +65,8 @@ tl::expected<void, std::string> forget(const std::filesystem::path& directory) {
     std::error_code failed;
     std::filesystem::remove(directory / name, failed);
     if (failed)
-      return tl::unexpected{"The file " + (directory / name).string()
-                            + " cannot be removed: " + failed.message() + "."};
+      return tl::unexpected{"Cannot delete " + (directory / name).string() + ": " + failed.message()
+                            + "."};
   }
   return {};
 }
@@ -102,7 +103,7 @@ void tell_oddities(const update_report& report) {
   for (auto& fault : report.left_out)
     std::cerr << fault.message << '\n';
   for (auto& x : report.kept)
-    std::cerr << x.match << " stays " << x.before << "; the file has " << x.after << ".\n";
+    std::cerr << x.match << ": kept " << x.before << ", although the file has " << x.after << ".\n";
 }
 
 } // namespace
@@ -114,7 +115,7 @@ int run_default_node(const season_options& options, bool fresh) {
 int run_default_node(const season_options& options, bool fresh, const season_guest_start& let_in) {
   const auto& path = league_settings_of(options.config).season;
   if (path.empty())
-    return fail("The configuration names no season; set touchline.season.");
+    return fail("The configuration does not name a season file. Set touchline.season.");
   auto file = read_season_file(path, {});
   if (!file)
     return fail(file.error());
@@ -140,7 +141,7 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
   const auto& last = season->back();
   auto found = last.played_now == 0
                  ? "All " + std::to_string(last.recorded_before)
-                     + " results were recorded already; ./run --fresh plays the season again.\n"
+                     + " results were already recorded. Use --fresh to play the season again.\n"
                  : "";
   auto status = print_result(format_tables({last.table}, output_format::text) + '\n'
                              + sponsor_lines(last) + '\n' + (*access)->summary() + found);

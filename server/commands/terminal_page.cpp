@@ -33,7 +33,7 @@ public:
   void say_where() const {
     if (auto first = front_->first_steps())
       std::fprintf(stderr, "%s\n", first->c_str());
-    std::fprintf(stderr, "The page is at http%s://%s/; Ctrl-C ends.\n",
+    std::fprintf(stderr, "Open http%s://%s/ in a browser. Press Ctrl-C to stop.\n",
                  config_.server.certificate.empty() ? "" : "s",
                  to_string(config_.server.listen).c_str());
   }
@@ -59,10 +59,10 @@ private:
 };
 
 void say_without_page(const front_configuration& config, const refusal& why) {
-  std::fprintf(stderr,
-               "touchline: There is no page: %s Give the configuration's section front another "
-               "address than %s to have one.\n",
-               why.text.c_str(), to_string(config.server.listen).c_str());
+  std::fprintf(
+    stderr,
+    "touchline: Cannot serve the web page. %s Set front.listen to an address other than %s.\n",
+    why.text.c_str(), to_string(config.server.listen).c_str());
 }
 
 } // namespace

@@ -45,7 +45,7 @@ section_summary summary_of(const PyramidCreate& pyramid) {
   for (auto& tier : pyramid.tiers())
     teams += tier.teams_size();
   return {"pyramid",
-          fmt::format("Pyramid {}: {} tier{}, {} teams.", pyramid.pyramid(), tiers,
+          fmt::format("League {}: {} division{}, {} teams.", pyramid.pyramid(), tiers,
                       tiers == 1 ? "" : "s", teams),
           {{"key", pyramid.pyramid()}, {"tiers", tiers}, {"teams", teams}}};
 }
@@ -69,8 +69,8 @@ public:
                                      const configuration& config) const override {
     if (config.cluster && league_settings_of(config).mail && !file.settings().contains("front"))
       file.add("mail.address",
-               "Links in emails will not work: the nodes of a cluster serve HTTP only if the file "
-               "has a section front { ... }.",
+               "Links in emails will not work, because a cluster serves HTTP only if its "
+               "configuration has a front { ... } section.",
                true);
     if (!file.settings().contains("pyramid"))
       return {};

@@ -21,8 +21,7 @@ void read_encryption(settings_section& from, mail_settings& out) {
   const auto text = from.text_or("tls", "starttls");
   const auto* at = std::ranges::find_if(known, [&text](auto& x) { return text == x.first; });
   if (at == known.end())
-    from.refuse("tls", R"(must be "starttls", "tls" (from the first byte, as on port 465) or )"
-                       R"("none")");
+    from.refuse("tls", R"(must be "starttls", "tls" (implicit TLS, as on port 465) or "none")");
   else
     out.encryption = at->second;
 }
@@ -43,22 +42,22 @@ bool is_address_of_front(const std::string& text) {
 void read_sender(settings_section& from, mail_settings& out) {
   out.from = tidy_mail_address(from.text("from"));
   if (auto wrong = check_mail_address(out.from); wrong && !from.refused("from"))
-    from.refuse("from", "must be the address that letters come from, as in league@example.org");
+    from.refuse("from", "must be the sender's email address, such as league@example.org");
   out.name = from.text_or("name", out.name);
   if (check_name("", out.name))
-    from.refuse("name", "must be what the sender is called, at most 100 characters");
+    from.refuse("name", "must be the sender's name, with at most 100 characters");
   for (const auto& domain : from.texts_or("sender-domains", {})) {
     const auto address = tidy_mail_address("league@" + domain);
     if (check_mail_address(address))
-      from.refuse("sender-domains", "must list domains, as in [\"example.org\"]");
+      from.refuse("sender-domains", "must be a list of domains, such as [\"example.org\"]");
     out.sender_domains.push_back(address.substr(address.find('@') + 1));
   }
   out.address = from.text("address");
   while (out.address.ends_with('/'))
     out.address.pop_back();
   if (!is_address_of_front(out.address) && !from.refused("address"))
-    from.refuse("address", "must be where people reach a front, as in "
-                           "\"https://league.example.org\": links in letters begin with it");
+    from.refuse("address", "must be the server's public URL, such as "
+                           "\"https://league.example.org\". It is used for links in emails");
 }
 
 void read_user(settings_section& from, mail_settings& out) {
@@ -66,14 +65,14 @@ void read_user(settings_section& from, mail_settings& out) {
   from.optional_path("password-file", out.password_file);
   if (out.user.empty() != out.password_file.empty())
     from.refuse(out.user.empty() ? "user" : "password-file",
-                "is missing; a server that wants to know who sends needs a user and a file with "
-                "the password");
+                "is missing. SMTP authentication needs both user and password-file");
   else if (!out.password_file.empty() && !read_mail_password(out.password_file))
     from.refuse("password-file", "is " + out.password_file.string()
-                                   + ", which cannot be read or whose first line is empty; it has "
-                                     "the password and nothing else");
+                                   + ", which cannot be read or has an empty first line. The file "
+                                     "must contain only the password");
   if (!out.user.empty() && out.encryption == mail_encryption::none && !is_loopback(out.server))
-    from.refuse("tls", "is \"none\", and the password would go over the network in plain text");
+    from.refuse(
+      "tls", "is \"none\", so the password would be sent unencrypted. Use \"starttls\" or \"tls\"");
 }
 
 } // namespace
@@ -85,7 +84,7 @@ std::optional<mail_settings> read_mail(settings_file& file) {
   mail_settings out;
   out.server = from.text("server");
   if (!is_host(out.server) && !from.refused("server"))
-    from.refuse("server", "must be the name or the IP address of a mail server, without its port");
+    from.refuse("server", "must be the mail server's host name or IP address, without a port");
   read_encryption(from, out);
   if (out.encryption == mail_encryption::tls)
     out.port = 465;
@@ -94,7 +93,7 @@ std::optional<mail_settings> read_mail(settings_file& file) {
   if (std::error_code why; !out.ca.empty() && !std::filesystem::exists(out.ca, why))
     from.refuse("ca",
                 "is " + out.ca.string()
-                  + (why ? ", which cannot be read: " + why.message() : ", which is not there"));
+                  + (why ? ", which cannot be read: " + why.message() : ", which does not exist"));
   read_sender(from, out);
   read_user(from, out);
   auto limits = from.optional_section("limits");

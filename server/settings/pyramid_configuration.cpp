@@ -26,7 +26,7 @@ std::string without_stop(const std::string& sentence) {
 std::string currency(settings_section& from) {
   auto text = from.text("currency");
   if (text.size() != 3 || !std::ranges::all_of(text, [](char c) { return c >= 'A' && c <= 'Z'; }))
-    from.refuse("currency", "must be three capital letters of ISO 4217, as in \"GBP\"");
+    from.refuse("currency", "must be a three-letter ISO 4217 code in capitals, such as \"GBP\"");
   return text;
 }
 
@@ -48,22 +48,22 @@ void read_squad(settings_section from, LeagueRules& out) {
 void add_team(settings_section& from, const std::string& name, PyramidTier& out) {
   auto& team = *out.add_teams();
   team.set_name(name);
-  if (auto wrong = check_name("a team's name", name)) {
-    from.refuse("teams", "has a name that is none: " + without_stop(*wrong));
+  if (auto wrong = check_name("The team's name", name)) {
+    from.refuse("teams", "contains an invalid name. " + without_stop(*wrong));
     return;
   }
   team.set_team(league::team_key(name));
   if (team.team().size() > league::max_living_team_key)
-    from.refuse("teams", "has a name that is too long for a simulated team: \"" + excerpt(name)
-                           + "\" makes a key of more than "
-                           + std::to_string(league::max_living_team_key) + " letters");
+    from.refuse("teams", "contains a name that is too long for a simulated team: the key for \""
+                           + excerpt(name) + "\" would have more than "
+                           + std::to_string(league::max_living_team_key) + " characters");
 }
 
 void read_tiers(settings_section& from, PyramidCreate& out) {
   constexpr auto most_teams = static_cast<int64_t>(league::max_teams);
   auto tiers = from.sections("tiers");
   if (tiers.empty())
-    from.refuse("tiers", "must be a list of at least one tier, the highest first");
+    from.refuse("tiers", "must list at least one division, starting with the highest");
   for (auto& x : tiers) {
     auto& tier = *out.add_tiers();
     tier.set_league(out.pyramid() + '.' + std::to_string(out.tiers_size()));
@@ -95,19 +95,20 @@ void read_partner(settings_section& from, const PyramidCreate& pyramid, bool sou
   auto league = from.text_or("league", "");
   auto team = from.text_or("team", "");
   if (league.empty() == team.empty())
-    from.refuse("league", "or team must say whom the deal is with, one of them and not both");
+    from.refuse("league", "or team must be set, but not both");
   if (!sound)
     return;
   if (!team.empty()) {
     auto [its_league, key] = find_team(pyramid, team);
     if (key.empty())
-      from.refuse("team", "must be a team of the pyramid, not \"" + excerpt(team) + '"');
+      from.refuse("team",
+                  "must be one of the teams in pyramid.tiers, not \"" + excerpt(team) + '"');
     out.set_league(its_league);
     out.set_team(key);
   } else if (std::ranges::find(pyramid.tiers(), league, &PyramidTier::league)
              == pyramid.tiers().end()) {
-    from.refuse("league", "must be a league of the pyramid, as in \"" + pyramid.pyramid()
-                            + ".1\", not \"" + excerpt(league) + '"');
+    from.refuse("league", "must be one of the divisions in pyramid.tiers, such as \""
+                            + pyramid.pyramid() + ".1\", not \"" + excerpt(league) + '"');
   } else {
     out.set_league(league);
   }
@@ -145,7 +146,7 @@ void read_sponsors(settings_section& from, const settings_file& file, bool sound
       continue;
     auto decided = actors::sponsor_manager::decide(trial, out.sponsors.back(), {});
     if (!decided) {
-      x.refuse("key", "names a deal that is refused: " + without_stop(decided.error().text));
+      x.refuse("key", "names an invalid sponsorship deal. " + without_stop(decided.error().text));
       continue;
     }
     for (auto& fact : decided->events)
@@ -160,8 +161,8 @@ pyramid_configuration read_section(settings_section from, settings_file& file) {
   auto& pyramid = out.pyramid;
   auto before = file.refused();
   pyramid.set_pyramid(from.text("key"));
-  if (auto wrong = check_key("it", pyramid.pyramid()))
-    from.refuse("key", "is no key: " + without_stop(*wrong));
+  if (auto wrong = check_key("The key", pyramid.pyramid()))
+    from.refuse("key", "is not valid. " + without_stop(*wrong));
   pyramid.set_name(from.text("name"));
   pyramid.set_rule_set(from.text("rule-set"));
   pyramid.set_first_year(
@@ -191,7 +192,8 @@ tl::expected<pyramid_configuration, std::string> read_pyramid(const std::filesys
   if (!file)
     return tl::unexpected{problem_in(path, file.error())};
   if (!file->settings().contains("pyramid"))
-    file->refuse_sentence("", "There is no section pyramid { ... }; config/england.conf has one.");
+    file->refuse_sentence(
+      "", "The file has no pyramid { ... } section. See config/england.conf for an example.");
   auto result = read_pyramid(*file);
   if (auto wrong = file->first_problem())
     return tl::unexpected{*wrong};

@@ -23,7 +23,7 @@ using result = tl::expected<report, std::string>;
 // -- leagues and teams ----------------------------------------------------------------------------
 
 result show_leagues(session& with, const invocation&) {
-  report out{json::array(), text_table{{{"League"}, {"Season"}}, {}}};
+  report out{json::array(), text_table{{{"Division", false, 0, "league"}, {"Season"}}, {}}};
   auto leagues = known_leagues(with);
   if (!leagues)
     return tl::unexpected{leagues.error()};
@@ -37,7 +37,7 @@ result show_leagues(session& with, const invocation&) {
   if (with.stopped())
     return tl::unexpected{std::string{"Stopped."}};
   if (out.data.empty())
-    out.after = "No league has a season yet; `season simulate --teams 20` plays one.\n";
+    out.after = "There are no seasons yet. To simulate one, run `season simulate --teams 20`.\n";
   return out;
 }
 
@@ -70,16 +70,17 @@ result show_team(session& with, const invocation& how) {
   for (auto& x : team->balances())
     balances += (balances.empty() ? "" : ", ") + amount_text(x);
   report out{nodes::to_json(*team), text_table{{{"Field"}, {"Value", false, 10}}, {}}};
-  out.table->rows = {{"team", team->team()},
-                     {"name", team->name()},
-                     {"league", team->league() + (team->relegated() ? " (left it)" : "")},
-                     {"stadium", team->stadium()},
-                     {"season", team->season()},
-                     {"matches", std::to_string(played) + " of "
-                                   + std::to_string(team->fixtures_size()) + " played"},
-                     {"players", std::to_string(team->squad_size())},
-                     {"balance", balances.empty() ? "none" : balances},
-                     {"transfers", std::to_string(team->transfers_size()) + " under way"}};
+  out.table->rows
+    = {{"team", team->team()},
+       {"name", team->name()},
+       {"league", team->league() + (team->relegated() ? " (relegated out of the league)" : "")},
+       {"stadium", team->stadium()},
+       {"season", team->season()},
+       {"matches",
+        std::to_string(played) + " of " + std::to_string(team->fixtures_size()) + " played"},
+       {"players", std::to_string(team->squad_size())},
+       {"balance", balances.empty() ? "none" : balances},
+       {"transfers", std::to_string(team->transfers_size()) + " in progress"}};
   return out;
 }
 
@@ -109,13 +110,14 @@ result show_ledger(session& with, const invocation& how) {
   if (!team)
     return tl::unexpected{team.error()};
   auto data = nodes::to_json(*team);
-  report out{json::object(), text_table{{{"Kind"}, {"Amount", true}, {"For", false, 10}}, {}}};
+  report out{json::object(),
+             text_table{{{"Kind"}, {"Amount", true}, {"Reference", false, 10, "for"}}, {}}};
   for (const auto* part : {"balances", "ledger", "totals"})
     out.data[part] = data.contains(part) ? data[part] : json::array();
   for (auto& x : team->ledger())
     out.table->rows.push_back({x.kind(), amount_text(x.amount()), x.reference()});
   for (auto& x : team->totals())
-    out.after += "All of kind " + x.kind() + ": " + amount_text(x.amount()) + '\n';
+    out.after += "Total for " + x.kind() + ": " + amount_text(x.amount()) + '\n';
   for (auto& x : team->balances())
     out.after += "Balance: " + amount_text(x) + '\n';
   return out;
@@ -189,8 +191,8 @@ result show_matches(session& with, const invocation& how, bool only_played) {
     names[x.team()] = x.name();
   const auto& team = how.value("--team");
   if (!team.empty() && !names.contains(team))
-    return tl::unexpected{"No team " + team + " plays in " + how.argument(0) + ' ' + *season
-                          + "; `teams " + how.argument(0) + "` lists those that do."};
+    return tl::unexpected{"There is no team " + team + " in " + how.argument(0) + ' ' + *season
+                          + ". List the teams with `teams " + how.argument(0) + "`."};
   const std::vector<text_column> columns{{"No", true},       {"Date"},  {"Round", false, 8},
                                          {"Home", false, 8}, {"Score"}, {"Away", false, 8}};
   report out{json::array(), text_table{columns, {}}};
@@ -237,13 +239,13 @@ std::vector<command> league_family() {
   const parameter league{"LEAGUE", league_word};
   const parameter season{"SEASON", season_word, false};
   const parameter team{"TEAM", team_word};
-  const option of_team{"--team", "TEAM", team_word, "only those of a team"};
-  const std::string latest = "Without a season, the one that is being played or was last.";
+  const option of_team{"--team", "TEAM", team_word, "show only this team's matches"};
+  const std::string latest = "SEASON defaults to the current or most recent season.";
   return {
     {"leagues",
      {},
      {},
-     "The leagues, and the season of each",
+     "List the divisions and their current seasons",
      "",
      "leagues",
      nullptr,
@@ -251,15 +253,15 @@ std::vector<command> league_family() {
     {"table",
      {league, season},
      {},
-     "The league table, final or so far",
+     "Show a division's table",
      latest,
      "table en.1 2022-23",
      nullptr,
      show_table},
     {"fixtures",
      {league, season},
-     {of_team, {"--open", "", word_kind::text, "only those that are still to be played"}},
-     "The fixture list of a season",
+     {of_team, {"--open", "", word_kind::text, "show only unplayed matches"}},
+     "Show a season's fixture list",
      latest,
      "fixtures en.1 --team arsenal-fc",
      nullptr,
@@ -267,17 +269,24 @@ std::vector<command> league_family() {
     {"results",
      {league, season},
      {of_team},
-     "The matches that were played",
+     "Show a season's results",
      latest,
      "results en.1 2022-23",
      nullptr,
      show_results},
-    {"teams", {league}, {}, "The teams of a league", "", "teams en.1", nullptr, show_teams},
-    {"team", {league, team}, {}, "One team", "", "team en.1 arsenal-fc", nullptr, show_team},
+    {"teams", {league}, {}, "List the teams in a division", "", "teams en.1", nullptr, show_teams},
+    {"team",
+     {league, team},
+     {},
+     "Show a team's details",
+     "",
+     "team en.1 arsenal-fc",
+     nullptr,
+     show_team},
     {"squad",
      {league, team},
      {},
-     "The players of a team",
+     "List a team's players",
      "",
      "squad en.1 arsenal-fc",
      nullptr,
@@ -285,8 +294,8 @@ std::vector<command> league_family() {
     {"ledger",
      {league, team},
      {},
-     "What a team was paid and has paid, and what it has",
-     "The newest entries; the sums are over all entries ever.",
+     "Show a team's income, spending and balance",
+     "Only the latest entries are listed, but the totals include all entries.",
      "ledger en.1 arsenal-fc",
      nullptr,
      show_ledger},

@@ -67,8 +67,8 @@ tl::expected<std::string, std::string> season_of(session& with, const std::strin
     return tl::unexpected{std::string{"Stopped."}};
   if (!all->empty())
     return all->back();
-  return tl::unexpected{"There is no season of a league " + league
-                        + "; `leagues` lists the leagues."};
+  return tl::unexpected{"No season was found for the division " + league
+                        + ". List the divisions with `leagues`."};
 }
 
 std::vector<std::string> league_names(const session& with, word_kind kind,

@@ -31,15 +31,14 @@ void use_league_example(command& x) {
     x.example = x.name + ' ' + std::string{at->second};
   if (x.name == "send")
     x.help
-      = "Parts of parts are named with points, elements of lists by their place, enums by name:\n"
+      = "Write nested fields with dots, list elements by index and enum values by name:\n"
         "  send result.create league=en.1 season=2022-23 home=arsenal-fc away=fulham-fc "
         "score.home=2\n"
         "       score.away=1 goals.0.team=arsenal-fc goals.0.minute=12\n"
         "  send fixture.update league=en.1 season=2022-23 number=17 date=2022-12-20 time=20:00\n"
-        "JSON does for whole parts: player='{\"name\":\"Ada\"}'. A command that is sent again "
-        "under "
+        "A nested field can also be JSON: player='{\"name\":\"Ada\"}'. Repeating a command with "
         "the\n"
-        "same --id has no second effect. `help MESSAGE` lists the fields of a message.";
+        "same --id has no further effect. `help MESSAGE` lists a message's fields.";
 }
 
 class league_shell final : public shell_extension {
@@ -60,13 +59,13 @@ public:
     auto behind = acting->names.begin();
     for (const auto& x : season_family())
       behind = acting->names.insert(behind + 1, x.name);
-    command_group leagues{"The leagues", {}};
+    command_group leagues{"View leagues", {}};
     for (const auto& x : league_family())
       leagues.names.push_back(x.name);
     help.groups.insert(acting, std::move(leagues));
     help.about_messages
-      = "To run a league, `help messages` lists what can be sent: results, moved matches, points, "
-        "the\nend of a season. `help MESSAGE` has its fields and an example.\n";
+      = "`help messages` lists the messages for running a league, such as entering results and\n"
+        "rearranging matches. `help MESSAGE` shows a message's fields and an example.\n";
   }
 
   std::string example_kind() const override { return "team"; }

@@ -74,7 +74,7 @@ result show_minutes(session& with, const invocation& how) {
     out.table->rows.push_back({nodes::time_text(x.handled_ms), name_of(x.by), x.text, x.reason});
   }
   if (minutes->empty())
-    out.after = "Nothing is recorded of it in " + league + ' ' + *season + ".\n";
+    out.after = "There are no matching changes in " + league + ' ' + *season + ".\n";
   return out;
 }
 
@@ -83,7 +83,7 @@ result show_minutes_or_records(session& with, const invocation& how) {
     return show_minutes(with, how);
   if (how.has("--match") || how.has("--team"))
     return tl::unexpected{
-      std::string{"--match and --team go with a league, as in `history sunday --match 3`."}};
+      std::string{"--match and --team need a division, as in `history sunday --match 3`."}};
   return show_history(with, how);
 }
 
@@ -92,15 +92,14 @@ result show_minutes_or_records(session& with, const invocation& how) {
 void add_minute_book(command& history) {
   history.options.insert(
     std::ranges::find(history.options, "--limit", &option::name),
-    {{"--match", "N", word_kind::number, "of a league: only about the match with this number"},
-     {"--team", "TEAM", word_kind::text, "of a league: only about this team"}});
-  history.summary = "What happened in a league, or the records of an entity: who, when and why";
+    {{"--match", "N", word_kind::number, "for a division: show only the match with this number"},
+     {"--team", "TEAM", word_kind::text, "for a division: show only this team"}});
+  history.summary = "Show a division's change history, or an entity's records";
   history.help
-    = "A league has a minute book: `history sunday`, or `history sunday/2026-27` for another "
-      "season\n"
-      "than the one that is played. An ADDRESS has records. The newest 100 unless told otherwise.\n"
-      "`at ADDRESS N` shows the state after record N, `flow ID` what else belongs to the same "
-      "flow.";
+    = "Give a division's key for its current season (`history sunday`), add a season for another\n"
+      "one (`history sunday/2026-27`), or give an entity's address. The newest 100 entries are\n"
+      "shown by default. `at ADDRESS N` shows the state after record N, and `flow ID` shows the\n"
+      "other records of the same flow.";
   history.example = "history sunday --match 3";
   history.run = show_minutes_or_records;
 }

@@ -42,7 +42,7 @@ tl::expected<double, std::string> pace_of(const invocation& how) {
     return out;
   auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), out);
   if (failed != std::errc{} || end != text.data() + text.size() || !(out > 0))
-    return tl::unexpected{"--pace is the number of matches in a second, above 0, not \"" + text
+    return tl::unexpected{"--pace must be a number of matches per second above 0, not \"" + text
                           + "\"."};
   return out;
 }
@@ -73,8 +73,8 @@ std::string seed_of(const nodes::simulation& what) {
 
 /// What was played is kept, whatever stopped it.
 tl::unexpected<std::string> stopped_season(const session& with, const refusal& why) {
-  return tl::unexpected{with.explain(why)
-                        + " What was played is kept: the same command goes on from there."};
+  return tl::unexpected{
+    with.explain(why) + " The matches played so far are saved. Run the same command to continue."};
 }
 
 result simulate_pyramid(session& with, const invocation& how, const nodes::simulation& what,
@@ -105,7 +105,8 @@ result simulate(session& with, const invocation& how) {
   auto teams = how.number("--teams", what.teams);
   auto seasons = how.number("--seasons", 1);
   if (teams < 2 || teams > 64 || seasons < 1 || seasons > 1'000)
-    return tl::unexpected{std::string{"A simulation has 2 to 64 --teams and 1 to 1000 --seasons."}};
+    return tl::unexpected{
+      std::string{"--teams must be from 2 to 64, and --seasons from 1 to 1000."}};
   what.teams = static_cast<uint32_t>(teams);
   what.seasons = static_cast<uint32_t>(seasons);
   what.seed = how.number("--seed", what.seed);
@@ -156,9 +157,9 @@ tl::expected<std::string, std::string> read_wishes_file(const std::string& file)
   in.read(text.data(), static_cast<std::streamsize>(text.size()));
   text.resize(static_cast<size_t>(in.gcount()));
   if (text.empty())
-    return tl::unexpected{"The file " + file + " is not there, or is empty."};
+    return tl::unexpected{"The file " + file + " does not exist or is empty."};
   if (text.size() > timetable::most_wish_bytes)
-    return tl::unexpected{"The file " + file + " has more than "
+    return tl::unexpected{"The file " + file + " is too large. The limit is "
                           + std::to_string(timetable::most_wish_bytes) + " bytes."};
   auto decoded = read_text(text);
   if (!decoded)
@@ -176,7 +177,7 @@ result accept_list(session& with, const FixtureListGenerate& list, report out) {
   auto reply = with.send(id, std::make_shared<const FixtureListGenerate>(list), info);
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})};
-  out.after += "The league plays by this list.\n";
+  out.after += "Saved as the season's fixture list.\n";
   nodes::clash_review{}.review(with.access(), info, list, reply.body);
   if (Changes changes; changes.ParseFromString(reply.body))
     for (const auto& warning : changes.warnings())
@@ -207,44 +208,46 @@ result draft_fixtures(session& with, const invocation& how) {
                + timetable::report_text(made->wishes, made->draft);
   if (how.has("--accept"))
     return accept_list(with, made->list, std::move(out));
-  out.after = "It is a draft; with --accept the league plays by it.\n";
+  out.after = "This is a draft. Add --accept to save it as the season's fixture list.\n";
   return out;
 }
 
 } // namespace
 
 std::vector<command> season_family() {
-  const option pace{"--pace", "N", word_kind::text, "at most so many matches in a second"};
+  const option pace{"--pace", "N", word_kind::text, "maximum number of matches per second"};
   return {
     {"fixtures draft",
      {{"LEAGUE", league_word}, {"SEASON", season_word}, {"FILE", word_kind::file}},
-     {{"--accept", "", word_kind::text, "make it the list of the season"},
-      {"--seconds", "N", word_kind::number, "how long to search, about (2)"},
-      {"--seed", "N", word_kind::number, "the same seed, the same list (0)"}},
-     "Make a fixture list from a file of wishes",
-     "A season that has a list keeps it as far as the wishes allow. Ctrl-C takes the best so far.",
+     {{"--accept", "", word_kind::text, "save it as the season's fixture list"},
+      {"--seconds", "N", word_kind::number, "approximate search time (default: 2)"},
+      {"--seed", "N", word_kind::number, "random seed (default: 0)"}},
+     "Generate a fixture list from a file of scheduling rules",
+     "An existing fixture list is changed as little as possible. Ctrl-C keeps the best list so "
+     "far.",
      "fixtures draft northern.1 2026-27 wishes.txt --accept",
      nullptr,
      draft_fixtures},
     {"season simulate",
      {},
-     {{"--teams", "N", word_kind::number, "2 to 64 (20)"},
-      {"--seasons", "N", word_kind::number, "1 to 1000 (1)"},
-      {"--seed", "N", word_kind::number, "the same seed, the same seasons (1)"},
+     {{"--teams", "N", word_kind::number, "number of teams, 2 to 64 (default: 20)"},
+      {"--seasons", "N", word_kind::number, "number of seasons, 1 to 1000 (default: 1)"},
+      {"--seed", "N", word_kind::number, "random seed (default: 1)"},
       {"--pyramid", "FILE", word_kind::file,
-       "the leagues of a configuration, as config/england.conf"},
+       "simulate the divisions in this file, such as config/england.conf"},
       pace},
-     "Play seasons that are drawn from a seed",
-     "Ctrl-C stops it; the same command goes on where it stopped.",
+     "Simulate seasons with random results",
+     "Press Ctrl-C to stop. Run the same command again to continue.",
      "season simulate --teams 20 --seasons 2 --seed 7",
      nullptr,
      simulate},
     {"season replay",
      {{"FILE", word_kind::file}},
-     {{"--rules", "NAME", word_kind::text, "england, spain, italy, germany, france or standard"},
+     {{"--rules", "NAME", word_kind::text,
+       "rule set: england, spain, italy, germany, france or standard"},
       pace},
-     "Play a season that was played, from a file",
-     "Ctrl-C stops it; the same command goes on where it stopped.",
+     "Replay a season from a file",
+     "Press Ctrl-C to stop. Run the same command again to continue.",
      "season replay data/2022-23/en.1.json --pace 30",
      nullptr,
      replay},

@@ -7,7 +7,7 @@ namespace touchline {
 void add_simulation(application& app) {
   using namespace simulated;
   auto extension = std::make_shared<workload_extension>();
-  extension->description = "Play a league on simulated clusters to which everything happens";
+  extension->description = "Test a league on simulated clusters with injected faults";
   extension->create = [](simulated_cluster& cluster) {
     workload_options work;
     work.pause_us = cluster.chance().chance(500) ? 0 : 500 * millisecond;

@@ -43,7 +43,7 @@ void check_table(simulated_cluster& cluster, const league_workload& played) {
     auto home = actors::index_of_team(state->teams(), teams.first);
     auto away = actors::index_of_team(state->teams(), teams.second);
     if (!home || !away) {
-      cluster.report("A team of the league is not in its table.");
+      cluster.report("A team in the division is missing from its table.");
       return;
     }
     counted.add(actors::to_league_result(*home, *away, score));
@@ -56,7 +56,7 @@ void check_table(simulated_cluster& cluster, const league_workload& played) {
   LeagueTable found;
   *found.mutable_rows() = played.table()->rows();
   if (found.SerializeAsString() != expected.SerializeAsString() || !played.table()->complete())
-    cluster.report("The table is not the one that the results give: " + found.ShortDebugString()
+    cluster.report("The table does not match the results: " + found.ShortDebugString()
                    + " instead of " + expected.ShortDebugString());
 }
 

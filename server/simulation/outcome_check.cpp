@@ -13,7 +13,7 @@ namespace {
 
 tl::unexpected<refusal> damaged(const std::string& what) {
   return tl::unexpected<refusal>{
-    refusal{DAMAGED, "The stored pyramid is not what was played: " + what}};
+    refusal{DAMAGED, "The stored league does not match the simulation: " + what}};
 }
 
 std::optional<std::string> check_squad(const TeamDetails& team, const league::living_squad& squad) {
@@ -26,11 +26,11 @@ std::optional<std::string> check_squad(const TeamDetails& team, const league::li
       return "the squad of " + team.team() + " has " + x.player() + ", who does not belong to it.";
     if (at->second.SerializeAsString() != x.SerializeAsString())
       return "the player " + x.player() + " of " + team.team()
-             + " has other details: " + x.ShortDebugString() + '.';
+             + " has the wrong details: " + x.ShortDebugString() + '.';
     missing.erase(at);
   }
   if (!missing.empty())
-    return "the squad of " + team.team() + " lacks " + missing.begin()->first + '.';
+    return "the squad of " + team.team() + " is missing " + missing.begin()->first + '.';
   return std::nullopt;
 }
 
@@ -48,9 +48,9 @@ std::optional<std::string> check_fees(const TeamDetails& team, const Money& fees
 std::optional<std::string> check_transfers(const Transfers& stored, uint64_t played) {
   if (stored.open().empty() && stored.cancelled() == 0 && stored.completed() == played)
     return std::nullopt;
-  return "of " + std::to_string(played) + " transfers " + std::to_string(stored.completed())
-         + " are completed, " + std::to_string(stored.cancelled()) + " were cancelled and "
-         + std::to_string(stored.open_size()) + " are under way.";
+  return "of " + std::to_string(played) + " transfers, " + std::to_string(stored.completed())
+         + " were completed, " + std::to_string(stored.cancelled()) + " were cancelled and "
+         + std::to_string(stored.open_size()) + " are in progress.";
 }
 
 } // namespace

@@ -66,7 +66,7 @@ tl::expected<pyramid_model, std::string> pyramid_model::make(const pyramid_confi
   const auto& plan = config.pyramid;
   auto days = actors::days_of_season(plan, plan.first_year());
   if (!days)
-    return tl::unexpected<std::string>{"The pyramid has no first season."};
+    return tl::unexpected<std::string>{"The league's first season has no valid dates."};
   for (int tier = 0; tier < plan.tiers_size(); ++tier)
     for (auto& team : plan.tiers(tier).teams()) {
       auto index = static_cast<uint32_t>(result.squads_.size());

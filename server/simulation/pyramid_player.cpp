@@ -97,7 +97,7 @@ tl::expected<void, refusal> pyramid_player::create_pyramid() {
   client_.post(setup, creation_, [this](const answer& x) {
     if (x.code == CONFLICT)
       client_.fail(
-        {x.code, x.text + " Another configuration or seed takes another data directory."});
+        {x.code, x.text + " Use a new data directory for a different configuration or seed."});
     else if (!x.ok())
       client_.fail({x.code, x.text});
   });
@@ -159,8 +159,8 @@ void pyramid_player::pass_over_season() {
 
 tl::expected<void, refusal> pyramid_player::take_up(const PyramidDetails& details) {
   if (details.season() != now_.key)
-    return tl::unexpected{refusal{DAMAGED, "The pyramid plays the season " + details.season()
-                                             + ", where " + now_.key + " is next."}};
+    return tl::unexpected{refusal{DAMAGED, "The league is in season " + details.season()
+                                             + ", but the simulation expected " + now_.key + "."}};
   for (auto& tier : details.tiers()) {
     for (auto& team : tier.teams())
       now_.leagues[team.team()] = tier.league();
@@ -315,7 +315,7 @@ tl::expected<void, refusal> pyramid_player::play_play_offs() {
     if (auto rested = client_.settle(); !rested || played == 0)
       return rested;
   }
-  return tl::unexpected{refusal{DAMAGED, "The play-offs of " + now_.key + " do not end."}};
+  return tl::unexpected{refusal{DAMAGED, "The play-offs of " + now_.key + " did not finish."}};
 }
 
 /// Plays the play-off matches of a tier that can be played now, and says how many they are. Two
@@ -353,12 +353,12 @@ tl::expected<void, refusal> pyramid_player::check_completed() {
   std::string why;
   for (auto& tier : details->tiers())
     if (!tier.completed())
-      why += (why.empty() ? " It waits for " : ", ") + tier.league();
+      why += (why.empty() ? " It is waiting for " : ", ") + tier.league();
   for (auto& team : details->moving())
-    why += (why.empty() ? " It waits for the move of " : ", ") + team;
-  return tl::unexpected{refusal{DAMAGED, "Every match of " + now_.key
-                                           + " is played, but the next season has not begun." + why
-                                           + (why.empty() ? "" : ".")}};
+    why += (why.empty() ? " It is waiting for these teams to change division: " : ", ") + team;
+  return tl::unexpected{refusal{
+    DAMAGED, "Every match of " + now_.key + " has been played, but the next season has not started."
+               + why + (why.empty() ? "" : ".")}};
 }
 
 tl::expected<season_report, refusal> pyramid_player::report() {
@@ -396,16 +396,14 @@ std::optional<std::string> check_membership(const PyramidCreate& creation,
     const auto& tier = details.tiers(i);
     for (auto& team : tier.teams())
       if (missing.erase(team.team()) == 0)
-        return "The team " + team.name()
-               + " is in two leagues, or in a pyramid that is not its "
-                 "own: "
-               + tier.league() + " has it.";
+        return "The team " + team.name() + " in " + tier.league()
+               + " is also in another division, or does not belong to this league.";
     if (i >= creation.tiers_size() || tier.teams_size() != creation.tiers(i).teams_size())
-      return "The league " + tier.league() + " has " + std::to_string(tier.teams_size())
-             + " teams, another number than it began with.";
+      return "The division " + tier.league() + " has " + std::to_string(tier.teams_size())
+             + " teams, which is not the number it started with.";
   }
   if (!missing.empty())
-    return "The team " + *missing.begin() + " is in no league any more.";
+    return "The team " + *missing.begin() + " is no longer in any division.";
   return std::nullopt;
 }
 
@@ -457,8 +455,8 @@ std::optional<std::string> check_seasons(const pyramid_configuration& config, ui
   auto last_year = config.pyramid.first_year() + static_cast<int32_t>(seasons);
   if (actors::days_of_season(config.pyramid, last_year))
     return std::nullopt;
-  return "The pyramid begins in " + std::to_string(config.pyramid.first_year()) + ": "
-         + std::to_string(seasons) + " seasons go beyond the calendar.";
+  return "The league starts in " + std::to_string(config.pyramid.first_year()) + ", so "
+         + std::to_string(seasons) + " seasons would run past the last supported year.";
 }
 
 } // namespace touchline::nodes
