@@ -1,30 +1,63 @@
-// docs/reference/commands.md has every command that the program has, with all of its options. That it has no others is seen by
-// names_test.mjs.
+// The program's --help, and docs/reference/commands.md, which is generated from it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { helpOf, optionsOf, subcommandsOf } from './program.mjs';
+import { commandReference } from '../../tools/command-reference.mjs';
+import { helpOf, optionsOf, program, subcommandsOf } from './program.mjs';
 import { read } from './pages.mjs';
 
-const sections = read('docs/reference/commands.md').split(/^## /m);
-const common = sections.find(x => x.startsWith('Options of most commands'));
+const reference = commandReference(program);
 
-/** Commands that do something themselves, as lists of words. */
-function commandsBelow(words) {
-  const help = helpOf(words);
-  const below = subcommandsOf(help).flatMap(x => commandsBelow([...words, x]));
-  return words.length && !/SUBCOMMAND$/m.test(help) ? [words, ...below] : below;
-}
+/**
+ * All commands below one, as lists of words.
+ * @param {string[]} words
+ * @returns {string[][]}
+ */
+const commandsBelow = words =>
+  subcommandsOf(helpOf(words)).flatMap(x => [[...words, x], ...commandsBelow([...words, x])]);
 
-test('every command is there, and its options beside it or among those of most commands', () => {
+test('the command reference is up to date', () => {
+  assert.ok(
+    read('docs/reference/commands.md') === reference,
+    'docs/reference/commands.md is out of date. Refresh it with tools/command-reference.mjs.'
+  );
+});
+
+test('the command reference has every command with all of its options', () => {
+  const sections = reference.split(/^#+ /m);
   const all = commandsBelow([]);
   assert.ok(all.length >= 35);
   const missing = all.flatMap(words => {
     const command = `touchline ${words.join(' ')}`;
-    const section = sections.find(x => new RegExp(`\`${command}[ \`]`).test(x));
+    const section = sections.find(x => x.startsWith(`${command}\n`));
     if (!section) return [command];
     return optionsOf(helpOf(words))
-      .filter(x => ![section, common].some(text => new RegExp(`${x}\\b(?!-)`).test(text)))
+      .filter(x => x !== '--help' && !new RegExp(`${x}[ \`]`).test(section))
       .map(x => `${command} ${x}`);
   });
   assert.deepEqual(missing, []);
+});
+
+test('--help groups every command by task', () => {
+  const list = helpOf([]).split(/^(?:Subcommands|Notes):$/m)[1];
+  const groups = new Map(
+    list
+      .trim()
+      .split('\n\n')
+      .map(x => [x.split('\n')[0], [...x.matchAll(/^ {2}(\S+)/gm)].map(name => name[1])])
+  );
+  const examples = {
+    'Try it:': 'run',
+    'Run a league:': 'season',
+    'Run a server or cluster:': 'setup',
+    'Inspect and troubleshoot:': 'audit',
+    'Back up and upgrade:': 'restore'
+  };
+  assert.deepEqual([...groups.keys()], Object.keys(examples));
+  for (const [heading, command] of Object.entries(examples))
+    assert.ok(groups.get(heading).includes(command), `${command} is not under ${heading}`);
+});
+
+test('a nested command has no group, and does not repeat the notes of its parent', () => {
+  assert.match(helpOf(['backup']), /^Subcommands:\n {2}list .*\n {2}verify .*\n\nNotes:\n/m);
+  assert.doesNotMatch(helpOf(['backup', 'list']), /Notes:/);
 });
