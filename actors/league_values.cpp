@@ -1,7 +1,9 @@
 #include "actors/league_values.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/season_phrases.hpp"
 #include "league/team_names.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -9,29 +11,33 @@
 
 namespace touchline::actors {
 
-std::optional<std::string> check_team_ids(const text_list& ids) {
+std::optional<phrase> check_team_ids(const text_list& ids) {
   if (ids.size() > max_listed_team_ids)
-    return "A club or ground can have at most " + std::to_string(max_listed_team_ids) + " teams.";
+    return phrase("season.too-many-listed-teams", "A club or ground can have at most {most} teams.",
+                  {{"most", max_listed_team_ids}});
   std::set<std::string_view> seen;
   for (const std::string_view id : ids) {
     const auto slash = id.find('/');
     const auto key = slash == std::string_view::npos ? id : id.substr(slash + 1);
-    if (check_key({}, key) || check_key({}, id.substr(0, slash)))
-      return '"' + excerpt(id) + R"(" is not a team's key. Use a key such as "park-rangers".)";
+    if (check_key("", key) || check_key("", id.substr(0, slash)))
+      return phrase("season.invalid-team-key",
+                    "\"{text}\" is not a valid team key. Use a key such as \"park-rangers\".",
+                    {{"text", excerpt(id)}});
     if (!seen.insert(id).second)
-      return "The team \"" + excerpt(id) + "\" is listed twice.";
+      return phrase("season.team-key-twice", "The team \"{team, team}\" is listed twice.",
+                    {{"team", excerpt(id)}});
   }
   return std::nullopt;
 }
 
-std::optional<std::string> check_date_range(const DateRange& range) {
+std::optional<phrase> check_date_range(const DateRange& range) {
   const auto& last = range.end().empty() ? range.start() : range.end();
   for (const auto* date : {&range.start(), &last})
     if (!parse_date(*date))
-      return '"' + excerpt(*date) + "\" is not a valid date. Write it as YYYY-MM-DD.";
+      return not_a_date(*date);
   if (last < range.start())
-    return "The last date, " + last + ", is before the first, " + range.start() + '.';
-  return range.reason().empty() ? std::nullopt : check_name("The reason", range.reason());
+    return dates_reversed(range.start(), last);
+  return range.reason().empty() ? std::nullopt : check_name(field_names::reason, range.reason());
 }
 
 bool is_in_range(const DateRange& range, const std::string& date) {

@@ -1,6 +1,7 @@
 // Checks of the values that a league's clubs, grounds and calendars share.
 #pragma once
 
+#include "actors/season_phrases.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/values.hpp"
 
@@ -16,10 +17,10 @@ using text_list = google::protobuf::RepeatedPtrField<std::string>;
 inline constexpr int max_listed_team_ids = 256;
 
 /// What is wrong with a list of team ids ("KEY" or "OLD/KEY"), if anything.
-std::optional<std::string> check_team_ids(const text_list& ids);
+std::optional<phrase> check_team_ids(const text_list& ids);
 
 /// What is wrong with a range of dates, if anything.
-std::optional<std::string> check_date_range(const DateRange& range);
+std::optional<phrase> check_date_range(const DateRange& range);
 
 /// Whether a date, "YYYY-MM-DD", is in a range.
 bool is_in_range(const DateRange& range, const std::string& date);
@@ -33,10 +34,10 @@ void remove_all(text_list& ids, const text_list& gone);
 /// Refuses a command whose sender saw another revision of `name` than the present one.
 template <class Message>
 std::optional<refusal> check_revision(const Message& message, uint32_t present,
-                                      const std::string& name) {
+                                      const phrase& name) {
   if (!message.has_revision() || message.revision() == present)
     return std::nullopt;
-  return refusal{CONFLICT, name + " has been changed by someone else. Reload it and try again."};
+  return refusal{CONFLICT, changed_by_someone_else(name)};
 }
 
 } // namespace touchline::actors

@@ -1,31 +1,34 @@
 #include "actors/match_values.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/season_phrases.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
 
 namespace touchline::actors {
 
-std::optional<std::string> check_decision(const std::string& reason, const std::string& date) {
+std::optional<phrase> check_decision(const std::string& reason, const std::string& date) {
   auto length = count_code_points(reason);
   if (!length || *length > max_reason_code_points)
-    return "A reason has at most " + std::to_string(max_reason_code_points) + " characters.";
+    return reason_too_long();
   if (std::ranges::any_of(reason, [](char c) { return static_cast<unsigned char>(c) < ' '; }))
-    return "A reason is one line, without control characters.";
+    return reason_not_one_line();
   if (!date.empty() && !parse_date(date))
-    return "A date is written YYYY-MM-DD, not \"" + excerpt(date) + "\".";
+    return not_a_date(date);
   return std::nullopt;
 }
 
-std::optional<std::string> check_kick_off(const std::string& time) {
+std::optional<phrase> check_kick_off(const std::string& time) {
   auto is_number
     = [&time](size_t at, char highest) { return time[at] >= '0' && time[at] <= highest; };
   if (time.empty()
       || (time.size() == 5 && is_number(0, '2') && is_number(1, time[0] == '2' ? '3' : '9')
           && time[2] == ':' && is_number(3, '5') && is_number(4, '9')))
     return std::nullopt;
-  return "A time is written HH:MM, from 00:00 to 23:59, not \"" + excerpt(time) + "\".";
+  return phrase("match.invalid-time",
+                "\"{text}\" is not a valid time. Write it as HH:MM, from 00:00 to 23:59.",
+                {{"text", excerpt(time)}});
 }
 
 Fixture as_told(Fixture x) {

@@ -4,6 +4,7 @@
 
 #include "messages/calendars.hpp"
 #include "messages/values.hpp"
+#include "touchline/phrase.hpp"
 
 #include <cstddef>
 #include <optional>
@@ -15,10 +16,10 @@ namespace touchline::actors {
 inline constexpr size_t max_reason_code_points = 300;
 
 /// What is wrong with the reason and the date of a decision, if anything; both may be empty.
-std::optional<std::string> check_decision(const std::string& reason, const std::string& date);
+std::optional<phrase> check_decision(const std::string& reason, const std::string& date);
 
 /// What is wrong with a time, "HH:MM", if anything; it may be empty.
-std::optional<std::string> check_kick_off(const std::string& time);
+std::optional<phrase> check_kick_off(const std::string& time);
 
 /// A fixture as others see it: played or awarded when it has a score, and without its place in the
 /// posted list.

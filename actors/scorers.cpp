@@ -1,23 +1,30 @@
 #include "actors/scorers.hpp"
 
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
 
 namespace touchline::actors {
 
-std::optional<std::string> check_scorers(const Fixture& fixture, const Score& score,
-                                         const google::protobuf::RepeatedPtrField<Goal>& goals) {
+std::optional<phrase> check_scorers(const Fixture& fixture, const Score& score,
+                                    const google::protobuf::RepeatedPtrField<Goal>& goals) {
+  static constexpr field_name scorer_name{"result.scorer-name", "The scorer's name"};
   uint32_t home = 0;
   uint32_t away = 0;
   for (auto& goal : goals) {
     if (goal.team() != fixture.home() && goal.team() != fixture.away())
-      return "A goal names the team \"" + excerpt(goal.team()) + "\", which does not play.";
-    if (auto wrong = check_name("A scorer's name", goal.player()))
+      return phrase("result.scorer-of-other-team",
+                    "A goal is credited to \"{team, team}\", who are not playing in this match.",
+                    {{"team", excerpt(goal.team())}});
+    if (auto wrong = check_name(scorer_name, goal.player()))
       return wrong;
     ++(goal.team() == fixture.home() ? home : away);
   }
   if (home > score.home() || away > score.away())
-    return "More scorers are listed than the score " + score_text(score) + " has goals.";
+    return phrase("result.too-many-scorers",
+                  "There are more scorers than goals in the score {score}. Remove a scorer or "
+                  "correct the score.",
+                  {{"score", score_phrase(score)}});
   return std::nullopt;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/values.hpp"
+#include "touchline/phrase.hpp"
 
 #include <optional>
 #include <string>
@@ -13,7 +14,7 @@ inline constexpr uint32_t max_goals = 36;
 
 /// What is wrong with the scorers of a match, if anything: they play for another team, have no
 /// name, or are more than the score has goals.
-std::optional<std::string> check_scorers(const Fixture& fixture, const Score& score,
-                                         const google::protobuf::RepeatedPtrField<Goal>& goals);
+std::optional<phrase> check_scorers(const Fixture& fixture, const Score& score,
+                                    const google::protobuf::RepeatedPtrField<Goal>& goals);
 
 } // namespace touchline::actors

@@ -1,6 +1,7 @@
 #include "actors/season_rules.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/season_phrases.hpp"
 #include "league/fixture_list.hpp"
 #include "league/season_match.hpp"
 #include "messages/runtime/text.hpp"
@@ -17,9 +18,10 @@ namespace touchline::actors {
 
 namespace {
 
-tl::unexpected<std::string> unknown_team(const std::string& what, const std::string& team) {
-  return tl::unexpected<std::string>{what + " names the team \"" + excerpt(team)
-                                     + "\", which is not in the season."};
+phrase unknown_team(const std::string& team) {
+  return phrase("rules.unknown-team",
+                "The rules mention the team \"{team, team}\", which is not in this division.",
+                {{"team", excerpt(team)}});
 }
 
 std::string on_day(const std::string& date) {
@@ -34,17 +36,36 @@ std::string points_text(int64_t points) {
   return std::to_string(points) + (points == 1 ? " point" : " points");
 }
 
-std::string ending_text(Ending how) {
-  return how == ON_POINTS_PER_GAME ? "The season was decided on points per game"
-         : how == WITHOUT_RESULT   ? "The season is void and has no champion"
-                                   : "The season was ended as it stood";
+/// A sentence from a statement without a full stop, and the reason for it, if one was given.
+phrase with_reason(const phrase& statement, const std::string& reason) {
+  if (reason.empty())
+    return phrase("table.note", "{statement}.", {{"statement", statement}});
+  return phrase("table.note-with-reason", "{statement}: {reason}.",
+                {{"statement", statement}, {"reason", reason}});
+}
+
+phrase ending_phrase(Ending how) {
+  if (how == ON_POINTS_PER_GAME)
+    return phrase("table.ended-on-points-per-game", "The season was decided on points per game");
+  if (how == WITHOUT_RESULT)
+    return phrase("table.season-void", "The season was declared void and has no champion");
+  return phrase("table.ended-early", "The season was ended early, with the table as it stood");
+}
+
+phrase withdrawal_phrase(const std::string& team, const std::string& date) {
+  if (date.empty())
+    return phrase("table.withdrew", "{team} withdrew and their results do not count",
+                  {{"team", team}});
+  return phrase("table.withdrew-on",
+                "{team} withdrew on {date, date} and their results do not count",
+                {{"team", team}, {"date", date}});
 }
 
 std::string adjustment_text(const Adjustment& x) {
   const auto points = points_text(std::abs(int64_t{x.points()}));
   if (x.cause() == SPLIT_HALVING)
-    return points + " fewer after halving at the split";
-  return points + (x.points() < 0 ? " deducted" : " given") + on_day(x.date())
+    return points + " lost when points were halved at the split";
+  return points + (x.points() < 0 ? " deducted" : " awarded") + on_day(x.date())
          + because(x.reason());
 }
 
@@ -79,7 +100,7 @@ std::string note_about(const SeasonRules& rules, const std::string& team) {
 }
 
 /// TieBreak is league::tie_break from 1.
-std::optional<std::string> add_tie_breaks(const SeasonRules& rules, league::rules& to) {
+std::optional<phrase> add_tie_breaks(const SeasonRules& rules, league::rules& to) {
   if (rules.tie_breaks().empty())
     return std::nullopt;
   to.tie_breaks.clear();
@@ -87,65 +108,77 @@ std::optional<std::string> add_tie_breaks(const SeasonRules& rules, league::rule
   for (auto x : rules.tie_breaks()) {
     auto kind = static_cast<league::tie_break>(x - 1);
     if (x == NOTHING || !TieBreak_IsValid(x))
-      return "What tells teams apart is GOAL_DIFFERENCE, GOALS_FOR, WINS, HEAD_TO_HEAD_POINTS and "
-             "the like.";
+      return "Unknown tie-break. Use a value such as GOAL_DIFFERENCE, GOALS_FOR, WINS or "
+             "HEAD_TO_HEAD_POINTS.";
     if (std::ranges::find(to.tie_breaks, kind) != to.tie_breaks.end())
-      return "The rules name " + std::string{league::to_string(kind)} + " twice.";
+      return phrase("rules.tie-break-twice", "The tie-break \"{name}\" is listed twice.",
+                    {{"name", league::to_string(kind)}});
     to.tie_breaks.push_back(kind);
   }
   return std::nullopt;
 }
 
-std::optional<std::string> add_groups(const SeasonRules& rules, const team_refs& teams,
-                                      league::rules& to) {
+std::optional<phrase> add_groups(const SeasonRules& rules, const team_refs& teams,
+                                 league::rules& to) {
   if (rules.groups().empty())
     return std::nullopt;
+  static constexpr field_name group_name{"rules.group-name", "The group's name"};
   std::set<league::team_index> grouped;
   for (auto& x : rules.groups()) {
-    if (auto wrong = check_name("A group's name", x.name()))
+    if (auto wrong = check_name(group_name, x.name()))
       return wrong;
     auto& group = to.groups.emplace_back();
     for (auto& key : x.teams()) {
       auto team = index_of_team(teams, key);
       if (!team)
-        return unknown_team("A group", key).value();
+        return unknown_team(key);
       if (!grouped.insert(*team).second)
-        return "The team " + teams[*team].name() + " is in two groups.";
+        return phrase("rules.team-in-two-groups",
+                      "{team} are in two groups. Each team must be in exactly one.",
+                      {{"team", teams[*team].name()}});
       group.push_back(*team);
     }
   }
   for (auto& x : teams)
     if (!grouped.contains(*index_of_team(teams, x.team())) && !is_expelled(rules, x.team()))
-      return "The team " + x.name() + " is in no group.";
+      return phrase("rules.team-without-group",
+                    "{team} are not in a group. Each team must be in exactly one.",
+                    {{"team", x.name()}});
   to.groups_are_ranked = rules.has_split();
   return std::nullopt;
 }
 
 /// BonusKind is league::bonus_kind from 1.
-std::optional<std::string> add_bonuses(const Points& points, league::points_rule& to) {
+std::optional<phrase> add_bonuses(const Points& points, league::points_rule& to) {
   if (points.bonuses_size() > max_point_bonuses)
-    return "A season has at most " + std::to_string(max_point_bonuses) + " bonus rules.";
+    return phrase("rules.too-many-bonuses", "A season can have at most {most} bonus point rules.",
+                  {{"most", max_point_bonuses}});
   for (auto& x : points.bonuses()) {
     if (x.kind() == NO_BONUS || !BonusKind_IsValid(x.kind()))
-      return "A bonus is for GOALS_SCORED, WINNING_MARGIN, NARROW_DEFEAT or CLEAN_SHEET.";
+      return "The kind of a bonus must be GOALS_SCORED, WINNING_MARGIN, NARROW_DEFEAT or "
+             "CLEAN_SHEET.";
     if (x.points() < 1 || x.points() > max_match_points)
-      return "A bonus is worth 1 to " + std::to_string(max_match_points) + " points.";
+      return phrase("rules.bonus-points", "A bonus must be worth 1 to {most} points.",
+                    {{"most", max_match_points}});
     const auto goals = x.kind() == CLEAN_SHEET ? 1 : x.goals();
     if (goals < 1 || goals > static_cast<uint32_t>(league::max_goals))
-      return "A bonus needs a number of goals from 1 to " + std::to_string(league::max_goals) + '.';
+      return phrase("rules.bonus-goals",
+                    "The number of goals for a bonus must be from 1 to {most}.",
+                    {{"most", league::max_goals}});
     to.bonuses.push_back({static_cast<league::bonus_kind>(x.kind() - 1), static_cast<int>(goals),
                           static_cast<int>(x.points())});
   }
   return std::nullopt;
 }
 
-std::optional<std::string> add_shoot_out_points(const Points& x, league::points_rule& to) {
+std::optional<phrase> add_shoot_out_points(const Points& x, league::points_rule& to) {
   if (x.shootout_win() == 0 && x.shootout_loss() == 0)
     return std::nullopt;
   if (x.shootout_win() <= x.shootout_loss() || x.shootout_win() > x.win()
       || x.shootout_loss() < x.loss())
-    return "Winning a shoot-out must be worth more than losing it, and both must lie between the "
-           "points for a defeat and the points for a win.";
+    return phrase("rules.shoot-out-points",
+                  "Winning a shoot-out must be worth more than losing it, and both must lie "
+                  "between the points for a defeat and the points for a win.");
   to.shoot_out_win = static_cast<int>(x.shootout_win());
   to.shoot_out_loss = static_cast<int>(x.shootout_loss());
   return std::nullopt;
@@ -162,26 +195,30 @@ void add_disciplinary_points(const SeasonRules& rules, const team_refs& teams, l
     }
 }
 
-std::optional<std::string> check_split_dates(const Split& split) {
+std::optional<phrase> check_split_dates(const Split& split) {
   if (split.closed_size() > max_split_closed_dates)
-    return "A split has at most " + std::to_string(max_split_closed_dates)
-           + " ranges of closed dates.";
+    return phrase("rules.split-closed-dates",
+                  "A split can have at most {most} closed dates or periods.",
+                  {{"most", max_split_closed_dates}});
   const auto is_wrong = [](const std::string& date) { return !date.empty() && !parse_date(date); };
   if (is_wrong(split.start()) || std::ranges::any_of(split.closed(), [&](const DateRange& x) {
         return !parse_date(x.start()) || is_wrong(x.end());
       }))
-    return "Write the dates of a split as YYYY-MM-DD.";
+    return phrase("rules.split-date",
+                  "One of the dates for the split is not valid. Write dates as YYYY-MM-DD.");
   return std::nullopt;
 }
 
 /// What a season has in place of its rule set's. One sentence when it cannot be.
-std::optional<std::string> add_written_rules(const SeasonRules& rules, const team_refs& teams,
-                                             league::rules& to) {
+std::optional<phrase> add_written_rules(const SeasonRules& rules, const team_refs& teams,
+                                        league::rules& to) {
   if (rules.has_points()) {
     const auto& x = rules.points();
     if (x.win() > max_match_points || x.win() <= x.draw() || x.draw() < x.loss())
-      return "A win is worth more than a draw, at most " + std::to_string(max_match_points)
-             + " points, and a draw no less than a defeat.";
+      return phrase("rules.points",
+                    "A win must be worth more than a draw, and at most {most} points. A draw must "
+                    "be worth at least as much as a defeat.",
+                    {{"most", max_match_points}});
     to.points = {static_cast<int>(x.win()), static_cast<int>(x.draw()), static_cast<int>(x.loss())};
     if (auto wrong = add_shoot_out_points(x, to.points))
       return wrong;
@@ -192,6 +229,20 @@ std::optional<std::string> add_written_rules(const SeasonRules& rules, const tea
   if (auto wrong = add_tie_breaks(rules, to))
     return wrong;
   return add_groups(rules, teams, to);
+}
+
+std::vector<std::string> changed_rule_fields(const SeasonRules& before, const SeasonRules& after) {
+  std::vector<std::string> result;
+  const auto& fields = *SeasonRules::descriptor();
+  for (int i = 0; i < fields.field_count(); ++i) {
+    google::protobuf::util::MessageDifferencer one_field;
+    for (int j = 0; j < fields.field_count(); ++j)
+      if (j != i)
+        one_field.IgnoreField(fields.field(j));
+    if (!one_field.Compare(before, after))
+      result.push_back(fields.field(i)->name());
+  }
+  return result;
 }
 
 } // namespace
@@ -214,18 +265,26 @@ const std::string& merged_key(const SeasonRules& rules, const std::string& team)
 
 std::string changed_rules(const SeasonRules& before, const SeasonRules& after) {
   std::string result;
-  const auto& fields = *SeasonRules::descriptor();
-  for (int i = 0; i < fields.field_count(); ++i) {
-    google::protobuf::util::MessageDifferencer one_field;
-    for (int j = 0; j < fields.field_count(); ++j)
-      if (j != i)
-        one_field.IgnoreField(fields.field(j));
-    if (one_field.Compare(before, after))
-      continue;
-    auto name = fields.field(i)->name();
+  for (auto& name : changed_rule_fields(before, after)) {
     std::ranges::replace(name, '_', ' ');
     result += (result.empty() ? "" : ", ") + name;
   }
+  return result;
+}
+
+std::vector<phrase> changed_rule_names(const SeasonRules& before, const SeasonRules& after) {
+  std::vector<phrase> result;
+  for (const auto& field : changed_rule_fields(before, after))
+    result.push_back(
+      phrase("rules.name",
+             "{rule, select, rule_set {rule set} deductions {points deductions} points_per_game "
+             "{points per game} expelled {expelled teams} seed {seed for drawing lots} relegated "
+             "{relegation places} start_year {start year} promoted {promotion places} play_offs "
+             "{play-offs} pyramid {league} meetings {how often teams play each other} points "
+             "{points} tie_breaks {tie-breaks} time_zone {time zone} groups {groups} split {split} "
+             "deciders {deciders} tier {tier} results_stand_from {when a withdrawn team's results "
+             "stand} simulation_model {simulation model} other {{rule}}}",
+             {{"rule", field}}));
   return result;
 }
 
@@ -236,8 +295,8 @@ int group_of(const SeasonRules& rules, const std::string& team) {
   return -1;
 }
 
-tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rules,
-                                                         const team_refs& teams) {
+tl::expected<league::rules, phrase> to_league_rules(const SeasonRules& rules,
+                                                    const team_refs& teams) {
   auto result
     = league::rule_set(rules.rule_set(), static_cast<int>(rules.tier()), rules.start_year());
   if (!result)
@@ -245,10 +304,11 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
   for (auto& x : rules.deductions()) {
     auto team = index_of_team(teams, x.team());
     if (!team)
-      return unknown_team("A deduction", x.team());
+      return tl::unexpected{unknown_team(x.team())};
     if (x.points() > static_cast<uint32_t>(league::max_deduction))
-      return tl::unexpected<std::string>{"At most " + std::to_string(league::max_deduction)
-                                         + " points can be deducted from a team."};
+      return tl::unexpected{phrase("rules.deduction-too-large",
+                                   "At most {most} points can be deducted from a team.",
+                                   {{"most", league::max_deduction}})};
     result->deductions.push_back({*team, static_cast<int>(x.points())});
   }
   for (auto& x : rules.adjustments())
@@ -257,7 +317,7 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
   for (auto& x : rules.expelled()) {
     auto team = index_of_team(teams, x);
     if (!team)
-      return unknown_team("An expulsion", x);
+      return tl::unexpected{unknown_team(x)};
     result->expelled.push_back(*team);
   }
   for (auto& x : rules.withdrawn())
@@ -267,7 +327,7 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
     auto winner = index_of_team(teams, x.winner());
     auto loser = index_of_team(teams, x.loser());
     if (!winner || !loser)
-      return unknown_team("A decider", winner ? x.loser() : x.winner());
+      return tl::unexpected{unknown_team(winner ? x.loser() : x.winner())};
     result->deciders.push_back({*winner, *loser});
   }
   for (auto& x : rules.moved())
@@ -286,7 +346,7 @@ tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rule
   return result;
 }
 
-tl::expected<league::rules, std::string> to_league_rules(
+tl::expected<league::rules, phrase> to_league_rules(
   const SeasonRules& rules, const team_refs& teams,
   const google::protobuf::RepeatedPtrField<Fixture>& fixtures) {
   auto result = to_league_rules(rules, teams);
@@ -324,32 +384,35 @@ bool uses_fair_play(const SeasonRules& rules) {
   return std::ranges::find(rules.tie_breaks(), FAIR_PLAY) != rules.tie_breaks().end();
 }
 
-std::optional<std::string> check_shoot_out(const Fixture& match, const Score& score,
-                                           bool league_shoot_outs, const std::string& title) {
+std::optional<phrase> check_shoot_out(const Fixture& match, const Score& score,
+                                      bool league_shoot_outs, const team_refs& teams) {
   const auto is_drawn = score.award() == BY_GOALS && score.home() == score.away();
   if (!has_shoot_out(score)) {
     if (match.decider() && (is_drawn || score.award() == TO_NOBODY))
-      return title + " is a decider and needs a winner. After a draw, enter the shoot-out.";
+      return phrase("result.decider-needs-winner",
+                    "{match} is a decider and needs a winner. If it was drawn, enter the result of "
+                    "the penalty shoot-out.",
+                    {{"match", match_phrase(teams, match)}});
     return std::nullopt;
   }
   if (is_league_match(match) && !league_shoot_outs)
-    return title + " is a league match; it has no shoot-out.";
+    return phrase("result.shoot-out-in-league-match",
+                  "{match} is a league match, so it cannot have a penalty shoot-out.",
+                  {{"match", match_phrase(teams, match)}});
   if (!match.play_off() && !is_drawn)
-    return title + " was not drawn, so it has no shoot-out.";
+    return phrase("result.shoot-out-without-draw",
+                  "{match} was not drawn, so it cannot have a penalty shoot-out.",
+                  {{"match", match_phrase(teams, match)}});
   if (std::max(score.shootout_home(), score.shootout_away())
       > static_cast<uint32_t>(league::max_shoot_out_goals))
-    return "Each team scores 0 to " + std::to_string(league::max_shoot_out_goals)
-           + " penalties in a shoot-out.";
+    return phrase("result.too-many-penalties",
+                  "Enter 0 to {most} penalties for each team in the shoot-out.",
+                  {{"most", league::max_shoot_out_goals}});
   if (score.shootout_home() == score.shootout_away())
-    return "A shoot-out has a winner; " + std::to_string(score.shootout_home()) + "-"
-           + std::to_string(score.shootout_away()) + " is level.";
+    return phrase("result.shoot-out-level",
+                  "A penalty shoot-out cannot end level at {goals}-{goals}. Check the score.",
+                  {{"goals", score.shootout_home()}});
   return std::nullopt;
-}
-
-std::string as_sentence(std::string text) {
-  if (!text.empty() && text.front() >= 'a' && text.front() <= 'z')
-    text.front() = static_cast<char>(text.front() - 'a' + 'A');
-  return text.ends_with('.') ? text : text + '.';
 }
 
 league::result to_league_result(league::team_index home, league::team_index away,
@@ -393,23 +456,28 @@ void add_standings(const std::vector<league::standing>& rows, const team_refs& t
   }
 }
 
-std::optional<std::string> check_split(const SeasonRules& rules, size_t teams) {
+std::optional<phrase> check_split(const SeasonRules& rules, size_t teams) {
   if (!rules.has_split())
     return std::nullopt;
   const auto& x = rules.split();
   uint64_t divided = 0;
   for (auto size : x.sizes()) {
     if (size < league::min_league_teams)
-      return "A part of a divided league has at least 2 teams.";
+      return phrase("rules.split-section-too-small",
+                    "Each section of a split needs at least 2 teams.");
     divided += size;
   }
   if (x.sizes_size() < 2 || divided != teams)
-    return "The parts of a divided league have all its teams: of " + std::to_string(teams)
-           + " the parts have " + std::to_string(divided) + ".";
+    return phrase("rules.split-sizes",
+                  "A split needs two or more sections that add up to the division's {teams} teams. "
+                  "These add up to {sum}.",
+                  {{"teams", teams}, {"sum", divided}});
   if (x.meetings() > 2)
-    return "After a league is divided, teams meet once or twice.";
+    return phrase("rules.split-meetings",
+                  "After a split, teams can play each other only once or twice.");
   if (rules.points_per_game())
-    return "A season that is decided on points per game is over, and not divided any more.";
+    return phrase("rules.split-on-points-per-game",
+                  "A season that is decided on points per game cannot have a split.");
   return check_split_dates(x);
 }
 
@@ -428,7 +496,7 @@ std::string_view time_zone_of(const SeasonRules& rules) {
   return {};
 }
 
-std::optional<std::string> check_time_zone(const std::string& name) {
+std::optional<phrase> check_time_zone(const std::string& name) {
   constexpr size_t longest = 64;
   auto is_part = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '/'
@@ -438,7 +506,9 @@ std::optional<std::string> check_time_zone(const std::string& name) {
       || (name.size() <= longest && name.front() != '/' && std::ranges::all_of(name, is_part)
           && (name.find('/') != std::string::npos || name == "UTC")))
     return std::nullopt;
-  return "A time zone is written as in Europe/London, or UTC; not \"" + excerpt(name) + "\".";
+  return phrase("rules.invalid-time-zone",
+                "\"{text}\" is not a valid time zone. Use a name such as Europe/London, or UTC.",
+                {{"text", excerpt(name)}});
 }
 
 void add_scoring_rules(const SeasonRules& rules, const league::rules& by, LeagueTable& table) {
@@ -465,15 +535,15 @@ void add_notes(const SeasonRules& rules, const team_refs& teams, LeagueTable& ta
         row.set_place(table.rows(i - 1).place());
         row.clear_decided_by();
       }
-  std::string note;
+  phrase note;
   for (auto& x : rules.withdrawn())
     if (auto team = index_of_team(teams, x.team()); team && !x.results_stand())
-      note += (note.empty() ? "" : " ") + teams[*team].name() + " withdrew" + on_day(x.date())
-              + ", its results do not count" + because(x.reason()) + '.';
+      note = followed_by(note,
+                         with_reason(withdrawal_phrase(teams[*team].name(), x.date()), x.reason()));
   if (rules.ending() != PLAYED_OUT)
-    note += (note.empty() ? "" : " ") + ending_text(rules.ending()) + because(rules.ending_reason())
-            + '.';
+    note = followed_by(note, with_reason(ending_phrase(rules.ending()), rules.ending_reason()));
   table.set_note(note);
+  table.set_phrase(note.json());
 }
 
 } // namespace touchline::actors

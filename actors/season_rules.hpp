@@ -7,6 +7,7 @@
 #include "messages/match_rules.hpp"
 #include "messages/tables.hpp"
 #include "messages/values.hpp"
+#include "touchline/phrase.hpp"
 
 #include <tl/expected.hpp>
 
@@ -39,26 +40,29 @@ const std::string& merged_key(const SeasonRules& rules, const std::string& team)
 /// Which rules differ, by the names of their fields: "relegated, tie breaks".
 std::string changed_rules(const SeasonRules& before, const SeasonRules& after);
 
+/// The same in a secretary's words: "relegation places", "tie-breaks".
+std::vector<phrase> changed_rule_names(const SeasonRules& before, const SeasonRules& after);
+
 /// The place of a team's group in the rules; -1 for none.
 int group_of(const SeasonRules& rules, const std::string& team);
 
 /// What is wrong with the way in which a league of so many teams shall be divided, if anything.
-std::optional<std::string> check_split(const SeasonRules& rules, size_t teams);
+std::optional<phrase> check_split(const SeasonRules& rules, size_t teams);
 
 /// The IANA name of the time zone in which a season's dates and times are: its own, or that of its
 /// rule set's country; empty when neither is known.
 std::string_view time_zone_of(const SeasonRules& rules);
 
 /// What is wrong with the name of a time zone, if it cannot be one.
-std::optional<std::string> check_time_zone(const std::string& name);
+std::optional<phrase> check_time_zone(const std::string& name);
 
 /// The rules of a season for league/, or one sentence: an unknown rule set, a team that is not in
 /// the list, a deduction out of bounds.
-tl::expected<league::rules, std::string> to_league_rules(const SeasonRules& rules,
-                                                         const team_refs& teams);
+tl::expected<league::rules, phrase> to_league_rules(const SeasonRules& rules,
+                                                    const team_refs& teams);
 
 /// The same, with the deciders among `fixtures` that have been played.
-tl::expected<league::rules, std::string> to_league_rules(
+tl::expected<league::rules, phrase> to_league_rules(
   const SeasonRules& rules, const team_refs& teams,
   const google::protobuf::RepeatedPtrField<Fixture>& fixtures);
 
@@ -77,12 +81,9 @@ bool uses_fair_play(const SeasonRules& rules);
 
 /// What is wrong with the shoot-out of a score, or with its absence. A league match may have one
 /// after a draw if `league_shoot_outs`, and a drawn decider must. Whether a play-off needs one
-/// depends on its other leg and is not checked here. `title` names the match in the sentence.
-std::optional<std::string> check_shoot_out(const Fixture& match, const Score& score,
-                                           bool league_shoot_outs, const std::string& title);
-
-/// The words of league/ as a sentence of ours: a capital letter first, a full stop last.
-std::string as_sentence(std::string text);
+/// depends on its other leg and is not checked here. `teams` has their names, or is empty.
+std::optional<phrase> check_shoot_out(const Fixture& match, const Score& score,
+                                      bool league_shoot_outs, const team_refs& teams);
 
 /// A result for league/.
 league::result to_league_result(league::team_index home, league::team_index away,

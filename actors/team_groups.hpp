@@ -4,6 +4,7 @@
 
 #include "actors/league_values.hpp"
 #include "league/team_names.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 #include "touchline/entity.hpp"
 
@@ -27,7 +28,10 @@ public:
   tl::expected<Item, refusal> find(const std::string& key, const Message& message) const {
     const auto at = std::ranges::find(all_, key, key_of);
     if (at == all_.end())
-      return refuse(NOT_FOUND, "The league has no " + noun_ + " \"" + excerpt(key) + "\".");
+      return refuse(NOT_FOUND, phrase("season.club-or-ground-not-found",
+                                      "{kind, select, club {The league has no club \"{key}\".} "
+                                      "other {The league has no ground \"{key}\".}}",
+                                      {{"kind", noun_}, {"key", excerpt(key)}}));
     if (auto stale = check_revision(message, at->revision(), at->name()))
       return tl::unexpected{*stale};
     return *at;
@@ -38,21 +42,29 @@ public:
                                              int limit) const {
     if (all_.size() >= limit)
       return refuse(INVALID_ARGUMENT,
-                    "A league can have at most " + std::to_string(limit) + ' ' + noun_ + "s.");
+                    phrase("season.too-many-clubs-or-grounds",
+                           "{kind, select, club {A league can have at most {most} clubs.} other {A "
+                           "league can have at most {most} grounds.}}",
+                           {{"kind", noun_}, {"most", limit}}));
     if (wanted.empty())
       return free_key(league::team_key(name));
-    if (auto wrong = check_key("The " + noun_ + "'s key", wanted))
+    if (auto wrong = check_key(is_club() ? club_key : field_names::ground_id, wanted))
       return refuse(INVALID_ARGUMENT, *wrong);
     if (has(wanted))
-      return refuse(ALREADY_EXISTS,
-                    "The league already has a " + noun_ + " with the key \"" + wanted + "\".");
+      return refuse(
+        ALREADY_EXISTS,
+        phrase("season.club-or-ground-key-taken",
+               "{kind, select, club {The league already has a club with the key \"{key}\".} other "
+               "{The league already has a ground with the ID \"{key}\".}}",
+               {{"kind", noun_}, {"key", wanted}}));
     return wanted;
   }
 
   /// Records an item with its next revision, takes its teams from the others, and answers with it.
   decided<Event> save(Item item) const {
     for (const auto& wrong :
-         {check_name("The " + noun_ + "'s name", item.name()), check_team_ids(item.teams())})
+         {check_name(is_club() ? club_name : field_names::ground_name, item.name()),
+          check_team_ids(item.teams())})
       if (wrong)
         return refuse(INVALID_ARGUMENT, *wrong);
     const auto name = comparable_name(item.name());
@@ -65,7 +77,10 @@ public:
       }
       if (comparable_name(other.name()) == name)
         return refuse(ALREADY_EXISTS,
-                      "The league already has a " + noun_ + " called " + other.name() + '.');
+                      phrase("season.club-or-ground-name-taken",
+                             "{kind, select, club {The league already has a club called {name}.} "
+                             "other {The league already has a ground called {name}.}}",
+                             {{"kind", noun_}, {"name", other.name()}}));
       auto rest = other;
       remove_all(*rest.mutable_teams(), item.teams());
       if constexpr (requires { item.officials(); })
@@ -117,6 +132,11 @@ public:
   }
 
 private:
+  static constexpr field_name club_key{"season.club-key", "The club's key"};
+  static constexpr field_name club_name{"season.club-name", "The club's name"};
+
+  bool is_club() const { return noun_ == "club"; }
+
   static const std::string& key(const Item& item) { return (item.*key_of)(); }
 
   static Event saved(Item item) {

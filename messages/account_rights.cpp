@@ -1,5 +1,6 @@
 #include "messages/account_rights.hpp"
 
+#include "messages/field_names.hpp"
 #include "messages/joining.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
@@ -49,11 +50,11 @@ subject_list subjects_in(const Grant& who, const subject_list& subjects,
 
 } // namespace
 
-std::optional<std::string> check_team_id(std::string_view id) {
+std::optional<phrase> check_team_id(std::string_view id) {
   const auto slash = id.find('/');
   if (slash != std::string_view::npos && !check_key("", id.substr(0, slash)))
     id.remove_prefix(slash + 1);
-  return check_key("The key of a team", id);
+  return check_key(field_names::team_key, id);
 }
 
 std::string carried_sponsor_key(std::string_view from, std::string_view sponsor) {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "messages/runtime/accounts.hpp"
+#include "touchline/phrase.hpp"
 
 #include <map>
 #include <optional>
@@ -20,7 +21,7 @@ class Rights;
 
 /// What is wrong with a team's id in an account, if anything. It is a key, or "OLD/KEY" for a team
 /// of a joined league (`team_id`). Such an id gives no rights unless that league is joined.
-std::optional<std::string> check_team_id(std::string_view id);
+std::optional<phrase> check_team_id(std::string_view id);
 
 /// The key of a sponsor of the league `from` after its deal was carried into another league.
 std::string carried_sponsor_key(std::string_view from, std::string_view sponsor);

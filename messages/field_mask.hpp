@@ -22,8 +22,8 @@ tl::expected<Part, refusal> with_masked(
   google::protobuf::FieldMask fields;
   for (auto& name : mask) {
     if (!Part::descriptor()->FindFieldByName(name))
-      return tl::unexpected{refusal{INVALID_ARGUMENT, "The mask names " + excerpt(name)
-                                                        + ", which is no field of "
+      return tl::unexpected{refusal{INVALID_ARGUMENT, "The mask contains " + excerpt(name)
+                                                        + ", which is not a field of "
                                                         + Part::descriptor()->name() + '.'}};
     fields.add_paths(name);
   }

@@ -69,20 +69,40 @@ bool is_about_own_teams(const Grant& who, const Message& body) {
   return !pyramid.empty() && acts_for(who, pyramid, text_field(body, "team"));
 }
 
-std::optional<std::string> check_subjects(const std::string& what,
-                                          const access_policy::key_list& subjects, bool needed) {
-  if (!needed && !subjects.empty())
-    return "Only the account of a " + what + " names any " + what + "s.";
-  if (needed && subjects.empty())
-    return "The account of a " + what + " names at least one " + what + ".";
-  if (subjects.size() > max_account_subjects)
-    return "An account names at most " + std::to_string(max_account_subjects) + " " + what + "s.";
+std::optional<phrase> check_teams(const access_policy::key_list& teams, bool needed) {
+  if (!needed && !teams.empty())
+    return phrase("access.teams-for-other-role", "Only a club official's account can have teams.");
+  if (needed && teams.empty())
+    return phrase("access.teams-missing", "A club official's account needs at least one team.");
+  if (teams.size() > max_account_subjects)
+    return phrase("access.too-many-teams", "An account can have at most {most} teams.",
+                  {{"most", max_account_subjects}});
   std::set<std::string_view> seen;
-  for (auto& key : subjects) {
-    if (auto wrong = what == "team" ? check_team_id(key) : check_key("The key of a " + what, key))
+  for (auto& key : teams) {
+    if (auto wrong = check_team_id(key))
       return wrong;
     if (!seen.insert(key).second)
-      return std::string{"The account names the "}.append(what + ' ').append(key + " twice.");
+      return phrase("access.team-twice", "The team {team, team} is listed twice.", {{"team", key}});
+  }
+  return std::nullopt;
+}
+
+std::optional<phrase> check_sponsors(const access_policy::key_list& sponsors, bool needed) {
+  static constexpr field_name sponsor_key{"access.sponsor-key", "The sponsor's key"};
+  if (!needed && !sponsors.empty())
+    return phrase("access.sponsors-for-other-role", "Only a sponsor's account can have sponsors.");
+  if (needed && sponsors.empty())
+    return phrase("access.sponsors-missing", "A sponsor's account needs at least one sponsor.");
+  if (sponsors.size() > max_account_subjects)
+    return phrase("access.too-many-sponsors", "An account can have at most {most} sponsors.",
+                  {{"most", max_account_subjects}});
+  std::set<std::string_view> seen;
+  for (auto& key : sponsors) {
+    if (auto wrong = check_key(sponsor_key, key))
+      return wrong;
+    if (!seen.insert(key).second)
+      return phrase("access.sponsor-twice", "The sponsor {sponsor} is listed twice.",
+                    {{"sponsor", key}});
   }
   return std::nullopt;
 }
@@ -126,11 +146,15 @@ std::string league_policy::tenant_of(std::string_view address) const {
 }
 
 std::optional<std::string> league_policy::check_tenant(std::string_view tenant) const {
-  if (auto wrong = check_key("The pyramid in an account's name", tenant))
+  static constexpr field_name account_league{"access.account-league",
+                                             "The league's key in the account name"};
+  if (auto wrong = check_key(account_league, tenant))
     return wrong;
   if (pyramid_of(tenant) != tenant)
-    return "An account belongs to a pyramid, not to one of its leagues: "
-           + std::string{pyramid_of(tenant)} + " instead of " + std::string{tenant} + ".";
+    return phrase("access.account-of-division",
+                  "An account belongs to a league, not to one of its divisions. Use {league} "
+                  "instead of {division}.",
+                  {{"league", pyramid_of(tenant)}, {"division", tenant}});
   return std::nullopt;
 }
 
@@ -138,22 +162,27 @@ std::optional<std::string> league_policy::check_rights(const std::string& accoun
                                                        const key_list& teams,
                                                        const key_list& sponsors) const {
   if ((role == TEAM_OWNER || role == SPONSOR) && tenant_of_account(account).empty())
-    return "The account of a team owner or a sponsor belongs to a pyramid: PYRAMID/NAME.";
+    return phrase("access.account-needs-league",
+                  "A club official's or sponsor's account must belong to a league. Write its name "
+                  "as LEAGUE/NAME.");
   if (role == OPERATOR && !tenant_of_account(account).empty())
-    return "The account of an operator belongs to no pyramid: NAME.";
-  if (auto wrong = check_subjects("team", teams, role == TEAM_OWNER))
+    return phrase(
+      "access.operator-in-league",
+      "An operator's account cannot belong to a league. Write its name without a league, as NAME.");
+  if (auto wrong = check_teams(teams, role == TEAM_OWNER))
     return wrong;
-  return check_subjects("sponsor", sponsors, role == SPONSOR);
+  return check_sponsors(sponsors, role == SPONSOR);
 }
 
 access_policy::about_words league_policy::words_for(int about) const {
   switch (about) {
     case OWN_LEAGUE:
-      return {"own pyramid", "leagues and accounts of its own pyramid"};
+      return {"own league",
+              field_name{"access.own-league", "its own league's divisions and accounts"}};
     case OWN_TEAM:
-      return {"own teams", "its own teams"};
+      return {"own teams", field_name{"access.own-teams", "its own teams"}};
     case OWN_SPONSOR:
-      return {"own sponsors", "its own sponsors"};
+      return {"own sponsors", field_name{"access.own-sponsors", "its own sponsors"}};
     default:
       return access_policy::words_for(about);
   }
@@ -178,28 +207,31 @@ bool league_policy::acts_on_accounts(const message_info&) const {
 }
 
 std::string_view league_policy::operators_accounts() const {
-  return "operators and accounts of no pyramid";
+  return "operators or accounts that belong to no league";
 }
 
 /// What takes the word of somebody else as well, and how to ask for it.
 std::optional<refusal> league_policy::check_consent(const Grant& who, const Message& body) const {
   const auto* sale = dynamic_cast<const TransferOut*>(&body);
   if (who.role() == TEAM_OWNER && sale && sale->to_team().empty() && sale->fee().minor_units() > 0)
-    return refusal{FORBIDDEN,
-                   "A sale out of the league takes the word of the league: offer it with "
-                   "transfer.propose, and an administrator agrees."};
+    return refusal{FORBIDDEN, phrase("access.sale-needs-approval",
+                                     "Selling a player to a club outside the league needs an "
+                                     "administrator's approval. Propose the transfer instead.")};
   const auto* purchase = dynamic_cast<const TransferIn*>(&body);
   auto other = sale ? sale->to_team() : purchase ? purchase->from_team() : std::string{};
   if (who.role() == TEAM_OWNER && !other.empty() && !acts_for(who, pyramid_named_in(body), other))
-    return refusal{FORBIDDEN, "A transfer between two clubs takes the word of both: offer it to "
-                                + excerpt(other) + " with transfer.propose."};
+    return refusal{
+      FORBIDDEN, phrase("access.transfer-needs-agreement",
+                        "Both clubs must agree to a transfer. Propose it to {team, team} instead.",
+                        {{"team", excerpt(other)}})};
   const auto* deal = dynamic_cast<const SponsorUpdate*>(&body);
   if (who.role() == SPONSOR && deal
       && (deal->has_amount_per_season() || !deal->bonuses().empty() || deal->without_bonuses()
           || deal->has_start() || deal->has_end()))
-    return refusal{FORBIDDEN,
-                   "The terms of a deal change with the word of the other side: offer them "
-                   "with sponsor.propose."};
+    return refusal{
+      FORBIDDEN,
+      phrase("access.deal-needs-agreement",
+             "Both sides must agree to change a sponsorship deal. Propose the new terms instead.")};
   return std::nullopt;
 }
 
@@ -216,9 +248,10 @@ std::optional<refusal> league_policy::check_audience(const Grant& who, const mes
   if (may_read(who, pyramid, {}, false))
     return std::nullopt;
   return refusal{FORBIDDEN,
-                 "The pyramid " + excerpt(pyramid)
-                   + " is shown to its own accounts; what it shows to others is read at a "
-                     "front."};
+                 phrase("access.other-league",
+                        "Only accounts of the league {league, league} can read this directly. Use "
+                        "the league's website or the HTTP API to see what it publishes.",
+                        {{"league", excerpt(pyramid)}})};
 }
 
 answer_filter league_policy::filter_for(const message_info& info, const Message& body) const {

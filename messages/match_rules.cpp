@@ -54,11 +54,10 @@ std::string score_text(const Score& score, std::string_view separator) {
     return std::to_string(home).append(separator) + std::to_string(away);
   };
   auto text = both(score.home(), score.away());
-  const bool is_walkover = score.home() == 0 && score.away() == 0;
   if (score.award() == TO_HOME)
-    text += is_walkover ? " (home walkover)" : " (awarded to the hosts)";
+    text += " (home walkover)";
   if (score.award() == TO_AWAY)
-    text += is_walkover ? " (away walkover)" : " (awarded to the visitors)";
+    text += " (away walkover)";
   if (score.award() == TO_NOBODY)
     text += " (lost by both)";
   if (has_shoot_out(score))

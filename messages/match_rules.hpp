@@ -44,7 +44,7 @@ bool is_same_score(const Score& a, const Score& b);
 /// Whether two matches have the same result, or both have none.
 bool has_same_score(const Fixture& a, const Fixture& b);
 
-/// "2-1", "3-0 (awarded to the hosts)", "0-0 (away walkover)", "0-0 (lost by both)", or
+/// "2-1", "3-0 (home walkover)", "0-0 (away walkover)", "0-0 (lost by both)", or
 /// "1-1 (4-2 on penalties)". Calendars contain this text, and the importer reads it back.
 std::string score_text(const Score& score, std::string_view separator = "-");
 

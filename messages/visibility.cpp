@@ -119,7 +119,8 @@ public:
         access.ClearField(&message, text.field);
         changed = true;
       } else if (text.kind == PUBLIC_TEXT && !text.field->is_map()) {
-        changed |= strike(message, *text.field);
+        changed |= text.field->name() == "phrase" ? strike_phrase(message, *text.field, changed)
+                                                  : strike(message, *text.field);
       }
     }
     for (const auto* field : layout.parts) {
@@ -159,6 +160,15 @@ private:
     const auto* match = dynamic_cast<const Fixture*>(&message);
     return match && field.number() == Fixture::kReasonFieldNumber && !plays_in(*match)
            && (!rules_.copied || rules_.copied->contains({match->number(), match->reason()}));
+  }
+
+  /// A phrase is JSON, in which struck text may be escaped or may match the syntax. It is dropped
+  /// instead, and readers get the plain text before it.
+  bool strike_phrase(Message& message, const FieldDescriptor& field, bool is_text_struck) const {
+    if (!is_text_struck && !strike(message, field))
+      return false;
+    message.GetReflection()->ClearField(&message, &field);
+    return true;
   }
 
   bool strike(Message& message, const FieldDescriptor& field) const {

@@ -1,6 +1,7 @@
 // The footnotes of a table: deductions with their reasons, halving, ties and deciders.
 import { a, li, span, ul } from './components/elements.js';
 import { texts } from './components/language.js';
+import { phraseText } from './components/phrases.js';
 import { hasShootout, isByGoals } from './match_rules.js';
 import { toLeague } from './route.js';
 import { decisiveTies } from './table_positions.js';
@@ -65,7 +66,7 @@ export function tableNotes({ where, data, season, stayed }) {
       .filter(x => x.decider && x.score)
       .map(x => deciderNote(where, names, x)),
     stayed.length > 0 && words.stayed(stayed.map(x => names.get(x) ?? x)),
-    data.note && span({ lang: 'en' }, data.note)
+    data.phrase ? phraseText(data.phrase) : data.note && span({ lang: 'en' }, data.note)
   ].filter(Boolean);
   return (
     notes.length > 0 &&

@@ -4,6 +4,7 @@
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/season_phrases.hpp"
 
 #include <algorithm>
 #include <map>
@@ -27,17 +28,15 @@ std::optional<refusal> check_changeable(const state& now, const Fixture& match) 
   if (auto over = check_match_decidable(now, match))
     return over;
   if (match.has_score())
-    return refusal{CONFLICT, match_title(now.teams(), match) + " has the result "
-                               + score_text(match.score()) + ". Undo the result first."};
+    return refusal{CONFLICT, undo_result_first(now, match)};
   if (is_struck(now.rules(), match))
-    return refusal{CONFLICT, match_title(now.teams(), match)
-                               + " is void, because one of the teams has left the division."};
+    return refusal{CONFLICT, void_since_team_left(now, match)};
   return std::nullopt;
 }
 
 /// What is wrong with one requested change, whatever the state of its match.
-std::optional<std::string> check_match_change(const state& now, const Fixture& match,
-                                              const MatchChange& change) {
+std::optional<phrase> check_match_change(const state& now, const Fixture& match,
+                                         const MatchChange& change) {
   MatchSlot slot;
   slot.set_date(change.date());
   slot.set_time(change.time());
@@ -48,13 +47,15 @@ std::optional<std::string> check_match_change(const state& now, const Fixture& m
     return wrong;
   const auto is_dated = !change.date().empty() || !change.time().empty();
   if (change.postpone() ? is_dated || change.make_void() : is_dated && change.make_void())
-    return "Choose one of these: a new date or time, postponing it, or voiding it.";
+    return phrase("match.conflicting-changes",
+                  "Choose only one change: rearrange the match, postpone it or void it.");
   if (change.with_return_match() && !change.reverse())
-    return "The return match can only be reversed together with the match itself.";
+    return phrase("match.return-match-alone",
+                  "The return match can only be reversed together with the match itself.");
   if (match.play_off() && (change.reverse() || change.make_void()))
-    return "A play-off cannot be reversed or voided.";
+    return phrase("play-off.cannot-reverse-or-void", "A play-off cannot be reversed or voided.");
   if (!change.time().empty() && change.date().empty() && match.date().empty())
-    return "It has no date. Give it a date together with the time.";
+    return time_needs_date();
   return std::nullopt;
 }
 
@@ -79,10 +80,16 @@ tl::expected<const Fixture*, refusal> find_return_match(const state& now, const 
       best = &x;
   if (best && !best->has_score())
     return best;
-  return refuse(
-    CONFLICT, (best ? "The return match of " + match_title(now.teams(), match) + " has been played."
-                    : match_title(now.teams(), match) + " has no return match.")
-                + " Reverse the match alone.");
+  const auto title = match_phrase(now.teams(), match);
+  if (best)
+    return refuse(
+      CONFLICT,
+      phrase("match.return-match-played",
+             "The return match of {match} has already been played. Reverse this match on its own.",
+             {{"match", title}}));
+  return refuse(CONFLICT, phrase("match.no-return-match",
+                                 "{match} has no return match. Reverse this match on its own.",
+                                 {{"match", title}}));
 }
 
 Fixture with_match_change(Fixture match, const MatchChange& change) {
@@ -120,30 +127,34 @@ void add_to_batch(const state& now, const Fixture& before, Fixture after, match_
 std::optional<refusal> check_batch_size(size_t matches) {
   if (matches <= max_matches_per_decision)
     return std::nullopt;
-  return refusal{INVALID_ARGUMENT, "At most " + std::to_string(max_matches_per_decision)
-                                     + " matches of a division can be changed at once, including "
-                                       "return matches. Make the change in several parts."};
+  return refusal{INVALID_ARGUMENT,
+                 phrase("match.too-many-changes",
+                        "At most {most} matches in a division can be changed at once, including "
+                        "return matches. Make the change in several parts.",
+                        {{"most", max_matches_per_decision}})};
 }
 
 /// The requested changes by number, with those of return matches.
 tl::expected<requested_changes, refusal> read_changes(
   const state& now, const google::protobuf::RepeatedPtrField<MatchChange>& changes) {
   if (changes.empty())
-    return refuse(INVALID_ARGUMENT, "Name at least one match to change.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("match.none-chosen", "Choose at least one match to change."));
   if (auto excess = check_batch_size(static_cast<size_t>(changes.size())))
     return tl::unexpected{*excess};
   requested_changes named;
   for (const auto& change : changes) {
     if (change.number() == 0)
-      return refuse(INVALID_ARGUMENT, "Give the number of every match that is changed.");
+      return refuse(INVALID_ARGUMENT, "Give the number of every match that you want to change.");
     const auto match = find_fixture(now, now.league(), now.season(), change.number(), {}, {});
     if (!match)
       return tl::unexpected{match.error()};
-    const auto title = match_title(now.teams(), **match);
     if (!named.emplace(change.number(), change).second)
-      return refuse(INVALID_ARGUMENT, title + " is listed twice. List it once.");
+      return refuse(INVALID_ARGUMENT, listed_twice(now.teams(), **match));
     if (auto wrong = check_match_change(now, **match, change))
-      return refuse(INVALID_ARGUMENT, title + ": " + *wrong);
+      return refuse(INVALID_ARGUMENT,
+                    phrase("match.problem", "{match}: {problem}",
+                           {{"match", match_phrase(now.teams(), **match)}, {"problem", *wrong}}));
     if (auto changed = check_seen(now, **match, change))
       return tl::unexpected{*changed};
     if (auto wrong = check_changeable(now, **match))
@@ -205,9 +216,10 @@ tl::expected<match_batch, refusal> renew_batch(const state& now, const match_bat
     if (is_same_match(**match, entry.after()))
       continue;
     if (!is_same_match(**match, entry.before()))
-      return refuse(CONFLICT, match_title(now.teams(), **match)
-                                + " has been changed in the meantime. Undo that change first, or "
-                                  "rearrange the matches again.");
+      return refuse(CONFLICT, phrase("match.changed-meanwhile",
+                                     "{match} has been changed in the meantime. Undo that change "
+                                     "first, or rearrange the matches again.",
+                                     {{"match", match_phrase(now.teams(), **match)}}));
     if (auto wrong = check_changeable(now, **match))
       return tl::unexpected{*wrong};
     add_to_batch(now, **match, entry.after(), batch);
@@ -274,7 +286,12 @@ decided<event> fixture_manager::decide(const state& now, const ScheduleStep& mes
   // A refusal would be a dead letter, and the calendar would wait for ever.
   const auto refused = [&](const refusal& why) {
     done.set_code(static_cast<uint32_t>(why.code));
-    done.set_text(now.league_name().empty() ? why.text : now.league_name() + ": " + why.text);
+    const auto text = now.league_name().empty()
+                        ? why.text
+                        : phrase("calendar.division-problem", "{division}: {problem}",
+                                 {{"division", now.league_name()}, {"problem", why.text}});
+    done.set_text(text);
+    done.set_phrase(text.json());
     return decision<event>{}.send(std::move(done));
   };
   if (auto missing = check_season_exists(now, message.league(), message.season()))

@@ -2,6 +2,7 @@
 // none of this.
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 
 namespace touchline::actors {
@@ -51,7 +52,7 @@ DeskNews no_season(const std::string& league, const std::string& season) {
   result.set_league(league);
   result.set_season(season);
   result.set_code(NOT_FOUND);
-  result.set_text("The league " + league + " has no season " + season + ".");
+  result.set_text(no_such_season(league, season));
   return result;
 }
 
@@ -117,6 +118,8 @@ decided<event> fixture_manager::decide(const state& now, const ResultSettle& mes
   refused.set_number(message.number());
   refused.set_code(static_cast<uint32_t>(made.error().code));
   refused.set_text(made.error().text);
+  if (head.allows(3))
+    refused.set_phrase(made.error().text.json());
   return decision<event>{}.send(std::move(refused));
 }
 

@@ -72,8 +72,12 @@ bool relegates_by_itself(const FixtureManagerState& state) {
 std::optional<refusal> check_not_held(const FixtureManagerState& state) {
   if (!state.division().held())
     return std::nullopt;
-  return refusal{CONFLICT, "The next season of " + state.league_name()
-                             + " is being started from this table. Try again in a few seconds."};
+  return refusal{
+    CONFLICT,
+    phrase(
+      "season.rollover-running",
+      "The next season of {division} is being started from this table. Try again in a few seconds.",
+      {{"division", state.league_name()}})};
 }
 
 std::optional<refusal> check_division_rules(const FixtureManagerState& state,
@@ -83,8 +87,10 @@ std::optional<refusal> check_division_rules(const FixtureManagerState& state,
       || (rules.promoted() == before.promoted() && rules.play_offs() == before.play_offs()
           && rules.relegated() == before.relegated()))
     return std::nullopt;
-  return refusal{CONFLICT, "Promotion and relegation of " + state.league_name()
-                             + " are part of the league's settings. Change them there."};
+  return refusal{CONFLICT, phrase("rules.set-by-league",
+                                  "Promotion and relegation for {division} are part of the "
+                                  "league's settings. Change them there.",
+                                  {{"division", state.league_name()}})};
 }
 
 void apply_division(const DivisionEvent& event, FixtureManagerState& state) {

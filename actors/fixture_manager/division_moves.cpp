@@ -25,8 +25,49 @@ bool is_match_of(const Fixture& match, const std::string& team) {
   return match.home() == team || match.away() == team;
 }
 
-std::string counted_as(int count, const char* one, const char* many) {
-  return std::to_string(count) + ' ' + (count == 1 ? one : many);
+phrase describe_leaving(const FixtureManagerState& state, const SeasonMoveTeam& message, int voided,
+                        int results) {
+  std::vector<phrase> effects{phrase("season.move-matches-void",
+                                     "{count, plural, one {# match} other {# matches}} void",
+                                     {{"count", voided}})};
+  if (results > 0)
+    effects.push_back(
+      phrase("season.move-results-removed",
+             "{count, plural, one {# result} other {# results}} removed from the table",
+             {{"count", results}}));
+  return phrase("season.team-moved-out",
+                "{preview, select, true {{team} would leave {division}: {effects}.} other {{team} "
+                "have left {division}: {effects}.}}",
+                {{"preview", message.preview()},
+                 {"team", message.team().name()},
+                 {"division", state.league_name()},
+                 {"effects", effects}});
+}
+
+phrase describe_joining(const FixtureManagerState& state, const SeasonMoveTeam& message,
+                        int restored, int added, int surplus) {
+  std::vector<phrase> effects;
+  if (restored > 0)
+    effects.push_back(phrase("season.move-matches-restored",
+                             "{count, plural, one {# match} other {# matches}} restored",
+                             {{"count", restored}}));
+  if (added > 0 || restored == 0)
+    effects.push_back(phrase("season.move-matches-added",
+                             "{count, plural, one {# new match to be given a date} other {# new "
+                             "matches to be given dates}}",
+                             {{"count", added}}));
+  if (surplus > 0)
+    effects.push_back(phrase("season.move-matches-surplus",
+                             "{count, plural, one {# match} other {# matches}} void because teams "
+                             "now play each other less often",
+                             {{"count", surplus}}));
+  return phrase("season.team-moved-in",
+                "{preview, select, true {{team} would join {division}: {effects}.} other {{team} "
+                "have joined {division}: {effects}.}}",
+                {{"preview", message.preview()},
+                 {"team", message.team().name()},
+                 {"division", state.league_name()},
+                 {"effects", effects}});
 }
 
 std::optional<refusal> check_move_is_possible(const FixtureManagerState& state,
@@ -35,17 +76,23 @@ std::optional<refusal> check_move_is_possible(const FixtureManagerState& state,
   const auto& name = state.league_name();
   if (check_running(state)
       || whole * state.results() > uint64_t{latest_move_percent} * state.needed())
-    return refusal{CONFLICT, "It is too late to move " + team.name() + ": " + name
-                               + " has played more than half of its matches. Move them when you "
-                                 "start the next season."};
+    return refusal{CONFLICT,
+                   phrase("season.move-too-late",
+                          "It is too late to move {team}: {division} has played more than half of "
+                          "its matches. Move them when you start the next season.",
+                          {{"team", team.name()}, {"division", name}})};
   if (!state.rules().groups().empty())
-    return refusal{CONFLICT, name + " is played in groups, so its teams cannot change. Move "
-                               + team.name() + " when you start the next season."};
+    return refusal{CONFLICT, phrase("season.move-with-groups",
+                                    "{division} is played in groups, so its teams cannot change. "
+                                    "Move {team} when you start the next season.",
+                                    {{"team", team.name()}, {"division", name}})};
   const auto has_withdrawn
     = std::ranges::count(state.rules().withdrawn(), team.team(), &Withdrawal::team) > 0;
   if (has_withdrawn
       || (is_expelled(state.rules(), team.team()) && !has_moved_away(state, team.team())))
-    return refusal{CONFLICT, team.name() + " have left " + name + " this season. Undo that first."};
+    return refusal{CONFLICT, phrase("season.move-after-leaving",
+                                    "{team} have left {division} this season. Undo that first.",
+                                    {{"team", team.name()}, {"division", name}})};
   return std::nullopt;
 }
 
@@ -55,8 +102,10 @@ std::optional<refusal> check_split_fits(const FixtureManagerState& state, const 
   const auto& sizes = state.rules().split().sizes();
   if (sizes.empty() || sizes[sizes.size() - 1] > league::min_league_teams)
     return std::nullopt;
-  return refusal{CONFLICT, "Without " + team.name() + ", the last part of " + state.league_name()
-                             + " would be too small after its split. Change the split first."};
+  return refusal{CONFLICT, phrase("season.move-breaks-split",
+                                  "Without {team}, the bottom section of {division} would be too "
+                                  "small after the split. Change the split first.",
+                                  {{"team", team.name()}, {"division", state.league_name()}})};
 }
 
 Fixture changed_by_move(Fixture match, FixtureState state, const SeasonMoveTeam& message) {
@@ -83,13 +132,18 @@ tl::expected<Changes, refusal> leave_season(const FixtureManagerState& state,
     return x.team() != team && !is_expelled(state.rules(), x.team());
   });
   if (others < static_cast<int>(league::min_league_teams))
-    return refuse(CONFLICT, state.league_name() + " would have only one team left without "
-                              + message.team().name() + ". Add another team first.");
+    return refuse(
+      CONFLICT,
+      phrase("season.move-leaves-one-team",
+             "{division} would have only one team left without {team}. Add another team first.",
+             {{"team", message.team().name()}, {"division", state.league_name()}}));
   if (const auto& rules = state.rules();
       rules.play_offs() > 0 && others < int64_t{rules.promoted()} + rules.play_offs())
-    return refuse(CONFLICT, state.league_name()
-                              + " would have too few teams for its play-offs without "
-                              + message.team().name() + ". Change the play-offs first.");
+    return refuse(CONFLICT,
+                  phrase("season.move-breaks-play-offs",
+                         "{division} would have too few teams for its play-offs without {team}. "
+                         "Change the play-offs first.",
+                         {{"team", message.team().name()}, {"division", state.league_name()}}));
   FixtureManagerEvent::Changed matches;
   int results = 0;
   for (const auto& match : state.fixtures()) {
@@ -105,11 +159,7 @@ tl::expected<Changes, refusal> leave_season(const FixtureManagerState& state,
   event.mutable_division()->set_moved_out(team);
   result.record(std::move(event));
   change_fixtures(state, std::move(matches), result);
-  auto text = message.team().name() + (message.preview() ? " would leave " : " have left ")
-              + state.league_name() + ": " + counted_as(voided, "match", "matches") + " void";
-  if (results > 0)
-    text += ", " + counted_as(results, "result", "results") + " removed from the table";
-  return changes_of(voided + results, text + '.');
+  return changes_of(voided + results, describe_leaving(state, message, voided, results));
 }
 
 /// Gives a team that is back its matches again, except those against teams that have gone.
@@ -167,11 +217,14 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
     return tl::unexpected{*wrong};
   const auto index = index_of_team(state.teams(), team.team());
   if (index && !has_moved_away(state, team.team()))
-    return changes_of(0,
-                      team.name() + " already have their matches in " + state.league_name() + '.');
+    return changes_of(0, phrase("season.move-already-listed",
+                                "{team} are already in the fixture list of {division}.",
+                                {{"team", team.name()}, {"division", state.league_name()}}));
   if (!index && std::ranges::count(state.teams(), team.name(), &TeamRef::name) > 0)
-    return refuse(CONFLICT, state.league_name() + " has another team called " + team.name()
-                              + ". Rename one of them first.");
+    return refuse(CONFLICT,
+                  phrase("season.move-name-taken",
+                         "{division} has another team called {team}. Rename one of them first.",
+                         {{"team", team.name()}, {"division", state.league_name()}}));
   FixtureManagerEvent event;
   event.set_reason(message.reason());
   event.mutable_division()->set_moved_in(team.team());
@@ -186,9 +239,12 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
   const auto added = matches.fixtures_size() - restored - surplus;
   if ((!index && state.teams_size() >= static_cast<int>(league::max_teams))
       || state.fixtures_size() + added > max_fixtures)
-    return refuse(CONFLICT, state.league_name() + " is full: a season has at most "
-                              + std::to_string(league::max_teams) + " teams and "
-                              + std::to_string(max_fixtures) + " matches.");
+    return refuse(CONFLICT, phrase("season.move-division-full",
+                                   "{division} is full: a division can have at most {teams} teams "
+                                   "and {matches} matches in a season.",
+                                   {{"division", state.league_name()},
+                                    {"teams", league::max_teams},
+                                    {"matches", max_fixtures}}));
   if (!index)
     *matches.add_joined() = team;
   FixtureManagerEvent changed;
@@ -197,16 +253,8 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
   result.record(std::move(event));
   result.send(list_of_team(next, index ? static_cast<int>(*index) : state.teams_size()));
   record_meetings(state, matches, result);
-  auto text = team.name() + (message.preview() ? " would enter " : " have entered ")
-              + state.league_name() + ':';
-  if (restored > 0)
-    text += ' ' + counted_as(restored, "match", "matches") + " restored" + (added > 0 ? "," : "");
-  if (added > 0 || restored == 0)
-    text += ' ' + counted_as(added, "new match", "new matches") + " to be given dates";
-  if (surplus > 0)
-    text
-      += ", " + counted_as(surplus, "match", "matches") + " void because teams now meet less often";
-  auto answer = changes_of(matches.fixtures_size(), text + '.');
+  auto answer = changes_of(matches.fixtures_size(),
+                           describe_joining(state, message, restored, added, surplus));
   // The server checks these for double bookings, which it cannot read from the season in a preview.
   for (const auto& match : matches.fixtures())
     if (message.preview() && is_scheduled(match))
@@ -234,7 +282,7 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
     *outcome.mutable_changes() = std::move(*changes);
   } else {
     outcome.set_code(static_cast<uint32_t>(made.error().code));
-    outcome.mutable_changes()->set_text(made.error().text);
+    *outcome.mutable_changes() = changes_of(0, made.error().text);
   }
   if (!made || message.preview())
     made = decision<event>{};

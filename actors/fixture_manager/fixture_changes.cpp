@@ -4,6 +4,7 @@
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -20,16 +21,14 @@ namespace {
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
 
-std::string matches_text(int count, const char* one, const char* several) {
-  return std::to_string(count) + (count == 1 ? " match " : " matches ")
-         + (count == 1 ? one : several);
-}
-
 // -- a list that is posted again ------------------------------------------------------------------
 
-tl::unexpected<refusal> other_season(const FixtureListGenerate& message, const std::string& what) {
-  return refuse(CONFLICT, "The season " + message.season() + " of " + message.league_name()
-                            + " exists already, with other " + what);
+tl::unexpected<refusal> other_season(const FixtureListGenerate& message, const phrase& difference) {
+  return refuse(CONFLICT, phrase("season.exists-differently",
+                                 "{division} already has a {season} season. {difference}",
+                                 {{"division", message.league_name()},
+                                  {"season", message.season()},
+                                  {"difference", difference}}));
 }
 
 /// The teams that the season does not have. They join it when the list has all others as well: a
@@ -45,7 +44,9 @@ tl::expected<team_refs, refusal> joining_teams(const state& now,
   for (auto& x : now.teams())
     if (!index_of_team(message.teams(), x.team()) && merged_key(now.rules(), x.team()) == x.team())
       return other_season(message,
-                          "teams: it has " + x.name() + ", but no " + result[0].name() + ".");
+                          phrase("season.exists-with-other-teams",
+                                 "Its teams are different: it includes {known} but not {listed}.",
+                                 {{"known", x.name()}, {"listed", result[0].name()}}));
   return result;
 }
 
@@ -145,7 +146,7 @@ list_changes compare(const state& now, const google::protobuf::RepeatedPtrField<
 }
 
 /// What a list calls otherwise than the season; it is no list's to say.
-std::string kept_names(const state& now, const FixtureListGenerate& message) {
+phrase kept_names(const state& now, const FixtureListGenerate& message) {
   constexpr size_t most = 3;
   std::vector<std::string> kept;
   if (message.league_name() != now.league_name())
@@ -154,22 +155,28 @@ std::string kept_names(const state& now, const FixtureListGenerate& message) {
     if (auto known = index_of_team(now.teams(), x.team());
         known && now.teams(static_cast<int>(*known)).name() != x.name())
       kept.push_back(now.teams(static_cast<int>(*known)).name());
-  std::string result;
-  for (size_t i = 0; i < std::min(kept.size(), most); ++i)
-    result += (i == 0 ? " Names stay as they are: " : ", ") + kept[i];
-  if (result.empty())
-    return result;
-  return result + (kept.size() > most ? " and others" : "")
-         + "; season.update renames the league, team.update a team.";
+  if (kept.empty())
+    return {};
+  const auto others = kept.size() - std::min(kept.size(), most);
+  kept.resize(kept.size() - others);
+  return phrase("season.names-kept",
+                "The existing names were kept: {names}{others, plural, =0 {} other { and # more}}. "
+                "Rename a division or a team separately.",
+                {{"names", kept}, {"others", others}});
 }
 
-Changes answer_of(const list_changes& x, const std::string& names) {
-  std::string text;
+Changes answer_of(const list_changes& x, const phrase& names) {
+  phrase text;
   if (x.moved > 0)
-    text = matches_text(x.moved, "was moved", "were moved") + (x.added > 0 ? ", " : ".");
+    text = phrase("season.matches-rearranged",
+                  "{count, plural, one {# match was} other {# matches were}} rearranged.",
+                  {{"count", x.moved}});
   if (x.added > 0)
-    text += matches_text(x.added, "was added.", "were added.");
-  return changes_of(x.moved + x.added, (text.empty() ? "Nothing was changed." : text) + names);
+    text
+      = followed_by(text, phrase("season.matches-added",
+                                 "{count, plural, one {# match was} other {# matches were}} added.",
+                                 {{"count", x.added}}));
+  return changes_of(x.moved + x.added, followed_by(text.empty() ? nothing_changed() : text, names));
 }
 
 // -- one fixture ----------------------------------------------------------------------------------
@@ -177,7 +184,7 @@ Changes answer_of(const list_changes& x, const std::string& names) {
 /// What is wrong with where and when a match shall be played, if anything. `Message` is
 /// FixtureUpdate or FixtureAdd.
 template <class Message>
-std::optional<std::string> check_place(const state& now, const Message& message) {
+std::optional<phrase> check_place(const state& now, const Message& message) {
   if (auto wrong = check_decision(message.reason(), {}))
     return wrong;
   MatchSlot slot;
@@ -255,32 +262,42 @@ decided<event> update_list(const state& now, const FixtureListGenerate& asked,
   if (!joining)
     return tl::unexpected{joining.error()};
   if (!joining->empty() && is_generated)
-    return other_season(message, "teams: it has no " + (*joining)[0].name() + ".");
+    return other_season(message, phrase("season.exists-without-team",
+                                        "Its teams are different: it does not include {listed}.",
+                                        {{"listed", (*joining)[0].name()}}));
   if (auto posted = listed_rules(message.rules());
       posted != listed_rules(now.rules())
       && (!now.has_posted_rules() || posted != listed_rules(now.posted_rules())))
     return other_season(message,
-                        "rules. season.update gives it others, table.adjust takes and gives "
-                        "points, and a team leaves with team.withdraw.");
+                        phrase("season.exists-with-other-rules",
+                               "Its rules are different, and a fixture list cannot change them. "
+                               "Change the rules, adjust points or withdraw a team separately."));
   auto changes = compare(now, list, is_generated);
   auto is_over = check_running(now);
   if (changes.added > 0 && is_over) {
     const auto& first = *std::ranges::find_if(changes.changed.fixtures(), [&now](auto& x) {
       return x.number() > static_cast<uint32_t>(now.fixtures_size());
     });
-    return refuse(CONFLICT, "The league matches of the season " + message.season()
-                              + " are over; the list has " + match_title(now.teams(), first)
-                              + " as well.");
+    return refuse(
+      CONFLICT,
+      phrase("season.over-cannot-add",
+             "The league matches of the {season} season are over, so {match} cannot be added.",
+             {{"season", message.season()}, {"match", match_phrase(now.teams(), first)}}));
   }
   decision<event> result;
   if (is_over) {
-    result.answer_with(changes_of(0, "Nothing was changed: the season's league matches are over."));
+    result.answer_with(
+      changes_of(0, phrase("season.over-nothing-changed",
+                           "Nothing was changed, because this season's league matches are over.")));
     return result;
   }
   if (now.teams_size() + joining->size() > static_cast<int>(league::max_teams)
       || now.fixtures_size() + changes.added > max_fixtures)
-    return refuse(INVALID_ARGUMENT, "A season has at most " + std::to_string(league::max_teams)
-                                      + " teams and " + std::to_string(max_fixtures) + " matches.");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase("season.too-large",
+             "A division can have at most {teams} teams and {matches} matches in a season.",
+             {{"teams", league::max_teams}, {"matches", max_fixtures}}));
   result.answer_with(answer_of(changes, kept_names(now, message)));
   if (now.rules().deciders_size() != message.rules().deciders_size()) {
     event fact;
@@ -316,19 +333,20 @@ decided<event> fixture_manager::decide(const state& now, const FixtureUpdate& me
   if (auto wrong = check_place(now, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.postponed() && !(message.date().empty() && message.time().empty()))
-    return refuse(INVALID_ARGUMENT, "A match is postponed, or has a new date; not both.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("match.postponed-with-date",
+                         "Either postpone the match or give it a new date or time, but not both."));
   if (message.postponed() && (*fixture)->has_score())
-    return refuse(CONFLICT, match_title(now.teams(), **fixture) + " has the result "
-                              + score_text((*fixture)->score())
-                              + "; take it back with result.withdraw first.");
+    return refuse(CONFLICT, undo_result_first(now, **fixture));
   if (is_struck(now.rules(), **fixture))
-    return refuse(CONFLICT, match_title(now.teams(), **fixture)
-                              + " is not played: a team has left the season.");
+    return refuse(CONFLICT, void_since_team_left(now, **fixture));
   auto changed = **fixture;
   take_place(message, changed);
   if (changed.date().empty() && !changed.time().empty())
     return refuse(INVALID_ARGUMENT,
-                  match_title(now.teams(), **fixture) + " has no date; give it one with its time.");
+                  phrase("match.time-without-date",
+                         "{match} has no date. Enter a date as well as the kick-off time.",
+                         {{"match", match_phrase(now.teams(), **fixture)}}));
   if (message.postponed() && changed.state() != POSTPONED)
     postpone(changed);
   if (!message.reason().empty())
@@ -355,17 +373,18 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
     return tl::unexpected{*over};
   for (auto& team : {message.home(), message.away()})
     if (!index_of_team(now.teams(), team) || is_expelled(now.rules(), team))
-      return refuse(INVALID_ARGUMENT,
-                    "The season " + message.season() + " has no team \"" + excerpt(team) + "\".");
+      return refuse(INVALID_ARGUMENT, no_such_team(message.season(), team));
   if (message.home() == message.away())
-    return refuse(INVALID_ARGUMENT, "A match sets " + message.home() + " against itself.");
+    return refuse(INVALID_ARGUMENT, plays_itself(team_name_in(now.teams(), message.home())));
   if (auto wrong = check_place(now, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.date().empty() && !message.time().empty())
-    return refuse(INVALID_ARGUMENT, "A time needs a date.");
+    return refuse(INVALID_ARGUMENT, time_needs_date());
   if (now.fixtures_size() >= max_fixtures)
     return refuse(INVALID_ARGUMENT,
-                  "A season has at most " + std::to_string(max_fixtures) + " matches.");
+                  phrase("season.too-many-matches",
+                         "A division can have at most {most} matches in a season.",
+                         {{"most", max_fixtures}}));
   added.set_number(static_cast<uint32_t>(now.fixtures_size()) + 1);
   added.set_home(message.home());
   added.set_away(message.away());
@@ -378,15 +397,18 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
   const auto is_twin
     = [&added](auto& x) { return x.decider() && is_open(x) && has_same_teams(x, added); };
   if (added.decider() && std::ranges::any_of(now.fixtures(), is_twin))
-    return refuse(CONFLICT, match_title(now.teams(), added)
-                              + " already has a decider to play. Rearrange or remove that one.");
+    return refuse(
+      CONFLICT,
+      phrase("match.decider-exists",
+             "A decider for {match} is already in the fixture list. Rearrange or remove that one.",
+             {{"match", match_phrase(now.teams(), added)}}));
   return change_one(now, std::move(added));
 }
 
 decided<event> fixture_manager::decide(const state& now, const FixtureRemove& message,
                                        const header&) {
   if (message.number() == 0)
-    return refuse(INVALID_ARGUMENT, "Say by its number which match is removed.");
+    return refuse(INVALID_ARGUMENT, match_number_missing());
   auto fixture = find_fixture(now, message.league(), message.season(), message.number(), {}, {});
   if (!fixture)
     return tl::unexpected{fixture.error()};
@@ -396,9 +418,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRemove& me
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   if ((*fixture)->has_score())
-    return refuse(CONFLICT, match_title(now.teams(), **fixture) + " has the result "
-                              + score_text((*fixture)->score())
-                              + "; take it back with result.withdraw first.");
+    return refuse(CONFLICT, undo_result_first(now, **fixture));
   auto changed = **fixture;
   changed.set_state(REMOVED);
   changed.set_reason(message.reason());
@@ -410,10 +430,14 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRemove& me
     return x.number() != changed.number() && is_league_match(x) && x.state() != REMOVED
            && has_same_teams(x, changed);
   });
-  auto text = match_title(now.teams(), changed) + " is off the list.";
+  auto text = phrase("match.removed", "{match} was removed from the fixture list.",
+                     {{"match", match_phrase(now.teams(), changed)}});
   if (!changed.decider() && static_cast<uint32_t>(left) < now.meetings())
-    text += " The season waits until the two have met " + std::to_string(now.meetings())
-            + " times, or until season.close.";
+    text = followed_by(
+      text, phrase("match.removed-still-needed",
+                   "The season will not finish until these teams have played each other {meetings, "
+                   "plural, one {once} other {# times}}, unless you end it early.",
+                   {{"meetings", now.meetings()}}));
   done->answer_with(changes_of(1, text));
   return done;
 }

@@ -6,8 +6,10 @@
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "league/fixture_list.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
@@ -29,48 +31,52 @@ using fixtures = google::protobuf::RepeatedPtrField<Fixture>;
 
 // -- fixture lists --------------------------------------------------------------------------------
 
-std::optional<std::string> check_teams(const team_refs& teams) {
+std::optional<phrase> check_teams(const team_refs& teams) {
   if (teams.size() < static_cast<int>(league::min_league_teams)
       || teams.size() > static_cast<int>(league::max_teams))
-    return "A season has 2 to " + std::to_string(league::max_teams) + " teams; this one has "
-           + std::to_string(teams.size()) + ".";
+    return phrase("season.team-count",
+                  "A division needs 2 to {most} teams, but this one has {count}.",
+                  {{"most", league::max_teams}, {"count", teams.size()}});
   std::set<std::string> keys;
   std::set<std::string> names;
   for (auto& x : teams) {
-    if (auto wrong = check_key("A team's key", x.team()))
+    if (auto wrong = check_key(field_names::team_key, x.team()))
       return wrong;
-    if (auto wrong = check_name("A team's name", x.name()))
+    if (auto wrong = check_name(field_names::team_name, x.name()))
       return wrong;
     if (!keys.insert(x.team()).second || !names.insert(x.name()).second)
-      return "The team " + x.name() + " is in the list twice.";
+      return phrase("season.team-twice", "The team {team} is listed twice.", {{"team", x.name()}});
   }
   return std::nullopt;
 }
 
-std::optional<std::string> check_fixture(const Fixture& x, const team_refs& teams) {
+std::optional<phrase> check_fixture(const Fixture& x, const team_refs& teams) {
   if (x.home() == x.away())
-    return "Fixture " + std::to_string(x.number()) + " sets " + excerpt(x.home())
-           + " against itself.";
+    return phrase("match.listed-against-itself",
+                  "Match {number} has {team} as both the home team and the away team.",
+                  {{"number", x.number()}, {"team", excerpt(team_name_in(teams, x.home()))}});
   for (auto& team : {x.home(), x.away()})
     if (!index_of_team(teams, team))
-      return "Fixture " + std::to_string(x.number()) + " names the team \"" + excerpt(team)
-             + "\", which is not in the season.";
+      return phrase("match.listed-unknown-team",
+                    "Match {number} includes the team \"{team}\", which is not in this division.",
+                    {{"number", x.number()}, {"team", excerpt(team)}});
   if (!parse_date(x.date()))
-    return "The date of fixture " + std::to_string(x.number()) + " must be YYYY-MM-DD, not \""
-           + excerpt(x.date()) + "\".";
+    return phrase("match.listed-invalid-date",
+                  "The date of match {number}, \"{text}\", is not valid. Write it as YYYY-MM-DD.",
+                  {{"number", x.number()}, {"text", excerpt(x.date())}});
   if (x.has_score())
-    return "Fixture " + std::to_string(x.number())
-           + " has a score; results come with result.create.";
+    return "Match " + std::to_string(x.number())
+           + " has a score. Leave it out, and enter the result with result.create.";
   if (x.play_off())
-    return "Fixture " + std::to_string(x.number())
-           + " is a play-off; those are added when the league matches are over.";
+    return "Match " + std::to_string(x.number())
+           + " is a play-off. Leave it out: play-offs are added automatically when the league "
+             "matches are over.";
   if (x.decider())
-    return "Fixture " + std::to_string(x.number()) + " is a decider. Add it with fixture.add.";
+    return "Match " + std::to_string(x.number()) + " is a decider. Add it with fixture.add.";
   if (x.state() != SCHEDULED)
-    return "Fixture " + std::to_string(x.number()) + " is " + FixtureState_Name(x.state())
-           + "; a list has scheduled matches, and fixture.update and result.create say what "
-             "becomes "
-             "of them.";
+    return "Match " + std::to_string(x.number()) + " is " + FixtureState_Name(x.state())
+           + ", but a fixture list can contain only scheduled matches. Change it afterwards with "
+             "fixture.update or result.create.";
   if (auto wrong = check_venue(slot_of(x)))
     return wrong;
   return check_decision(x.reason(), {});
@@ -82,14 +88,17 @@ public:
   explicit meeting_count(uint32_t meetings) : meetings_{meetings} {}
 
   /// What is wrong with one more match of these two, if anything.
-  std::optional<std::string> add(const Fixture& x) {
+  std::optional<phrase> add(const Fixture& x, const team_refs& teams) {
     auto at_home = ++hosted_[{x.home(), x.away()}];
     auto all = at_home + hosted_[{x.away(), x.home()}];
     if (meetings_ <= 2 && (at_home > 1 || (meetings_ == 1 && all > 1)))
-      return x.home() + " against " + x.away() + " is in the list twice.";
+      return listed_twice(teams, x);
     if (all > league::max_meetings)
-      return x.home() + " and " + x.away() + " meet more than "
-             + std::to_string(league::max_meetings) + " times.";
+      return phrase("match.too-many-meetings",
+                    "{home} and {away} play each other more than {most} times, which is the limit.",
+                    {{"home", team_name_in(teams, x.home())},
+                     {"away", team_name_in(teams, x.away())},
+                     {"most", league::max_meetings}});
     return std::nullopt;
   }
 
@@ -98,16 +107,16 @@ private:
   std::map<std::pair<std::string, std::string>, uint32_t> hosted_;
 };
 
-std::optional<std::string> check_given_fixtures(const FixtureListGenerate& message) {
+std::optional<phrase> check_given_fixtures(const FixtureListGenerate& message) {
   meeting_count met{message.rules().meetings()};
   uint32_t number = 0;
   for (auto& x : message.fixtures()) {
     if (x.number() != ++number)
-      return "Fixtures are numbered from 1 in their order; number " + std::to_string(x.number())
-             + " is in place " + std::to_string(number) + ".";
+      return "Matches must be numbered in order from 1, but match " + std::to_string(number)
+             + " in the list has the number " + std::to_string(x.number()) + ".";
     if (auto wrong = check_fixture(x, message.teams()))
       return wrong;
-    if (auto wrong = met.add(x))
+    if (auto wrong = met.add(x, message.teams()))
       return wrong;
   }
   return std::nullopt;
@@ -129,7 +138,7 @@ struct group_match {
 };
 
 /// The matches of all groups, round by round. Without groups all teams are one.
-tl::expected<std::vector<group_match>, std::string> matches_of(
+tl::expected<std::vector<group_match>, phrase> matches_of(
   const FixtureListGenerate& message, const google::protobuf::RepeatedPtrField<Group>& groups,
   std::chrono::year_month_day start, std::chrono::year_month_day end) {
   std::vector<group_match> result;
@@ -138,7 +147,7 @@ tl::expected<std::vector<group_match>, std::string> matches_of(
       = league::generate_fixture_list({static_cast<uint32_t>(group.teams_size()), message.seed(),
                                        start, end, usual_meetings(message.rules())});
     if (!list)
-      return tl::unexpected{as_sentence(list.error())};
+      return tl::unexpected{list.error()};
     for (auto& x : *list)
       result.push_back({x, &group});
   }
@@ -146,12 +155,14 @@ tl::expected<std::vector<group_match>, std::string> matches_of(
   return result;
 }
 
-tl::expected<fixtures, std::string> generate(const FixtureListGenerate& message) {
+tl::expected<fixtures, phrase> generate(const FixtureListGenerate& message) {
   auto start = parse_date(message.start());
   auto end = parse_date(message.end());
   if (!start || !end)
-    return tl::unexpected<std::string>{"The season's start and end must be YYYY-MM-DD, not \""
-                                       + (start ? message.end() : message.start()) + "\"."};
+    return tl::unexpected{phrase("season.invalid-dates",
+                                 "The season needs a start date and an end date, written as "
+                                 "YYYY-MM-DD. \"{text}\" is not a valid date.",
+                                 {{"text", excerpt(start ? message.end() : message.start())}})};
   auto groups = message.rules().groups();
   if (groups.empty())
     for (auto& all = *groups.Add(); auto& x : message.teams())
@@ -171,11 +182,11 @@ tl::expected<fixtures, std::string> generate(const FixtureListGenerate& message)
   return result;
 }
 
-std::optional<std::string> check_season(const FixtureListGenerate& message) {
-  for (auto& wrong :
-       {check_key("The league's key", message.league()),
-        check_key("The season's key", message.season()),
-        check_name("The league's name", message.league_name()), check_teams(message.teams())})
+std::optional<phrase> check_season(const FixtureListGenerate& message) {
+  for (auto& wrong : {check_key(field_names::division_key, message.league()),
+                      check_key(field_names::season_key, message.season()),
+                      check_name(field_names::division_name, message.league_name()),
+                      check_teams(message.teams())})
     if (wrong)
       return wrong;
   if (auto wrong = check_format(message.rules(), message.teams()))
@@ -246,35 +257,39 @@ Message move_of(const SponsorDistribute& end, const std::string& team) {
 
 } // namespace
 
-std::optional<std::string> check_format(const SeasonRules& rules, const team_refs& teams) {
+std::optional<phrase> check_format(const SeasonRules& rules, const team_refs& teams) {
   if (auto known = to_league_rules(rules, teams); !known)
     return known.error();
   if (rules.meetings() > league::max_meetings)
-    return "Teams meet 1 to " + std::to_string(league::max_meetings) + " times, not "
-           + std::to_string(rules.meetings()) + ".";
+    return phrase("rules.meetings", "Teams can play each other 1 to {most} times, not {count}.",
+                  {{"most", league::max_meetings}, {"count", rules.meetings()}});
   if (constexpr uint32_t whole = 100; rules.results_stand_from() > whole)
-    return "results_stand_from is a percentage of a team's matches, 1 to 100, not "
-           + std::to_string(rules.results_stand_from()) + ".";
+    return phrase("rules.results-stand-from",
+                  "The share of matches after which a withdrawn team's results stand must be 1 to "
+                  "100 per cent, not {percent}.",
+                  {{"percent", rules.results_stand_from()}});
   if (!rules.adjustments().empty() || !rules.withdrawn().empty() || !rules.mergers().empty()
       || !rules.moved().empty() || rules.ending() != PLAYED_OUT)
-    return "What is decided while a season is played has messages of its own: table.adjust, "
-           "team.withdraw, team.move, team.merge and season.close.";
+    return "The rules cannot include decisions made during the season. Use table.adjust, "
+           "team.withdraw, team.move, team.merge or season.close instead.";
   if (rules.has_split() && !rules.groups().empty())
-    return "A league has groups, or is divided by its table; not both.";
+    return phrase("rules.groups-and-split",
+                  "A division can have either groups or a split, but not both.");
   if (auto wrong = check_split(rules, static_cast<size_t>(teams.size())))
     return wrong;
   return check_time_zone(rules.time_zone());
 }
 
-std::optional<std::string> check_promotion(const FixtureListGenerate& message,
-                                           const fixtures& list) {
+std::optional<phrase> check_promotion(const FixtureListGenerate& message, const fixtures& list) {
   const auto& rules = message.rules();
   if (!is_play_off_size(rules.play_offs()))
-    return "A play-off has 0, 2, 4 or 8 teams, not " + std::to_string(rules.play_offs()) + ".";
+    return phrase("rules.play-off-size",
+                  "Play-offs must have 2, 4 or 8 teams, not {count}. Use 0 for no play-offs.",
+                  {{"count", rules.play_offs()}});
   if (!rules.pyramid().empty() && rules.pyramid() != pyramid_of(message.league()))
-    return "The league " + message.league() + " belongs to the pyramid "
-           + std::string{pyramid_of(message.league())} + ", not to \"" + excerpt(rules.pyramid())
-           + "\".";
+    return "The division " + message.league() + " belongs to the league "
+           + std::string{pyramid_of(message.league())} + ", but rules.pyramid is \""
+           + excerpt(rules.pyramid()) + "\".";
   if (rules.promoted() == 0 && rules.play_offs() == 0 && rules.pyramid().empty())
     return std::nullopt;
   auto ranked = ranked_teams(message, list);
@@ -282,9 +297,14 @@ std::optional<std::string> check_promotion(const FixtureListGenerate& message,
     = rules.has_split() ? 1u : std::max(static_cast<uint32_t>(rules.groups_size()), 1u);
   if (uint64_t{tables} * (uint64_t{rules.promoted()} + rules.relegated()) + rules.play_offs()
       > ranked)
-    return "The final table has " + std::to_string(ranked) + " teams, too few for "
-           + std::to_string(rules.promoted()) + " to go up, " + std::to_string(rules.play_offs())
-           + " to play off and " + std::to_string(rules.relegated()) + " to go down.";
+    return phrase(
+      "rules.too-few-teams",
+      "The final table has {teams, plural, one {# team} other {# teams}}, which is too few to have "
+      "{promoted} promoted, {playoffs} in the play-offs and {relegated} relegated.",
+      {{"teams", ranked},
+       {"promoted", rules.promoted()},
+       {"playoffs", rules.play_offs()},
+       {"relegated", rules.relegated()}});
   auto last = parse_date(std::ranges::max_element(list, {}, &Fixture::date)->date());
   return last ? check_last_day(rules.play_offs(), *last) : std::nullopt;
 }
@@ -292,8 +312,10 @@ std::optional<std::string> check_promotion(const FixtureListGenerate& message,
 decided<event> fixture_manager::decide(const state& now, const FixtureListGenerate& asked,
                                        const header& head) {
   if (asked.create_only() && now.fixtures_size() > 0)
-    return refuse(ALREADY_EXISTS, "The season " + now.season() + " of " + now.league_name()
-                                    + " already exists. Nothing was changed.");
+    return refuse(ALREADY_EXISTS,
+                  phrase("season.exists",
+                         "{division} already has a {season} season. Nothing was changed.",
+                         {{"division", now.league_name()}, {"season", now.season()}}));
   auto message = asked;
   if (message.rules().rule_set().empty())
     message.mutable_rules()->set_rule_set("standard");
@@ -302,7 +324,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGenera
   number_fixtures(*message.mutable_fixtures());
   if (auto wrong = check_season(message))
     return refuse(INVALID_ARGUMENT, *wrong);
-  tl::expected<fixtures, std::string> list = message.fixtures();
+  tl::expected<fixtures, phrase> list = message.fixtures();
   for (auto& x : *list) {
     x.clear_revision();
     x.clear_former_score();
@@ -340,18 +362,18 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGenera
   decision<event> result;
   for (int i = 0; i < opened.teams_size(); ++i)
     result.send(list_of_team(opened, i));
-  Changes reply;
-  reply.set_changed(static_cast<uint32_t>(opened.fixtures_size()));
-  reply.set_text("Matches in the list: " + std::to_string(opened.fixtures_size()) + ".");
-  result.answer_with(reply);
+  result.answer_with(
+    changes_of(opened.fixtures_size(),
+               phrase("season.list-created",
+                      "The fixture list has {count, plural, one {# match} other {# matches}}.",
+                      {{"count", opened.fixtures_size()}})));
   return std::move(result.record(std::move(fact)));
 }
 
 decided<event> fixture_manager::decide(const state& now, const FixtureListGet& message,
                                        const header&) {
   if (now.fixtures_size() == 0)
-    return refuse(NOT_FOUND,
-                  "The league " + message.league() + " has no season " + message.season() + ".");
+    return refuse(NOT_FOUND, no_such_season(message.league(), message.season()));
   FixtureList reply;
   reply.set_league(now.league());
   reply.set_league_name(now.league_name());
@@ -387,8 +409,7 @@ decided<event> fixture_manager::decide(const state& now, const LeagueTableUpdate
   if (now.removals() > 0 && now.fixtures().empty())
     return decision<event>{};
   if (number < 1 || number > static_cast<uint32_t>(now.fixtures_size()))
-    return refuse(NOT_FOUND, "The season " + message.season() + " has no fixture number "
-                               + std::to_string(number) + ".");
+    return refuse(NOT_FOUND, no_such_match(message.season(), number));
   const auto& fixture = now.fixtures(static_cast<int>(number) - 1);
   LeagueTableUpdateStats update;
   update.set_league(message.league());

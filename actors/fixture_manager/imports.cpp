@@ -6,6 +6,7 @@
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/old_records.hpp"
+#include "actors/season_phrases.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -76,10 +77,10 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
                                        const header& head) {
   if (auto missing = check_season_exists(now, message.league(), message.season()))
     return tl::unexpected{*missing};
-  if (auto wrong = check_key("The import's id", message.import()))
+  static constexpr field_name file_name{"season.import-file-name", "The file's name"};
+  if (auto wrong = check_key("The import's ID", message.import()))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto wrong
-      = message.file().empty() ? std::nullopt : check_name("The file's name", message.file()))
+  if (auto wrong = message.file().empty() ? std::nullopt : check_name(file_name, message.file()))
     return refuse(INVALID_ARGUMENT, *wrong);
   const auto is_unknown = [&now](uint32_t number) {
     return number < 1 || number > static_cast<uint32_t>(now.fixtures_size());
@@ -87,7 +88,7 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
   if (std::ranges::any_of(message.before(), is_unknown, &Fixture::number)
       || std::ranges::any_of(message.said(), is_unknown, &Fixture::number)
       || std::ranges::any_of(message.added(), is_unknown))
-    return refuse(INVALID_ARGUMENT, "The import names a match that the season does not have.");
+    return refuse(INVALID_ARGUMENT, "The import refers to a match that is not in this season.");
   if (message.has_rules_before()) {
     // What is put back later has to be rules.
     SeasonRules restored;
@@ -113,8 +114,7 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
 
 decided<event> fixture_manager::decide(const state& now, const ImportList& message, const header&) {
   if (now.fixtures_size() == 0 && now.removals() == 0)
-    return refuse(NOT_FOUND,
-                  "The league " + message.league() + " has no season " + message.season() + ".");
+    return refuse(NOT_FOUND, no_such_season(message.league(), message.season()));
   Imports reply;
   reply.set_league(message.league());
   reply.set_season(message.season());

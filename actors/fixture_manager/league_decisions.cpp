@@ -3,6 +3,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/tables.hpp"
@@ -26,8 +27,7 @@ template <class Message>
 std::optional<refusal> check_season(const state& now, const Message& message,
                                     const std::string& date, bool after_the_end) {
   if (now.fixtures_size() == 0)
-    return refusal{NOT_FOUND,
-                   "The league " + message.league() + " has no season " + message.season() + "."};
+    return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
   if (auto over = after_the_end ? check_decidable(now) : check_running(now))
     return over;
   if (auto wrong = check_decision(message.reason(), date))
@@ -38,9 +38,24 @@ std::optional<refusal> check_season(const state& now, const Message& message,
 tl::expected<std::string, refusal> name_of_team(const state& now, const std::string& team) {
   auto index = index_of_team(now.teams(), team);
   if (!index)
-    return refuse(NOT_FOUND,
-                  "The season " + now.season() + " has no team \"" + excerpt(team) + "\".");
+    return refuse(NOT_FOUND, no_such_team(now.season(), team));
   return now.teams(*index).name();
+}
+
+phrase describe_withdrawal(const std::string& team, bool results_stand, size_t played, int left) {
+  if (results_stand)
+    return phrase("season.withdrawn-results-stand",
+                  "{team} have withdrawn. {played, plural, =0 {They had no results} one {Their # "
+                  "result stands} other {Their # results stand}}, and {left, plural, =0 {they had "
+                  "no matches left to play} one {their # remaining match is awarded to their "
+                  "opponents} other {their # remaining matches are awarded to their opponents}}.",
+                  {{"team", team}, {"played", played}, {"left", left}});
+  return phrase("season.withdrawn-results-removed",
+                "{team} have withdrawn. {played, plural, =0 {They had no results} one {Their # "
+                "result no longer counts} other {Their # results no longer count}}, and {left, "
+                "plural, =0 {they had no matches left to play} one {their # remaining match is "
+                "void} other {their # remaining matches are void}}.",
+                {{"team", team}, {"played", played}, {"left", left}});
 }
 
 event ruled(SeasonRules rules) {
@@ -83,15 +98,20 @@ decided<event> fixture_manager::decide(const state& now, const TableAdjust& mess
     return tl::unexpected{name.error()};
   auto points = std::abs(int64_t{message.points()});
   if (points < 1 || points > league::max_deduction)
-    return refuse(INVALID_ARGUMENT, "An adjustment takes or gives 1 to "
-                                      + std::to_string(league::max_deduction)
-                                      + " points; points=-3 takes three.");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase(
+        "table.adjustment-size",
+        "You can deduct or award 1 to {most} points. A deduction is a negative number, such as -3.",
+        {{"most", league::max_deduction}}));
   if (!AdjustmentCause_IsValid(message.cause()))
     return refuse(INVALID_ARGUMENT,
-                  "The cause of an adjustment is LEAGUE_DECISION or SPLIT_HALVING.");
+                  "The cause of a points adjustment must be LEAGUE_DECISION or SPLIT_HALVING.");
   if (now.rules().adjustments_size() >= max_adjustments)
     return refuse(INVALID_ARGUMENT,
-                  "A season has at most " + std::to_string(max_adjustments) + " adjustments.");
+                  phrase("table.too-many-adjustments",
+                         "A division can have at most {most} points adjustments in a season.",
+                         {{"most", max_adjustments}}));
   auto rules = now.rules();
   auto& entry = *rules.add_adjustments();
   entry.set_team(message.team());
@@ -101,9 +121,14 @@ decided<event> fixture_manager::decide(const state& now, const TableAdjust& mess
   entry.set_reason(message.reason());
   decision<event> result;
   result.record(ruled(std::move(rules)));
-  result.answer_with(
-    changes_of(1, std::to_string(points) + (points == 1 ? " point was" : " points were")
-                    + (message.points() < 0 ? " taken from " : " given to ") + *name + "."));
+  result.answer_with(changes_of(
+    1, message.points() < 0
+         ? phrase("table.points-deducted",
+                  "{points, plural, one {# point was} other {# points were}} deducted from {team}.",
+                  {{"points", points}, {"team", *name}})
+         : phrase("table.points-awarded",
+                  "{points, plural, one {# point was} other {# points were}} awarded to {team}.",
+                  {{"points", points}, {"team", *name}})));
   remember_decision(now, message.team(), result);
   return go_on(now, std::move(result));
 }
@@ -118,7 +143,8 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
   const auto& known = now.rules().withdrawn();
   if (is_expelled(now.rules(), message.team())
       || std::ranges::find(known, message.team(), &Withdrawal::team) != known.end())
-    return refuse(CONFLICT, *name + " has left the season already.");
+    return refuse(CONFLICT, phrase("season.team-already-left",
+                                   "{team} have already left this division.", {{"team", *name}}));
   const auto stand = message.has_results_stand()
                        ? message.results_stand()
                        : has_played_most(now, message.team(), now.rules().results_stand_from());
@@ -143,16 +169,12 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
   }
   auto left = changed.fixtures_size();
   auto awarded = stand ? changed : event::Changed{};
-  auto text = *name + " has left the season. Results that "
-              + (stand ? "stand: " : "do not count any more: ") + std::to_string(played)
-              + ". Matches that were " + (stand ? "awarded to its opponents: " : "called off: ")
-              + std::to_string(left) + ".";
   decision<event> result;
   result.record(ruled(std::move(rules)));
   change_fixtures(now, std::move(changed), result);
   for (auto& x : awarded.fixtures())
     result.send(result_of(now, x));
-  result.answer_with(changes_of(left, std::move(text)));
+  result.answer_with(changes_of(left, describe_withdrawal(*name, stand, played, left)));
   remember_decision(now, message.team(), result);
   return go_on(now, std::move(result));
 }
@@ -163,13 +185,17 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
     return tl::unexpected{*wrong};
   if (message.how() != AS_IT_STANDS && message.how() != ON_POINTS_PER_GAME
       && message.how() != WITHOUT_RESULT)
-    return refuse(INVALID_ARGUMENT, "Say how the season ends: how is AS_IT_STANDS, "
-                                    "ON_POINTS_PER_GAME or WITHOUT_RESULT.");
+    return refuse(
+      INVALID_ARGUMENT,
+      "Say how the season ends: set `how` to AS_IT_STANDS, ON_POINTS_PER_GAME or WITHOUT_RESULT.");
   const auto& pyramid = now.rules().pyramid();
   if (!pyramid.empty() && message.how() == WITHOUT_RESULT)
-    return refuse(CONFLICT, "The pyramid " + pyramid
-                              + " needs to know who moves; end the season "
-                                "AS_IT_STANDS or ON_POINTS_PER_GAME.");
+    return refuse(
+      CONFLICT,
+      phrase("season.void-in-automatic-league",
+             "The league {league, league} promotes and relegates teams automatically, so it needs "
+             "a final table. End the season with the table as it stands, or on points per game.",
+             {{"league", pyramid}}));
   auto has_played = [&now](const std::string& team) {
     return is_expelled(now.rules(), team) || std::ranges::any_of(now.fixtures(), [&team](auto& x) {
              return x.has_score() && (x.home() == team || x.away() == team);
@@ -178,9 +204,10 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
   if (message.how() != WITHOUT_RESULT)
     for (auto& x : now.teams())
       if (!has_played(x.team()))
-        return refuse(CONFLICT, x.name()
-                                  + " has not played, so there can be no final table. Withdraw "
-                                    "that team first, or end the season without a result.");
+        return refuse(CONFLICT, phrase("season.team-has-not-played",
+                                       "{team} have not played yet, so there cannot be a final "
+                                       "table. Withdraw them first, or declare the season void.",
+                                       {{"team", x.name()}}));
   auto rules = now.rules();
   rules.set_ending(message.how());
   rules.set_ending_reason(message.reason());
@@ -193,8 +220,11 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
   decision<event> result;
   result.record(ruled(std::move(rules)));
   change_fixtures(now, std::move(changed), result);
-  result.answer_with(changes_of(left, "The season is over. Matches that are not played any more: "
-                                        + std::to_string(left) + "."));
+  result.answer_with(
+    changes_of(left, phrase("season.ended",
+                            "The season has ended.{left, plural, =0 {} one { # unplayed match is "
+                            "now void.} other { # unplayed matches are now void.}}",
+                            {{"left", left}})));
   remember_decision(now, {}, result);
   if (message.how() == WITHOUT_RESULT) {
     event fact;

@@ -3,6 +3,7 @@
 #include "actors/calendar.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/match_values.hpp"
+#include "messages/field_names.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -75,25 +76,25 @@ bool has_same_teams(const Fixture& a, const Fixture& b) {
   return std::minmax(a.home(), a.away()) == std::minmax(b.home(), b.away());
 }
 
-std::optional<std::string> check_venue(const MatchSlot& slot) {
-  for (const auto& [what, text] : {std::pair{"The ground's name", &slot.ground()},
-                                   std::pair{"The pitch's name", &slot.pitch()}})
+std::optional<phrase> check_venue(const MatchSlot& slot) {
+  for (const auto& [what, text] : {std::pair{field_names::ground_name, &slot.ground()},
+                                   std::pair{field_names::pitch_name, &slot.pitch()}})
     if (auto wrong = text->empty() ? std::nullopt : check_name(what, *text))
       return wrong;
   if (slot.ground_id().empty())
     return std::nullopt;
   if (slot.ground().empty())
     return "Give the ground's name in `ground` together with `ground_id`.";
-  return check_key("The ground's id", slot.ground_id());
+  return check_key(field_names::ground_id, slot.ground_id());
 }
 
-std::optional<std::string> check_slot(const FixtureManagerState& now, const MatchSlot& slot) {
+std::optional<phrase> check_slot(const FixtureManagerState& now, const MatchSlot& slot) {
   for (auto wrong :
        {check_decision({}, slot.date()), check_kick_off(slot.time()), check_venue(slot)})
     if (wrong)
       return wrong;
-  if (auto wrong
-      = slot.round().empty() ? std::nullopt : check_name("The round's name", slot.round()))
+  static constexpr field_name round_name{"match.round-name", "The round's name"};
+  if (auto wrong = slot.round().empty() ? std::nullopt : check_name(round_name, slot.round()))
     return wrong;
   if (const auto date = parse_date(slot.date()))
     return check_last_day(now.rules().play_offs(), *date);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
+#include "touchline/phrase.hpp"
 
 #include <optional>
 #include <string>
@@ -33,9 +34,9 @@ void reopen(Fixture& match);
 bool has_same_teams(const Fixture& a, const Fixture& b);
 
 /// What is wrong with the ground and pitch of a match, if anything. They may be empty.
-std::optional<std::string> check_venue(const MatchSlot& slot);
+std::optional<phrase> check_venue(const MatchSlot& slot);
 
 /// What is wrong with when and where a match shall be played, if anything. Every part may be empty.
-std::optional<std::string> check_slot(const FixtureManagerState& now, const MatchSlot& slot);
+std::optional<phrase> check_slot(const FixtureManagerState& now, const MatchSlot& slot);
 
 } // namespace touchline::actors

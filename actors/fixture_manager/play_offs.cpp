@@ -1,6 +1,7 @@
 #include "actors/fixture_manager/play_offs.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "league/play_offs.hpp"
 
@@ -31,7 +32,7 @@ results results_of(const state& now) {
   return all;
 }
 
-tl::expected<league::play_off_bracket, std::string> bracket_of(const results& all, int qualifiers) {
+tl::expected<league::play_off_bracket, phrase> bracket_of(const results& all, int qualifiers) {
   return league::make_play_off_bracket(static_cast<size_t>(qualifiers), all);
 }
 
@@ -78,11 +79,13 @@ std::chrono::days play_off_length(uint32_t qualifiers) {
   return league::play_off_day({.round = rounds, .teams_left = 2});
 }
 
-std::optional<std::string> check_last_day(uint32_t qualifiers, std::chrono::year_month_day last) {
+std::optional<phrase> check_last_day(uint32_t qualifiers, std::chrono::year_month_day last) {
   const std::chrono::year_month_day final_day{std::chrono::sys_days{last}
                                               + play_off_length(qualifiers)};
   if (static_cast<int>(final_day.year()) > max_year)
-    return "The play-offs would end after the year " + std::to_string(max_year) + ".";
+    return phrase("play-off.too-late",
+                  "The play-offs would end after the year {year}. Check the dates.",
+                  {{"year", std::to_string(max_year)}});
   return std::nullopt;
 }
 
@@ -90,8 +93,8 @@ bool has_play_offs(const state& now) {
   return !now.qualifiers().empty();
 }
 
-tl::expected<play_off_progress, std::string> progress_of_play_offs(const state& now,
-                                                                   const names& qualifiers) {
+tl::expected<play_off_progress, phrase> progress_of_play_offs(const state& now,
+                                                              const names& qualifiers) {
   auto played = results_of(now);
   auto bracket = bracket_of(played, qualifiers.size());
   if (!bracket)
@@ -109,23 +112,26 @@ tl::expected<play_off_progress, std::string> progress_of_play_offs(const state& 
 std::optional<refusal> check_play_off_score(const state& now, const Fixture& fixture,
                                             const Score& score) {
   if (score.award() != BY_GOALS)
-    return refusal{INVALID_ARGUMENT, "A play-off is decided by its goals; give a match that was "
-                                     "awarded the goals that decide it, as 3-0."};
-  if (auto wrong = check_shoot_out(fixture, score, false, match_title(now.teams(), fixture)))
+    return refusal{INVALID_ARGUMENT,
+                   phrase("play-off.walkover", "A play-off cannot be recorded as a walkover. Enter "
+                                               "a score that decides it, such as 3-0.")};
+  if (auto wrong = check_shoot_out(fixture, score, false, now.teams()))
     return refusal{INVALID_ARGUMENT, *wrong};
   auto all = results_of(now);
   auto bracket = bracket_of(all, now.qualifiers_size());
   auto place = place_of(now, fixture);
   if (!bracket || place >= bracket->matches.size())
-    return refusal{DAMAGED, "The play-offs of the season " + now.season() + " of " + now.league()
-                              + " contradict themselves."};
+    return refusal{DAMAGED, "The stored play-off results of " + now.league() + " in " + now.season()
+                              + " are inconsistent."};
   if (auto first = league::first_leg_of(bracket->matches, bracket->matches[place]);
       first && !all[*first])
-    return refusal{CONFLICT, "The second leg of " + fixture.home() + " against " + fixture.away()
-                               + " needs the result of the first leg before its own."};
+    return refusal{CONFLICT,
+                   phrase("play-off.first-leg-missing",
+                          "{match} is a second leg. Enter the result of the first leg first.",
+                          {{"match", match_phrase(now.teams(), fixture)}})};
   all[place] = to_play_off_result(score);
   if (auto with_score = bracket_of(all, now.qualifiers_size()); !with_score)
-    return refusal{INVALID_ARGUMENT, as_sentence(with_score.error())};
+    return refusal{INVALID_ARGUMENT, with_score.error()};
   return std::nullopt;
 }
 

@@ -4,6 +4,7 @@
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "messages/runtime/error.hpp"
 #include "messages/values.hpp"
+#include "touchline/phrase.hpp"
 
 #include <tl/expected.hpp>
 
@@ -24,7 +25,7 @@ std::chrono::days play_off_length(uint32_t qualifiers);
 
 /// Why play-offs of so many qualifiers cannot follow a last day of the league, if so: they would
 /// end after the last year that a date can name.
-std::optional<std::string> check_last_day(uint32_t qualifiers, std::chrono::year_month_day last);
+std::optional<phrase> check_last_day(uint32_t qualifiers, std::chrono::year_month_day last);
 
 /// Whether the season has begun its play-offs.
 bool has_play_offs(const FixtureManagerState& now);
@@ -38,7 +39,7 @@ struct play_off_progress {
 
 /// How far the play-offs of `qualifiers`, best first, have come. Every play-off fixture of the
 /// state has its result. A sentence when the results contradict each other.
-tl::expected<play_off_progress, std::string> progress_of_play_offs(
+tl::expected<play_off_progress, phrase> progress_of_play_offs(
   const FixtureManagerState& now,
   const google::protobuf::RepeatedPtrField<std::string>& qualifiers);
 

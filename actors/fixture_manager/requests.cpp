@@ -1,6 +1,7 @@
 // What clubs ask the league for: another day, time or ground for one of their matches.
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -45,19 +46,28 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRequestCre
     return tl::unexpected{fixture.error()};
   const auto& team = merged_key(now.rules(), message.team());
   if ((*fixture)->home() != team && (*fixture)->away() != team)
-    return refuse(FORBIDDEN, "Match " + std::to_string(message.number()) + " is "
-                               + match_title(now.teams(), **fixture)
-                               + "; a club asks for its own matches.");
+    return refuse(
+      FORBIDDEN,
+      phrase("request.not-own-match",
+             "Match {number} is {match}. You can only ask to rearrange your own team's matches.",
+             {{"number", message.number()}, {"match", match_phrase(now.teams(), **fixture)}}));
   if ((*fixture)->has_score())
-    return refuse(CONFLICT, "Match " + std::to_string(message.number()) + " has the result "
-                              + score_text((*fixture)->score()) + ".");
+    return refuse(CONFLICT,
+                  phrase("request.match-played",
+                         "{match} already has the result {score}, so it cannot be rearranged.",
+                         {{"match", match_phrase(now.teams(), **fixture)},
+                          {"score", score_phrase((*fixture)->score())}}));
   if (message.date().empty() && message.time().empty() && message.ground().empty()
       && !message.postponed())
-    return refuse(INVALID_ARGUMENT,
-                  "Say what is asked for: a date, a time, a ground, or postponed=true.");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase("request.empty",
+             "Ask for a new date, kick-off time or ground, or for the match to be postponed."));
   if (std::ranges::count(now.requests(), OPEN, &FixtureRequest::state) >= max_open_requests)
-    return refuse(CONFLICT, "The league has " + std::to_string(max_open_requests)
-                              + " requests to answer, the most; ask again later.");
+    return refuse(CONFLICT, phrase("request.too-many",
+                                   "This division already has {most} unanswered requests, which is "
+                                   "the limit. Try again when the league has answered some.",
+                                   {{"most", max_open_requests}}));
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   FixtureRequest made;
@@ -80,12 +90,13 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRequestAns
                                        const header& head) {
   auto known = std::ranges::find(now.requests(), message.request(), &FixtureRequest::request);
   if (known == now.requests().end())
-    return refuse(NOT_FOUND, "The season " + message.season() + " of " + message.league()
-                               + " has no request number " + std::to_string(message.request())
-                               + ".");
+    return refuse(NOT_FOUND, no_such_request(message.season(), message.request()));
   if (known->state() != OPEN)
-    return refuse(CONFLICT, "Request " + std::to_string(message.request()) + " was "
-                              + (known->state() == GRANTED ? "granted" : "declined") + " already.");
+    return refuse(CONFLICT,
+                  phrase("request.already-decided",
+                         "{granted, select, true {Request {request} has already been approved.} "
+                         "other {Request {request} has already been declined.}}",
+                         {{"granted", known->state() == GRANTED}, {"request", message.request()}}));
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   auto answered = *known;

@@ -6,6 +6,7 @@
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/scorers.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
@@ -26,24 +27,26 @@ bool counts(const Message& message) {
 }
 
 template <class Message>
-std::optional<std::string> check_score(const state& now, const Fixture& fixture,
-                                       const Message& message) {
+std::optional<phrase> check_score(const state& now, const Fixture& fixture,
+                                  const Message& message) {
   const auto& score = message.score();
   if (!Abandonment_IsValid(message.abandoned()))
-    return "A match that was broken off STANDS, is TO_BE_REPLAYED or is ANNULLED.";
+    return "`abandoned` must be STANDS, TO_BE_REPLAYED or ANNULLED.";
   if ((counts(message) && !message.has_score()) || score.home() > max_goals
       || score.away() > max_goals || !Award_IsValid(score.award()))
-    return "The score of " + match_title(now.teams(), fixture) + " must be 0 to "
-           + std::to_string(max_goals) + " goals for each team.";
+    return phrase("result.invalid-score",
+                  "The score of {match} must be 0 to {most} goals for each team.",
+                  {{"match", match_phrase(now.teams(), fixture)}, {"most", max_goals}});
   // A shoot-out that is on record may be sent again after the rules have changed.
   const auto may_shoot_out = has_league_shoot_outs(now.rules()) || has_shoot_out(fixture.score());
   if (!fixture.play_off() && (counts(message) || has_shoot_out(score)))
-    if (auto wrong
-        = check_shoot_out(fixture, score, may_shoot_out, match_title(now.teams(), fixture)))
+    if (auto wrong = check_shoot_out(fixture, score, may_shoot_out, now.teams()))
       return wrong;
   if (!counts(message) && (score.award() != BY_GOALS || !message.goals().empty()))
-    return match_title(now.teams(), fixture)
-           + " does not count; it is awarded to nobody and has no scorers.";
+    return phrase(
+      "result.abandoned-with-details",
+      "The result of {match} will not count, so it cannot be a walkover or have scorers.",
+      {{"match", match_phrase(now.teams(), fixture)}});
   if (auto wrong = check_scorers(fixture, score, message.goals()))
     return wrong;
   return check_decision(message.reason(), message.date());
@@ -63,15 +66,18 @@ std::optional<refusal> check_open_play_off(const state& now, const Fixture& fixt
   if (!fixture.play_off())
     return std::nullopt;
   if (now.completed())
-    return refusal{CONFLICT, match_title(now.teams(), fixture) + " decided the season "
-                               + now.season()
-                               + "; its result can be corrected, and not taken back."};
+    return refusal{
+      CONFLICT,
+      phrase("play-off.decided-season",
+             "{match} decided the {season} season, so its result can be corrected but not undone.",
+             {{"match", match_phrase(now.teams(), fixture)}, {"season", now.season()}})};
   if (for_ever)
-    return refusal{INVALID_ARGUMENT,
-                   match_title(now.teams(), fixture) + " is a play-off and needs a winner."};
+    return refusal{INVALID_ARGUMENT, play_off_needs_winner(now, fixture)};
   if (has_second_leg(now, fixture))
-    return refusal{CONFLICT, "The second leg of " + match_title(now.teams(), fixture)
-                               + " has a result; take that one back first."};
+    return refusal{CONFLICT,
+                   phrase("play-off.second-leg-played",
+                          "The second leg of {match} already has a result. Undo that result first.",
+                          {{"match", match_phrase(now.teams(), fixture)}})};
   return std::nullopt;
 }
 
@@ -92,8 +98,10 @@ std::optional<refusal> check_correctable(const state& now, const Fixture& fixtur
   if (auto over = check_match_decidable(now, fixture))
     return over;
   if (fixture.play_off() && has_later_round(now, fixture))
-    return refusal{CONFLICT, "The next round of the play-offs has begun; the result of "
-                               + match_title(now.teams(), fixture) + " stands."};
+    return refusal{CONFLICT, phrase("play-off.next-round-drawn",
+                                    "The next round of the play-offs has been drawn, so the result "
+                                    "of {match} can no longer be changed.",
+                                    {{"match", match_phrase(now.teams(), fixture)}})};
   return std::nullopt;
 }
 
@@ -196,6 +204,20 @@ bool lacks_day(const Fixture& fixture, const Message& message) {
          && message.date().empty();
 }
 
+phrase already_recorded(const state& now, const Fixture& match, const ResultCreate& message) {
+  const auto title = match_phrase(now.teams(), match);
+  if (!counts(message))
+    return phrase("result.already-recorded",
+                  "{match} is already recorded as {score}. To change it, correct the result.",
+                  {{"match", title}, {"score", score_phrase(match.score())}});
+  return phrase(
+    "result.recorded-differently",
+    "{match} is already recorded as {score}, not {entered}. To change it, correct the result.",
+    {{"match", title},
+     {"score", score_phrase(match.score())},
+     {"entered", score_phrase(message.score())}});
+}
+
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const ResultCreate& message,
@@ -207,17 +229,17 @@ decided<event> fixture_manager::decide(const state& now, const ResultCreate& mes
   if (is_known(fixture, message, head))
     return decision<event>{};
   if (fixture.has_score())
-    return refuse(CONFLICT, match_title(now.teams(), fixture) + " is recorded as "
-                              + score_text(fixture.score())
-                              + (counts(message) ? ", not " + score_text(message.score()) : "")
-                              + "; a correction is a message of its own, result.correct.");
+    return refuse(CONFLICT, already_recorded(now, fixture, message));
   if (fixture.state() == VOID)
-    return refuse(CONFLICT, match_title(now.teams(), fixture)
-                              + " is not played any more; fixture.update gives it a new date.");
+    return refuse(CONFLICT, phrase("result.match-void",
+                                   "{match} is void. Give it a new date before you enter a result.",
+                                   {{"match", match_phrase(now.teams(), fixture)}}));
   if (lacks_day(fixture, message))
-    return refuse(INVALID_ARGUMENT, match_title(now.teams(), fixture)
-                                      + " is postponed and has no date; say on which it was "
-                                        "played, as in date=2022-12-20.");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase("result.date-missing",
+             "{match} was postponed and has no date. Enter the date on which it was played.",
+             {{"match", match_phrase(now.teams(), fixture)}}));
   if (fixture.play_off() && counts(message))
     if (auto wrong = check_play_off_score(now, fixture, message.score()))
       return tl::unexpected{*wrong};
@@ -234,8 +256,10 @@ decided<event> fixture_manager::decide(const state& now, const ResultCorrect& me
     return tl::unexpected{found.error()};
   const auto& fixture = **found;
   if (!fixture.has_score())
-    return refuse(CONFLICT, match_title(now.teams(), fixture)
-                              + " has no result to correct; record it with result.create.");
+    return refuse(CONFLICT,
+                  phrase("result.none-to-correct",
+                         "{match} has no result to correct. Enter it as a new result instead.",
+                         {{"match", match_phrase(now.teams(), fixture)}}));
   if (auto wrong = check_correctable(now, fixture))
     return tl::unexpected{*wrong};
   if (fixture.play_off() && counts(message))
@@ -267,10 +291,10 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!fixture.has_score() && fixture.state() != ABANDONED && fixture.state() != VOID)
-    return refuse(CONFLICT, match_title(now.teams(), fixture) + " has no result.");
+    return refuse(CONFLICT, phrase("result.none-to-undo", "{match} has no result to undo.",
+                                   {{"match", match_phrase(now.teams(), fixture)}}));
   if (is_struck(now.rules(), fixture))
-    return refuse(CONFLICT, match_title(now.teams(), fixture)
-                              + " does not count: a team has left the season.");
+    return refuse(CONFLICT, void_since_team_left(now, fixture));
   if (auto wrong = check_correctable(now, fixture))
     return tl::unexpected{*wrong};
   if (auto wrong = check_open_play_off(now, fixture, false))

@@ -7,8 +7,10 @@
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/field_mask.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -27,8 +29,7 @@ using state = FixtureManagerState;
 template <class Message>
 std::optional<refusal> check_season(const state& now, const Message& message) {
   if (now.fixtures_size() == 0)
-    return refusal{NOT_FOUND,
-                   "The league " + message.league() + " has no season " + message.season() + "."};
+    return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
   if (auto wrong = check_decision(message.reason(), {}))
     return refusal{INVALID_ARGUMENT, *wrong};
   return std::nullopt;
@@ -72,7 +73,10 @@ tl::expected<SeasonRules, refusal> new_rules(const state& now, const SeasonUpdat
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!before.groups().empty() && before.has_split()
       && rules.split().SerializeAsString() != before.split().SerializeAsString())
-    return refuse(CONFLICT, "The league was divided already; how it is stays.");
+    return refuse(
+      CONFLICT,
+      phrase("rules.split-done",
+             "The division has already split, so the rules for the split cannot be changed."));
   FixtureListGenerate list;
   list.set_league(now.league());
   *list.mutable_teams() = now.teams();
@@ -86,6 +90,12 @@ tl::expected<SeasonRules, refusal> new_rules(const state& now, const SeasonUpdat
   return with_decisions_of(before, std::move(rules));
 }
 
+void add_sentence(Changes& answer, const phrase& sentence) {
+  const auto text = followed_by(phrase::restored(answer.text(), answer.phrase()), sentence);
+  answer.set_text(text);
+  answer.set_phrase(text.json());
+}
+
 /// Voids or restores the matches that another number of meetings affects, and adds them to the
 /// answer.
 std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rules,
@@ -96,19 +106,28 @@ std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rule
   if (changed.fixtures().empty())
     return std::nullopt;
   if (now.rules().has_split() && !now.rules().groups().empty())
-    return refusal{CONFLICT, "The division has already split, so the number of meetings cannot be "
-                             "changed. Void or add single matches instead."};
+    return refusal{CONFLICT,
+                   phrase("rules.meetings-after-split",
+                          "The division has already split, so you cannot change how often teams "
+                          "play each other. Void or add individual matches instead.")};
   int results = 0;
   for (const auto& x : changed.fixtures()) {
     *answer.add_matches() = as_told(x);
     results += x.has_score() || now.fixtures(static_cast<int>(x.number()) - 1).has_score() ? 1 : 0;
   }
-  auto& text = *answer.mutable_text();
-  text += (is_fewer ? " Matches voided: " : " Matches restored: ")
-          + std::to_string(changed.fixtures_size()) + '.';
-  if (results > 0)
-    text += (is_fewer ? " Results that no longer count: " : " Results that count again: ")
-            + std::to_string(results) + '.';
+  if (is_fewer)
+    add_sentence(
+      answer,
+      phrase("rules.matches-voided",
+             "{matches, plural, one {# match is} other {# matches are}} now void.{results, plural, "
+             "=0 {} one { # result no longer counts.} other { # results no longer count.}}",
+             {{"matches", changed.fixtures_size()}, {"results", results}}));
+  else
+    add_sentence(
+      answer, phrase("rules.matches-restored",
+                     "{matches, plural, one {# match is} other {# matches are}} restored.{results, "
+                     "plural, =0 {} one { # result counts again.} other { # results count again.}}",
+                     {{"matches", changed.fixtures_size()}, {"results", results}}));
   record_meetings(now, changed, result);
   return std::nullopt;
 }
@@ -122,9 +141,11 @@ void report_missing_matches(const state& now, const decision<event>& made, Chang
   const auto listed = std::ranges::count_if(
     next.fixtures(), [&next](const Fixture& x) { return counts_in_table(next.rules(), x); });
   if (const auto missing = int64_t{next.needed()} - listed; missing > 0)
-    *answer.mutable_text() += " Matches missing from the fixture list: " + std::to_string(missing)
-                              + ". Add them with fixture.add or an import, or the season cannot "
-                                "finish.";
+    add_sentence(answer, phrase("rules.matches-missing",
+                                "{count, plural, one {# match is missing from the fixture list. "
+                                "Add or import it} other {# matches are missing from the fixture "
+                                "list. Add or import them}}, or the season cannot finish.",
+                                {{"count", missing}}));
 }
 
 /// Adds the matches of a split that an update causes at once to the answer.
@@ -135,8 +156,12 @@ void report_split(const state& now, const decision<event>& made, Changes& answer
       if (x.number() > static_cast<uint32_t>(now.fixtures_size()))
         *answer.add_matches() = as_told(x);
   if (answer.matches_size() > before)
-    *answer.mutable_text() += " The division splits now. Matches added: "
-                              + std::to_string(answer.matches_size() - before) + '.';
+    add_sentence(
+      answer,
+      phrase(
+        "rules.splits-now",
+        "The division splits now, which adds {count, plural, one {# match} other {# matches}}.",
+        {{"count", answer.matches_size() - before}}));
 }
 
 // -- the end --------------------------------------------------------------------------------------
@@ -206,8 +231,11 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
       continue;
     auto own = handed_over(x, message);
     if (own.home() == own.away())
-      return refuse(CONFLICT, message.team() + " and " + message.duplicate()
-                                + " play each other; they are two clubs.");
+      return refuse(CONFLICT,
+                    phrase("season.merge-opponents",
+                           "{team} and {duplicate} play each other, so they cannot be merged.",
+                           {{"team", team_name_in(now.teams(), message.team())},
+                            {"duplicate", team_name_in(now.teams(), message.duplicate())}}));
     auto& known = kept[{own.home(), own.away()}];
     if (known.size() < at_home) {
       *result.add_fixtures() = std::move(own);
@@ -215,11 +243,15 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
     }
     const auto& other = *known.back();
     if (x.has_score() && other.has_score() && !has_same_score(x, other))
-      return refuse(CONFLICT, match_title(now.teams(), other) + " has two results, "
-                                + score_text(other.score()) + " as number "
-                                + std::to_string(other.number()) + " and " + score_text(x.score())
-                                + " as number " + std::to_string(x.number())
-                                + "; correct one of them first.");
+      return refuse(CONFLICT,
+                    phrase("season.merge-two-results",
+                           "{match} would have two different results: {first} in match {one} and "
+                           "{second} in match {two}. Correct one of them first.",
+                           {{"match", match_phrase(now.teams(), other)},
+                            {"first", score_phrase(other.score())},
+                            {"one", other.number()},
+                            {"second", score_phrase(x.score())},
+                            {"two", x.number()}}));
     if (!x.has_score() || other.has_score()) {
       *result.add_fixtures() = taken_off(x, reason);
       continue;
@@ -244,30 +276,31 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
     = !message.league_name().empty() && message.league_name() != now.league_name();
   const auto is_ruled = rules->SerializeAsString() != now.rules().SerializeAsString();
   if (auto wrong
-      = is_renamed ? check_name("The league's name", message.league_name()) : std::nullopt)
+      = is_renamed ? check_name(field_names::division_name, message.league_name()) : std::nullopt)
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.has_rules() && is_ruled)
     if (auto over = check_decidable(now))
       return tl::unexpected{*over};
   decision<event> result;
   if (!is_renamed && !is_ruled)
-    return std::move(result.answer_with(changes_of(0, "Nothing was changed.")));
-  std::string text;
+    return std::move(result.answer_with(changes_of(0, nothing_changed())));
+  phrase text;
   if (is_renamed) {
     event fact;
     fact.set_reason(message.reason());
     fact.set_league_renamed(message.league_name());
     result.record(std::move(fact));
-    text = "The league is called " + message.league_name() + " in this season. ";
+    text = phrase("season.renamed", "The division is now called {name} for this season.",
+                  {{"name", message.league_name()}});
   }
   if (is_ruled) {
-    text += "The season has other rules: " + changed_rules(now.rules(), *rules) + ". ";
+    text = followed_by(text, phrase("rules.changed", "These rules were changed: {rules}.",
+                                    {{"rules", changed_rule_names(now.rules(), *rules)}}));
     event fact;
     fact.set_reason(message.reason());
     *fact.mutable_rules_replaced() = *rules;
     result.record(std::move(fact));
   }
-  text.pop_back();
   auto answer = changes_of(1, text);
   if (auto wrong = head.allows(3) ? follow_meetings(now, *rules, result, answer) : std::nullopt)
     return tl::unexpected{*wrong};
@@ -276,7 +309,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
   if (!made)
     return made;
   if (!answer.matches().empty() && std::ranges::any_of(made->events, &event::has_completed))
-    answer.mutable_text()->append(" No match is left to play, so the season is complete.");
+    add_sentence(answer, phrase("rules.season-complete",
+                                "There are no matches left to play, so the season is complete."));
   if (usual_meetings(*rules) > usual_meetings(now.rules()))
     report_missing_matches(now, *made, answer);
   if (head.allows(3))
@@ -292,16 +326,21 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRemove& mes
   if (auto wrong = check_season(now, message))
     return tl::unexpected{*wrong};
   if (!now.rules().pyramid().empty())
-    return refuse(CONFLICT,
-                  "The pyramid " + now.rules().pyramid() + " plays this season; it stays.");
+    return refuse(CONFLICT, phrase("season.remove-in-automatic-league",
+                                   "This season cannot be removed, because the league {league, "
+                                   "league} starts its seasons automatically.",
+                                   {{"league", now.rules().pyramid()}}));
   if (auto held = check_not_held(now))
     return tl::unexpected{*held};
   auto results = std::ranges::count_if(now.fixtures(), &Fixture::has_score);
   if (results > 0 && !message.with_results())
-    return refuse(CONFLICT, "The season " + now.season() + " of " + now.league_name() + " has "
-                              + std::to_string(results) + (results == 1 ? " result" : " results")
-                              + ". with_results=true removes it with them; result.withdraw takes "
-                                "one back, touchline season undo-import all those of a file.");
+    return refuse(
+      CONFLICT,
+      phrase("season.remove-with-results",
+             "The {season} season of {division} has {count, plural, one {# result} other {# "
+             "results}}. Undo the results or their import first, or confirm that they should be "
+             "removed too (with_results=true).",
+             {{"season", now.season()}, {"division", now.league_name()}, {"count", results}}));
   decision<event> result;
   // Who was relegated plays again, unless the next season has moved the teams.
   if (now.next_season().empty())
@@ -325,10 +364,12 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRemove& mes
   fact.set_reason(message.reason());
   fact.set_removed(true);
   result.record(std::move(fact));
-  auto text = "The season " + now.season() + " of " + now.league_name() + " is gone.";
-  if (results > 0)
-    text += " Results that it had: " + std::to_string(results) + '.';
-  return std::move(result.answer_with(changes_of(now.fixtures_size(), std::move(text))));
+  const auto text
+    = phrase("season.removed",
+             "The {season} season of {division} was removed{count, plural, =0 {} one {, with its # "
+             "result} other {, with its # results}}.",
+             {{"season", now.season()}, {"division", now.league_name()}, {"count", results}});
+  return std::move(result.answer_with(changes_of(now.fixtures_size(), text)));
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonReopen& message,
@@ -336,15 +377,20 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
   if (auto wrong = check_season(now, message))
     return tl::unexpected{*wrong};
   if (!now.completed())
-    return refuse(CONFLICT, "The season " + now.season() + " is not complete; it goes on.");
+    return refuse(CONFLICT,
+                  phrase("season.reopen-running",
+                         "The {season} season is still in progress, so it does not need reopening.",
+                         {{"season", now.season()}}));
   if (!now.next_season().empty())
-    return refuse(CONFLICT, "The season " + now.next_season() + " has begun; " + now.season()
-                              + " stays as it ended.");
+    return refuse(CONFLICT, phrase("season.reopen-after-next",
+                                   "The {next} season has started, so {season} cannot be reopened.",
+                                   {{"next", now.next_season()}, {"season", now.season()}}));
   if (auto stands = now.rules().pyramid().empty() ? check_not_held(now) : check_decidable(now))
     return tl::unexpected{*stands};
   if (has_play_offs(now))
-    return refuse(CONFLICT, "The play-offs were played; results are put right with result.correct, "
-                            "points with table.adjust.");
+    return refuse(CONFLICT, phrase("play-off.cannot-reopen-season",
+                                   "The play-offs have been played, so the season cannot be "
+                                   "reopened. You can still correct results and adjust points."));
   decision<event> result;
   const auto ending = decision_of_ending(now);
   auto matches = reopened_matches(now, ending);
@@ -374,16 +420,18 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
     event counts;
     counts.set_corrected(now.corrections());
     decision<event> stays;
-    stays.answer_with(changes_of(0,
-                                 "All matches have a result. Results can be corrected and points "
-                                 "adjusted again, until the next season begins."));
+    stays.answer_with(changes_of(0, phrase("season.reopened-complete",
+                                           "Every match has a result. You can now correct results "
+                                           "and adjust points until the next season starts.")));
     return std::move(stays.record(std::move(counts)));
   }
   call_back_relegated(now, result);
   result.record(std::move(fact));
-  result.answer_with(changes_of(open_again, "The season goes on. Results that it waits for: "
-                                              + std::to_string(next.needed() - next.results())
-                                              + "."));
+  result.answer_with(
+    changes_of(open_again, phrase("season.reopened",
+                                  "The season has been reopened. {count, plural, one {# result is} "
+                                  "other {# results are}} still to come.",
+                                  {{"count", next.needed() - next.results()}})));
   return go_on(now, std::move(result));
 }
 
@@ -394,13 +442,16 @@ decided<event> fixture_manager::decide(const state& now, const TeamMerge& messag
     return tl::unexpected{*over};
   for (auto& team : {message.team(), message.duplicate()})
     if (!index_of_team(now.teams(), team) || is_expelled(now.rules(), team))
-      return refuse(NOT_FOUND,
-                    "The season " + now.season() + " has no team \"" + excerpt(team) + "\".");
+      return refuse(NOT_FOUND, no_such_team(now.season(), team));
   if (message.team() == message.duplicate())
-    return refuse(INVALID_ARGUMENT, "Say which team stays, and which one is its duplicate.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("season.merge-same-team",
+                         "Choose two different teams: the one to keep and its duplicate."));
   if (!now.rules().pyramid().empty())
-    return refuse(CONFLICT, "The pyramid " + now.rules().pyramid()
-                              + " needs each of its teams; none of them can be made one.");
+    return refuse(CONFLICT, phrase("season.merge-in-automatic-league",
+                                   "Teams cannot be merged, because the league {league, league} "
+                                   "starts its seasons automatically and needs all of its teams.",
+                                   {{"league", now.rules().pyramid()}}));
   auto matches = merged_matches(now, message);
   if (!matches)
     return tl::unexpected{matches.error()};
@@ -425,9 +476,13 @@ decided<event> fixture_manager::decide(const state& now, const TeamMerge& messag
   auto name = [&now](const std::string& team) {
     return now.teams(*index_of_team(now.teams(), team)).name();
   };
-  result.answer_with(changes_of(
-    static_cast<int>(handed), name(message.duplicate()) + " is " + name(message.team())
-                                + " now. Matches that it brings: " + std::to_string(handed) + "."));
+  result.answer_with(changes_of(static_cast<int>(handed),
+                                phrase("season.merged",
+                                       "{duplicate} have been merged into {team}, who take over "
+                                       "{count, plural, one {# match} other {# matches}}.",
+                                       {{"duplicate", name(message.duplicate())},
+                                        {"team", name(message.team())},
+                                        {"count", handed}})));
   remember_decision(now, message.duplicate(), result);
   return go_on(now, std::move(result));
 }

@@ -5,6 +5,7 @@
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/old_records.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -29,20 +30,26 @@ tl::expected<const Fixture*, refusal> fixture_with_number(const state& now, uint
                           ? &now.fixtures(static_cast<int>(number) - 1)
                           : nullptr;
   if (!fixture || fixture->state() == REMOVED)
-    return refuse(NOT_FOUND, "The season " + now.season() + " has no fixture number "
-                               + std::to_string(number) + ".");
+    return refuse(NOT_FOUND, no_such_match(now.season(), number));
   if ((!home.empty() && home != fixture->home()) || (!away.empty() && away != fixture->away()))
-    return refuse(INVALID_ARGUMENT, "Fixture " + std::to_string(number) + " is " + fixture->home()
-                                      + " against " + fixture->away() + ", not " + excerpt(home)
-                                      + " against " + excerpt(away) + ".");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase(
+        "match.other-teams", "Match {number} is {match}, not {home} v {away}.",
+        {{"number", number},
+         {"match", match_phrase(now.teams(), *fixture)},
+         {"home", excerpt(team_name_in(now.teams(), home.empty() ? fixture->home() : home))},
+         {"away", excerpt(team_name_in(now.teams(), away.empty() ? fixture->away() : away))}}));
   return fixture;
 }
 
-std::string numbers_of(const std::vector<const Fixture*>& all) {
-  std::string result;
+std::vector<phrase> numbers_of(const std::vector<const Fixture*>& all) {
+  std::vector<phrase> result;
+  result.reserve(all.size());
   for (auto* x : all)
-    result += (result.empty() ? "" : ", ") + std::to_string(x->number())
-              + (x->date().empty() ? "" : " of " + x->date());
+    result.push_back(x->date().empty() ? phrase{std::to_string(x->number())}
+                                       : phrase("match.number-and-date", "{number} on {date, date}",
+                                                {{"number", x->number()}, {"date", x->date()}}));
   return result;
 }
 
@@ -50,8 +57,7 @@ std::string numbers_of(const std::vector<const Fixture*>& all) {
 
 tl::expected<const Fixture*, refusal> fixture_of_any_state(const state& now, uint32_t number) {
   if (number < 1 || number > static_cast<uint32_t>(now.fixtures_size()))
-    return refuse(NOT_FOUND, "The season " + now.season() + " has no fixture number "
-                               + std::to_string(number) + ".");
+    return refuse(NOT_FOUND, no_such_match(now.season(), number));
   return &now.fixtures(static_cast<int>(number) - 1);
 }
 
@@ -59,8 +65,9 @@ std::optional<refusal> check_season_exists(const state& now, const std::string& 
                                            const std::string& season) {
   if (!now.fixtures().empty())
     return std::nullopt;
-  return refusal{NOT_FOUND, "The league " + league + " has no season " + season
-                              + "; generate its fixture list first."};
+  return refusal{NOT_FOUND,
+                 followed_by(no_such_season(league, season),
+                             phrase("season.create-list-first", "Create its fixture list first."))};
 }
 
 tl::expected<const Fixture*, refusal> find_fixture(const state& now, const std::string& league,
@@ -73,10 +80,12 @@ tl::expected<const Fixture*, refusal> find_fixture(const state& now, const std::
     return tl::unexpected{*missing};
   if (number > 0)
     return fixture_with_number(now, number, home, away);
+  if (home.empty() && away.empty())
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase("match.not-named", "Give the number of the match, or its home and away teams."));
   if (home == away)
-    return refuse(INVALID_ARGUMENT, home.empty()
-                                      ? "Say which match it is: its number, or home and away."
-                                      : "A result sets " + excerpt(home) + " against itself.");
+    return refuse(INVALID_ARGUMENT, plays_itself(excerpt(team_name_in(now.teams(), home))));
   std::vector<const Fixture*> fitting;
   const Fixture* empty = nullptr;
   for (auto& x : now.fixtures()) {
@@ -92,25 +101,32 @@ tl::expected<const Fixture*, refusal> find_fixture(const state& now, const std::
   if (fitting.empty() && empty)
     return empty;
   if (fitting.empty())
-    return refuse(NOT_FOUND, "The season " + season + " has no fixture " + excerpt(home)
-                               + " against " + excerpt(away) + ".");
+    return refuse(NOT_FOUND, phrase("match.not-listed",
+                                    "There is no match {home} v {away} in the {season} season.",
+                                    {{"home", excerpt(team_name_in(now.teams(), home))},
+                                     {"away", excerpt(team_name_in(now.teams(), away))},
+                                     {"season", season}}));
   if (fitting.size() > 1)
-    return refuse(INVALID_ARGUMENT, home + " against " + away
-                                      + " is in the list more than once; "
-                                        "say which match it is by its number: "
-                                      + numbers_of(fitting) + ".");
+    return refuse(INVALID_ARGUMENT, phrase("match.ambiguous",
+                                           "{match} is in the fixture list more than once. Give "
+                                           "the number of the match that you mean: {numbers}.",
+                                           {{"match", match_phrase(now.teams(), *fitting.front())},
+                                            {"numbers", numbers_of(fitting)}}));
   return fitting.front();
 }
 
 std::optional<refusal> check_running(const state& now) {
   if (now.completed())
-    return refusal{CONFLICT,
-                   "The season " + now.season()
-                     + " is complete. Results can be corrected and points adjusted until the next "
-                       "one begins; season.reopen goes on with it."};
+    return refusal{
+      CONFLICT, phrase("season.complete",
+                       "The {season} season is complete. You can correct results and adjust points "
+                       "until the next season starts. For other changes, reopen the season.",
+                       {{"season", now.season()}})};
   if (has_play_offs(now))
-    return refusal{CONFLICT, "The play-offs of the season " + now.season()
-                               + " have begun; the results of its league matches stand."};
+    return refusal{CONFLICT, phrase("play-off.started",
+                                    "The {season} play-offs have started, so the league matches "
+                                    "and the table can no longer be changed.",
+                                    {{"season", now.season()}})};
   return std::nullopt;
 }
 
@@ -121,17 +137,26 @@ std::optional<refusal> check_decidable(const state& now) {
     return held;
   // It moves its teams as soon as all of its leagues are over.
   if (!now.rules().pyramid().empty() && (now.settled() || !now.decidable()))
-    return refusal{CONFLICT, "The pyramid " + now.rules().pyramid() + " has the final table of "
-                               + now.season() + "; its results stand."};
+    return refusal{CONFLICT,
+                   phrase("season.settled",
+                          "The {season} results can no longer be changed, because the league "
+                          "{league, league} uses the final table for promotion and relegation.",
+                          {{"season", now.season()}, {"league", now.rules().pyramid()}})};
   if (!now.next_season().empty())
-    return refusal{CONFLICT, "The season " + now.next_season()
-                               + " has begun; what was decided about " + now.season() + " stands."};
+    return refusal{CONFLICT,
+                   phrase("season.succeeded",
+                          "The {next} season has started, so {season} can no longer be changed.",
+                          {{"next", now.next_season()}, {"season", now.season()}})};
   if (!now.decidable())
-    return refusal{CONFLICT, "The season " + now.season()
-                               + " was recorded as complete; season.reopen goes on with it."};
+    return refusal{
+      CONFLICT, phrase("season.recorded-complete",
+                       "The {season} season was recorded as complete. Reopen it to make changes.",
+                       {{"season", now.season()}})};
   if (now.rules().ending() == WITHOUT_RESULT)
     return refusal{CONFLICT,
-                   "The season " + now.season() + " has no result; season.reopen goes on with it."};
+                   phrase("season.void",
+                          "The {season} season was declared void. Reopen it to make changes.",
+                          {{"season", now.season()}})};
   return std::nullopt;
 }
 
@@ -585,11 +610,49 @@ void apply_fact(state& now, const event& fact) {
   }
 }
 
-Changes changes_of(int count, std::string text) {
+Changes changes_of(int count, const phrase& text) {
   Changes result;
   result.set_changed(static_cast<uint32_t>(count));
-  result.set_text(std::move(text));
+  result.set_text(text);
+  result.set_phrase(text.json());
   return result;
+}
+
+phrase nothing_changed() {
+  return phrase("season.nothing-changed", "Nothing was changed.");
+}
+
+phrase undo_result_first(const state& now, const Fixture& match) {
+  return phrase(
+    "match.has-result", "{match} already has the result {score}. Undo the result first.",
+    {{"match", match_phrase(now.teams(), match)}, {"score", score_phrase(match.score())}});
+}
+
+phrase void_since_team_left(const state& now, const Fixture& match) {
+  return phrase("match.team-left",
+                "{match} is void, because one of the teams has left the division.",
+                {{"match", match_phrase(now.teams(), match)}});
+}
+
+phrase play_off_needs_winner(const state& now, const Fixture& match) {
+  return phrase("play-off.needs-winner",
+                "{match} is a play-off and needs a winner, so it cannot be void.",
+                {{"match", match_phrase(now.teams(), match)}});
+}
+
+phrase listed_twice(const google::protobuf::RepeatedPtrField<TeamRef>& teams,
+                    const Fixture& match) {
+  return phrase("match.listed-twice", "{match} is listed twice.",
+                {{"match", match_phrase(teams, match)}});
+}
+
+phrase plays_itself(const std::string& team) {
+  return phrase("match.same-team", "{team} cannot be both the home team and the away team.",
+                {{"team", team}});
+}
+
+phrase time_needs_date() {
+  return phrase("match.time-needs-date", "Enter a date as well as the kick-off time.");
 }
 
 } // namespace touchline::actors

@@ -4,6 +4,7 @@
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "actors/match_values.hpp"
+#include "actors/season_phrases.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/match_rules.hpp"
 #include "touchline/entity.hpp"
@@ -52,8 +53,7 @@ std::optional<refusal> check_seen(const FixtureManagerState& now, const Fixture&
                                   const Message& message) {
   if (!message.has_revision() || message.revision() == match.revision())
     return std::nullopt;
-  return refusal{CONFLICT, match_title(now.teams(), match)
-                             + " has been changed by someone else. Reload it and try again."};
+  return refusal{CONFLICT, changed_by_someone_else(match_phrase(now.teams(), match))};
 }
 
 /// Why nothing can be decided about the league matches of a season any more, if so: it is complete,
@@ -101,13 +101,13 @@ InfoFixtureListGenerated list_of_team(const FixtureManagerState& now, int index)
 
 /// What is wrong with the rules of a season, if anything: an unknown rule set, teams that are not
 /// in it, groups, tie-breaks or points that cannot be.
-std::optional<std::string> check_format(const SeasonRules& rules,
-                                        const google::protobuf::RepeatedPtrField<TeamRef>& teams);
+std::optional<phrase> check_format(const SeasonRules& rules,
+                                   const google::protobuf::RepeatedPtrField<TeamRef>& teams);
 
 /// Whether everybody who shall go up, play off and go down has a place of the table; else a
 /// sentence.
-std::optional<std::string> check_promotion(const FixtureListGenerate& message,
-                                           const google::protobuf::RepeatedPtrField<Fixture>& list);
+std::optional<phrase> check_promotion(const FixtureListGenerate& message,
+                                      const google::protobuf::RepeatedPtrField<Fixture>& list);
 
 /// Takes a fixture list over for a season that has one: moves matches that stand there otherwise
 /// and adds those that are missing. `list` are the message's fixtures, or the generated ones.
@@ -116,6 +116,27 @@ decided<FixtureManagerEvent> update_list(const FixtureManagerState& now,
                                          const google::protobuf::RepeatedPtrField<Fixture>& list);
 
 /// The answer to a decision: how many things it changed, and a sentence.
-Changes changes_of(int count, std::string text);
+Changes changes_of(int count, const phrase& text);
+
+/// The answer to a command that had no effect.
+phrase nothing_changed();
+
+/// A match cannot be changed while it has a result.
+phrase undo_result_first(const FixtureManagerState& now, const Fixture& match);
+
+/// A match cannot be changed because it `is_struck`.
+phrase void_since_team_left(const FixtureManagerState& now, const Fixture& match);
+
+/// A play-off cannot be void.
+phrase play_off_needs_winner(const FixtureManagerState& now, const Fixture& match);
+
+/// A command has the same match twice.
+phrase listed_twice(const google::protobuf::RepeatedPtrField<TeamRef>& teams, const Fixture& match);
+
+/// The team with this name is on both sides of a match.
+phrase plays_itself(const std::string& team);
+
+/// A match cannot have a time without a date.
+phrase time_needs_date();
 
 } // namespace touchline::actors

@@ -81,11 +81,11 @@ keys qualifiers_of(const state& now, const InfoSeasonCompleted& outcome) {
   return result;
 }
 
-std::string list_of(const state& now, const keys& teams) {
-  std::string result;
+std::vector<std::string> list_of(const state& now, const keys& teams) {
+  std::vector<std::string> result;
   for (auto& x : teams)
     if (auto team = index_of_team(now.teams(), x))
-      result += (result.empty() ? "" : ", ") + now.teams(*team).name();
+      result.push_back(now.teams(*team).name());
   return result;
 }
 
@@ -125,9 +125,10 @@ decided<event> follow_deciders(const state& now, decision<event> result) {
   if (is_same(qualifiers, now.qualifiers()))
     return result;
   if (std::ranges::any_of(now.fixtures(), [](auto& x) { return x.play_off() && x.has_score(); }))
-    return refuse(CONFLICT, "This would change the play-offs between "
-                              + list_of(now, now.qualifiers())
-                              + ", which have begun. Undo their results first.");
+    return refuse(CONFLICT, phrase("play-off.would-change",
+                                   "This would change the play-offs between {teams, list}, which "
+                                   "have already started. Undo the play-off results first.",
+                                   {{"teams", list_of(now, now.qualifiers())}}));
   event::Changed changed;
   for (auto& x : redrawn_play_offs(now, qualifiers))
     *changed.add_fixtures() = std::move(x);
@@ -159,7 +160,7 @@ decided<event> conclude(const state& now, decision<event> result) {
   auto qualifiers = now.qualifiers().empty() ? qualifiers_of(now, outcome) : now.qualifiers();
   auto progress = progress_of_play_offs(now, qualifiers);
   if (!progress)
-    return refuse(DAMAGED, as_sentence(progress.error()));
+    return refuse(DAMAGED, progress.error());
   event fact;
   if (!progress->next_round.empty()) {
     *fact.mutable_play_off_round()->mutable_qualifiers() = std::move(qualifiers);
@@ -180,9 +181,13 @@ decided<event> put_right(const state& before, const state& after, decision<event
     return result;
   if (auto qualifiers = qualifiers_of(after, league_outcome(after));
       has_play_offs(after) && !is_same(qualifiers, after.qualifiers()))
-    return refuse(CONFLICT, "The play-offs were played by " + list_of(after, after.qualifiers())
-                              + "; after this they would be those of " + list_of(after, qualifiers)
-                              + ".");
+    return refuse(
+      CONFLICT,
+      phrase(
+        "play-off.already-played",
+        "This change is not possible, because the play-offs have been played. It would change the "
+        "qualifiers, in table order, from {before, list} to {after, list}.",
+        {{"before", list_of(after, after.qualifiers())}, {"after", list_of(after, qualifiers)}}));
   auto outcome = outcome_of(after);
   if (is_same_outcome(outcome_of(before), outcome))
     return result;
@@ -219,9 +224,10 @@ decided<event> go_on(const state& now, decision<event> result) {
   if (now.completed() && now.decidable() && next.completed()
       && (next.results() < next.needed() || is_split_added)) {
     if (has_play_offs(now))
-      return refuse(CONFLICT, "The play-offs were played; no league match can be open again. "
-                              "Results are put right with result.correct, points with "
-                              "table.adjust.");
+      return refuse(CONFLICT,
+                    phrase("play-off.cannot-reopen-match",
+                           "The play-offs have been played, so every league match must keep a "
+                           "result. You can still correct results and adjust points."));
     call_back_relegated(now, result);
     event fact;
     fact.set_resumed(true);

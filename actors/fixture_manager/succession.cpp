@@ -7,7 +7,9 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/pyramid/rollover_input.hpp"
 #include "actors/pyramid/rollover_messages.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
+#include "messages/field_names.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -131,32 +133,43 @@ void record_next_season(const state& now, const std::string& next, decision<even
 std::optional<refusal> check_over(const state& now, const std::string& league,
                                   const std::string& season) {
   if (now.fixtures_size() == 0)
-    return refusal{NOT_FOUND, "The league " + excerpt(league) + " has no season " + season + "."};
+    return refusal{NOT_FOUND, no_such_season(league, season)};
   if (!now.rules().pyramid().empty())
-    return refusal{CONFLICT, "The pyramid " + now.rules().pyramid()
-                               + " makes its next season by itself, when all of its leagues are "
-                                 "over."};
+    return refusal{CONFLICT, phrase("season.next-is-automatic",
+                                    "The league {league, league} starts its next season "
+                                    "automatically when all of its divisions have finished.",
+                                    {{"league", now.rules().pyramid()}})};
   if (!now.next_season().empty())
-    return refusal{ALREADY_EXISTS, "The league " + now.league_name() + " plays the season "
-                                     + now.next_season() + " already."};
+    return refusal{ALREADY_EXISTS,
+                   phrase("season.next-already-started",
+                          "{division} has already started the {next} season.",
+                          {{"division", now.league_name()}, {"next", now.next_season()}})};
   if (!now.completed())
-    return refusal{CONFLICT, "The season " + now.season() + " of " + now.league_name()
-                               + " is not over: it waits for "
-                               + std::to_string(now.needed() - now.results())
-                               + " results. season.close ends it as it stands."};
+    return refusal{
+      CONFLICT,
+      phrase(
+        "season.not-finished",
+        "The {season} season of {division} has not finished: {count, plural, one {# result is} "
+        "other {# results are}} missing. Enter the missing results, or end the season early.",
+        {{"season", now.season()},
+         {"division", now.league_name()},
+         {"count", now.needed() - now.results()}})};
   return std::nullopt;
 }
 
-std::optional<std::string> check_lower(const SeasonNext& message) {
+std::optional<phrase> check_lower(const SeasonNext& message) {
   std::set<std::string> named{message.league()};
   for (auto& x : message.lower()) {
-    if (auto wrong = check_key("The league's key", x))
+    if (auto wrong = check_key(field_names::division_key, x))
       return wrong;
     if (pyramid_of(x) != pyramid_of(message.league()))
-      return "Teams change places within a pyramid: " + x + " belongs to another one than "
-             + message.league() + ".";
+      return phrase("season.next-other-league",
+                    "{lower, division} and {division, division} belong to different leagues, so "
+                    "teams cannot be promoted or relegated between them.",
+                    {{"lower", x}, {"division", message.league()}});
     if (!named.insert(x).second)
-      return "The league " + x + " is named twice.";
+      return phrase("season.next-division-twice",
+                    "The division {division, division} is listed twice.", {{"division", x}});
   }
   return std::nullopt;
 }

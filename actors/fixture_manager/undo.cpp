@@ -10,6 +10,7 @@
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/old_records.hpp"
 #include "actors/scorers.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "league/season_match.hpp"
 #include "messages/match_rules.hpp"
@@ -63,15 +64,20 @@ std::optional<refusal> check_untouched(const state& now, int place) {
   for (int i = 0; i < x.before_size(); ++i)
     if (const auto& match = now.fixtures(static_cast<int>(x.before(i).number()) - 1);
         match.revision() != x.revisions(i))
-      return refusal{CONFLICT, match_title(now.teams(), match) + ", number "
-                                 + std::to_string(match.number())
-                                 + ", was changed since; take that back first."};
+      return refusal{
+        CONFLICT,
+        phrase("season.undo-match-changed",
+               "{match} (match {number}) has been changed since then. Undo that change first.",
+               {{"match", match_phrase(now.teams(), match)}, {"number", match.number()}})};
   for (int later = place + 1; x.has_rules() && later < now.decisions_size(); ++later)
     if (const auto& other = now.decisions(later); other.has_rules())
-      return refusal{CONFLICT, "Something else was decided since about "
-                                 + (other.team().empty() ? "the season"
-                                                         : team_name_in(now.teams(), other.team()))
-                                 + "; take that back first."};
+      return refusal{CONFLICT,
+                     other.team().empty()
+                       ? phrase("season.undo-later-decision",
+                                "There is a later decision about the season. Undo that one first.")
+                       : phrase("season.undo-later-team-decision",
+                                "There is a later decision about {team}. Undo that one first.",
+                                {{"team", team_name_in(now.teams(), other.team())}})};
   return std::nullopt;
 }
 
@@ -109,8 +115,9 @@ std::optional<refusal> check_meetings(const state& now, const SeasonRules& rules
                                       const restored_matches& matches, const header& head) {
   if (!head.allows(3) || matches_for_return(now, rules, as_changed(matches)).fixtures().empty())
     return std::nullopt;
-  return refusal{CONFLICT,
-                 "The number of meetings has changed since. Undo the change of rules first."};
+  return refusal{CONFLICT, phrase("season.undo-meetings-changed",
+                                  "The number of times that teams play each other has changed "
+                                  "since then. Undo that rule change first.")};
 }
 
 /// When a change of the number of meetings is undone, matches that were added or came back since
@@ -162,10 +169,13 @@ void put_back(const state& now, const SeasonRules* rules, const restored_matches
 
 Changes answer_to_undo(const state& now, const restored_matches& matches) {
   if (matches.size() == 1)
-    return changes_of(1, match_title(now.teams(), matches[0].fixture()) + " is as before.");
+    return changes_of(1, phrase("match.restored", "The change to {match} was undone.",
+                                {{"match", match_phrase(now.teams(), matches[0].fixture())}}));
   if (matches.empty())
-    return changes_of(1, "The decision was undone.");
-  return changes_of(matches.size(), std::to_string(matches.size()) + " matches are as before.");
+    return changes_of(1, phrase("season.decision-undone", "The decision was undone."));
+  return changes_of(matches.size(),
+                    phrase("match.several-restored", "The changes to {count} matches were undone.",
+                           {{"count", matches.size()}}));
 }
 
 decided<event> take_back(const state& now, int place, const std::string& reason,
@@ -174,9 +184,12 @@ decided<event> take_back(const state& now, int place, const std::string& reason,
     return tl::unexpected{*touched};
   const auto& taken = now.decisions(place);
   if (now.completed() && std::ranges::any_of(taken.before(), opens_play_off))
-    return refuse(CONFLICT, "The season " + now.season()
-                              + " is complete; the result of a play-off can be corrected, and not "
-                                "taken back.");
+    return refuse(
+      CONFLICT,
+      phrase(
+        "play-off.undo-after-season",
+        "The {season} season is complete, so a play-off result can be corrected but not undone.",
+        {{"season", now.season()}}));
   restored_matches matches;
   for (const auto& earlier : taken.before())
     *matches.Add()->mutable_fixture() = earlier;
@@ -194,6 +207,18 @@ decided<event> take_back(const state& now, int place, const std::string& reason,
   return go_on(now, std::move(result));
 }
 
+phrase changed_by_wider_decision(const state& now, const Fixture& match, const std::string& team) {
+  const auto title = match_phrase(now.teams(), match);
+  if (team.empty())
+    return phrase(
+      "match.changed-by-season-decision",
+      "{match} was changed by a decision about the whole season. Undo that decision instead.",
+      {{"match", title}});
+  return phrase("match.changed-by-team-decision",
+                "{match} was changed by a decision about {team}. Undo that decision instead.",
+                {{"match", title}, {"team", team_name_in(now.teams(), team)}});
+}
+
 /// What was done last to one match. A result that was its first is taken back like any other.
 decided<event> take_back_match(const state& now, const DecisionUndo& message, const header& head) {
   auto fixture = fixture_of_any_state(now, message.number());
@@ -209,12 +234,7 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
   if (place && is_about_matches_alone(now.decisions(*place)))
     return take_back(now, *place, message.reason(), head);
   if (place)
-    return refuse(CONFLICT,
-                  match_title(now.teams(), x) + " was changed by a decision about "
-                    + (now.decisions(*place).team().empty()
-                         ? "the season; take that back without a number."
-                         : team_name_in(now.teams(), now.decisions(*place).team())
-                             + "; take that back with team=" + now.decisions(*place).team() + "."));
+    return refuse(CONFLICT, changed_by_wider_decision(now, x, now.decisions(*place).team()));
   ResultWithdraw withdraw;
   withdraw.set_league(message.league());
   withdraw.set_season(message.season());
@@ -223,10 +243,8 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
   auto done = fixture_manager::decide(now, withdraw, head);
   if (!done)
     return done;
-  Changes reply;
-  reply.set_changed(1);
-  reply.set_text(match_title(now.teams(), x) + " has no result any more.");
-  done->answer_with(reply);
+  done->answer_with(changes_of(1, phrase("result.undone", "The result of {match} was undone.",
+                                         {{"match", match_phrase(now.teams(), x)}})));
   return done;
 }
 
@@ -258,7 +276,8 @@ tl::expected<SeasonRules, refusal> rules_without_cancelled(const state& now,
       return x.duplicate() == message.merged_team();
     });
   if (!is_found)
-    return refuse(CONFLICT, "This decision is not in force, so there is nothing to undo.");
+    return refuse(CONFLICT, phrase("season.undo-not-in-force",
+                                   "This decision is not in force, so there is nothing to undo."));
   return rules;
 }
 
@@ -268,34 +287,34 @@ bool is_possible_score(const Score& x) {
 }
 
 /// Why a season cannot have had this match. It comes from outside, like any other input.
-std::optional<std::string> check_restored_values(const state& now, const RestoredMatch& match,
-                                                 const Fixture& present) {
+std::optional<phrase> check_restored_values(const state& now, const RestoredMatch& match,
+                                            const Fixture& present) {
   const auto& x = match.fixture();
   if (x.home() == x.away() || !index_of_team(now.teams(), x.home())
       || !index_of_team(now.teams(), x.away()))
-    return "A match is between two different teams of the division.";
+    return "A match must be between two different teams in the division.";
   if (x.play_off() != present.play_off() || x.decider() != present.decider()
       || (x.play_off() && (x.home() != present.home() || x.away() != present.away())))
-    return "A play-off or decider cannot become another kind of match, and a play-off keeps its "
-           "teams.";
+    return "A play-off or decider cannot become another kind of match, and the teams of a play-off "
+           "cannot be changed.";
   const auto fits_score = x.state() == SCHEDULED || x.state() == ABANDONED;
   if (!FixtureState_IsValid(x.state()) || x.state() == PLAYED || x.state() == AWARDED
       || (x.has_score() && !fits_score) || !MatchCause_IsValid(x.cause()))
-    return "A match with a score is SCHEDULED or ABANDONED. One without may also be POSTPONED, "
-           "VOID "
-           "or REMOVED.";
+    return "A match with a score must be SCHEDULED or ABANDONED. A match without one can also be "
+           "POSTPONED, VOID or REMOVED.";
   if (!is_possible_score(x.score()) || !is_possible_score(x.former_score()))
-    return "A score has 0 to " + std::to_string(max_goals) + " goals for each team.";
+    return too_many_goals();
   constexpr size_t longest_match_bytes = 8'192;
   if (!x.warnings().empty() || x.ByteSizeLong() > longest_match_bytes)
-    return "Send the match as its history entry gives it.";
+    return "Send the match exactly as it appears in the history entry.";
   for (const auto* name : {&x.round(), &x.ground(), &x.ground_id(), &x.pitch()})
-    if (auto wrong = name->empty() ? std::nullopt : check_name("A round, ground or pitch", *name))
+    if (auto wrong
+        = name->empty() ? std::nullopt : check_name("The name of a round, ground or pitch", *name))
       return wrong;
   // The reason of a withdrawal's matches is longer than one that is typed.
   const auto is_control = [](unsigned char c) { return c < ' '; };
   if (std::ranges::any_of(x.reason(), is_control))
-    return "A reason is one line, without control characters.";
+    return reason_not_one_line();
   for (const auto& wrong : {check_decision({}, x.date()), check_decision({}, x.postponed_from()),
                             check_kick_off(x.time()), check_scorers(x, x.score(), match.goals())})
     if (wrong)
@@ -314,8 +333,7 @@ std::optional<refusal> check_restored_play_off(const state& now, const Fixture& 
     return tried ? std::nullopt : std::optional{tried.error()};
   };
   if (is_void(earlier))
-    return refusal{CONFLICT,
-                   match_title(now.teams(), present) + " is a play-off and needs a winner."};
+    return refusal{CONFLICT, play_off_needs_winner(now, present)};
   if (has_same_score(earlier, present))
     return now.completed() ? check_decidable(now) : std::nullopt;
   if (!earlier.has_score())
@@ -332,8 +350,9 @@ std::optional<refusal> check_restored_match(const state& now, const SeasonRestor
     return found.error();
   const auto& present = **found;
   if (x.revision() != present.revision())
-    return refusal{CONFLICT, match_title(now.teams(), present)
-                               + " has changed since you saw it. Check it and try again."};
+    return refusal{CONFLICT, phrase("match.changed-since-seen",
+                                    "{match} has changed since you saw it. Check it and try again.",
+                                    {{"match", match_phrase(now.teams(), present)}})};
   if (auto wrong = check_restored_values(now, match, present))
     return refusal{INVALID_ARGUMENT, *wrong};
   if (x.play_off())
@@ -343,9 +362,10 @@ std::optional<refusal> check_restored_match(const state& now, const SeasonRestor
   const auto has_left
     = is_struck(rules, x) || (message.has_withdrawn_team() && has_withdrawn_team(rules, x));
   if (has_left && is_open(x) && !is_open(present))
-    return refusal{CONFLICT, match_title(now.teams(), x)
-                               + " cannot be played, because one of its teams has withdrawn. Undo "
-                                 "that withdrawal first."};
+    return refusal{CONFLICT, phrase("match.team-withdrawn",
+                                    "{match} cannot be played, because one of the teams has "
+                                    "withdrawn. Undo that withdrawal first.",
+                                    {{"match", match_phrase(now.teams(), x)}})};
   return std::nullopt;
 }
 
@@ -393,8 +413,7 @@ uint32_t rules_revision(const state& season) {
 std::optional<refusal> check_restore(const state& season, const SeasonRestore& message,
                                      const header& head) {
   if (season.fixtures().empty())
-    return refusal{NOT_FOUND,
-                   "The league " + message.league() + " has no season " + message.season() + "."};
+    return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
   if (auto wrong = check_decision(message.reason(), {}))
     return refusal{INVALID_ARGUMENT, *wrong};
   const auto has_decision = message.decision_case() != SeasonRestore::DECISION_NOT_SET;
@@ -404,10 +423,12 @@ std::optional<refusal> check_restore(const state& season, const SeasonRestore& m
   if ((message.has_reopen() && (!message.reopen() || !message.matches().empty()))
       || (is_renaming && has_decision && !message.has_rules()))
     return refusal{INVALID_ARGUMENT,
-                   "`reopen` is true and stands alone, and `league_name` goes only with `rules`."};
+                   "`reopen` must be true and cannot be combined with `matches`. `league_name` "
+                   "cannot be combined with any decision except `rules`."};
   if (message.matches_size() > max_restored_matches)
-    return refusal{TOO_LARGE, "At most " + std::to_string(max_restored_matches)
-                                + " matches can be restored at once."};
+    return refusal{TOO_LARGE, phrase("match.too-many-to-restore",
+                                     "At most {most} matches can be restored at once.",
+                                     {{"most", max_restored_matches}})};
   if (auto stale = check_seen_revision(message, rules_revision(season), season.league_name()))
     return stale;
   if (message.has_reopen())
@@ -420,7 +441,7 @@ std::optional<refusal> check_restore(const state& season, const SeasonRestore& m
   std::set<uint32_t> numbers;
   for (const auto& match : message.matches()) {
     if (!numbers.insert(match.fixture().number()).second)
-      return refusal{INVALID_ARGUMENT, "Name each match only once."};
+      return refusal{INVALID_ARGUMENT, "List each match only once."};
     if (auto wrong = check_restored_match(season, message, *rules, match, head))
       return wrong;
   }
@@ -478,26 +499,31 @@ void remember_decision(const state& now, const std::string& team, decision<event
 decided<event> fixture_manager::decide(const state& now, const DecisionUndo& message,
                                        const header& head) {
   if (now.fixtures_size() == 0)
-    return refuse(NOT_FOUND,
-                  "The league " + message.league() + " has no season " + message.season() + ".");
+    return refuse(NOT_FOUND, no_such_season(message.league(), message.season()));
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto over = check_decidable(now))
     return tl::unexpected{*over};
   if (message.number() > 0 && !message.team().empty())
-    return refuse(INVALID_ARGUMENT, "Take back what was decided about a match, by its number, or "
-                                    "about a team; not both.");
+    return refuse(INVALID_ARGUMENT, phrase("season.undo-match-and-team",
+                                           "Give either a match number or a team, but not both."));
   if (message.number() > 0)
     return take_back_match(now, message, head);
   auto place = find_decision(
     now, [&message](auto& x) { return x.team() == message.team() && !is_about_matches_alone(x); });
   if (place)
     return take_back(now, *place, message.reason(), head);
-  return refuse(NOT_FOUND,
-                "Nothing was decided about "
-                  + (message.team().empty() ? "the season " + message.season()
-                                            : "the team \"" + excerpt(message.team()) + "\"")
-                  + " that can be taken back. A match has a number.");
+  if (message.team().empty())
+    return refuse(NOT_FOUND, phrase("season.nothing-to-undo",
+                                    "There is no decision about the {season} season to undo. To "
+                                    "undo a change to a match, give its number.",
+                                    {{"season", message.season()}}));
+  return refuse(
+    NOT_FOUND,
+    phrase(
+      "season.nothing-to-undo-for-team",
+      "There is no decision about {team} to undo. To undo a change to a match, give its number.",
+      {{"team", excerpt(team_name_in(now.teams(), message.team()))}}));
 }
 
 } // namespace touchline::actors

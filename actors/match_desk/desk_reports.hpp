@@ -20,6 +20,9 @@ tl::expected<const DeskMatch*, refusal> find_match(const MatchDeskState& now, ui
 tl::expected<const DeskMatch*, refusal> find_match_of(const MatchDeskState& now, uint32_t number,
                                                       const std::string& team);
 
+/// An account is not the referee of the match with this number.
+phrase not_appointed(const std::string& account, uint32_t number);
+
 /// The rules of a desk, with what holds when nobody has said anything.
 DeskRules rules_of(const MatchDeskState& now);
 

@@ -5,7 +5,9 @@
 #include "actors/match_desk/desk_line_ups.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/suspensions.hpp"
+#include "actors/match_values.hpp"
 #include "actors/revisions.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -21,14 +23,11 @@ namespace {
 using event = MatchDeskEvent;
 using state = MatchDeskState;
 
-/// The longest reason that a club gives, in Unicode code points.
-constexpr size_t max_word_code_points = 300;
-
-std::optional<std::string> check_word(const std::string& reason) {
+std::optional<phrase> check_word(const std::string& reason) {
   auto length = count_code_points(reason);
-  if (length && *length <= max_word_code_points)
+  if (length && *length <= max_reason_code_points)
     return std::nullopt;
-  return "A reason has at most " + std::to_string(max_word_code_points) + " characters.";
+  return reason_too_long();
 }
 
 bool plays_in(const Fixture& x, const std::string& team) {
@@ -44,40 +43,42 @@ const FixtureRequest* find_request(const state& now, uint32_t number) {
 std::optional<refusal> check_consent(const state& now, const FixtureConsent& message) {
   const auto* request = find_request(now, message.request());
   if (!request)
-    return refusal{NOT_FOUND, "The season " + now.season() + " of " + now.league()
-                                + " has no request number " + std::to_string(message.request())
-                                + "."};
+    return refusal{NOT_FOUND, no_such_request(now.season(), message.request())};
   auto match = find_match(now, request->number());
   if (!match)
     return match.error();
   const auto& fixture = (*match)->fixture();
   if (!plays_in(fixture, message.team()) || request->team() == message.team())
-    return refusal{CONFLICT,
-                   "The word of the other club is asked for: "
-                     + (fixture.home() == request->team() ? fixture.away() : fixture.home())
-                     + ", not \"" + excerpt(message.team()) + "\"."};
+    return refusal{
+      CONFLICT,
+      phrase(
+        "request.not-the-opponent",
+        "Only the opponents, {opponents, team}, can reply to this request, not \"{team, team}\".",
+        {{"opponents", fixture.home() == request->team() ? fixture.away() : fixture.home()},
+         {"team", excerpt(message.team())}})};
   if (request->state() != OPEN)
-    return refusal{CONFLICT, "The league has answered request " + std::to_string(message.request())
-                               + " already."};
+    return refusal{CONFLICT, phrase("request.already-answered",
+                                    "The league has already answered request {request}.",
+                                    {{"request", message.request()}})};
   if (auto wrong = check_word(message.reason()))
     return refusal{INVALID_ARGUMENT, *wrong};
   return std::nullopt;
 }
 
-std::optional<std::string> check_closed(const ClosedDays& x) {
+std::optional<phrase> check_closed(const ClosedDays& x) {
   const auto is_from_wrong = !parse_date(x.from());
   if (is_from_wrong || (!x.to().empty() && !parse_date(x.to())))
-    return "A day is written YYYY-MM-DD, not \"" + excerpt(is_from_wrong ? x.from() : x.to())
-           + "\".";
+    return not_a_date(is_from_wrong ? x.from() : x.to());
   if (!x.to().empty() && x.to() < x.from())
-    return "A ground is closed from a day to a later one, not from " + x.from() + " to " + x.to()
-           + ".";
+    return dates_reversed(x.from(), x.to());
   return check_word(x.reason());
 }
 
-std::optional<std::string> check_closed(const GroundClose& message) {
+std::optional<phrase> check_closed(const GroundClose& message) {
   if (message.days_size() > max_closed_times)
-    return "A ground is closed at most " + std::to_string(max_closed_times) + " times.";
+    return phrase("calendar.too-many-closures",
+                  "A ground can have at most {most} closed dates or periods.",
+                  {{"most", max_closed_times}});
   for (auto& x : message.days())
     if (auto wrong = check_closed(x))
       return wrong;
@@ -92,6 +93,7 @@ void take_news(const DeskNews& x, state& now) {
     auto& match = *now.mutable_matches(static_cast<int>(x.number()) - 1);
     match.clear_settling();
     match.set_problem(x.text());
+    match.set_phrase(x.phrase());
     return;
   }
   if (x.code() != OK) {
@@ -154,16 +156,20 @@ DeskRules changed_rules(DeskRules rules, const DeskRules& said) {
   return rules;
 }
 
-std::optional<std::string> check_rules(const DeskRules& rules) {
+std::optional<phrase> check_rules(const DeskRules& rules) {
   if (rules.one_report_hours() > max_one_report_hours)
-    return "One report is enough after at most " + std::to_string(max_one_report_hours)
-           + " hours; 0 is never.";
+    return phrase("report.wait-too-long",
+                  "The wait for the second club's report can be at most {most} hours. Enter 0 to "
+                  "always require both reports.",
+                  {{"most", max_one_report_hours}});
+  static constexpr field_name fine_amount{"sheet.fine-amount", "The fine"};
   for (const auto* fine : {&rules.yellow_card_fine(), &rules.red_card_fine()})
-    if (auto wrong = fine->minor_units() == 0 ? std::nullopt : check_amount("The fine", *fine))
+    if (auto wrong = fine->minor_units() == 0 ? std::nullopt : check_amount(fine_amount, *fine))
       return wrong;
   if (rules.yellow_card_fine().minor_units() != 0 && rules.red_card_fine().minor_units() != 0
       && rules.yellow_card_fine().currency() != rules.red_card_fine().currency())
-    return "Fines are in one currency.";
+    return phrase("sheet.fine-currencies",
+                  "The fines for yellow and red cards must be in the same currency.");
   return std::nullopt;
 }
 
@@ -287,8 +293,7 @@ decided<event> match_desk::decide(const state& now, const GroundClose& message,
     return wait_for_season(now, message, head);
   if (std::ranges::none_of(now.matches(),
                            [&](auto& x) { return plays_in(x.fixture(), message.team()); }))
-    return refuse(NOT_FOUND, "The team \"" + excerpt(message.team())
-                               + "\" does not play in the season " + now.season() + ".");
+    return refuse(NOT_FOUND, no_such_team(now.season(), message.team()));
   if (auto wrong = check_closed(message))
     return refuse(INVALID_ARGUMENT, *wrong);
   event fact;
@@ -306,8 +311,9 @@ decided<event> match_desk::decide(const state& now, const DeskUpdate& message, c
   const auto is_inherited = !head.from_outside();
   if (!now.known() && !is_inherited)
     return wait_for_season(now, message, head);
-  if (auto stale = check_seen_revision(message, content_revision(rules_of(now)),
-                                       "A rule for clubs and referees"))
+  static constexpr field_name desk_options{"report.options",
+                                           "An option for match reports, cards and referees"};
+  if (auto stale = check_seen_revision(message, content_revision(rules_of(now)), desk_options))
     return tl::unexpected{*stale};
   decision<event> result;
   if (is_inherited && now.has_rules())
@@ -358,7 +364,8 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
   result.record(std::move(fact));
   if (message.code() != OK && message.number() == 0) {
     for (auto& x : now.waiting())
-      result.refuse_later(x.id(), static_cast<ErrorCode>(message.code()), message.text());
+      result.refuse_later(x.id(), static_cast<ErrorCode>(message.code()),
+                          no_such_season(message.league(), message.season()));
     return result;
   }
   if (!message.next_season().empty())
@@ -404,6 +411,7 @@ void match_desk::apply(state& now, const event& fact) {
       match(fact.dropped()).clear_away();
       match(fact.dropped()).clear_referee();
       match(fact.dropped()).clear_problem();
+      match(fact.dropped()).clear_phrase();
       break;
     case event::kConsented:
       take_consent(fact.consented(), now);

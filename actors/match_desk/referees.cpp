@@ -29,8 +29,10 @@ decided<event> match_desk::decide(const state& now, const RefereeAppoint& messag
   if (!now.known())
     return wait_for_season(now, message, head);
   if (!rules_of(now).referees())
-    return refuse(CONFLICT, "This league asks no referees; desk.update switches that on, with "
-                            "rules.referees=true.");
+    return refuse(CONFLICT,
+                  phrase("sheet.referees-off",
+                         "Referee appointments are switched off in this division. An administrator "
+                         "can switch them on under \"Match reports, cards and referees\"."));
   auto found = find_match(now, message.number());
   if (!found)
     return tl::unexpected{found.error()};
@@ -40,7 +42,8 @@ decided<event> match_desk::decide(const state& now, const RefereeAppoint& messag
     return appointed(std::move(made));
   if (auto wrong = check_account(message.account()))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto wrong = check_name("The referee's name", message.name()))
+  static constexpr field_name referee_name{"sheet.referee-name", "The referee's name"};
+  if (auto wrong = check_name(referee_name, message.name()))
     return refuse(INVALID_ARGUMENT, *wrong);
   made.set_account(message.account());
   made.set_name(message.name());
@@ -54,9 +57,7 @@ decided<event> match_desk::decide(const state& now, const RefereeAppoint& messag
 decided<event> match_desk::decide(const state& now, const RefereeAnswer& message, const header&) {
   auto found = find_match(now, message.number());
   if (!found || message.account().empty() || (*found)->appointment().account() != message.account())
-    return refuse(NOT_FOUND, "The account " + excerpt(message.account())
-                               + " is not asked to referee match "
-                               + std::to_string(message.number()) + ".");
+    return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
   auto answered = (*found)->appointment();
   answered.set_state(message.accepts() ? ACCEPTED : REFUSED);
   answered.set_reason(message.reason());
@@ -67,8 +68,10 @@ decided<event> match_desk::decide(const state& now, const RefereeGet& message, c
   RefereeMatches reply;
   // A referee learns that a player is suspended, but not why.
   auto suspended = suspensions_of(now);
-  for (auto& x : suspended)
+  for (auto& x : suspended) {
     x.clear_reason();
+    x.clear_phrase();
+  }
   reply.set_cards(rules_of(now).cards());
   for (auto& match : now.matches()) {
     const auto& asked = match.appointment();

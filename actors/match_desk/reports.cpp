@@ -1,5 +1,5 @@
 #include "actors/match_desk/desk_reports.hpp"
-#include "actors/match_name.hpp"
+#include "actors/season_phrases.hpp"
 
 #include "actors/calendar.hpp"
 #include "actors/match_desk/desk_commands.hpp"
@@ -29,26 +29,35 @@ std::string latest_day(int64_t time_ms) {
 }
 
 /// Why nobody can say how a match ended, if so.
-std::optional<std::string> check_due(const Fixture& x, int64_t time_ms) {
+std::optional<phrase> check_due(const Fixture& x, int64_t time_ms) {
   if (x.has_score())
     return std::nullopt;
   if (x.state() == VOID)
-    return pair_of(x) + " is not played any more.";
+    return phrase("report.match-void", "{match} is void, so you cannot report a result.",
+                  {{"match", match_phrase(x)}});
   if (x.date().empty())
-    return pair_of(x) + " is postponed; the league gives it another day first.";
+    return phrase(
+      "report.match-postponed",
+      "{match} is postponed. You can report the result once the league has given it a new date.",
+      {{"match", match_phrase(x)}});
   if (x.state() == ABANDONED)
-    return pair_of(x) + " was broken off; the league says what becomes of it.";
+    return phrase("report.match-abandoned",
+                  "{match} was abandoned. The league will decide what happens next.",
+                  {{"match", match_phrase(x)}});
   if (x.date() > latest_day(time_ms))
-    return pair_of(x) + " is on " + x.date() + "; say then how it ended.";
+    return phrase("report.match-in-future",
+                  "{match} is not until {date, date}. Report the result after the match.",
+                  {{"match", match_phrase(x)}, {"date", x.date()}});
   return std::nullopt;
 }
 
-std::optional<std::string> check_score(const Fixture& fixture, const Score& score,
-                                       const google::protobuf::RepeatedPtrField<Goal>& goals) {
+std::optional<phrase> check_score(const Fixture& fixture, const Score& score,
+                                  const google::protobuf::RepeatedPtrField<Goal>& goals) {
   if (score.home() > max_goals || score.away() > max_goals)
-    return "A side has 0 to " + std::to_string(max_goals) + " goals.";
+    return too_many_goals();
   if (score.award() != BY_GOALS)
-    return "The league awards matches; say how many goals there were.";
+    return phrase("report.walkover",
+                  "Only the league can award a walkover. Enter the goals that were scored.");
   return check_scorers(fixture, score, goals);
 }
 
@@ -106,12 +115,11 @@ void reverse_sides(DeskMatch& match) {
 
 tl::expected<const DeskMatch*, refusal> find_match(const state& now, uint32_t number) {
   if (number == 0)
-    return refuse(INVALID_ARGUMENT, "Say by its number which match it is.");
+    return refuse(INVALID_ARGUMENT, match_number_missing());
   if (number <= static_cast<uint32_t>(now.matches_size()))
     if (const auto& x = now.matches(static_cast<int>(number) - 1); x.fixture().state() != REMOVED)
       return &x;
-  return refuse(NOT_FOUND, "The season " + now.season() + " of " + now.league()
-                             + " has no match number " + std::to_string(number) + ".");
+  return refuse(NOT_FOUND, no_such_match(now.season(), number));
 }
 
 tl::expected<const DeskMatch*, refusal> find_match_of(const state& now, uint32_t number,
@@ -121,9 +129,18 @@ tl::expected<const DeskMatch*, refusal> find_match_of(const state& now, uint32_t
     return found;
   const auto& fixture = (*found)->fixture();
   if (fixture.home() != team && fixture.away() != team)
-    return refuse(FORBIDDEN, "Match " + std::to_string(number) + " is " + pair_of(fixture) + "; \""
-                               + excerpt(team) + "\" does not play in it.");
+    return refuse(
+      FORBIDDEN,
+      phrase("report.not-own-match",
+             "\"{team, team}\" are not playing in match {number}, which is {match}.",
+             {{"team", excerpt(team)}, {"number", number}, {"match", match_phrase(fixture)}}));
   return found;
+}
+
+phrase not_appointed(const std::string& account, uint32_t number) {
+  return phrase("sheet.not-appointed",
+                "The account {account} has not been appointed to referee match {number}.",
+                {{"account", excerpt(account)}, {"number", number}});
 }
 
 DeskRules rules_of(const state& now) {
@@ -163,6 +180,7 @@ ReportedMatch as_told(const state& now, const DeskMatch& match) {
   if (match.has_referee())
     *result.mutable_referee() = match.referee().report();
   result.set_problem(match.problem());
+  result.set_phrase(match.phrase());
   result.set_enough_ms(enough_ms(now, match));
   if (!match.problem().empty())
     result.set_state(NOT_RECORDED);
@@ -204,6 +222,7 @@ void settle_if_agreed(const DeskMatch& match, const state& now, decision<event>&
 
 void apply_report(const event::Reported& fact, DeskMatch& match) {
   match.clear_problem();
+  match.clear_phrase();
   auto& side = *(fact.referee() ? match.mutable_referee()
                  : fact.away()  ? match.mutable_away()
                                 : match.mutable_home());
@@ -236,6 +255,7 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
   *match.mutable_fixture() = now;
   match.clear_settling();
   match.clear_problem();
+  match.clear_phrase();
   if (match.has_home() && !holds(match.home()))
     match.clear_home();
   if (match.has_away() && !holds(match.away()))
@@ -255,7 +275,7 @@ std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixt
                                   int64_t time_ms) {
   if (auto wrong = check_due(fixture, time_ms))
     return refusal{CONFLICT, *wrong};
-  if (auto wrong = check_shoot_out(fixture, score, now.shootouts(), "This match"))
+  if (auto wrong = check_shoot_out(fixture, score, now.shootouts(), {}))
     return refusal{INVALID_ARGUMENT, *wrong};
   if (auto wrong = check_score(fixture, score, goals))
     return refusal{INVALID_ARGUMENT, *wrong};
@@ -295,8 +315,8 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   const auto& match = **found;
   const auto& fixture = match.fixture();
   if (!message.has_score())
-    return refuse(INVALID_ARGUMENT, "Say the goals of both sides, as in score.home=2 "
-                                    "score.away=1.");
+    return refuse(INVALID_ARGUMENT,
+                  phrase("report.score-missing", "Enter the score for both teams."));
   if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
     return tl::unexpected{*wrong};
   event::Reported made;

@@ -28,13 +28,14 @@ template <class Message>
 decided<event> decide_as(const state& now, const WaitingCommand& x) {
   Message message;
   if (!message.ParseFromString(x.body()))
-    return refuse(DAMAGED, "The command \"" + x.id() + "\" cannot be read any more.");
+    return refuse(DAMAGED, "The stored command \"" + x.id() + "\" cannot be decoded.");
   return match_desk::decide(now, message, header_of(x));
 }
 
 template <class... Messages>
 decided<event> decide_any(message_list<Messages...>, const state& now, const WaitingCommand& x) {
-  decided<event> result = refuse(UNSUPPORTED, "This version does not know the command.");
+  decided<event> result
+    = refuse(UNSUPPORTED, "This version of Touchline does not support the command.");
   (void)((x.number() == number_of<Messages> && (result = decide_as<Messages>(now, x), true))
          || ...);
   return result;
@@ -68,8 +69,10 @@ WaitingCommand waiting_command(uint32_t number, const google::protobuf::Message&
 decided<event> wait_for_season(const state& now, const std::string& league,
                                const std::string& season, const WaitingCommand& command) {
   if (now.waiting_size() >= max_waiting_commands)
-    return refuse(OVERLOADED, "Too many commands wait for the season " + season + " of " + league
-                                + "; send it again a little later.");
+    return refuse(OVERLOADED, phrase("report.busy",
+                                     "Too many requests are waiting for the {season} season of "
+                                     "{division, division} to load. Try again in a few seconds.",
+                                     {{"season", season}, {"division", league}}));
   decision<event> result;
   ask_for_season(now, league, season, result);
   event fact;

@@ -6,8 +6,9 @@
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/match_desk/suspensions.hpp"
-#include "actors/match_name.hpp"
 #include "actors/revisions.hpp"
+#include "actors/season_phrases.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -28,51 +29,53 @@ constexpr uint32_t max_lined_shirt = 999;
 /// The longest that anybody is suspended for.
 constexpr uint32_t max_suspended_matches = 100;
 
-/// Leagues that do not want something are not troubled with it.
-refusal switched_off(const char* what, const char* rule) {
-  return {CONFLICT, std::string{"This league keeps no "} + what
-                      + "; desk.update switches that on, "
-                        "with rules."
-                      + rule + "=true."};
-}
-
-std::optional<std::string> check_person(const std::string& player, const std::string& name) {
-  if (auto wrong = player.empty() ? std::nullopt : check_key("The player's key", player))
+std::optional<phrase> check_person(const std::string& player, const std::string& name) {
+  if (auto wrong = player.empty() ? std::nullopt : check_key(field_names::player_key, player))
     return wrong;
-  return check_name("The player's name", name);
+  return check_name(field_names::player_name, name);
 }
 
-std::optional<std::string> check_players(const LineUpReport& message) {
+std::optional<phrase> check_players(const LineUpReport& message) {
   if (message.players_size() > max_lined_players)
-    return "A line-up has at most " + std::to_string(max_lined_players) + " players.";
+    return phrase("sheet.too-many-players", "A line-up can have at most {most} players.",
+                  {{"most", max_lined_players}});
   std::set<std::string> seen;
   for (auto& x : message.players()) {
     if (auto wrong = check_person(x.player(), x.name()))
       return wrong;
     if (!seen.insert(x.player().empty() ? x.name() : x.player()).second)
-      return x.name() + " is in the line-up twice.";
+      return phrase("sheet.player-twice", "{player} is in the line-up twice.",
+                    {{"player", x.name()}});
     if (x.shirt_number() > max_lined_shirt)
-      return "The shirt number of " + x.name() + " is too large.";
+      return phrase("sheet.shirt-number",
+                    "The shirt number for {player} is too high. The highest is {most}.",
+                    {{"player", x.name()}, {"most", max_lined_shirt}});
   }
   return std::nullopt;
 }
 
-std::optional<std::string> check_cards(const Fixture& fixture, const MatchReport& message) {
+std::optional<phrase> check_cards(const Fixture& fixture, const MatchReport& message) {
   if (message.cards_size() > max_match_cards)
-    return "A match has at most " + std::to_string(max_match_cards) + " cards.";
+    return phrase("sheet.too-many-cards", "A match report can have at most {most} cards.",
+                  {{"most", max_match_cards}});
   for (auto& x : message.cards()) {
     if (x.team() != fixture.home() && x.team() != fixture.away())
-      return "A card names the team \"" + excerpt(x.team()) + "\", which does not play.";
+      return phrase("sheet.card-of-other-team",
+                    "A card is recorded for \"{team, team}\", who are not playing in this match.",
+                    {{"team", excerpt(x.team())}});
     if (auto wrong = check_person(x.player(), x.name()))
       return wrong;
     if (!CardKind_IsValid(x.kind()) || x.minute() > max_minute)
-      return "A card is YELLOW, SECOND_YELLOW or RED, in a minute up to "
-             + std::to_string(max_minute) + ".";
+      return phrase(
+        "sheet.invalid-card",
+        "A card must be a yellow, a second yellow or a red, and its minute can be at most {most}.",
+        {{"most", max_minute}});
   }
   auto length = count_code_points(message.text());
   if (!length || *length > max_text_code_points)
-    return "The text of a report has at most " + std::to_string(max_text_code_points)
-           + " characters.";
+    return phrase("sheet.note-too-long",
+                  "The note in a match report can be at most {most} characters long.",
+                  {{"most", max_text_code_points}});
   return std::nullopt;
 }
 
@@ -99,7 +102,7 @@ TeamFine fine_of(const state& now, const Fixture& match, const std::string& team
   *result.mutable_amount() = amount;
   if (back)
     result.mutable_amount()->set_minor_units(-amount.minor_units());
-  result.set_reason("cards, " + pair_of(match) + ", " + match.date());
+  result.set_reason("Cards in " + match_title({}, match) + " on " + match.date());
   return result;
 }
 
@@ -191,13 +194,18 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
     return wait_for_season(now, message, head);
   const auto rules = rules_of(now);
   if (!rules.line_ups())
-    return tl::unexpected{switched_off("line-ups", "line_ups")};
+    return refuse(CONFLICT,
+                  phrase("sheet.line-ups-off",
+                         "Line-ups are switched off in this division. An administrator can switch "
+                         "them on under \"Match reports, cards and referees\"."));
   auto found = find_match_of(now, message.number(), message.team());
   if (!found)
     return tl::unexpected{found.error()};
   const auto& fixture = (*found)->fixture();
   if (fixture.state() == VOID)
-    return refuse(CONFLICT, pair_of(fixture) + " is not played any more.");
+    return refuse(CONFLICT,
+                  phrase("sheet.match-void", "{match} is void, so you cannot enter a line-up.",
+                         {{"match", match_phrase(fixture)}}));
   if (auto wrong = check_players(message))
     return refuse(INVALID_ARGUMENT, *wrong);
   decision<event> result;
@@ -206,8 +214,10 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
   lined.set_number(message.number());
   lined.set_away(fixture.away() == message.team());
   *lined.mutable_players() = message.players();
-  for (auto& x : *lined.mutable_players())
+  for (auto& x : *lined.mutable_players()) {
     x.clear_barred();
+    x.clear_phrase();
+  }
   auto next = now;
   apply(next, fact);
   const auto& match = next.matches(static_cast<int>(message.number()) - 1);
@@ -215,7 +225,10 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
   if (rules.refuse_barred())
     for (auto& x : reply.players())
       if (!x.barred().empty())
-        return refuse(CONFLICT, x.name() + " may not play: " + x.barred() + ".");
+        return refuse(
+          CONFLICT,
+          phrase("sheet.player-ineligible", "{player} is not eligible to play: {reason}.",
+                 {{"player", x.name()}, {"reason", phrase::restored(x.barred(), x.phrase())}}));
   result.answer_with(reply).record(std::move(fact));
   if (fixture.has_score())
     publish_line_ups(next, match, result);
@@ -235,11 +248,12 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
   const auto& match = **found;
   const auto& fixture = match.fixture();
   if (!message.account().empty() && !is_referee(match, message.account()))
-    return refuse(NOT_FOUND, "The account " + excerpt(message.account())
-                               + " is not asked to referee match "
-                               + std::to_string(message.number()) + ".");
+    return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
   if (!message.cards().empty() && !rules_of(now).cards())
-    return tl::unexpected{switched_off("record of cards", "cards")};
+    return refuse(CONFLICT,
+                  phrase("sheet.cards-off",
+                         "Recording cards is switched off in this division. An administrator can "
+                         "switch it on under \"Match reports, cards and referees\"."));
   if (auto wrong = check_cards(fixture, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.has_score())
@@ -277,7 +291,8 @@ decided<event> match_desk::decide(const state& now, const NoteAcknowledge& messa
   if (!sheet.unread())
     return result;
   if (sheet.text() != message.text())
-    return refuse(CONFLICT, "The referee has changed the note. Read the new note first.");
+    return refuse(CONFLICT, phrase("sheet.note-changed",
+                                   "The referee has changed the note. Read the new note first."));
   event read;
   *read.mutable_sheet() = sheet;
   read.mutable_sheet()->clear_unread();
@@ -289,19 +304,24 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   const auto is_inherited = !head.from_outside();
   if (!now.known() && !is_inherited)
     return wait_for_season(now, message, head);
-  if (auto stale = check_seen_revision(message, suspensions_revision(now), "A suspension"))
+  static constexpr field_name a_suspension{"sheet.a-suspension", "A suspension"};
+  if (auto stale = check_seen_revision(message, suspensions_revision(now), a_suspension))
     return tl::unexpected{*stale};
   if (auto wrong = check_person(message.player(), message.name()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.matches() > max_suspended_matches)
-    return refuse(INVALID_ARGUMENT,
-                  "A player misses at most " + std::to_string(max_suspended_matches) + " matches.");
+    return refuse(INVALID_ARGUMENT, phrase("sheet.suspension-too-long",
+                                           "A suspension can last at most {most} matches.",
+                                           {{"most", max_suspended_matches}}));
   if (message.number() > 0)
     if (auto found = find_match(now, message.number()); !found)
       return tl::unexpected{found.error()};
   if (now.suspensions_size() >= max_suspensions && !is_inherited)
-    return refuse(CONFLICT, "A season has at most " + std::to_string(max_suspensions)
-                              + " suspensions that the league decides.");
+    return refuse(
+      CONFLICT,
+      phrase("sheet.too-many-suspensions",
+             "The league can impose at most {most} suspensions in a division in one season.",
+             {{"most", max_suspensions}}));
   event fact;
   auto& made = *fact.mutable_suspended();
   made.set_team(message.team());
@@ -329,12 +349,15 @@ decided<event> match_desk::decide(const state& now, const PlayerRegister& messag
   if (!now.known())
     return wait_for_season(now, message, head);
   if (!rules_of(now).registration())
-    return tl::unexpected{switched_off("register of players", "registration")};
+    return refuse(CONFLICT,
+                  phrase("sheet.registration-off",
+                         "Player registration is switched off in this division. An administrator "
+                         "can switch it on under \"Match reports, cards and referees\"."));
   std::vector<Registration> wanted;
   for (auto& x : message.players()) {
-    if (auto wrong = check_key("The player's key", x.player()))
+    if (auto wrong = check_key(field_names::player_key, x.player()))
       return refuse(INVALID_ARGUMENT, *wrong);
-    if (auto wrong = check_name("The player's name", x.name()))
+    if (auto wrong = check_name(field_names::player_name, x.name()))
       return refuse(INVALID_ARGUMENT, *wrong);
     const auto* known = find_registration(now, message.team(), x.player());
     if (known && known->state() != REJECTED)
@@ -345,8 +368,10 @@ decided<event> match_desk::decide(const state& now, const PlayerRegister& messag
     made.set_name(x.name());
   }
   if (now.registrations_size() + static_cast<int>(wanted.size()) > max_registrations)
-    return refuse(CONFLICT, "A season has at most " + std::to_string(max_registrations)
-                              + " registered players.");
+    return refuse(CONFLICT,
+                  phrase("sheet.too-many-registrations",
+                         "A division can have at most {most} player registrations in a season.",
+                         {{"most", max_registrations}}));
   return registered(now, message.team(), std::move(wanted));
 }
 
@@ -363,8 +388,11 @@ decided<event> match_desk::decide(const state& now, const PlayerApprove& message
   for (auto& player : message.players()) {
     const auto* known = find_registration(now, message.team(), player);
     if (!known)
-      return refuse(NOT_FOUND, "Nobody has asked to register the player \"" + excerpt(player)
-                                 + "\" for " + excerpt(message.team()) + ".");
+      return refuse(
+        NOT_FOUND,
+        phrase("sheet.registration-not-found",
+               "There is no request to register the player \"{player}\" for {team, team}.",
+               {{"player", excerpt(player)}, {"team", excerpt(message.team())}}));
     add(*known);
   }
   if (message.players().empty())

@@ -46,7 +46,7 @@ bool is_after_begin(const state& desk, const Suspension& x, const Fixture& match
 }
 
 Suspension suspension_after(const Fixture& match, const Card& card, uint32_t matches,
-                            std::string reason) {
+                            const phrase& reason) {
   Suspension result;
   result.set_team(card.team());
   result.set_player(card.player());
@@ -54,7 +54,8 @@ Suspension suspension_after(const Fixture& match, const Card& card, uint32_t mat
   result.set_number(match.number());
   result.set_date(match.date());
   result.set_matches(matches);
-  result.set_reason(std::move(reason));
+  result.set_reason(reason);
+  result.set_phrase(reason.json());
   return result;
 }
 
@@ -76,14 +77,21 @@ std::vector<Suspension> suspensions_by_cards(const state& now) {
     for (auto& card : match->sheet().cards()) {
       const auto& fixture = match->fixture();
       if (card.kind() == RED)
-        result.push_back(suspension_after(fixture, card, rules.red_card_matches(),
-                                          "red card on " + fixture.date()));
+        result.push_back(suspension_after(
+          fixture, card, rules.red_card_matches(),
+          phrase("sheet.red-card", "red card on {date, date}", {{"date", fixture.date()}})));
       else if (card.kind() == SECOND_YELLOW)
-        result.push_back(suspension_after(fixture, card, 1, "sent off on " + fixture.date()));
+        result.push_back(suspension_after(
+          fixture, card, 1,
+          phrase("sheet.sent-off", "sent off on {date, date}", {{"date", fixture.date()}})));
       else if (auto count = ++yellow[{card.team(), id_of(card)}];
                rules.yellow_cards() > 0 && count % rules.yellow_cards() == 0)
         result.push_back(suspension_after(
-          fixture, card, 1, std::to_string(count) + " yellow cards until " + fixture.date()));
+          fixture, card, 1,
+          phrase(
+            "sheet.yellow-cards",
+            "reached {count, plural, one {# yellow card} other {# yellow cards}} on {date, date}",
+            {{"count", count}, {"date", fixture.date()}})));
     }
   return result;
 }
@@ -143,19 +151,19 @@ void drop_outdated_exemptions(state& desk) {
   }
 }
 
-std::string reason_against(const state& now, const std::vector<Suspension>& all,
-                           const Fixture& match, const std::string& team,
-                           const LinedPlayer& player) {
+phrase reason_against(const state& now, const std::vector<Suspension>& all, const Fixture& match,
+                      const std::string& team, const LinedPlayer& player) {
   for (auto& x : all) {
     if (x.team() != team || id_of(x) != id_of(player) || !is_after_begin(now, x, match))
       continue;
     const auto before
       = count_matches(now, x, [&match](const Fixture& other) { return when(other) < when(match); });
     if (before < x.matches())
-      return x.reason().empty() ? "suspended" : x.reason();
+      return x.reason().empty() ? phrase("sheet.suspended", "suspended")
+                                : phrase::restored(x.reason(), x.phrase());
   }
   if (rules_of(now).registration() && !is_registered(now, team, player))
-    return "not registered";
+    return phrase("sheet.not-registered", "not registered");
   return {};
 }
 
@@ -166,8 +174,11 @@ LineUp line_up_of(const state& now, const std::vector<Suspension>& all, const De
   result.set_number(fixture.number());
   result.set_team(away ? fixture.away() : fixture.home());
   *result.mutable_players() = away ? match.away_players() : match.home_players();
-  for (auto& x : *result.mutable_players())
-    x.set_barred(reason_against(now, all, fixture, result.team(), x));
+  for (auto& x : *result.mutable_players()) {
+    const auto reason = reason_against(now, all, fixture, result.team(), x);
+    x.set_barred(reason);
+    x.set_phrase(reason.json());
+  }
   return result;
 }
 

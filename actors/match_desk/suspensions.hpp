@@ -22,9 +22,8 @@ void exempt_played_matches(const MatchDeskState& desk, Suspension& suspension);
 void drop_outdated_exemptions(MatchDeskState& desk);
 
 /// Why a player may not play for a team in a match; empty when nothing is against it.
-std::string reason_against(const MatchDeskState& now, const std::vector<Suspension>& all,
-                           const Fixture& match, const std::string& team,
-                           const LinedPlayer& player);
+phrase reason_against(const MatchDeskState& now, const std::vector<Suspension>& all,
+                      const Fixture& match, const std::string& team, const LinedPlayer& player);
 
 /// The line-up of one side of a match, with what is against each player.
 LineUp line_up_of(const MatchDeskState& now, const std::vector<Suspension>& all,

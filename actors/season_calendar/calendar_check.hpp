@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/calendars.hpp"
+#include "touchline/phrase.hpp"
 
 #include <optional>
 #include <string>
@@ -23,13 +24,12 @@ inline constexpr uint32_t max_match_minutes = 720;
 inline constexpr int max_season_days = 731;
 
 /// What is wrong with the keys of a calendar's league and season, if anything.
-std::optional<std::string> check_calendar_keys(const std::string& pyramid,
-                                               const std::string& season);
+std::optional<phrase> check_calendar_keys(const std::string& pyramid, const std::string& season);
 
 /// What is wrong with a list of periods, if anything.
-std::optional<std::string> check_periods(const google::protobuf::RepeatedPtrField<DateRange>& all);
+std::optional<phrase> check_periods(const google::protobuf::RepeatedPtrField<DateRange>& all);
 
 /// What is wrong with a calendar, if anything. Every part of it is optional.
-std::optional<std::string> check_calendar(const Calendar& calendar);
+std::optional<phrase> check_calendar(const Calendar& calendar);
 
 } // namespace touchline::actors

@@ -2,6 +2,7 @@
 #include "actors/match_values.hpp"
 #include "actors/season_calendar/calendar_check.hpp"
 #include "actors/season_calendar/season_calendar.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -17,27 +18,31 @@ namespace {
 using changed_matches = google::protobuf::RepeatedPtrField<ChangedMatch>;
 using calendar_decision = decision<CalendarEvent>;
 
-std::optional<std::string> check_schedule_change(const ScheduleChange& message) {
+std::optional<phrase> check_schedule_change(const ScheduleChange& message) {
   for (auto wrong : {check_calendar_keys(message.pyramid(), message.season()),
                      check_decision(message.reason(), {}), check_periods(message.close())})
     if (wrong)
       return wrong;
   if (message.divisions_size() > max_calendar_divisions)
-    return "One change covers at most " + std::to_string(max_calendar_divisions) + " divisions.";
+    return phrase("calendar.change-too-many-divisions",
+                  "One change can cover at most {most} divisions.",
+                  {{"most", max_calendar_divisions}});
   std::set<std::string_view> seen;
   int matches = 0;
   for (const auto& division : message.divisions()) {
-    if (auto wrong = check_key("A division's key", division.league()))
+    if (auto wrong = check_key(field_names::division_key, division.league()))
       return wrong;
     if (!seen.insert(division.league()).second)
       return "A division is listed twice. List it once, with all of its matches.";
     matches += division.matches_size();
   }
   if (matches > max_schedule_matches)
-    return "One change covers at most " + std::to_string(max_schedule_matches)
-           + " matches. Make it in several parts.";
+    return phrase("calendar.change-too-many-matches",
+                  "One change can cover at most {most} matches. Make it in several parts.",
+                  {{"most", max_schedule_matches}});
   if (matches == 0 && message.close().empty())
-    return "Name at least one match to change or one date to close.";
+    return phrase("calendar.change-empty",
+                  "Choose at least one match to change or one date to close.");
   return std::nullopt;
 }
 
@@ -162,14 +167,19 @@ void end_phase(const CalendarState& state, const ScheduleOperation& operation,
     send_matches(operation, ScheduleOperation::ROLLING_BACK, inverse_of(operation.matches()),
                  result);
   } else {
-    give_up(operation, {static_cast<ErrorCode>(operation.code()), operation.text()}, result);
+    give_up(operation,
+            {static_cast<ErrorCode>(operation.code()),
+             phrase::restored(operation.text(), operation.phrase())},
+            result);
   }
 }
 
 tl::expected<ScheduleOperation, refusal> start_operation(const CalendarState& state,
                                                          const header& head) {
   if (state.operations_size() >= max_schedule_operations)
-    return refuse(OVERLOADED, "Too many schedule changes are under way. Retry in a few seconds.");
+    return refuse(OVERLOADED,
+                  phrase("calendar.busy",
+                         "Too many schedule changes are in progress. Try again in a few seconds."));
   ScheduleOperation operation;
   operation.set_number(state.last_operation() + 1);
   operation.set_command(head.id);
@@ -183,8 +193,12 @@ decided<CalendarEvent> season_calendar::decide(const state& now, const ScheduleC
   if (auto wrong = check_schedule_change(message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (now.calendar().closed_size() + newly_closed(now.calendar(), message).size() > max_date_ranges)
-    return refuse(INVALID_ARGUMENT, "The calendar has at most " + std::to_string(max_date_ranges)
-                                      + " closed dates or periods. Combine or remove some.");
+    return refuse(
+      INVALID_ARGUMENT,
+      phrase(
+        "calendar.too-many-closed-dates",
+        "The calendar can have at most {most} closed dates or periods. Combine or remove some.",
+        {{"most", max_date_ranges}}));
   auto operation = start_operation(now, head);
   if (!operation)
     return tl::unexpected{operation.error()};
@@ -213,11 +227,12 @@ decided<CalendarEvent> season_calendar::decide(const state& now, const ScheduleU
                                                const header& head) {
   const auto change = std::ranges::find(now.changes(), message.change(), &StoredChange::number);
   if (change == now.changes().end())
-    return refuse(NOT_FOUND,
-                  "This schedule change cannot be undone: it has been undone already, is "
-                  "too old, or does not exist.");
+    return refuse(NOT_FOUND, phrase("calendar.cannot-undo",
+                                    "This schedule change cannot be undone: it has already been "
+                                    "undone, is too old, or does not exist."));
   if (std::ranges::count(now.operations(), message.change(), &ScheduleOperation::undoes) > 0)
-    return refuse(CONFLICT, "This schedule change is already being undone.");
+    return refuse(CONFLICT, phrase("calendar.undo-in-progress",
+                                   "This schedule change is already being undone."));
   auto operation = start_operation(now, head);
   if (!operation)
     return tl::unexpected{operation.error()};
@@ -253,8 +268,10 @@ decided<CalendarEvent> season_calendar::decide(const state& now,
     check_divisions(*operation, result);
   else
     give_up(*operation,
-            {INVALID_ARGUMENT, "\"" + foreign->league()
-                                 + "\" is not a division of this league. Nothing was changed."},
+            {INVALID_ARGUMENT,
+             phrase("calendar.foreign-division",
+                    "\"{division}\" is not a division of this league. Nothing was changed.",
+                    {{"division", foreign->league()}})},
             result);
   return result;
 }

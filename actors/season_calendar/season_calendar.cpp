@@ -53,10 +53,15 @@ void apply_answered(const ScheduleStepDone& answer, ScheduleOperation& operation
   if (operation.code() == OK) {
     operation.set_code(answer.code());
     operation.set_text(answer.text());
+    operation.set_phrase(answer.phrase());
   } else if (operation.phase() == ScheduleOperation::ROLLING_BACK) {
-    operation.mutable_text()
-      ->append(" Another division keeps its changes, because they could not be rolled back: ")
-      .append(answer.text());
+    const auto text = phrase(
+      "calendar.rollback-failed",
+      "{problem} Another division keeps its changes, because they could not be undone: {cause}",
+      {{"problem", phrase::restored(operation.text(), operation.phrase())},
+       {"cause", phrase::restored(answer.text(), answer.phrase())}});
+    operation.set_text(text);
+    operation.set_phrase(text.json());
   }
 }
 
@@ -76,7 +81,7 @@ decided<CalendarEvent> season_calendar::decide(const state& now, const CalendarS
   decision<event> result;
   if (revision > 0 && calendar.SerializeAsString() == now.calendar().SerializeAsString())
     return std::move(result.answer_with(calendar));
-  if (auto changed = check_revision(message, revision, "The calendar"))
+  if (auto changed = check_revision(message, revision, phrase("calendar.name", "The calendar")))
     return tl::unexpected{*changed};
   calendar.set_revision(revision + 1);
   result.answer_with(calendar);

@@ -1,6 +1,7 @@
 #include "actors/stats_manager/stats_manager.hpp"
 
 #include "actors/old_records.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/values.hpp"
 
@@ -19,7 +20,7 @@ using goal_list = google::protobuf::RepeatedPtrField<Goal>;
 std::optional<refusal> check_season(const state& now, const std::string& league,
                                     const std::string& season) {
   if (now.teams_size() == 0 || now.known_teams() < static_cast<uint32_t>(now.teams_size()))
-    return refusal{NOT_FOUND, "The league " + league + " has no season " + season + "."};
+    return refusal{NOT_FOUND, no_such_season(league, season)};
   return std::nullopt;
 }
 
@@ -261,8 +262,8 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableUpdateSt
   auto home = index_of_team(now.teams(), fixture.home());
   auto away = index_of_team(now.teams(), fixture.away());
   if (!home || !away || !fixture.has_score())
-    return refuse(NOT_FOUND, "The season " + message.season() + " has no result of "
-                               + fixture.home() + " against " + fixture.away() + ".");
+    return refuse(NOT_FOUND, "There is no result for " + match_title(now.teams(), fixture)
+                               + " in the " + message.season() + " season.");
   return decision<event>{}.record(counted_match(now, fixture));
 }
 
@@ -297,8 +298,7 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableUpdateDa
                                      const header&) {
   auto index = index_of_team(now.teams(), message.team());
   if (!index)
-    return refuse(NOT_FOUND,
-                  "The season " + message.season() + " has no team \"" + message.team() + "\".");
+    return refuse(NOT_FOUND, no_such_team(message.season(), message.team()));
   if (now.teams(static_cast<int>(*index)).revision() > message.revision())
     return decision<event>{};
   event fact;
@@ -364,13 +364,14 @@ decided<event> stats_manager::decide(const state& now, const ForecastGet& messag
     return tl::unexpected{*wrong};
   if (message.has_runs() && (message.runs() == 0 || message.runs() > max_forecast_runs))
     return refuse(INVALID_ARGUMENT,
-                  "runs is a number from 1 to " + std::to_string(max_forecast_runs) + '.');
+                  "`runs` must be a number from 1 to " + std::to_string(max_forecast_runs) + '.');
   if (message.has_days() && (message.days() == 0 || message.days() > max_forecast_days))
     return refuse(INVALID_ARGUMENT,
-                  "days is a number from 1 to " + std::to_string(max_forecast_days) + '.');
+                  "`days` must be a number from 1 to " + std::to_string(max_forecast_days) + '.');
   if (message.if__size() > max_assumed_results)
-    return refuse(INVALID_ARGUMENT, "A forecast assumes at most "
-                                      + std::to_string(max_assumed_results) + " results.");
+    return refuse(INVALID_ARGUMENT, phrase("stats.too-many-assumptions",
+                                           "A forecast can assume at most {most} results.",
+                                           {{"most", max_assumed_results}}));
   return decision<event>{};
 }
 

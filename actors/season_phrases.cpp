@@ -1,0 +1,114 @@
+#include "actors/season_phrases.hpp"
+
+#include "actors/match_values.hpp"
+#include "actors/scorers.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/runtime/text.hpp"
+
+namespace touchline::actors {
+
+namespace {
+
+phrase goals_phrase(const Score& score) {
+  auto goals = std::to_string(score.home()) + '-' + std::to_string(score.away());
+  switch (score.award()) {
+    case TO_HOME:
+      return phrase("result.home-walkover", "{score} (home walkover)", {{"score", goals}});
+    case TO_AWAY:
+      return phrase("result.away-walkover", "{score} (away walkover)", {{"score", goals}});
+    case TO_NOBODY:
+      return phrase("result.lost-by-both", "{score} (lost by both)", {{"score", goals}});
+    default:
+      return goals;
+  }
+}
+
+} // namespace
+
+phrase followed_by(const phrase& first, const phrase& second) {
+  if (first.empty() || second.empty())
+    return first.empty() ? second : first;
+  return phrase("season.two-sentences", "{first} {second}", {{"first", first}, {"second", second}});
+}
+
+phrase match_phrase(const google::protobuf::RepeatedPtrField<TeamRef>& teams,
+                    const Fixture& match) {
+  if (teams.empty())
+    return match_phrase(match);
+  return phrase(
+    "match.title", "{home} v {away}",
+    {{"home", team_name_in(teams, match.home())}, {"away", team_name_in(teams, match.away())}});
+}
+
+phrase match_phrase(const Fixture& match) {
+  return phrase("match.title-from-keys", "{home, team} v {away, team}",
+                {{"home", excerpt(match.home())}, {"away", excerpt(match.away())}});
+}
+
+phrase score_phrase(const Score& score) {
+  if (!has_shoot_out(score))
+    return goals_phrase(score);
+  return phrase("result.with-shoot-out", "{score} ({home}-{away} on penalties)",
+                {{"score", goals_phrase(score)},
+                 {"home", score.shootout_home()},
+                 {"away", score.shootout_away()}});
+}
+
+phrase no_such_season(const std::string& league, const std::string& season) {
+  return phrase("season.not-found", "The division {division, division} has no season {season}.",
+                {{"division", excerpt(league)}, {"season", excerpt(season)}});
+}
+
+phrase no_such_team(const std::string& season, const std::string& team) {
+  return phrase("season.team-not-found",
+                "There is no team \"{team, team}\" in this division in {season}.",
+                {{"season", season}, {"team", excerpt(team)}});
+}
+
+phrase no_such_match(const std::string& season, uint32_t number) {
+  return phrase("match.not-found", "There is no match number {number} in the {season} season.",
+                {{"season", season}, {"number", number}});
+}
+
+phrase no_such_request(const std::string& season, uint32_t request) {
+  return phrase("request.not-found", "There is no request number {request} in the {season} season.",
+                {{"season", season}, {"request", request}});
+}
+
+phrase match_number_missing() {
+  return phrase("match.number-missing", "Give the number of the match.");
+}
+
+phrase too_many_goals() {
+  return phrase("result.too-many-goals", "Enter a score of 0 to {most} goals for each team.",
+                {{"most", max_goals}});
+}
+
+phrase not_a_date(const std::string& text) {
+  return phrase("calendar.invalid-date", "\"{text}\" is not a valid date. Write it as YYYY-MM-DD.",
+                {{"text", excerpt(text)}});
+}
+
+phrase dates_reversed(const std::string& first, const std::string& last) {
+  return phrase("calendar.dates-reversed",
+                "The end date, {last, date}, is before the start date, {first, date}.",
+                {{"first", first}, {"last", last}});
+}
+
+phrase reason_too_long() {
+  return phrase("season.reason-too-long", "The reason can be at most {most} characters long.",
+                {{"most", max_reason_code_points}});
+}
+
+phrase reason_not_one_line() {
+  return phrase("season.reason-not-one-line",
+                "The reason must be a single line, without control characters.");
+}
+
+phrase changed_by_someone_else(const phrase& name) {
+  return phrase("season.changed-by-someone-else",
+                "{name} has been changed by someone else. Reload it and try again.",
+                {{"name", name}});
+}
+
+} // namespace touchline::actors
