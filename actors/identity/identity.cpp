@@ -110,6 +110,18 @@ std::optional<phrase> set_mail(AccountRights& rights, const std::string& typed) 
   return rights.mail().empty() ? std::nullopt : check_mail_address(rights.mail());
 }
 
+/// English is stored as an absent field, so that nodes of earlier releases can read the event.
+std::optional<std::string> set_language(AccountRights& rights, const std::string& tag) {
+  const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
+  if (tag.empty())
+    rights.clear_language();
+  else if (tag.size() == 2 && std::ranges::all_of(tag, is_letter))
+    rights.set_language(tag);
+  else
+    return "The language must be two lower-case letters, such as de, or empty for English.";
+  return std::nullopt;
+}
+
 /// Whether a number that came with a good signature sets a password now: that of the open
 /// invitation, or of the last email about a lost password.
 bool sets_password(const IdentityState& now, uint64_t number, int64_t time_ms) {
@@ -205,6 +217,7 @@ AccountDetails details_of(const IdentityState& now, const std::string& account) 
   result.set_league(now.league());
   result.set_contact(now.rights().contact());
   result.set_mail(now.rights().mail());
+  result.set_language(now.rights().language());
   // Stored data may still list kinds that are now always sent.
   for (auto mail_kind : now.rights().without_mail())
     if (can_unsubscribe(mail_kind))
@@ -345,11 +358,14 @@ void apply_notice(IdentityState& now, const std::string& text) {
 } // namespace
 
 decided<event> identity::change_mail(const state& now, const std::string& account,
-                                     const std::string* address, const std::set<int>& unwanted) {
+                                     const std::string* address, const std::string* language,
+                                     const std::set<int>& unwanted) {
   if (!exists(now))
     return tl::unexpected{no_such_account(account)};
   auto rights = now.rights();
   if (auto wrong = address ? set_mail(rights, *address) : std::nullopt)
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto wrong = language ? set_language(rights, *language) : std::nullopt)
     return refuse(INVALID_ARGUMENT, *wrong);
   rights.mutable_without_mail()->Assign(unwanted.begin(), unwanted.end());
   return record_and_show(now, account, changed(std::move(rights)));
@@ -393,6 +409,8 @@ decided<event> identity::decide(const state& now, const AccountCreate& message, 
   *rights.mutable_teams() = message.teams();
   *rights.mutable_sponsors() = message.sponsors();
   rights.set_contact(message.contact());
+  if (auto wrong = set_language(rights, message.language()))
+    return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = set_mail(rights, message.mail()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_rights(message.account(), rights))

@@ -108,9 +108,11 @@ struct identity {
 
   static void apply(state&, const event&);
 
-  /// Sets the kinds of email that an account does not want, and its address unless that is null.
+  /// Sets the kinds of email that an account does not want, and its address and language unless
+  /// they are null.
   static decided<event> change_mail(const state& now, const std::string& account,
-                                    const std::string* address, const std::set<int>& unwanted);
+                                    const std::string* address, const std::string* language,
+                                    const std::set<int>& unwanted);
 };
 
 } // namespace touchline::actors

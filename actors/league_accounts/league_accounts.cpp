@@ -208,7 +208,9 @@ decided<event> league_accounts::decide(const state& now, const AccountSetMail& m
   for (auto mail_kind : message.on())
     without.erase(mail_kind);
   const auto* address = message.has_mail() ? &message.mail() : nullptr;
-  return with_mail(now, message.account(), change_mail(now, message.account(), address, without));
+  const auto* language = message.has_language() ? &message.language() : nullptr;
+  return with_mail(now, message.account(),
+                   change_mail(now, message.account(), address, language, without));
 }
 
 decided<event> league_accounts::decide(const state& now, const AccountLosePassword& message,

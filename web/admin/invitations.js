@@ -1,7 +1,7 @@
 // The commands that invite people to a league, and which accounts belong to which club.
 import { read } from '../components/data.js';
 import { pyramidOf, pyramidOfAccount, refreshAccounts } from '../office/catalogue.js';
-import { mailIn } from '../office/mail.js';
+import { emailLanguage, mailIn } from '../office/mail.js';
 import { send } from '../office/outbox.js';
 import { divisionsOf, teamId } from './league_season.js';
 
@@ -137,7 +137,7 @@ export function createAccount(pyramid, person, rights, accounts) {
   return sendAboutAccounts({
     method: 'POST',
     path: '/v1/accounts',
-    body: { account, ...rights, ...detailsOf(person) },
+    body: { account, ...rights, ...detailsOf(person), ...emailLanguage() },
     label: person.name
   });
 }

@@ -378,6 +378,7 @@ export const texts = translated('office', {
       MISSING_RESULTS: 'Reminders about missing results',
       WEEKLY_SHEET: 'Weekly summary, every Monday'
     },
+    language: 'Language of emails',
     alwaysSent: 'Invitations and password resets are always sent.',
     paused: 'Email is paused',
     pausedHelp: count =>
