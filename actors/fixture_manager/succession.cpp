@@ -190,6 +190,7 @@ decided<event> answer_refusal(const SeasonFollow& message, const refusal& why) {
   auto reply = answer_to(message);
   reply.set_code(static_cast<uint32_t>(why.code));
   reply.set_text(why.text);
+  reply.set_phrase(why.text.json());
   return decision<event>{}.send(std::move(reply));
 }
 
@@ -338,7 +339,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonFollowed& m
   decision<event> result;
   if (message.code() != OK)
     return std::move(result.refuse_later(message.command(), static_cast<ErrorCode>(message.code()),
-                                         message.text()));
+                                         phrase::restored(message.text(), message.phrase())));
   result.answer_later(message.command(), message.changes());
   if (!now.fixtures().empty())
     record_next_season(now, message.next_season(), result);
