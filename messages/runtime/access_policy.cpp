@@ -46,8 +46,8 @@ const role_info* access_policy::find_role(int role) const {
 }
 
 bool access_policy::uses_field(const google::protobuf::FieldDescriptor& field) const {
-  constexpr std::array<std::string_view, 6> of_league{"teams",   "sponsors", "league",
-                                                      "notices", "mail",     "without_mail"};
+  constexpr std::array<std::string_view, 7> of_league{"language", "teams", "sponsors",    "league",
+                                                      "notices",  "mail",  "without_mail"};
   return field.file() != AccountDetails::descriptor()->file()
          || std::ranges::find(of_league, field.name()) == of_league.end();
 }

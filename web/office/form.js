@@ -250,7 +250,7 @@ export class CatalogueForm extends Component {
     const name = path.join('.');
     if (!isAsked(operation, path)) return null;
     if (field.name === 'wage_minor_units' && !this.asksWages()) return null;
-    if (field.name === 'mail' && !sendsMail()) return null;
+    if (['mail', 'language'].includes(field.name) && !sendsMail()) return null;
     const words = nameOfField(field.name, operation.name, path[0]);
     const wrong = problem?.field && name.endsWith(problem.field);
     const common = {

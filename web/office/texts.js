@@ -100,6 +100,7 @@ export const texts = translated('office', {
         'account.create.name': account,
         'account.update.name': account,
         contact: account,
+        language: account,
         mail: account
       }
     }
