@@ -16,11 +16,6 @@ bool is_continuation(char c) noexcept {
   return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
 }
 
-std::size_t code_points(std::string_view text) noexcept {
-  return static_cast<std::size_t>(
-    std::count_if(text.begin(), text.end(), [](char c) { return !is_continuation(c); }));
-}
-
 // C0 and C1 controls, and the characters of U+2000 to U+206F and U+FEFF that print nothing or turn
 // the direction of writing, so that a name cannot disguise itself or the line that it is printed
 // in.
@@ -83,18 +78,19 @@ std::string in_quotes(std::string_view text) {
   return quote + "'";
 }
 
-std::optional<std::string> problem_of_name(std::string_view name) {
-  const auto rule
-    = "; a name has 1 to " + std::to_string(max_name_length) + " printable characters";
+std::size_t code_points(std::string_view text) noexcept {
+  return static_cast<std::size_t>(
+    std::count_if(text.begin(), text.end(), [](char c) { return !is_continuation(c); }));
+}
+
+name_fault fault_of_name(std::string_view name) {
   if (trimmed(name).empty())
-    return "is empty" + rule;
-  if (const auto length = code_points(name); length > max_name_length)
-    return "is " + std::to_string(length) + " characters long" + rule;
+    return name_fault::empty;
+  if (code_points(name) > max_name_length)
+    return name_fault::too_long;
   if (has_hidden_characters(name))
-    return "holds control or invisible characters" + rule;
-  if (name_words(name).empty())
-    return "has neither letter nor digit" + rule;
-  return std::nullopt;
+    return name_fault::hidden_characters;
+  return name_words(name).empty() ? name_fault::no_letter_or_digit : name_fault::none;
 }
 
 } // namespace touchline::league

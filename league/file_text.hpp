@@ -4,6 +4,7 @@
 
 #include "text/trimmed.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,10 +12,24 @@
 
 namespace touchline::league {
 
-/// What is wrong with a name, as the rest of a sentence that begins with what it names; nothing if
-/// it is good. A name is 1 to max_name_length code points of valid UTF-8 without control or
-/// invisible characters.
-std::optional<std::string> problem_of_name(std::string_view name);
+enum class name_fault : std::uint8_t {
+  none,
+  empty,
+  too_long,
+  hidden_characters,
+  no_letter_or_digit
+};
+
+/// A name is 1 to max_name_length code points of valid UTF-8 without control or invisible
+/// characters. name_problem() of file_errors.hpp puts a fault into words.
+name_fault fault_of_name(std::string_view name);
+
+inline bool is_valid_name(std::string_view name) {
+  return fault_of_name(name) == name_fault::none;
+}
+
+/// The length of a UTF-8 text in code points.
+std::size_t code_points(std::string_view text) noexcept;
 
 /// A text as a sentence quotes it: in single quotes, shortened, without control characters.
 std::string in_quotes(std::string_view text);

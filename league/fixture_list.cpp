@@ -42,28 +42,35 @@ std::string written(std::chrono::year_month_day date) {
          + two_digits(static_cast<unsigned>(date.day()));
 }
 
-tl::expected<void, std::string> check(const fixture_list_options& options) {
+tl::expected<void, phrase> check(const fixture_list_options& options) {
   if (options.team_count < min_league_teams || options.team_count > max_teams)
-    return tl::unexpected{"a league has from " + std::to_string(min_league_teams) + " to "
-                          + std::to_string(max_teams) + " teams, not "
-                          + std::to_string(options.team_count)};
+    return tl::unexpected{
+      phrase("schedule.team-count", "A division must have {least} to {most} teams, not {count}.",
+             {{"least", min_league_teams}, {"most", max_teams}, {"count", options.team_count}})};
   if (!options.season_start.ok())
-    return tl::unexpected{"the season starts on " + written(options.season_start)
-                          + ", which is no day of the calendar"};
+    return tl::unexpected{phrase("schedule.bad-start",
+                                 "The season cannot start on {text}, which is not a valid date.",
+                                 {{"text", written(options.season_start)}})};
   if (!options.season_end.ok())
-    return tl::unexpected{"the season ends on " + written(options.season_end)
-                          + ", which is no day of the calendar"};
+    return tl::unexpected{phrase("schedule.bad-end",
+                                 "The season cannot end on {text}, which is not a valid date.",
+                                 {{"text", written(options.season_end)}})};
   if (options.meetings < 1 || options.meetings > max_meetings)
-    return tl::unexpected{"teams meet 1 to " + std::to_string(max_meetings) + " times, not "
-                          + std::to_string(options.meetings)};
+    return tl::unexpected{phrase("schedule.meetings",
+                                 "Teams can meet 1 to {most} times, not {count}.",
+                                 {{"most", max_meetings}, {"count", options.meetings}})};
   const auto rounds = round_count(options.team_count, options.meetings);
   const auto days
     = (calendar_days{options.season_end} - calendar_days{options.season_start}).count() + 1;
   if (days < static_cast<std::ptrdiff_t>(rounds))
-    return tl::unexpected{"a season from " + written(options.season_start) + " to "
-                          + written(options.season_end)
-                          + " is too short: " + std::to_string(options.team_count) + " teams play "
-                          + std::to_string(rounds) + " rounds and need at least as many days"};
+    return tl::unexpected{
+      phrase("schedule.season-too-short",
+             "A season from {start, date} to {end, date} is too short. {teams} teams play {rounds, "
+             "plural, one {# round} other {# rounds}} and need at least one day for each.",
+             {{"start", written(options.season_start)},
+              {"end", written(options.season_end)},
+              {"teams", options.team_count},
+              {"rounds", rounds}})};
   return {};
 }
 
@@ -88,7 +95,7 @@ std::chrono::year_month_day round_date(const fixture_list_options& options, std:
 
 } // namespace
 
-tl::expected<std::vector<fixture>, std::string> generate_fixture_list(
+tl::expected<std::vector<fixture>, phrase> generate_fixture_list(
   const fixture_list_options& options) {
   if (auto checked = check(options); !checked)
     return tl::unexpected{checked.error()};

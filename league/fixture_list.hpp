@@ -8,6 +8,7 @@
 #include <tl/expected.hpp>
 
 #include "league/rules.hpp"
+#include "touchline/phrase.hpp"
 
 namespace touchline::league {
 
@@ -92,7 +93,7 @@ constexpr std::uint32_t minimum_breaks(std::uint32_t team_count) noexcept {
 /// rounds are on that weekday, at most a week off.
 ///
 /// Returns the fixtures by round, or a sentence that says which option is wrong.
-tl::expected<std::vector<fixture>, std::string> generate_fixture_list(
+tl::expected<std::vector<fixture>, phrase> generate_fixture_list(
   const fixture_list_options& options);
 
 } // namespace touchline::league

@@ -199,8 +199,8 @@ team_strength drifted_strength(const team_strength& before, std::uint64_t seed, 
 tl::expected<std::vector<generated_team>, std::string> generate_teams(std::uint64_t seed,
                                                                       std::uint32_t count) {
   if (count > max_generated_teams)
-    return tl::unexpected{"a seed has " + std::to_string(max_generated_teams)
-                          + " different teams at most, not " + std::to_string(count)};
+    return tl::unexpected{"at most " + std::to_string(max_generated_teams)
+                          + " teams can be generated from one seed, not " + std::to_string(count)};
   std::vector<generated_team> teams;
   teams.reserve(count);
   short_codes codes;

@@ -89,7 +89,7 @@ public:
     return added != nullptr;
   }
 
-  bool binary(binary_t&) override { return refuse("holds binary data, which JSON has not"); }
+  bool binary(binary_t&) override { return refuse(unexpected_character()); }
 
   bool start_object(std::size_t) override { return open(kind::object); }
 
@@ -97,10 +97,13 @@ public:
     auto& fields = open_.back()->fields;
     const auto same = [&](const auto& field) { return field.name == name; };
     if (std::any_of(fields.begin(), fields.end(), same))
-      return refuse("names the same field twice in one object, where each may come once");
+      return refuse(phrase("file.json-duplicate-field",
+                           "An object has the same field twice. Remove one of them."));
     if (fields.size() == max_json_fields)
-      return refuse("has an object with more than " + std::to_string(max_json_fields)
-                    + " fields, where a season needs a few");
+      return refuse(
+        phrase("file.json-too-many-fields",
+               "An object has more than {most} fields. Remove those that are not needed.",
+               {{"most", max_json_fields}}));
     fields.push_back({std::move(name), {}});
     return true;
   }
@@ -123,12 +126,14 @@ public:
     const std::string_view said = error.what();
     if (said.find("UTF-8") != std::string_view::npos
         || said.find("surrogate") != std::string_view::npos)
-      return refuse("is not UTF-8, which JSON must be");
+      return refuse(
+        phrase("file.json-not-utf8", "The text is not valid UTF-8. Save the file as UTF-8."));
     if (said.find("overflow") != std::string_view::npos)
-      return refuse("holds a number that is too large to be one");
+      return refuse(phrase("file.json-number-too-large", "A number is too large."));
     if (said.find("unexpected end of input") != std::string_view::npos)
-      return refuse("is not JSON: it ends in the middle");
-    return refuse("is not JSON: there is a character that cannot stand there");
+      return refuse(phrase("file.json-incomplete",
+                           "The JSON ends unexpectedly. Check that the file is complete."));
+    return refuse(unexpected_character());
   }
 
   tl::expected<located_json, json_problem> result(bool complete) {
@@ -140,15 +145,22 @@ public:
 private:
   std::size_t offset() const noexcept { return static_cast<std::size_t>(seen_ - text_.data()); }
 
-  bool refuse(std::string what) {
+  static phrase unexpected_character() {
+    return phrase(
+      "file.json-syntax",
+      "The JSON has an unexpected character. Check the commas, quotation marks and brackets.");
+  }
+
+  bool refuse(phrase what) {
     problem_ = {std::move(what), line_at(text_, offset())};
     return false;
   }
 
   located_json* add(kind type) {
     if (++values_ > max_json_values) {
-      refuse("holds more than " + std::to_string(max_json_values)
-             + " values, where a season has some thousands");
+      refuse(phrase("file.json-too-many-values",
+                    "The JSON has more than {most} values. Import one season at a time.",
+                    {{"most", max_json_values}}));
       return nullptr;
     }
     auto* added = &root_;
@@ -164,8 +176,10 @@ private:
 
   bool open(kind type) {
     if (open_.size() == max_json_depth)
-      return refuse("is nested deeper than " + std::to_string(max_json_depth)
-                    + " levels, where a season needs six");
+      return refuse(
+        phrase("file.json-too-deep",
+               "The JSON is nested more than {most} levels deep. A season needs only six.",
+               {{"most", max_json_depth}}));
     auto* added = add(type);
     if (added != nullptr)
       open_.push_back(added);
@@ -190,28 +204,29 @@ const located_json* located_json::find(std::string_view name) const noexcept {
   return nullptr;
 }
 
-std::string_view located_json::type_name() const noexcept {
+phrase located_json::type_name() const {
   switch (type) {
     case kind::null:
-      return "null";
+      break;
     case kind::boolean:
-      return "true or false";
+      return phrase("file.json-boolean", "a boolean");
     case kind::whole:
     case kind::real:
-      return "a number";
+      return phrase("file.json-number", "a number");
     case kind::text:
-      return "a text";
+      return phrase("file.json-string", "a string");
     case kind::array:
-      return "an array";
+      return phrase("file.json-array", "an array");
     case kind::object:
-      return "an object";
+      return phrase("file.json-object", "an object");
   }
-  return "unknown";
+  return "null";
 }
 
 tl::expected<located_json, json_problem> parse_located_json(std::string_view text) {
   if (text.empty())
-    return tl::unexpected{json_problem{"is empty, where JSON was expected", 1}};
+    return tl::unexpected{
+      json_problem{phrase("file.json-empty", "The file is empty. It should contain JSON."), 1}};
   tree_builder builder{text};
   const counting_iterator first{text.data(), builder.seen()};
   const counting_iterator last{text.data() + text.size(), builder.seen()};

@@ -4,6 +4,8 @@
 // name the line. The text is hostile until proven otherwise: depth, number of values and fields of
 // one object are bounded, a field may not come twice.
 
+#include "touchline/phrase.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -41,7 +43,7 @@ struct located_json {
   const located_json* find(std::string_view name) const noexcept;
 
   /// "a number", "an array": how a sentence speaks of the value.
-  std::string_view type_name() const noexcept;
+  phrase type_name() const;
 };
 
 /// A field of an object.
@@ -52,7 +54,7 @@ struct located_field {
 
 /// Why a text could not be read.
 struct json_problem {
-  std::string what;     ///< the rest of a sentence that begins with the file's name
+  phrase what;          ///< a sentence, without the file's name
   std::size_t line = 1; ///< from 1
 };
 

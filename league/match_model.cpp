@@ -137,8 +137,8 @@ tl::expected<void, std::string> check_parameters(const match_parameters& paramet
 tl::expected<match_model, std::string> match_model::make(std::vector<team_strength> strengths,
                                                          const match_parameters& parameters) {
   if (strengths.size() > max_teams)
-    return tl::unexpected{"a match model has at most " + std::to_string(max_teams) + " teams, not "
-                          + std::to_string(strengths.size())};
+    return tl::unexpected{"a match model can have at most " + std::to_string(max_teams)
+                          + " teams, not " + std::to_string(strengths.size())};
   for (std::size_t team = 0; team < strengths.size(); ++team)
     if (auto checked = check_strength(strengths[team]); !checked)
       return tl::unexpected{"team " + std::to_string(team) + ": " + checked.error()};

@@ -1,5 +1,6 @@
 #include "league/match_reader.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/files/written_day.hpp"
 #include "league/season_label.hpp"
 #include "league/team_names.hpp"
@@ -45,8 +46,15 @@ bool is_time(std::string_view text) noexcept {
   return hour && minute && *hour < 24 && *minute < 60;
 }
 
-std::string range(int most) {
-  return "a whole number from 0 to " + std::to_string(most);
+phrase missing_team(std::string_view field) {
+  return phrase("file.team-missing", "{field} is missing. Add the team's name.",
+                {{"field", in_quotes(field)}});
+}
+
+phrase bad_json_goals(std::string_view field, const phrase& found, int most) {
+  return phrase("file.json-bad-goals",
+                "{field} contains {found}. Goals must be a whole number from 0 to {most}.",
+                {{"field", in_quotes(field)}, {"found", found}, {"most", most}});
 }
 
 bool is_absent(const located_json* value) noexcept {
@@ -63,7 +71,8 @@ tl::expected<named_match, import_error> match_reader::read(const located_json& v
   named_match read;
   if (value.type != kind::object) {
     fail(import_code::wrong_type, value,
-         "is " + std::string{value.type_name()} + "; a match is an object");
+         phrase("file.match-not-an-object", "A match must be an object, but this is {found}.",
+                {{"found", value.type_name()}}));
     return tl::unexpected{*error_};
   }
   auto& match = read.match;
@@ -80,7 +89,7 @@ tl::expected<named_match, import_error> match_reader::read(const located_json& v
   if (match.stage.empty())
     match.stage = read_label(value, "group");
   if (const auto* ground = value.find("ground");
-      ground != nullptr && ground->type == kind::text && !problem_of_name(ground->text))
+      ground != nullptr && ground->type == kind::text && is_valid_name(ground->text))
     match.ground = trimmed(ground->text);
   match.status = read_status(value);
   read_scores(value, match);
@@ -91,13 +100,12 @@ tl::expected<named_match, import_error> match_reader::read(const located_json& v
   return read;
 }
 
-void match_reader::fail(import_code code, const located_json& at, const std::string& what) {
+void match_reader::fail(import_code code, const located_json& at, const phrase& what) {
   if (error_)
     return;
   const auto line = line_at(text_, at.offset);
-  const auto place = "match " + std::to_string(number_) + " (line " + std::to_string(line) + ")";
-  error_ = import_error{
-    code, std::string{file_} + ", " + place + ": " + what + ".", number_, line, place, what};
+  const auto place = place_phrase({.line = line, .match = number_});
+  error_ = import_error{code, in_file(file_, place, what), number_, line, place, what};
 }
 
 // A label such as a round: a text or a number, empty if absent.
@@ -108,8 +116,7 @@ std::string match_reader::read_label(const located_json& object, std::string_vie
   if (value->type == kind::whole)
     return std::to_string(value->number);
   if (value->type != kind::text) {
-    fail(import_code::wrong_type, *value,
-         in_quotes(name) + " is " + std::string{value->type_name()} + "; it must be a text");
+    fail(import_code::wrong_type, *value, not_a_string(in_quotes(name), value->type_name()));
     return {};
   }
   return name_words(value->text).empty() ? std::string{} : checked_name(*value, in_quotes(name));
@@ -117,12 +124,11 @@ std::string match_reader::read_label(const located_json& object, std::string_vie
 
 std::string match_reader::checked_name(const located_json& value, std::string_view what) {
   if (value.type != kind::text) {
-    fail(import_code::wrong_type, value,
-         std::string{what} + " is " + std::string{value.type_name()} + "; a name is a text");
+    fail(import_code::wrong_type, value, not_a_string(what, value.type_name()));
     return {};
   }
-  if (const auto problem = problem_of_name(value.text)) {
-    fail(import_code::bad_name, value, std::string{what} + " " + *problem);
+  if (!is_valid_name(value.text)) {
+    fail(import_code::bad_name, value, name_problem(what, value.text));
     return {};
   }
   return std::string{trimmed(value.text)};
@@ -131,23 +137,25 @@ std::string match_reader::checked_name(const located_json& value, std::string_vi
 std::string match_reader::read_team(const located_json& match, std::string_view name) {
   const auto* value = match.find(name);
   if (is_absent(value)) {
-    fail(import_code::missing_field, match, "lacks " + in_quotes(name) + ", the name of a team");
+    fail(import_code::missing_field, match, missing_team(name));
     return {};
   }
   if (value->type != kind::object)
     return checked_name(*value, in_quotes(name));
   const auto* inner = value->find("name");
+  const auto path = std::string{name} + ".name";
   if (is_absent(inner)) {
-    fail(import_code::missing_field, *value, in_quotes(name) + " lacks 'name', the name of a team");
+    fail(import_code::missing_field, *value, missing_team(path));
     return {};
   }
-  return checked_name(*inner, "'name' of " + in_quotes(name));
+  return checked_name(*inner, in_quotes(path));
 }
 
 calendar_date match_reader::read_date(const located_json& match) {
   const auto* value = match.find("date");
   if (is_absent(value)) {
-    fail(import_code::missing_field, match, "lacks 'date', a day such as \"2022-08-05\"");
+    fail(import_code::missing_field, match,
+         phrase("file.date-missing", "'date' is missing. Add a date such as \"2022-08-05\"."));
     return {};
   }
   auto date = value->type == kind::text ? parse_date(value->text) : std::nullopt;
@@ -155,10 +163,12 @@ calendar_date match_reader::read_date(const located_json& match) {
     if (const auto day = read_written_day(value->text, 0))
       date = day->certain();
   if (!date) {
-    const auto said
-      = value->type == kind::text ? in_quotes(value->text) : std::string{value->type_name()};
+    const auto found
+      = value->type == kind::text ? phrase{in_quotes(value->text)} : value->type_name();
     fail(value->type == kind::text ? import_code::bad_date : import_code::wrong_type, *value,
-         "'date' is " + said + ", which is no day; a date is written YYYY-MM-DD");
+         phrase("file.json-bad-date",
+                "'date' is {found}, which is not a valid date. Write it as YYYY-MM-DD.",
+                {{"found", found}}));
     return {};
   }
   return *date;
@@ -170,7 +180,9 @@ std::string match_reader::read_time(const located_json& match) {
     return {};
   if (value->type != kind::text) {
     fail(import_code::wrong_type, *value,
-         "'time' is " + std::string{value->type_name()} + "; a time is a text such as \"15:00\"");
+         phrase("file.time-not-a-string",
+                "'time' must be a string such as \"15:00\", but is {found}.",
+                {{"found", value->type_name()}}));
     return {};
   }
   // Some files add the zone, as in "17:00 UTC+3", or leave out the hour's zero.
@@ -180,7 +192,9 @@ std::string match_reader::read_time(const located_json& match) {
     time.insert(time.begin(), '0');
   if (!time.empty() && !is_time(time))
     fail(import_code::bad_date, *value,
-         "'time' is " + in_quotes(text) + ", which is no time of day; a time is written HH:MM");
+         phrase("file.json-bad-time",
+                "'time' is {text}, which is not a valid time. Write it as HH:MM.",
+                {{"text", in_quotes(text)}}));
   return time;
 }
 
@@ -189,8 +203,7 @@ match_status match_reader::read_status(const located_json& match) {
   if (is_absent(value))
     return match_status::none;
   if (value->type != kind::text) {
-    fail(import_code::wrong_type, *value,
-         "'status' is " + std::string{value->type_name()} + "; it must be a text");
+    fail(import_code::wrong_type, *value, not_a_string("'status'", value->type_name()));
     return match_status::none;
   }
   std::string word{trimmed(value->text)};
@@ -224,8 +237,8 @@ void match_reader::read_scores(const located_json& match, season_match& into) {
   }
   if (value->type != kind::object) {
     fail(import_code::wrong_type, *value,
-         "'score' is " + std::string{value->type_name()}
-           + "; a score is written {\"ft\": [2, 1]} or [2, 1]");
+         phrase("file.json-bad-score", "'score' is {found}. Write it like {object} or [2, 1].",
+                {{"found", value->type_name()}, {"object", R"({"ft": [2, 1]})"}}));
     return;
   }
   const auto read = [&](std::string_view name, int most) {
@@ -242,8 +255,9 @@ std::optional<score> match_reader::read_pair(const located_json& pair, std::stri
                                              int most) {
   if (pair.type != kind::array) {
     fail(import_code::wrong_type, pair,
-         in_quotes(name) + " is " + std::string{pair.type_name()}
-           + "; goals are written as an array of two, [2, 1]");
+         phrase("file.score-not-an-array",
+                "{field} is {found}. Write it as an array of two numbers, such as [2, 1].",
+                {{"field", in_quotes(name)}, {"found", pair.type_name()}}));
     return std::nullopt;
   }
   const auto is_null = [](const located_json& item) { return item.type == kind::null; };
@@ -252,8 +266,10 @@ std::optional<score> match_reader::read_pair(const located_json& pair, std::stri
     return std::nullopt;
   if (pair.items.size() != 2) {
     fail(import_code::bad_score, pair,
-         in_quotes(name) + " has " + std::to_string(pair.items.size())
-           + " numbers; goals are written as an array of two, [2, 1]");
+         phrase("file.score-not-a-pair",
+                "{field} has {count, plural, one {# value} other {# values}}. Write it as an array "
+                "of two numbers, such as [2, 1].",
+                {{"field", in_quotes(name)}, {"count", pair.items.size()}}));
     return std::nullopt;
   }
   return score{read_goals_of_score(pair.items[0], name, most),
@@ -272,8 +288,9 @@ std::optional<score> match_reader::read_split_pair(const located_json& match,
     return std::nullopt;
   if (is_absent(home) || is_absent(away)) {
     fail(import_code::missing_field, match,
-         "has only one of " + in_quotes(home_name) + " and " + in_quotes(away_name)
-           + "; a score needs both");
+         phrase("file.json-half-a-score",
+                "Only one of {home} and {away} is given. A score needs both.",
+                {{"home", in_quotes(home_name)}, {"away", in_quotes(away_name)}}));
     return std::nullopt;
   }
   return score{read_goals_of_score(*home, home_name, most),
@@ -287,17 +304,14 @@ int match_reader::read_goals_of_score(const located_json& value, std::string_vie
     return *digits;
   if (value.type != kind::whole) {
     const auto is_number = value.type == kind::real;
+    const auto found = is_number ? phrase("file.odd-number", "a fraction or a very large number")
+                                 : value.type_name();
     fail(is_number ? import_code::bad_score : import_code::wrong_type, value,
-         in_quotes(name) + " holds "
-           + (is_number ? "a number that is not whole or not believable"
-                        : std::string{value.type_name()})
-           + "; goals are " + range(most));
+         bad_json_goals(name, found, most));
     return 0;
   }
   if (value.number < 0 || value.number > most) {
-    fail(import_code::bad_score, value,
-         in_quotes(name) + " holds " + std::to_string(value.number) + " goals; goals are "
-           + range(most));
+    fail(import_code::bad_score, value, bad_json_goals(name, std::to_string(value.number), most));
     return 0;
   }
   return static_cast<int>(value.number);
@@ -310,31 +324,33 @@ std::vector<goal> match_reader::read_scorers(const located_json& match, std::str
     return goals;
   if (value->type != kind::array) {
     fail(import_code::wrong_type, *value,
-         in_quotes(name) + " is " + std::string{value->type_name()}
-           + "; it must be an array of scorers");
+         phrase("file.scorers-not-an-array", "{field} must be an array of scorers, but is {found}.",
+                {{"field", in_quotes(name)}, {"found", value->type_name()}}));
     return goals;
   }
   if (value->items.size() > max_scorers) {
     fail(import_code::too_many, *value,
-         in_quotes(name) + " lists " + std::to_string(value->items.size())
-           + " goals; a team scores at most " + std::to_string(max_goals));
+         phrase("file.too-many-scorers",
+                "{field} lists {count} goals. The limit for one team is {most}.",
+                {{"field", in_quotes(name)}, {"count", value->items.size()}, {"most", max_goals}}));
     return goals;
   }
   for (const auto& item : value->items)
-    goals.push_back(read_scorer(item));
+    goals.push_back(read_scorer(item, name));
   return goals;
 }
 
-goal match_reader::read_scorer(const located_json& value) {
+goal match_reader::read_scorer(const located_json& value, std::string_view list) {
   goal scored;
   const auto* name = value.find("name");
   if (value.type != kind::object || is_absent(name)) {
     fail(import_code::bad_goal, value,
-         "a scorer is " + std::string{value.type_name()}
-           + " without a name; write {\"name\": \"…\", \"minute\": 90}");
+         phrase("file.scorer-without-name",
+                "A scorer in {field} has no name. Write each scorer like {example}.",
+                {{"field", in_quotes(list)}, {"example", R"({"name": "…", "minute": 90})"}}));
     return scored;
   }
-  scored.scorer = checked_name(*name, "a scorer's 'name'");
+  scored.scorer = checked_name(*name, in_quotes(std::string{list} + ".name"));
   read_minute(value, scored);
   const auto is_set = [&](std::string_view flag) {
     const auto* set = value.find(flag);
@@ -360,9 +376,12 @@ void match_reader::read_minute(const located_json& value, goal& into) {
               ? std::optional{static_cast<int>(offset->number)}
               : std::nullopt;
   if (!played || !added || *played < 1 || *played > last_minute || *added > longest_stoppage) {
-    fail(import_code::bad_goal, *minute,
-         "a scorer's 'minute' is " + in_quotes(text)
-           + "; a minute is 1 to 120, with stoppage 90+3");
+    fail(
+      import_code::bad_goal, *minute,
+      phrase(
+        "file.bad-minute",
+        "{text} is not a valid minute for a goal. Use 1 to 120, and write stoppage time like 90+3.",
+        {{"text", in_quotes(text)}}));
     return;
   }
   into.minute = played;

@@ -21,7 +21,7 @@ struct named_match {
   season_match match; ///< without `home` and `away`
   std::string home;
   std::string away;
-  std::string place;    ///< where it stands, as the file counts: "match 3 (line 40)", "row 12"
+  file_place place;     ///< where it stands, as the file counts
   std::string home_key; ///< the teams' keys, where the file has them
   std::string away_key;
   std::string league; ///< where each match of a file says this by itself; so the next one
@@ -45,7 +45,7 @@ public:
                                                std::string_view round);
 
 private:
-  void fail(import_code code, const located_json& at, const std::string& what);
+  void fail(import_code code, const located_json& at, const phrase& what);
   std::string read_label(const located_json& object, std::string_view name);
   std::string read_team(const located_json& match, std::string_view name);
   calendar_date read_date(const located_json& match);
@@ -58,7 +58,7 @@ private:
                                        int most);
   int read_goals_of_score(const located_json& value, std::string_view name, int most);
   std::vector<goal> read_scorers(const located_json& match, std::string_view name);
-  goal read_scorer(const located_json& value);
+  goal read_scorer(const located_json& value, std::string_view list);
   void read_minute(const located_json& value, goal& into);
 
   std::string_view text_;

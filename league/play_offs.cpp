@@ -50,7 +50,7 @@ std::optional<play_off_result> result_at(result_list results, std::size_t place)
 
 /// The winners of the matches from `begin`, one round, in ascending order; fewer than the round has
 /// ties while it is not over.
-tl::expected<std::vector<std::size_t>, std::string> round_winners(
+tl::expected<std::vector<std::size_t>, phrase> round_winners(
   std::span<const play_off_match> matches, std::size_t begin, result_list results) {
   std::vector<std::size_t> winners;
   for (auto place = begin; place < matches.size(); ++place) {
@@ -76,28 +76,37 @@ bool needs_shoot_out(const play_off_match& match, const std::optional<play_off_r
   return match.is_decisive() && home_lead(match, first_leg, result) == 0;
 }
 
-std::optional<std::string> check_play_off_result(const play_off_match& match,
-                                                 const std::optional<play_off_result>& first_leg,
-                                                 const play_off_result& result) {
+std::optional<phrase> check_play_off_result(const play_off_match& match,
+                                            const std::optional<play_off_result>& first_leg,
+                                            const play_off_result& result) {
   const auto name = play_off_match_name(match);
   if (match.leg == 2 && !first_leg)
-    return name + ", needs the result of the first leg before its own.";
+    return phrase("schedule.first-leg-missing", "{round}: enter the result of the first leg first.",
+                  {{"round", name}});
   const auto needed = needs_shoot_out(match, first_leg, result);
   if (needed == result.shoot_out_home_won.has_value())
     return std::nullopt;
   const auto goals = std::to_string(result.home_goals) + "-" + std::to_string(result.away_goals);
   if (needed)
-    return name + ": " + goals + " leaves the tie level; say who won the shoot-out.";
+    return phrase(
+      "schedule.shoot-out-needed",
+      "{round}: {score} leaves the tie level. Enter the result of the penalty shoot-out.",
+      {{"round", name}, {"score", goals}});
   if (!match.is_decisive())
-    return name + ": a first leg has no shoot-out; leave it out.";
-  return name + ": " + goals + " decides the tie; leave the shoot-out out.";
+    return phrase("schedule.shoot-out-in-first-leg",
+                  "{round}: a first leg cannot have a penalty shoot-out. Remove the shoot-out.",
+                  {{"round", name}});
+  return phrase("schedule.shoot-out-not-needed",
+                "{round}: {score} decides the tie. Remove the penalty shoot-out.",
+                {{"round", name}, {"score", goals}});
 }
 
-tl::expected<play_off_bracket, std::string> make_play_off_bracket(std::size_t qualifiers,
-                                                                  result_list results) {
+tl::expected<play_off_bracket, phrase> make_play_off_bracket(std::size_t qualifiers,
+                                                             result_list results) {
   if (qualifiers != 0 && play_off_match_count(qualifiers) == 0)
-    return tl::unexpected{"A play-off has 0, 2, 4 or 8 teams, not " + std::to_string(qualifiers)
-                          + "."};
+    return tl::unexpected{phrase("schedule.play-off-size",
+                                 "Play-offs must have 0, 2, 4 or 8 teams, not {count}.",
+                                 {{"count", qualifiers}})};
   play_off_bracket bracket;
   std::vector<std::size_t> teams(qualifiers);
   std::iota(teams.begin(), teams.end(), std::size_t{0});
@@ -113,8 +122,8 @@ tl::expected<play_off_bracket, std::string> make_play_off_bracket(std::size_t qu
     teams = *std::move(winners);
   }
   if (results.size() > bracket.matches.size())
-    return tl::unexpected{"There are more results (" + std::to_string(results.size())
-                          + ") than matches of the play-off whose teams are known ("
+    return tl::unexpected{"There are more play-off results (" + std::to_string(results.size())
+                          + ") than play-off matches with known teams ("
                           + std::to_string(bracket.matches.size()) + ")."};
   if (teams.size() == 1)
     bracket.winner = teams.front();

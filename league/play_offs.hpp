@@ -3,6 +3,8 @@
 // Promotion play-offs as the English Football League plays them, for instance in 2022-23:
 // two-legged rounds without away goals, and a final of one match on neutral ground.
 
+#include "touchline/phrase.hpp"
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -70,9 +72,9 @@ bool needs_shoot_out(const play_off_match& match, const std::optional<play_off_r
 
 /// What is wrong with the result of a match, if anything, as a sentence: it needs a shoot-out and
 /// has none; it has one and needs none; a second leg without the result of the first.
-std::optional<std::string> check_play_off_result(const play_off_match& match,
-                                                 const std::optional<play_off_result>& first_leg,
-                                                 const play_off_result& result);
+std::optional<phrase> check_play_off_result(const play_off_match& match,
+                                            const std::optional<play_off_result>& first_leg,
+                                            const play_off_result& result);
 
 /// The matches of a play-off of `qualifiers` teams and its winner, as far as `results` decides
 /// them. `results` follows the order of `play_off_bracket::matches`; empty ones, and those beyond
@@ -83,7 +85,7 @@ std::optional<std::string> check_play_off_result(const play_off_match& match,
 ///
 /// Without qualifiers there is no match and no winner. A sentence if `qualifiers` is not 0, 2, 4 or
 /// 8, if there are more results than known matches, or if `check_play_off_result` has one.
-tl::expected<play_off_bracket, std::string> make_play_off_bracket(
+tl::expected<play_off_bracket, phrase> make_play_off_bracket(
   std::size_t qualifiers, std::span<const std::optional<play_off_result>> results);
 
 /// The place in `matches` of the first leg of a second leg's tie; nothing for other matches.

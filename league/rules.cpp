@@ -189,15 +189,12 @@ std::string_view beginning(std::string_view text, std::size_t bytes) {
   return text.substr(0, bytes);
 }
 
-std::string unknown_rule_set(std::string_view name) {
-  std::string sentence
-    = "There is no rule set '" + std::string{beginning(name, 40)} + "'; choose one of ";
-  for (std::size_t i = 0; i < known_names.size(); ++i) {
-    if (i > 0)
-      sentence += i + 1 < known_names.size() ? ", " : " or ";
-    sentence += known_names[i];
-  }
-  return sentence + ".";
+phrase unknown_rule_set(std::string_view name) {
+  constexpr std::size_t longest = 40;
+  return phrase("import.unknown-rule-set",
+                "There is no rule set called '{name}'. Choose from {names, list}.",
+                {{"name", beginning(name, longest)},
+                 {"names", std::vector<std::string>(known_names.begin(), known_names.end())}});
 }
 
 } // namespace
@@ -213,7 +210,7 @@ std::span<const std::string_view> rule_set_names() noexcept {
   return known_names;
 }
 
-tl::expected<rules, std::string> rule_set(std::string_view name, int tier, int season) {
+tl::expected<rules, phrase> rule_set(std::string_view name, int tier, int season) {
   static constexpr std::array builders{england, spain, italy, germany, france, standard};
   static_assert(builders.size() == known_names.size());
   const auto found = std::find(known_names.begin(), known_names.end(), name);

@@ -4,6 +4,8 @@
 // apart, who lost points, who was expelled, and how many go up and down. Five countries'
 // regulations as they were in each season.
 
+#include "touchline/phrase.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -184,7 +186,7 @@ std::span<const std::string_view> rule_set_names() noexcept;
 /// @returns the rules, or a sentence that lists the names that are known
 /// The regulation behind each, with the years in which it changed, is named at the country's
 /// function in rules.cpp.
-tl::expected<rules, std::string> rule_set(std::string_view name, int tier, int season);
+tl::expected<rules, phrase> rule_set(std::string_view name, int tier, int season);
 
 /// The rule set's name for a country code as football.json's file names carry it: `en` (also `eng`,
 /// `uk`, `gb`), `es`, `it`, `de`, `fr`; nothing for any other.

@@ -1,5 +1,6 @@
 #include "league/season_file.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/files/football_json.hpp"
 #include "league/files/misspelling.hpp"
 #include "league/files/season_parts.hpp"
@@ -82,17 +83,18 @@ public:
   }
 
 private:
-  void fail(import_code code, const std::string& what) {
+  void fail(import_code code, const phrase& what) {
     if (!error_)
-      error_ = import_error{code, file_.base + ": " + what + ".", 0, 0};
+      error_ = import_error{code, in_file(file_.base, what), 0, 0};
   }
 
-  void leave_out(import_code code, const std::string& what, const named_match& at) {
+  void leave_out(import_code code, const phrase& what, const named_match& at) {
+    const auto place = place_phrase(at.place);
     season_.left_out.push_back(
-      {code, file_.base + ", " + at.place + ": " + what + ".", at.match.number, 0, at.place, what});
+      {code, in_file(file_.base, place, what), at.match.number, 0, place, what});
   }
 
-  void note(std::string sentence) {
+  void note(phrase sentence) {
     if (season_.notes.size() < most_notes)
       season_.notes.push_back(std::move(sentence));
     else
@@ -101,8 +103,10 @@ private:
 
   void tell_hidden_notes() {
     if (hidden_notes_ > 0)
-      season_.notes.push_back("There are " + std::to_string(hidden_notes_)
-                              + " more oddities of these kinds.");
+      season_.notes.push_back(
+        phrase("file.more-notes",
+               "{count, plural, one {# more note is} other {# more notes are}} not shown.",
+               {{"count", hidden_notes_}}));
   }
 
   // ---- Teams ----
@@ -123,7 +127,7 @@ private:
       const auto home = place_of(match.home, match.home_key);
       fixtures.emplace_back(home, place_of(match.away, match.away_key));
       if (names_.size() > max_names) {
-        fail(import_code::too_many, too_many_teams("more than " + std::to_string(max_names)));
+        fail(import_code::too_many, too_many_teams(max_names, false));
         return;
       }
     }
@@ -139,13 +143,16 @@ private:
       add_alias(*team, names_[name]);
     }
     if (season_.teams.size() > max_teams)
-      fail(import_code::too_many, too_many_teams(std::to_string(season_.teams.size())));
+      fail(import_code::too_many, too_many_teams(season_.teams.size(), true));
     make_keys();
   }
 
-  static std::string too_many_teams(const std::string& count) {
-    return "there are " + count + " teams; a league has " + std::to_string(min_teams) + " to "
-           + std::to_string(max_teams);
+  static phrase too_many_teams(std::size_t count, bool is_exact) {
+    return phrase(
+      "file.too-many-teams",
+      "The file has {exact, select, true {{count}} other {more than {count}}} teams. A division "
+      "can have {least} to {most}.",
+      {{"exact", is_exact}, {"count", count}, {"least", min_teams}, {"most", max_teams}});
   }
 
   void add_alias(team_index team, const std::string& name) {
@@ -153,7 +160,8 @@ private:
     if (name == into.name)
       return;
     into.aliases.push_back(name);
-    note(in_quotes(name) + " is read as another spelling of " + in_quotes(into.name) + ".");
+    note(phrase("file.other-spelling", "{name} is treated as another spelling of {team}.",
+                {{"name", in_quotes(name)}, {"team", in_quotes(into.name)}}));
   }
 
   void tell_similar_names() {
@@ -162,8 +170,10 @@ private:
       for (std::size_t b = 0; b < a; ++b)
         if (!hosted_.contains({a, b}) && !hosted_.contains({b, a})
             && may_be_misspelt(teams[a].name, teams[b].name))
-          note(in_quotes(teams[b].name) + " and " + in_quotes(teams[a].name)
-               + " are read as two clubs; if they are one, spell them alike.");
+          note(phrase("file.similar-names",
+                      "{first} and {second} are treated as two teams. If they are the same team, "
+                      "spell the name the same way throughout.",
+                      {{"first", in_quotes(teams[b].name)}, {"second", in_quotes(teams[a].name)}}));
   }
 
   void make_keys() {
@@ -197,10 +207,11 @@ private:
     }
     for (const auto& match : season_.matches)
       if (match.awarded_level())
-        note("Match " + std::to_string(match.number)
-             + " was awarded with a level score; it counts as won by "
-             + in_quotes(season_.teams[match.away].name)
-             + ", the visitors, because the hosts answer for their ground.");
+        note(
+          phrase("file.awarded-level",
+                 "Match {number} was awarded, but its score is level. It counts as a win for the "
+                 "away team, {team}, because the home team is responsible for its ground.",
+                 {{"number", match.number}, {"team", in_quotes(season_.teams[match.away].name)}}));
     // A replay takes the place of the match that it replaces; the file's order comes back here.
     std::sort(season_.matches.begin(), season_.matches.end(),
               [](const auto& a, const auto& b) { return a.number < b.number; });
@@ -248,9 +259,11 @@ private:
   void take(season_match& first, named_match& again, bool takes_second) {
     const auto dropped = takes_second ? first.number : again.match.number;
     const auto kept = takes_second ? again.match.number : first.number;
-    note("Match " + std::to_string(dropped) + ", " + in_quotes(again.home) + " against "
-         + in_quotes(again.away) + ", has no score that counts and is left out for match "
-         + std::to_string(kept) + ", the same fixture.");
+    note(
+      phrase("file.replaced-match",
+             "Match {dropped} ({home} v {away}) has no result and is skipped, because match {kept} "
+             "is the same fixture.",
+             {{"dropped", dropped}, {"home", again.home}, {"away", again.away}, {"kept", kept}}));
     if (takes_second)
       first = std::move(again.match);
   }
@@ -265,9 +278,13 @@ private:
       return true;
     }
     if (first.counts() && first.full_time == second.full_time && first.date != second.date) {
-      note("Match " + std::to_string(second.number) + ", " + in_quotes(again.home) + " against "
-           + in_quotes(again.away) + ", is match " + std::to_string(first.number)
-           + " with the same score on another day; it counts once.");
+      note(phrase("file.repeated-result",
+                  "Match {number} ({home} v {away}) repeats match {first}, with the same score on "
+                  "a different date. It counts once.",
+                  {{"number", second.number},
+                   {"home", again.home},
+                   {"away", again.away},
+                   {"first", first.number}}));
       first = std::move(second);
       return true;
     }
@@ -275,13 +292,12 @@ private:
     if (first.counts() && meetings < 2 && first.date != second.date
         && !hosted_.contains({second.away, second.home}))
       return false;
-    leave_out(
-      import_code::duplicate_fixture,
-      in_quotes(again.home) + " against " + in_quotes(again.away) + " is match "
-        + std::to_string(first.number)
-        + " already; the league stage has each fixture once, or again only after it was not "
-          "played",
-      again);
+    leave_out(import_code::duplicate_fixture,
+              phrase("file.duplicate-fixture",
+                     "{home} v {away} is already listed as match {first}. List a fixture again "
+                     "only if it was not played the first time.",
+                     {{"home", again.home}, {"away", again.away}, {"first", first.number}}),
+              again);
     return true;
   }
 
@@ -290,8 +306,10 @@ private:
       const auto home = index_of(named.home);
       const auto away = index_of(named.away);
       if (!home || !away)
-        return fail(import_code::too_many, "there are more than " + std::to_string(max_teams)
-                                             + " teams from elsewhere in the play-offs");
+        return fail(import_code::too_many, phrase("file.too-many-guests",
+                                                  "The play-offs include more than {most} teams "
+                                                  "from other divisions. Remove those matches.",
+                                                  {{"most", max_teams}}));
       named.match.home = *home;
       named.match.away = *away;
       season_.play_offs.push_back(std::move(named.match));
@@ -338,8 +356,10 @@ private:
         = struck[team] >= fewest_cancelled && struck[team] == all_struck && !waits(team);
       if (has_begun && (whole_season || rest_of_it)) {
         season_.expelled.push_back(static_cast<team_index>(team));
-        note(in_quotes(season_.teams[team].name)
-             + " is read as expelled: its fixtures were cancelled, no others were.");
+        note(phrase("file.expelled",
+                    "{team} is treated as expelled, because its fixtures were cancelled while the "
+                    "other teams played on.",
+                    {{"team", in_quotes(season_.teams[team].name)}}));
       }
     }
   }
@@ -452,9 +472,11 @@ public:
 
   tl::expected<std::vector<season_file>, import_error> read() {
     if (source_.matches.size() > max_season_matches)
-      return fail(import_code::too_many, "there are more than " + std::to_string(max_season_matches)
-                                           + " matches; a league of " + std::to_string(max_teams)
-                                           + " teams has no more with its play-offs");
+      return fail(import_code::too_many,
+                  phrase("file.too-many-matches",
+                         "The file has more than {most} matches, the limit for a division of "
+                         "{teams} teams with play-offs. Split it into smaller files.",
+                         {{"most", max_season_matches}, {"teams", max_teams}}));
     leave_out_byes();
     leave_out_lone_teams();
     if (source_.matches.empty())
@@ -478,13 +500,19 @@ public:
       auto refused = build(name, std::move(matches));
       // A league's list has its cups between the league matches.
       if (refused && refused->code == import_code::not_a_league && seasons.size() > 1)
-        source_.notes.push_back(in_quotes(name) + " is a knock-out cup, which has no table; it is "
-                                + "left out.");
+        source_.notes.push_back(phrase("file.cup-skipped",
+                                       "{name} is a knockout cup and is skipped. Only competitions "
+                                       "with a table can be imported.",
+                                       {{"name", in_quotes(name)}}));
       else if (refused)
         return tl::unexpected{std::move(*refused)};
     }
     if (built_.empty())
-      return fail(import_code::not_a_league, "these are knock-out cups, which have no table");
+      return fail(
+        import_code::not_a_league,
+        phrase(
+          "file.only-cups",
+          "The file contains only knockout cups. Only competitions with a table can be imported."));
     auto& first = built_.front();
     first.notes.insert(first.notes.begin(), source_.notes.begin(), source_.notes.end());
     first.left_out.insert(first.left_out.begin(), source_.left_out.begin(), source_.left_out.end());
@@ -492,23 +520,23 @@ public:
   }
 
 private:
-  tl::unexpected<import_error> fail(import_code code, const std::string& what) const {
-    return tl::unexpected{import_error{code, file_.base + ": " + what + ".", 0, 0}};
+  tl::unexpected<import_error> fail(import_code code, const phrase& what) const {
+    return tl::unexpected{import_error{code, in_file(file_.base, what), 0, 0}};
   }
 
   void leave_out_byes() {
-    std::map<std::string, std::string> places;
+    std::map<std::string, std::vector<phrase>> places;
     std::erase_if(source_.matches, [&](const named_match& x) {
       // A team with a key is one, whatever it is called.
       if (!x.home_key.empty() || (!is_no_team(x.home) && !is_no_team(x.away)))
         return false;
-      auto& list = places[is_no_team(x.home) ? x.home : x.away];
-      list += (list.empty() ? "" : ", ") + x.place;
+      places[is_no_team(x.home) ? x.home : x.away].push_back(place_phrase(x.place));
       return true;
     });
     for (const auto& [name, list] : places)
-      source_.notes.push_back(in_quotes(name) + " is no team, so there is no match in " + list
-                              + '.');
+      source_.notes.push_back(phrase(
+        "file.not-a-team", "{name} is not a team, so no match is imported from {places, list}.",
+        {{"name", in_quotes(name)}, {"places", list}}));
   }
 
   void leave_out_lone_teams() {
@@ -516,10 +544,13 @@ private:
       if (name_words(match.home) != name_words(match.away))
         return false;
       const auto what
-        = in_quotes(match.home) + " plays against itself; a match has two different teams";
+        = phrase("file.team-against-itself",
+                 "{team} is both the home team and the away team. Correct one of the names.",
+                 {{"team", in_quotes(match.home)}});
+      const auto place = place_phrase(match.place);
       source_.left_out.push_back({import_code::team_against_itself,
-                                  file_.base + ", " + match.place + ": " + what + ".",
-                                  match.match.number, 0, match.place, what});
+                                  in_file(file_.base, place, what), match.match.number, 0, place,
+                                  what});
       return true;
     });
   }
@@ -527,7 +558,7 @@ private:
   tl::unexpected<import_error> nothing_left() const {
     if (!source_.left_out.empty())
       return tl::unexpected{source_.left_out.front()};
-    return fail(import_code::too_few, "'matches' is empty; a season has at least one match");
+    return fail(import_code::too_few, phrase("file.no-matches", "The file contains no matches."));
   }
 
   // The league and season of a match: as it says itself, else as the file does.
@@ -573,10 +604,11 @@ private:
       matches[place].match.split_part = part;
     if (parts.leagues.empty() && parts.notes.empty())
       return fail(import_code::too_few,
-                  "no match belongs to the league stage; a season has at least one that does")
+                  phrase("file.no-league-matches", "The file contains no league matches. At least "
+                                                   "one match must count towards a table."))
         .value();
     if (parts.leagues.empty())
-      return fail(import_code::not_a_league, "this is a knock-out cup, which has no table").value();
+      return fail(import_code::not_a_league, knockout_cup_problem()).value();
     const auto take = [&matches](const std::vector<std::size_t>& places) {
       std::vector<named_match> taken;
       for (const auto place : places)
@@ -706,9 +738,11 @@ std::optional<import_error> refuse_size(std::uintmax_t bytes, std::string_view f
   if (bytes <= max_season_file_bytes)
     return std::nullopt;
   return import_error{import_code::too_large,
-                      split_file_name(file_name).base + " has " + std::to_string(bytes)
-                        + " bytes; a season has at most " + std::to_string(max_season_file_bytes)
-                        + ".",
+                      phrase("file.too-large",
+                             "{file} is too large: it has {bytes} bytes, and the limit is {most}.",
+                             {{"file", split_file_name(file_name).base},
+                              {"bytes", bytes},
+                              {"most", max_season_file_bytes}}),
                       0, 0};
 }
 
@@ -735,10 +769,11 @@ tl::expected<season_file, import_error> parse_season(std::string_view json,
   if (!seasons)
     return tl::unexpected{std::move(seasons.error())};
   if (seasons->size() > 1)
-    return tl::unexpected{import_error{import_code::too_many,
-                                       file + ": there are " + std::to_string(seasons->size())
-                                         + " leagues with tables of their own; one was expected.",
-                                       0, 0}};
+    return tl::unexpected{
+      import_error{import_code::too_many,
+                   file + " contains " + std::to_string(seasons->size())
+                     + " competitions with their own tables. Use a file with only one.",
+                   0, 0}};
   if (!seasons->front().left_out.empty())
     return tl::unexpected{std::move(seasons->front().left_out.front())};
   return std::move(seasons->front());

@@ -58,7 +58,7 @@ struct season_file {
   /// How often every two teams meet at least before the season can be over; 2 when the matches do
   /// not tell.
   std::size_t meetings = 2;
-  std::vector<std::string> notes; ///< what was odd and how it was read, one sentence each
+  std::vector<phrase> notes; ///< what was odd and how it was read, one sentence each
   /// Matches that are not taken, with their place in the file and the reason.
   std::vector<import_error> left_out;
   std::string exported; ///< as in season_source

@@ -44,7 +44,7 @@ std::string printable(std::string_view text) {
   std::replace_if(
     shown.begin(), shown.end(),
     [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }, '?');
-  return shown.empty() ? "the file" : shown;
+  return shown.empty() ? "The file" : shown;
 }
 
 std::string_view take_until(std::string_view& rest, char end) {

@@ -4,6 +4,7 @@
 // can be wrong with one.
 
 #include "league/table.hpp"
+#include "touchline/phrase.hpp"
 
 #include <compare>
 #include <cstddef>
@@ -63,15 +64,22 @@ enum class import_question : std::uint8_t {
   columns,   ///< which columns hold the teams
 };
 
+/// Where a match is in a file, counted from 1. What the format does not count is 0.
+struct file_place {
+  std::size_t row = 0;
+  std::size_t line = 0;
+  std::size_t match = 0;
+};
+
 /// Why a file was refused.
 struct import_error {
   import_code code = import_code::not_json;
-  std::string message; ///< one sentence: where, what is wrong, what would be right
+  phrase message; ///< where, what is wrong, and what to do
   std::size_t match
     = 0; ///< the number of the match in the file, from 1; 0 if the error is about no match
   std::size_t line = 0; ///< the line in the file, from 1; 0 if unknown
-  std::string place{};  ///< of a match: "match 3 (line 40)", "row 12"; empty if it is about none
-  std::string reason{}; ///< the message without the place
+  phrase place{};       ///< of a match: "match 3 (line 40)", "row 12"; empty if it is about none
+  phrase reason{};      ///< the message without the place
   import_question question = import_question::none;
   std::vector<std::string> headings{}; ///< to choose from, for a question about columns
 };
@@ -123,7 +131,7 @@ enum class match_status : std::uint8_t {
 /// One match of a season.
 struct season_match {
   std::size_t number = 0; ///< where it stands in the file, from 1
-  std::string place;      ///< the same in the file's words: "row 12"
+  file_place place;       ///< the same as the file counts: row 12
   std::string round;      ///< as in the file; empty if the file has none
   std::optional<int> round_number;
   std::string stage;  ///< as in the file; empty if the file has none

@@ -77,13 +77,13 @@ std::optional<import_error> add_deduction(const season_file& season, const std::
   const auto team = season.find_team(name);
   if (!team)
     return import_error{import_code::unknown_team,
-                        "There is no team " + in_quotes(name)
-                          + " to take points from; the teams are " + list_of_teams(season) + ".",
+                        "Cannot deduct points from " + in_quotes(name)
+                          + ": there is no such team. The teams are " + list_of_teams(season) + ".",
                         0, 0};
   if (points < 0 || points > max_deduction)
     return import_error{import_code::bad_deduction,
-                        "A deduction of " + std::to_string(points) + " points from "
-                          + in_quotes(name) + " cannot be; it is a whole number from 0 to "
+                        "Cannot deduct " + std::to_string(points) + " points from "
+                          + in_quotes(name) + ". A deduction must be a whole number from 0 to "
                           + std::to_string(max_deduction) + ".",
                         0, 0};
   into.deductions.push_back({*team, points});

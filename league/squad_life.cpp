@@ -212,12 +212,11 @@ tl::expected<living_squad, std::string> initial_squad(std::uint64_t seed, std::u
                                                       std::string_view team_key,
                                                       std::chrono::year_month_day season_start) {
   if (!is_team_key(team_key))
-    return tl::unexpected{"The key of a simulated team has 1 to "
-                          + std::to_string(max_living_team_key)
-                          + " lower case letters, digits, hyphens and points; that of team "
-                          + std::to_string(index) + " has not."};
+    return tl::unexpected{"The key of simulated team " + std::to_string(index)
+                          + " is not valid. Use 1 to " + std::to_string(max_living_team_key)
+                          + " lower-case letters, digits, hyphens and full stops."};
   if (!season_start.ok())
-    return tl::unexpected<std::string>{"The first day of the season is no day of the calendar."};
+    return tl::unexpected<std::string>{"The season's start date is not a valid date."};
   const auto draws = counter_draw{seed, draw_purpose::squad_wages}.stream(team_key);
   living_squad squad{std::string{team_key}, {}};
   squad.members.reserve(max_living_squad);

@@ -204,8 +204,7 @@ void unify_line_ends(std::string& text) {
   text.resize(end);
 }
 
-tl::expected<plain_text, std::string> finished(std::string text, std::string encoding,
-                                               bool is_guessed) {
+plain_text finished(std::string text, std::string encoding, bool is_guessed) {
   constexpr std::string_view mark = "\xef\xbb\xbf";
   if (text.starts_with(mark))
     text.erase(0, mark.size());
@@ -215,7 +214,7 @@ tl::expected<plain_text, std::string> finished(std::string text, std::string enc
 
 } // namespace
 
-tl::expected<plain_text, std::string> read_text(std::string_view bytes, std::string_view formats) {
+tl::expected<plain_text, phrase> read_text(std::string_view bytes, const phrase& formats) {
   const char* known = unmarked_utf16(bytes);
   for (const auto& mark : marks)
     if (bytes.starts_with(mark.bytes)) {
@@ -226,8 +225,10 @@ tl::expected<plain_text, std::string> read_text(std::string_view bytes, std::str
   if (known != nullptr && std::string_view{known} != "UTF-8") {
     auto text = decoded(bytes, known);
     if (!text)
-      return tl::unexpected{"begins as " + std::string{known}
-                            + " text but is damaged; save it again as UTF-8"};
+      return tl::unexpected{
+        phrase("file.damaged-text",
+               "The file starts as {encoding} text but is damaged. Save it again as UTF-8.",
+               {{"encoding", known}})};
     return finished(composed(std::move(*text)), known, false);
   }
   if (is_ascii(bytes))
@@ -235,11 +236,13 @@ tl::expected<plain_text, std::string> read_text(std::string_view bytes, std::str
   if (auto text = decoded(bytes, "UTF-8"))
     return finished(composed(std::move(*text)), "UTF-8", false);
   if (bytes.find('\0') != std::string_view::npos)
-    return tl::unexpected<std::string>{"is no text; save it as " + std::string{formats}};
+    return tl::unexpected{phrase("file.not-text",
+                                 "This type of file cannot be read. Save it as {formats}.",
+                                 {{"formats", formats}})};
   auto found = guessed(bytes);
   if (!found)
-    return tl::unexpected<std::string>{"is text in an encoding that is not known; save it as "
-                                       "UTF-8"};
+    return tl::unexpected{phrase("file.unknown-encoding",
+                                 "The file's text encoding was not recognised. Save it as UTF-8.")};
   return finished(composed(std::move(found->text)), found->encoding, true);
 }
 

@@ -3,6 +3,8 @@
 // Text as people's programs save it: whatever the encoding, the line ends and the way in which
 // accents are stored, it becomes one form.
 
+#include "touchline/phrase.hpp"
+
 #include <string>
 #include <string_view>
 
@@ -24,9 +26,8 @@ struct plain_text {
 /// Reads bytes as text. UTF-8, UTF-16 and UTF-32 are known by their mark or by their form; anything
 /// else is taken for the older encoding in which it reads like words.
 /// @param formats what the user should save a binary file as
-/// @returns the text, or what the bytes are instead, as the rest of a sentence that begins with the
-///          file's name
-tl::expected<plain_text, std::string> read_text(std::string_view bytes,
-                                                std::string_view formats = "UTF-8 text");
+/// @returns the text, or why the bytes cannot be read, as a sentence without the file's name
+tl::expected<plain_text, phrase> read_text(std::string_view bytes,
+                                           const phrase& formats = "UTF-8 text");
 
 } // namespace touchline

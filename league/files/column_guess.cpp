@@ -59,14 +59,14 @@ bool may_head_goals(std::string_view heading) {
          || find_columns({0, {std::string{heading}}}).contains(column::score);
 }
 
-std::string names_of(const table_row& headings, const std::vector<std::size_t>& places) {
-  std::string out;
-  for (const auto place : places) {
-    out += out.empty() ? "column " : " and column ";
-    out += std::to_string(place + 1);
-    if (!headings.at(place).empty())
-      out += " (" + in_quotes(headings.at(place)) + ')';
-  }
+std::vector<phrase> names_of(const table_row& headings, const std::vector<std::size_t>& places) {
+  std::vector<phrase> out;
+  for (const auto place : places)
+    if (headings.at(place).empty())
+      out.push_back(phrase("file.column", "column {number}", {{"number", place + 1}}));
+    else
+      out.push_back(phrase("file.column-with-heading", "column {number} ({heading})",
+                           {{"number", place + 1}, {"heading", in_quotes(headings.at(place))}}));
   return out;
 }
 
@@ -115,9 +115,8 @@ std::optional<written_time> read_kick_off(std::string_view text) {
   return is_usual ? time : std::nullopt;
 }
 
-std::optional<std::string> guess_score_columns(const table_row& headings,
-                                               std::span<const table_row> rows,
-                                               column_places& columns) {
+std::optional<phrase> guess_score_columns(const table_row& headings,
+                                          std::span<const table_row> rows, column_places& columns) {
   if (columns.contains(column::home_goals) && columns.contains(column::away_goals))
     return std::nullopt;
   const auto contents = contents_of(rows, 0);
@@ -153,17 +152,19 @@ std::optional<std::string> guess_score_columns(const table_row& headings,
       columns[column::home_goals] = places[0];
       columns[column::away_goals] = places[1];
     }
-    return "The goals of hosts and visitors are read from " + names_of(headings, places) + '.';
+    return phrase("file.score-columns", "The scores are taken from {columns, list}.",
+                  {{"columns", names_of(headings, places)}});
   }
   if (doubtful.empty())
     return std::nullopt;
-  return "No results are read, though " + names_of(headings, doubtful)
-         + " may hold them; say which column is score, or which are home_goals and away_goals.";
+  return phrase("file.no-score-columns",
+                "No results are imported, but {columns, list} may contain them. Give the column "
+                "the heading 'score', or use two columns headed 'home_goals' and 'away_goals'.",
+                {{"columns", names_of(headings, doubtful)}});
 }
 
-std::optional<std::string> guess_day_column(const table_row& headings,
-                                            std::span<const table_row> rows, int first_year,
-                                            column_places& columns) {
+std::optional<phrase> guess_day_column(const table_row& headings, std::span<const table_row> rows,
+                                       int first_year, column_places& columns) {
   const auto contents = contents_of(rows, first_year);
   // "Day" may be the day of the week, and a kick-off stands in for a day that has no heading.
   if (const auto known = columns.find(column::date);
@@ -187,7 +188,8 @@ std::optional<std::string> guess_day_column(const table_row& headings,
   if (places.size() != 1)
     return std::nullopt;
   columns[column::date] = places.front();
-  return "The days are read from " + names_of(headings, places) + '.';
+  return phrase("file.date-column", "The dates are taken from {columns, list}.",
+                {{"columns", names_of(headings, places)}});
 }
 
 std::optional<table_row> guess_headings(std::span<const table_row> rows, int first_year) {

@@ -22,9 +22,8 @@ std::optional<written_time> read_kick_off(std::string_view text);
 /// Adds the columns of the score where no heading names them alone: two that are both called
 /// "Goals", or one without a heading.
 /// @returns a sentence when columns are taken for the score, or may hold it and are not read
-std::optional<std::string> guess_score_columns(const table_row& headings,
-                                               std::span<const table_row> rows,
-                                               column_places& columns);
+std::optional<phrase> guess_score_columns(const table_row& headings,
+                                          std::span<const table_row> rows, column_places& columns);
 
 /// Headings for a table that has none, if its rows have a day and two teams and leave no doubt
 /// which those are. The hosts stand first.
@@ -33,8 +32,7 @@ std::optional<table_row> guess_headings(std::span<const table_row> rows, int fir
 
 /// Where no heading names the days, takes the one column whose cells are days.
 /// @returns a sentence that says so, if it did
-std::optional<std::string> guess_day_column(const table_row& headings,
-                                            std::span<const table_row> rows, int first_year,
-                                            column_places& columns);
+std::optional<phrase> guess_day_column(const table_row& headings, std::span<const table_row> rows,
+                                       int first_year, column_places& columns);
 
 } // namespace touchline::league

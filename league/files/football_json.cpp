@@ -1,5 +1,6 @@
 #include "league/files/football_json.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/files/match_table.hpp"
 #include "league/files/written_score.hpp"
 #include "league/located_json.hpp"
@@ -24,11 +25,10 @@ public:
   tl::expected<season_source, import_error> read() {
     const auto document = parse_located_json(text_);
     if (!document)
-      return tl::unexpected{import_error{import_code::not_json,
-                                         std::string{file_} + ", line "
-                                           + std::to_string(document.error().line) + ": the text "
-                                           + document.error().what + ".",
-                                         0, document.error().line}};
+      return tl::unexpected{import_error{
+        import_code::not_json,
+        in_file(file_, place_phrase({.line = document.error().line}), document.error().what), 0,
+        document.error().line}};
     source_.format = "football.json";
     if (const auto* items = foreign_matches(*document))
       return read_foreign(*items);
@@ -42,32 +42,41 @@ public:
   }
 
 private:
-  void fail(import_code code, const std::string& what) {
+  void fail(import_code code, const phrase& what) {
     if (!error_)
-      error_ = import_error{code, std::string{file_} + ": " + what + ".", 0, 0};
+      error_ = import_error{code, in_file(file_, what), 0, 0};
+  }
+
+  void fail_as_array(std::string_view field, const located_json& found) {
+    fail(import_code::wrong_type,
+         phrase("file.not-an-array", "{field} must be an array, but is {found}.",
+                {{"field", in_quotes(field)}, {"found", found.type_name()}}));
   }
 
   // ---- football.json ----
 
   bool read_name(const located_json& document) {
     if (document.type != kind::object) {
-      fail(import_code::wrong_type, "the file holds " + std::string{document.type_name()}
-                                      + "; a season is an object with 'name' and 'matches'");
+      fail(import_code::wrong_type,
+           phrase(
+             "file.season-not-an-object",
+             "The file must contain an object with 'name' and 'matches', but it contains {found}.",
+             {{"found", document.type_name()}}));
       return false;
     }
     const auto* name = document.find("name");
     if (name == nullptr || name->type == kind::null) {
       fail(import_code::missing_field,
-           "'name' is missing, the league and season such as \"English Premier League 2022/23\"");
+           phrase("file.name-missing", "'name' is missing. Add the competition and season, such as "
+                                       "\"English Premier League 2022/23\"."));
       return false;
     }
     if (name->type != kind::text) {
-      fail(import_code::wrong_type,
-           "'name' is " + std::string{name->type_name()} + "; it must be a text");
+      fail(import_code::wrong_type, not_a_string("'name'", name->type_name()));
       return false;
     }
-    if (const auto problem = problem_of_name(name->text)) {
-      fail(import_code::bad_name, "'name' " + *problem);
+    if (!is_valid_name(name->text)) {
+      fail(import_code::bad_name, name_problem("'name'", name->text));
       return false;
     }
     source_.name = trimmed(name->text);
@@ -83,7 +92,8 @@ private:
     const auto* rounds = document.find("rounds");
     if (matches == nullptr && rounds == nullptr)
       return fail(import_code::missing_field,
-                  "'matches' is missing, the array of the season's matches");
+                  phrase("file.matches-missing",
+                         "'matches' is missing. Add an array of the season's matches."));
     if (matches != nullptr)
       read_match_array(*matches, "");
     if (rounds != nullptr)
@@ -93,25 +103,24 @@ private:
   // The layout of the first years: matches within rounds.
   void read_rounds(const located_json& rounds) {
     if (rounds.type != kind::array)
-      return fail(import_code::wrong_type,
-                  "'rounds' is " + std::string{rounds.type_name()} + "; it must be an array");
+      return fail_as_array("rounds", rounds);
     for (const auto& round : rounds.items) {
       const auto* name = round.find("name");
       const auto* matches = round.find("matches");
       if (matches == nullptr)
         return fail(import_code::missing_field,
-                    "a round lacks 'matches', the array of its matches");
+                    phrase("file.round-without-matches",
+                           "A round has no 'matches'. Add an array of its matches."));
       const auto has_name = name != nullptr && name->type == kind::text;
-      if (const auto problem = has_name ? problem_of_name(name->text) : std::nullopt)
-        return fail(import_code::bad_name, "a round's 'name' " + *problem);
+      if (has_name && !is_valid_name(name->text))
+        return fail(import_code::bad_name, name_problem("'rounds.name'", name->text));
       read_match_array(*matches, has_name ? std::string_view{name->text} : "");
     }
   }
 
   void read_match_array(const located_json& matches, std::string_view round) {
     if (matches.type != kind::array)
-      return fail(import_code::wrong_type,
-                  "'matches' is " + std::string{matches.type_name()} + "; it must be an array");
+      return fail_as_array("matches", matches);
     match_reader reader{text_, file_};
     for (const auto& item : matches.items) {
       auto match = reader.read(item, ++read_, round);
@@ -140,19 +149,21 @@ private:
     match.awarded_to = state->awarded;
     if (match.full_time && is_provisional(*state, *match.full_time)) {
       match.full_time.reset();
-      source_.notes.push_back("The goals of " + into.place + " are no result: it is "
-                              + in_quotes(text) + '.');
+      source_.notes.push_back(
+        phrase("file.provisional-score",
+               "The score of {place} is not imported, because its status is {status}.",
+               {{"place", place_phrase(into.place)}, {"status", in_quotes(text)}}));
     }
   }
 
   // Matches stand in their order: the lines are counted once.
-  std::string place_of(const located_json& value) {
+  file_place place_of(const located_json& value) {
     const auto end = std::min(value.offset, text_.size());
     line_ += static_cast<std::size_t>(
       std::count(text_.begin() + static_cast<std::ptrdiff_t>(std::min(counted_, end)),
                  text_.begin() + static_cast<std::ptrdiff_t>(end), '\n'));
     counted_ = std::max(counted_, end);
-    return "match " + std::to_string(read_) + " (line " + std::to_string(line_) + ")";
+    return {.line = line_, .match = read_};
   }
 
   // ---- Other services: a list of matches with fields of their own ----
@@ -207,7 +218,7 @@ private:
     }
     auto source = read_match_table(table, choice_);
     if (!source) {
-      source.error().message = std::string{file_} + ": " + source.error().message + ".";
+      source.error().message = in_file(file_, source.error().message);
       return source;
     }
     source->format = "JSON";
@@ -275,9 +286,11 @@ private:
       match.status = state->status;
     if (const auto* score = item.find("score"); score != nullptr && score->type == kind::object)
       read_own_score(*score, match);
-    if (problem_of_name(read.home) || problem_of_name(read.away)) {
-      source_.left_out.push_back({import_code::missing_field, "", read_, 0, read.place,
-                                  "lacks 'home' or 'away', the keys of the teams"});
+    if (!is_valid_name(read.home) || !is_valid_name(read.away)) {
+      source_.left_out.push_back(
+        {import_code::missing_field, "", read_, 0, place_phrase(read.place),
+         phrase("file.team-key-missing",
+                "'home' or 'away' is missing or not valid. Each must be a team's key.")});
       return;
     }
     source_.matches.push_back(std::move(read));

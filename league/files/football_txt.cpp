@@ -1,5 +1,6 @@
 #include "league/files/football_txt.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/file_text.hpp"
 #include "league/files/written_score.hpp"
 #include "league/listed_words.hpp"
@@ -133,7 +134,10 @@ private:
   void read_line(std::string_view line) {
     if (std::ranges::any_of(line,
                             [](unsigned char c) { return c < ' ' && c != '\r' && c != '\f'; }))
-      return leave_out(import_code::bad_name, in_quotes(line) + " has control characters");
+      return leave_out(import_code::bad_name,
+                       phrase("file.control-characters",
+                              "{text} contains control characters. Retype the line.",
+                              {{"text", in_quotes(line)}}));
     if (line.empty() || line.front() == '(')
       return;
     if (line.front() == '=')
@@ -188,7 +192,7 @@ private:
   void read_round(std::string_view name, std::size_t level) {
     if (name.find('|') != std::string_view::npos)
       return;
-    round_ = problem_of_name(name) ? std::string{} : std::string{name};
+    round_ = is_valid_name(name) ? std::string{name} : std::string{};
     if (level == 1)
       above_ = round_;
     stage_ = level == 1 ? title_stage_ : above_;
@@ -243,9 +247,9 @@ private:
     }
   }
 
-  void leave_out(import_code code, std::string reason) {
+  void leave_out(import_code code, phrase reason) {
     source_.left_out.push_back({code, "", source_.matches.size() + source_.left_out.size() + 1,
-                                line_, "line " + std::to_string(line_), std::move(reason)});
+                                line_, place_phrase({.line = line_}), std::move(reason)});
   }
 
   // "20.00  A v B  4-2 (1-0)  @ Ground", "A  3-6  B", "A v B  [postponed]".
@@ -261,33 +265,35 @@ private:
     take_ground_before(line, match);
     if (const auto at = line.find(" @ "); at != std::string_view::npos) {
       const auto ground = trimmed(line.substr(at + 3));
-      if (!problem_of_name(ground))
+      if (is_valid_name(ground))
         match.ground = ground;
       line = trimmed(line.substr(0, at));
     }
     const auto has_teams = take_teams(line, read);
     if (const auto word = broken_score(line, has_teams ? "-:\u2013" : "-\u2013");
         !word.empty() && !match.full_time && (has_teams || !is_round_name(line))) {
-      leave_out(import_code::bad_score, in_quotes(word) + " is no score; write it as 2-1");
+      leave_out(import_code::bad_score,
+                phrase("file.text-bad-score", "{text} is not a valid score. Write it like 2-1.",
+                       {{"text", in_quotes(word)}}));
       return true;
     }
     if (!has_teams)
       return false;
     for (const auto& name : {read.home, read.away})
-      if (const auto problem = problem_of_name(name)) {
-        leave_out(import_code::bad_name, in_quotes(name) + " " + *problem);
+      if (!is_valid_name(name)) {
+        leave_out(import_code::bad_name, name_problem(in_quotes(name), name));
         return true;
       }
     match.date = date_;
     if (match.time.empty())
       match.time = std::exchange(next_time_, {});
-    if (match.ground.empty() && !problem_of_name(next_ground_))
+    if (match.ground.empty() && is_valid_name(next_ground_))
       match.ground = std::exchange(next_ground_, {});
     match.round = round_;
     match.round_number = number_in(round_);
     match.stage = stage_;
     match.number = source_.matches.size() + source_.left_out.size() + 1;
-    read.place = "line " + std::to_string(line_);
+    read.place = {.line = line_};
     source_.matches.push_back(std::move(read));
     return true;
   }
@@ -297,7 +303,7 @@ private:
     const auto end = line.find("  ");
     if (!line.starts_with("@ ") || end == std::string_view::npos)
       return;
-    if (const auto ground = trimmed(line.substr(2, end - 2)); !problem_of_name(ground))
+    if (const auto ground = trimmed(line.substr(2, end - 2)); is_valid_name(ground))
       into.ground = ground;
     line = trimmed(line.substr(end));
   }

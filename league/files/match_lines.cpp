@@ -38,7 +38,7 @@ bool is_typed_name(std::string_view name) {
     return (is_digit(word.front()) && word.find_first_of("/-") != std::string_view::npos)
            || is_listed(" training referee ref meeting agm venue scorers motm ", word);
   };
-  return std::ranges::none_of(pieces_of(name, " "), is_left_over) && !problem_of_name(name)
+  return std::ranges::none_of(pieces_of(name, " "), is_left_over) && is_valid_name(name)
          && name.find_first_of(",;:!?\t|") == std::string_view::npos && !name.starts_with('(')
          && name_words(name).size() <= most_name_words && !std::ranges::all_of(name, is_digit)
          && !split_pairing(name);

@@ -1,5 +1,6 @@
 #include "league/files/match_table.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/files/column_guess.hpp"
 #include "league/files/column_names.hpp"
 #include "league/files/section_heading.hpp"
@@ -28,15 +29,17 @@ public:
 
   tl::expected<season_source, import_error> read() {
     if (table_.rows.size() > max_table_rows)
-      return tl::unexpected{doubt("there are more than " + std::to_string(max_table_rows)
-                                  + " rows; bring one season at a time")};
+      return tl::unexpected{doubt(phrase(
+        "file.too-many-rows", "The file has more than {most} rows. Import one season at a time.",
+        {{"most", max_table_rows}}))};
     find_first_year();
     if (auto wrong = find_headings())
       return tl::unexpected{*wrong};
     if (!table_.note.empty())
       source_.notes.push_back(table_.note);
     if (!table_.unread.empty())
-      noted_["no match is read there"] = table_.unread;
+      noted_[phrase("file.unread-lines", "This text was not recognised as a match and is skipped.")]
+        = table_.unread;
     if (auto told = choice_.columns.contains("date")
                       ? std::nullopt
                       : guess_day_column(headings_, body(), first_year_, columns_))
@@ -54,7 +57,7 @@ public:
   }
 
 private:
-  static import_error doubt(std::string text, import_question question = import_question::none) {
+  static import_error doubt(phrase text, import_question question = import_question::none) {
     return {import_code::in_doubt, std::move(text), 0, 0, {}, {}, question};
   }
 
@@ -84,8 +87,9 @@ private:
     if (auto guessed = guess_headings(table_.rows, first_year_)) {
       headings_ = std::move(*guessed);
       columns_ = find_columns(headings_);
-      source_.notes.emplace_back(
-        "The file has no headings; the first team of a row is read as the hosts.");
+      source_.notes.push_back(
+        phrase("file.no-headings", "The file has no column headings. The first team in each row is "
+                                   "treated as the home team."));
       return std::nullopt;
     }
     return ask_for_columns();
@@ -93,8 +97,9 @@ private:
 
   // Offers the headings of the widest of the first rows.
   import_error ask_for_columns() const {
-    auto out = doubt("no row names the columns of the two teams; call them home and away, or say "
-                     "how the file calls them",
+    auto out = doubt(phrase("file.no-team-columns",
+                            "The home and away team columns were not found. Give them the headings "
+                            "'home' and 'away', or specify which columns to use."),
                      import_question::columns);
     const table_row* widest = nullptr;
     for (std::size_t i = 0; i < std::min(table_.rows.size(), max_heading_rows); ++i)
@@ -103,27 +108,32 @@ private:
     if (widest == nullptr)
       return out;
     constexpr std::size_t most = 12;
-    std::string list;
+    std::vector<std::string> list;
     for (std::size_t i = 0; i < std::min(widest->cells.size(), most); ++i)
       if (!widest->at(i).empty()) {
-        list += (list.empty() ? "" : ", ") + in_quotes(widest->at(i));
+        list.push_back(in_quotes(widest->at(i)));
         out.headings.emplace_back(widest->at(i));
       }
-    out.message += "; row " + std::to_string(widest->number) + " has " + list;
+    out.message = phrase("file.headings-found", "{problem} Row {row} contains {headings}.",
+                         {{"problem", out.message}, {"row", widest->number}, {"headings", list}});
     return out;
   }
 
   // Columns that the caller has named.
-  std::optional<std::string> add_chosen(const table_row& row, column_places& columns) const {
+  std::optional<phrase> add_chosen(const table_row& row, column_places& columns) const {
     for (const auto& [what, name] : choice_.columns) {
       const auto meant = column_called(what);
       if (!meant)
-        return "there is no column " + in_quotes(what) + " to say; there are " + list_of_columns();
+        return phrase("file.unknown-column",
+                      "{column} is not a column that can be imported. Choose from: {columns}.",
+                      {{"column", in_quotes(what)}, {"columns", list_of_columns()}});
       const auto words = name_words(name);
       const auto is_called = [&](const std::string& cell) { return name_words(cell) == words; };
       const auto at = std::find_if(row.cells.begin(), row.cells.end(), is_called);
       if (at == row.cells.end())
-        return "no row of the file has the heading " + in_quotes(name);
+        return phrase("file.heading-not-found",
+                      "The file has no column with the heading {heading}.",
+                      {{"heading", in_quotes(name)}});
       columns[*meant] = static_cast<std::size_t>(at - row.cells.begin());
     }
     return std::nullopt;
@@ -138,8 +148,8 @@ private:
 
   std::span<const table_row> body() const { return std::span{table_.rows}.subspan(first_); }
 
-  std::string place_of(const table_row& row) const {
-    return std::string{table_.unit} + ' ' + std::to_string(row.number);
+  file_place place_of(const table_row& row) const {
+    return table_.unit == "row" ? file_place{.row = row.number} : file_place{.line = row.number};
   }
 
   // The text of a row that has no other.
@@ -228,7 +238,7 @@ private:
       first_year_ = label->start_year;
   }
 
-  std::optional<std::string> find_day_order() {
+  std::optional<phrase> find_day_order() {
     std::size_t day_first = 0;
     std::size_t month_first = 0;
     const table_row* in_doubt = nullptr;
@@ -248,9 +258,13 @@ private:
       return std::nullopt;
     const auto text = lone_text(*in_doubt).value_or(cell(*in_doubt, column::date));
     const auto day = day_in(*in_doubt);
-    return "in " + place_of(*in_doubt) + ", " + in_quotes(text) + " can be "
-           + day->day_first->to_string() + " or " + day->month_first->to_string()
-           + ", and no other row tells; say whether the day or the month stands first";
+    return phrase("file.ambiguous-date",
+                  "The date {text} in {place} could be {first, date} or {second, date}. Specify "
+                  "whether the day or the month comes first.",
+                  {{"text", in_quotes(text)},
+                   {"place", place_phrase(place_of(*in_doubt))},
+                   {"first", day->day_first->to_string()},
+                   {"second", day->month_first->to_string()}});
   }
 
   // Several columns can be called a result: the one whose cells are scores is meant.
@@ -271,23 +285,26 @@ private:
 
   // ---- Rows ----
 
-  void leave_out(const table_row& row, import_code code, std::string reason) {
-    const auto place = place_of(row);
+  void leave_out(const table_row& row, import_code code, phrase reason) {
+    const auto place = place_phrase(place_of(row));
     source_.left_out.push_back({code, "", source_.matches.size() + source_.left_out.size() + 1,
                                 row.number, place, std::move(reason)});
   }
 
-  void note(const table_row& row, const std::string& what) { noted_[what].push_back(row.number); }
+  void note(const table_row& row, const phrase& what) { noted_[what].push_back(row.number); }
 
   void tell_noted_rows() {
     for (const auto& [what, rows] : noted_) {
-      std::string text = table_.unit == "row" ? "Row" : "Line";
-      text += rows.size() == 1 ? " " : "s ";
+      std::vector<phrase> numbers;
       for (std::size_t i = 0; i < std::min(rows.size(), most_noted_rows); ++i)
-        text += (i == 0 ? "" : ", ") + std::to_string(rows[i]);
+        numbers.emplace_back(std::to_string(rows[i]));
       if (rows.size() > most_noted_rows)
-        text += " and " + std::to_string(rows.size() - most_noted_rows) + " more";
-      source_.notes.push_back(text.append(": ").append(what).append("."));
+        numbers.push_back(more_items(rows.size() - most_noted_rows));
+      source_.notes.push_back(phrase(
+        "file.note-on-rows",
+        "{unit, select, row {{count, plural, one {Row} other {Rows}}} other {{count, plural, one "
+        "{Line} other {Lines}}}} {numbers, list}: {note}",
+        {{"unit", table_.unit}, {"count", rows.size()}, {"numbers", numbers}, {"note", what}}));
     }
   }
 
@@ -314,9 +331,13 @@ private:
         section_ = said.round;
     } else if (text->find(" v ") != std::string_view::npos
                || std::ranges::count_if(*text, [](char c) { return c == ',' || c == ';'; }) > 2) {
-      note(row, "all stands in one cell, which is read as no match");
+      note(
+        row,
+        phrase(
+          "file.one-cell",
+          "Everything is in one cell, so no match is imported. Put each value in its own column."));
     } else if ((said.competition.empty() || !is_apart) && !columns_.contains(column::round)
-               && !problem_of_name(*text) && (table_.unit == "row" || !said.round.empty())) {
+               && is_valid_name(*text) && (table_.unit == "row" || !said.round.empty())) {
       section_ = *text;
     }
     return true;
@@ -344,11 +365,15 @@ private:
   void tell_lack_of_teams(const table_row& row) {
     const auto text = cell(row, column::pairing);
     if (!text.empty() && !columns_.contains(column::home))
-      leave_out(row, import_code::bad_name,
-                heading(column::pairing) + " is " + in_quotes(text)
-                  + ", which is not two teams; write them as Ash v Bay");
+      leave_out(
+        row, import_code::bad_name,
+        phrase("file.not-two-teams",
+               "{text} in the {column} column does not name two teams. Write it like Ash v Bay.",
+               {{"text", in_quotes(text)}, {"column", heading(column::pairing)}}));
     else if (has_score(row) && read_written_day(cell(row, column::date), first_year_))
-      leave_out(row, import_code::missing_field, "it has a score but no teams");
+      leave_out(row, import_code::missing_field,
+                phrase("file.score-without-teams",
+                       "There is a score but no teams. Add the home and away teams."));
   }
 
   void read_row(const table_row& row) {
@@ -374,13 +399,16 @@ private:
                   named_match& into) {
     for (const auto& [name, what, field] :
          {std::tuple{home, column::home, &into.home}, std::tuple{away, column::away, &into.away}}) {
-      if (const auto problem = problem_of_name(name)) {
-        leave_out(row, import_code::bad_name, heading(what) + " " + *problem);
+      if (!is_valid_name(name)) {
+        leave_out(row, import_code::bad_name,
+                  name_problem(heading(columns_.contains(what) ? what : column::pairing), name));
         return false;
       }
       if (std::count(name.begin(), name.end(), '"') % 2 != 0) {
         leave_out(row, import_code::bad_name,
-                  heading(what) + " is " + in_quotes(name) + ", with a quote that nothing closes");
+                  phrase("file.unclosed-quote",
+                         "The team name {name} has an unmatched quotation mark. Remove it.",
+                         {{"name", in_quotes(name)}}));
         return false;
       }
       *field = has_counters_ ? without_counter(name) : name;
@@ -404,14 +432,16 @@ private:
       if (section_day_)
         into.match.date = *section_day_;
       if (section_day_ && has_days_once_)
-        note(row, "the day is that of the match above");
+        note(row, phrase("file.date-from-above", "The date is taken from the match above."));
     } else {
       const auto day = read_written_day(text, first_year_);
       const auto date = day ? day->in(order_) : std::nullopt;
       if (!date && !read_state_phrase(text) && !is_unsettled(text)) {
-        leave_out(row, import_code::bad_date,
-                  heading(column::date) + " is " + in_quotes(text)
-                    + ", which is no day; write it as 2026-09-05");
+        leave_out(
+          row, import_code::bad_date,
+          phrase("file.bad-date",
+                 "{text} in the {column} column is not a valid date. Write it like 2026-09-05.",
+                 {{"text", in_quotes(text)}, {"column", heading(column::date)}}));
         return false;
       }
       if (date)
@@ -427,8 +457,9 @@ private:
     const auto read = read_written_time(time);
     if (!read) {
       leave_out(row, import_code::bad_date,
-                heading(column::time) + " is " + in_quotes(time)
-                  + ", which is no time of day; write it as 15:00");
+                phrase("file.bad-time",
+                       "{text} in the {column} column is not a valid time. Write it like 15:00.",
+                       {{"text", in_quotes(time)}, {"column", heading(column::time)}}));
       return false;
     }
     set_time(*read, column::time, into.match);
@@ -448,9 +479,12 @@ private:
         continue;
       const auto state = read_written_score(text);
       if (!state || state->full_time) {
-        leave_out(row, import_code::bad_score,
-                  heading(what) + " is " + in_quotes(text) + "; goals are a whole number from 0 to "
-                    + std::to_string(max_goals) + ", or nothing in both columns");
+        leave_out(
+          row, import_code::bad_score,
+          phrase("file.bad-goals",
+                 "{text} in the {column} column is not a valid number of goals. Enter a whole "
+                 "number from 0 to {most}, or leave both goal columns empty.",
+                 {{"text", in_quotes(text)}, {"column", heading(what)}, {"most", max_goals}}));
         return false;
       }
       is_empty[i] = true;
@@ -461,8 +495,9 @@ private:
     }
     if (is_empty[0] != is_empty[1]) {
       leave_out(row, import_code::missing_field,
-                heading(is_empty[0] ? home : away)
-                  + " is empty; a score needs the goals of both teams");
+                phrase("file.half-a-score",
+                       "The {column} column is empty. Enter the goals of both teams.",
+                       {{"column", heading(is_empty[0] ? home : away)}}));
       return false;
     }
     if (!is_empty[0])
@@ -478,17 +513,15 @@ private:
     } else if (const auto time = read_kick_off(cell(row, column::score))) {
       if (match.time.empty())
         set_time(*time, column::score, match);
-      note(row, heading(column::score)
-                  + " is read as the time of a match to come; write a score as 2-1");
+      note(row, phrase("file.time-as-score",
+                       "The value in the {column} column is treated as a kick-off time. If it is a "
+                       "score, write it like 2-1.",
+                       {{"column", heading(column::score)}}));
     } else if (columns_.contains(column::score)) {
       const auto text = cell(row, column::score);
       const auto read = read_written_score(text);
       if (!read) {
-        const auto is_day = read_written_day(text, 2000).has_value();
-        leave_out(row, import_code::bad_score,
-                  heading(column::score) + " is " + in_quotes(text)
-                    + (is_day ? ", of which a spreadsheet has made a day; write it as text, 2:1"
-                              : ", which is no score; write it as 2-1"));
+        leave_out(row, import_code::bad_score, score_problem(text));
         return false;
       }
       match.full_time = read->full_time;
@@ -512,19 +545,34 @@ private:
     return true;
   }
 
+  phrase score_problem(std::string_view text) const {
+    constexpr int any_year = 2000;
+    if (read_written_day(text, any_year))
+      return phrase("file.score-as-date",
+                    "{text} in the {column} column looks like a score that a spreadsheet has "
+                    "turned into a date. Format the column as text and write the score like 2:1.",
+                    {{"text", in_quotes(text)}, {"column", heading(column::score)}});
+    return phrase("file.bad-score",
+                  "{text} in the {column} column is not a valid score. Write it like 2-1.",
+                  {{"text", in_quotes(text)}, {"column", heading(column::score)}});
+  }
+
   static std::string name_or_nothing(std::string_view text) {
-    return problem_of_name(text) ? std::string{} : std::string{text};
+    return is_valid_name(text) ? std::string{text} : std::string{};
   }
 
   void take_progress(const table_row& row, const written_score& state, season_match& match) {
     if (!match.full_time && state.progress == match_progress::decided)
-      note(row, "the match is decided but has no score, and stays open; a walkover is H-W or A-W");
+      note(row, phrase("file.outcome-without-score",
+                       "The match has an outcome but no score, so no result is imported. Enter the "
+                       "score, or H-W or A-W for a home or away walkover."));
     // Touchline's own lists have no goals for a match to come: somebody has filled them in.
     if (!match.full_time || !is_provisional(state, *match.full_time)
         || (columns_.contains(column::award) && state.progress != match_progress::under_way))
       return;
     match.full_time.reset();
-    note(row, "the match is not over, so its goals are no result");
+    note(row, phrase("file.unfinished-match",
+                     "The match has not finished, so its score is not imported."));
   }
 
   void read_state(const table_row& row, season_match& match) {
@@ -534,7 +582,10 @@ private:
     const auto state = read_state_phrase(text);
     if (!state) {
       if (match.counts())
-        note(row, heading(column::state) + " is not understood, and the score counts");
+        note(row, phrase("file.unknown-status",
+                         "The text in the {column} column was not recognised. The score is "
+                         "imported as the result.",
+                         {{"column", heading(column::state)}}));
       return;
     }
     if (state->status != match_status::none)
@@ -576,7 +627,7 @@ private:
   const text_table& table_;
   const reading_choice& choice_;
   table_row headings_;
-  std::map<std::string, std::vector<std::size_t>> noted_; // rows, by what is odd in them
+  std::map<phrase, std::vector<std::size_t>> noted_; // rows, by what is odd in them
   column_places columns_;
   std::size_t first_ = 0; // the row below the headings
   int first_year_ = 0;

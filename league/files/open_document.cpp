@@ -1,5 +1,6 @@
 #include "league/files/open_document.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/file_text.hpp"
 #include "league/files/xml_archive.hpp"
 
@@ -102,20 +103,20 @@ bool is_open_document(std::string_view bytes) noexcept {
          && bytes.substr(0, first_part).find("opendocument.spreadsheet") != std::string_view::npos;
 }
 
-tl::expected<std::vector<text_table>, std::string> read_open_document(std::string_view bytes) {
+tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_view bytes) {
   const auto archive = xml_archive::open(bytes);
   const auto content = archive ? archive->part("content.xml") : std::nullopt;
   if (!content)
-    return tl::unexpected<std::string>{"the spreadsheet is damaged, or has a password; save it "
-                                       "again without one"};
+    return tl::unexpected{phrase(
+      "file.ods-unreadable",
+      "The spreadsheet is damaged or protected by a password. Save it again without a password.")};
   document_reader reader;
   std::vector<text_table> sheets;
   for (const auto& sheet : child(child(content->document_element(), "body"), "spreadsheet"))
     if (plain_name(sheet) == "table")
       sheets.push_back(reader.read(sheet));
   if (reader.is_too_large())
-    return tl::unexpected{"the spreadsheet has more than " + std::to_string(max_table_cells)
-                          + " cells; a season needs far fewer"};
+    return tl::unexpected{too_many_cells()};
   return sheets;
 }
 

@@ -16,6 +16,6 @@ namespace touchline::league {
 bool is_open_document(std::string_view bytes) noexcept;
 
 /// Reads the sheets as read_workbook() does.
-tl::expected<std::vector<text_table>, std::string> read_open_document(std::string_view bytes);
+tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_view bytes);
 
 } // namespace touchline::league

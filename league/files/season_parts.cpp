@@ -14,6 +14,9 @@ namespace touchline::league {
 
 namespace {
 
+// The label of matches that follow the last round and have no label of their own.
+constexpr const char* late_matches = "after the last round";
+
 using match_places = std::vector<std::size_t>;
 
 template <class List>
@@ -282,9 +285,9 @@ private:
     parts_.erase(main);
     take_what_belongs(league);
     if (auto after = matches_after_the_end(league); !after.empty())
-      parts_.push_back({"after the last round", std::move(after)});
+      parts_.push_back({late_matches, std::move(after)});
     if (is_cup(league)) {
-      found_.notes.push_back("This is a knock-out cup, which has no table.");
+      found_.notes.push_back(knockout_cup_problem());
       found_.play_offs = std::move(league);
       return;
     }
@@ -440,18 +443,21 @@ private:
   // ---- The rest ----
 
   void tell_rest() {
-    std::string names;
+    std::vector<phrase> names;
     std::size_t count = 0;
     for (const auto& part : parts_) {
-      names += (names.empty() ? "" : ", ") + in_quotes(part.label);
+      names.push_back(part.label == late_matches
+                        ? phrase("file.after-last-round", "after the last round")
+                        : phrase{in_quotes(part.label)});
       count += part.matches.size();
       found_.play_offs.insert(found_.play_offs.end(), part.matches.begin(), part.matches.end());
     }
     std::sort(found_.play_offs.begin(), found_.play_offs.end());
     if (count > 0 && !found_.leagues.empty())
-      found_.notes.push_back(std::to_string(count) + (count == 1 ? " match of " : " matches of ")
-                             + names + (count == 1 ? " does" : " do")
-                             + " not count for the table of the league.");
+      found_.notes.push_back(phrase("file.outside-table",
+                                    "{count, plural, one {# match does} other {# matches do}} not "
+                                    "count towards the table: {rounds}.",
+                                    {{"count", count}, {"rounds", names}}));
   }
 
   std::span<const named_match> matches_;
@@ -462,6 +468,11 @@ private:
 };
 
 } // namespace
+
+phrase knockout_cup_problem() {
+  return phrase("file.cup",
+                "This is a knockout cup. Only competitions with a table can be imported.");
+}
 
 season_parts find_parts(std::span<const named_match> matches, std::string_view name) {
   return part_finder{matches, name}.find();

@@ -1,5 +1,6 @@
 #include "league/files/season_reader.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/files/calendar_file.hpp"
 #include "league/files/football_json.hpp"
 #include "league/files/football_txt.hpp"
@@ -91,7 +92,7 @@ public:
         match.league = name;
     for (auto& fault : source->left_out)
       if (fault.message.empty())
-        fault.message = file_.base + ", " + fault.place + ": " + fault.reason + ".";
+        fault.message = in_file(file_.base, fault.place, fault.reason);
     file_contents out;
     out.format = source->format;
     auto seasons = conclude_seasons(std::move(*source), file_name_);
@@ -119,22 +120,24 @@ private:
     return name;
   }
 
-  tl::unexpected<import_error> fail(import_code code, const std::string& what) const {
-    return tl::unexpected{import_error{code, file_.base + ": " + what + ".", 0, 0}};
+  tl::unexpected<import_error> fail(import_code code, const phrase& what) const {
+    return tl::unexpected{import_error{code, in_file(file_.base, what), 0, 0}};
   }
+
+  static phrase empty_file() { return phrase("file.empty", "The file is empty."); }
 
   tl::expected<season_source, import_error> read_source(std::string_view bytes) {
     if (is_open_document(bytes))
       return read_sheets(read_open_document(bytes), "ODS");
     if (is_workbook(bytes))
       return read_sheets(read_workbook(bytes), "XLSX");
-    const auto text = read_text(bytes, "CSV, XLSX or football.json");
+    const auto text = read_text(bytes, phrase("file.formats", "CSV, XLSX or football.json"));
     if (!text)
-      return fail(import_code::not_json, "the file " + text.error());
+      return fail(import_code::not_json, text.error());
     const auto content = without_fence(text->text);
     const auto begin = content.find_first_not_of(" \t\n");
     if (begin == std::string_view::npos)
-      return fail(import_code::too_few, "the file is empty");
+      return fail(import_code::too_few, empty_file());
     if (content[begin] == '{' || content.substr(begin, 2) == "//"
         || content.substr(begin, 2) == "/*"
         || (content[begin] == '[' && content.find('{') < begin + 8))
@@ -143,8 +146,10 @@ private:
       return read_football_txt(content);
     auto source = read_rows(content);
     if (source && text->is_guessed)
-      source->notes.push_back("The file is read as " + text->encoding
-                              + "; save it as UTF-8 if a name looks wrong.");
+      source->notes.push_back(phrase("file.encoding-guessed",
+                                     "The file's encoding seems to be {encoding}. If a name looks "
+                                     "wrong, save the file as UTF-8 and try again.",
+                                     {{"encoding", text->encoding}}));
     return source;
   }
 
@@ -155,7 +160,7 @@ private:
       return read_sheets(read_web_page(text), "HTML");
     auto table = read_text_table(text);
     if (!table)
-      return fail(import_code::too_large, "the file " + table.error());
+      return fail(import_code::too_large, table.error());
     points_ = read_points(*table);
     auto source = read_tables({std::move(*table)}, "CSV");
     if (source && !source->matches.empty())
@@ -166,7 +171,7 @@ private:
   }
 
   tl::expected<season_source, import_error> read_sheets(
-    tl::expected<std::vector<text_table>, std::string> sheets, const char* format) {
+    tl::expected<std::vector<text_table>, phrase> sheets, const char* format) {
     if (!sheets)
       return fail(import_code::not_json, sheets.error());
     for (auto& sheet : *sheets) {
@@ -192,7 +197,7 @@ private:
   tl::expected<season_source, import_error> read_tables(const std::vector<text_table>& sheets,
                                                         const char* format) const {
     std::optional<season_source> best;
-    import_error why{import_code::in_doubt, "the file is empty"};
+    import_error why{import_code::in_doubt, empty_file()};
     for (const auto& sheet : sheets) {
       const auto rows = choice_.columns.empty() ? as_match_rows(sheet) : std::nullopt;
       auto source = read_match_table(rows ? *rows : sheet, choice_);
@@ -204,7 +209,7 @@ private:
       }
     }
     if (!best) {
-      why.message = file_.base + ": " + why.message + ".";
+      why.message = in_file(file_.base, why.message);
       return tl::unexpected{std::move(why)};
     }
     best->format = format;

@@ -20,7 +20,7 @@ struct season_source {
   std::vector<named_match> matches;
   /// What is not taken, with its place and the reason; the rest does not wait for it.
   std::vector<import_error> left_out;
-  std::vector<std::string> notes;
+  std::vector<phrase> notes;
   std::size_t meetings = 0; ///< as in reading_choice
   /// Of Touchline's own exports: a fixture list as JSON, with teams and rules. Else empty.
   std::string exported;

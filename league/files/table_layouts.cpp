@@ -33,7 +33,7 @@ std::span<const table_row> grid_rows(std::span<const table_row> rows, std::size_
   std::set<std::string_view> teams;
   while (teams.size() < std::min(rows.size(), std::size_t{max_teams})) {
     const auto& row = rows[teams.size()];
-    if (problem_of_name(row.at(names)) || whole_number(row.at(names)) || has_goals(row.at(names))
+    if (!is_valid_name(row.at(names)) || whole_number(row.at(names)) || has_goals(row.at(names))
         || row.cells.size() < names + 2 || !teams.insert(row.at(names)).second)
       break;
   }
@@ -76,13 +76,16 @@ bool has_teams_in_order(const table_row& headings, std::span<const table_row> ro
 }
 
 text_table matches_of_grid(std::span<const table_row> rows, std::size_t names, bool are_visitors) {
-  text_table out{.rows = {{0, {"home", "away", "score"}}},
-                 .note = "The table is read as a grid: the hosts in its rows, and the visitors in "
-                         "the same order in its columns."};
+  text_table out{
+    .rows = {{0, {"home", "away", "score"}}},
+    .note = phrase("file.grid", "The table is treated as a results grid, with the home teams in "
+                                "its rows and the away teams, in the same order, in its columns.")};
   if (are_visitors) {
     std::swap(out.rows[0].cells[0], out.rows[0].cells[1]);
-    out.note = "The table is read as a grid: the visitors in its rows, and the hosts, whose goals "
-               "stand first, in its columns.";
+    out.note
+      = phrase("file.grid-transposed",
+               "The table is treated as a results grid, with the away teams in its rows and the "
+               "home teams in its columns. Each score gives the home team's goals first.");
   }
   for (const auto& host : rows)
     for (std::size_t guest = 0; guest < rows.size(); ++guest) {
@@ -148,9 +151,10 @@ std::optional<text_table> read_team_rows(const table_row& headings,
     = team && opponent && scored && conceded ? place_of_side(headings, rows) : std::nullopt;
   if (!side)
     return std::nullopt;
-  text_table out{.rows = {headings},
-                 .note = "The table is read as a row for each team; a match that stands there for "
-                         "both teams counts once."};
+  text_table out{
+    .rows = {headings},
+    .note = phrase("file.row-per-team", "The table seems to have one row per team for each match. "
+                                        "A match that is listed for both teams counts once.")};
   auto& names = out.rows.front().cells;
   // Whatever else looks like a result is from the team's side too.
   for (auto& name : names)

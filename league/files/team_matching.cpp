@@ -121,8 +121,10 @@ private:
         return x.key == said->second || x.name == said->second || has(x.aliases, said->second);
       });
       if (known == league_.end())
-        found_.questions.push_back("The league has no team " + in_quotes(said->second) + ", which "
-                                   + in_quotes(teams_[i].name) + " shall be.");
+        found_.questions.push_back(phrase(
+          "import.unknown-team",
+          "{name} cannot be matched to {team}, because the division has no team of that name.",
+          {{"name", in_quotes(teams_[i].name)}, {"team", in_quotes(said->second)}}));
       else
         take(i, static_cast<std::size_t>(known - league_.begin()));
     }
@@ -155,16 +157,19 @@ private:
       if (is_settled_[i])
         continue;
       team_choice choice{{}, teams_[i].name, {}};
-      std::string similar;
+      std::vector<std::string> similar;
       for (std::size_t known = 0; known < league_.size(); ++known)
         if (!is_taken_[known] && resembles(teams_[i], league_[known])) {
-          similar += (similar.empty() ? "" : " or ") + in_quotes(league_[known].name);
+          similar.push_back(in_quotes(league_[known].name));
           choice.similar.push_back(league_[known].name);
         }
       if (similar.empty())
         continue;
-      choice.question = "Is " + in_quotes(teams_[i].name) + " the team " + similar
-                        + " of the league, or a new one?";
+      choice.question = phrase(
+        "import.which-team",
+        "Is {name} {count, plural, one {the same team as {similar}} other {one of {similar, "
+        "list}}}, or a new team?",
+        {{"name", in_quotes(teams_[i].name)}, {"count", similar.size()}, {"similar", similar}});
       found_.questions.push_back(choice.question);
       found_.choices.push_back(std::move(choice));
     }

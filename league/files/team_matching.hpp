@@ -35,7 +35,7 @@ struct season_pairings {
 
 /// A name in a file that may be one of the league's teams, or a new team.
 struct team_choice {
-  std::string question;
+  phrase question;
   std::string name;
   std::vector<std::string> similar;
 };
@@ -45,7 +45,7 @@ struct team_matches {
   /// For each team of the file its place in the league's list; nothing for a new team.
   std::vector<std::optional<std::size_t>> teams;
   /// Where nobody can tell: one sentence each, with the names between which somebody has to choose.
-  std::vector<std::string> questions;
+  std::vector<phrase> questions;
   /// Those of the questions that ask for a choice, for a program that offers it.
   std::vector<team_choice> choices;
 };

@@ -1,5 +1,6 @@
 #include "league/files/text_table.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/listed_words.hpp"
 #include "league/match_reader.hpp"
 
@@ -161,7 +162,7 @@ std::string_view table_row::at(std::size_t column) const noexcept {
   return column < cells.size() ? trimmed(cells[column]) : std::string_view{};
 }
 
-tl::expected<text_table, std::string> read_text_table(std::string_view text) {
+tl::expected<text_table, phrase> read_text_table(std::string_view text) {
   text_table table;
   const auto separator = separator_of(text);
   if (separator == '\0') {
@@ -176,8 +177,7 @@ tl::expected<text_table, std::string> read_text_table(std::string_view text) {
         std::for_each(row.cells.begin(), row.cells.end(), strip_quotes);
     }
     if (found.parsed.cells > max_table_cells)
-      return tl::unexpected{"has more than " + std::to_string(max_table_cells)
-                            + " cells; a season needs far fewer"};
+      return tl::unexpected{too_many_cells()};
     table.rows = std::move(found.parsed.rows);
     if (separator == '|')
       strip_bars(table.rows);

@@ -3,6 +3,8 @@
 // Rows and cells, however a table was written: CSV with any separator, columns pasted from a web
 // page or a chat, or a spreadsheet.
 
+#include "touchline/phrase.hpp"
+
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -32,7 +34,7 @@ struct text_table {
   std::string sheet{}; ///< of a spreadsheet; empty for a text
   std::vector<table_row> rows{};
   std::string_view unit = "row"; ///< what the numbers of the rows count
-  std::string note{};            ///< how it was read, where that is a guess; one sentence
+  phrase note{};                 ///< how it was read, where that is a guess; one sentence
   /// Of a text that is no table: lines that were perhaps meant for matches, and are none.
   std::vector<std::size_t> unread{};
 };
@@ -40,8 +42,8 @@ struct text_table {
 /// Reads a text as a table. The separator is the one that gives rows of the same width: a comma, a
 /// semicolon, a tab, a bar, or several spaces.
 /// @param text as read_text() gives it
-/// @returns the table, or what is wrong, as the rest of a sentence that begins with the file's name
-tl::expected<text_table, std::string> read_text_table(std::string_view text);
+/// @returns the table, or what is wrong
+tl::expected<text_table, phrase> read_text_table(std::string_view text);
 
 /// A cell that a file has once for many: as much of it as a name can be long, and a letter more.
 std::string repeated_cell(const std::string& text);

@@ -52,12 +52,13 @@ bool has_endless_tag(std::string_view text) {
 
 class page_reader {
 public:
-  tl::expected<std::vector<text_table>, std::string> read(std::string_view text) {
+  tl::expected<std::vector<text_table>, phrase> read(std::string_view text) {
     [[maybe_unused]] static const auto is_ready = (xmlInitParser(), true);
     const std::unique_ptr<htmlParserCtxt, decltype(&htmlFreeParserCtxt)> parser{
       htmlNewParserCtxt(), &htmlFreeParserCtxt};
     if (!parser)
-      return tl::unexpected<std::string>{"there is no memory to read the page"};
+      return tl::unexpected{phrase(
+        "file.out-of-memory", "There is not enough memory to read the web page. Try again later.")};
     parser_ = parser.get();
     listen();
     is_too_much_ = has_endless_tag(text);
@@ -67,14 +68,16 @@ public:
                                     HTML_PARSE_RECOVER | HTML_PARSE_NONET | HTML_PARSE_NOERROR
                                       | HTML_PARSE_NOWARNING | HTML_PARSE_IGNORE_ENC));
     if (is_too_much_)
-      return tl::unexpected<std::string>{
-        "the page is too large or too deeply nested; copy its table into a spreadsheet"};
+      return tl::unexpected{
+        phrase("file.page-too-large", "The web page is too large or too complex. Copy its table "
+                                      "into a spreadsheet and import that.")};
     std::vector<text_table> tables;
     for (auto& [width, table] : by_width_)
       tables.push_back(std::move(table));
     if (tables.empty())
-      return tl::unexpected<std::string>{
-        "the page has no table; select the matches in the browser, and paste them into a file"};
+      return tl::unexpected{
+        phrase("file.page-without-table", "The web page has no table. Copy the matches from your "
+                                          "browser into a text file and import that.")};
     return tables;
   }
 
@@ -219,7 +222,7 @@ bool is_web_page(std::string_view text) noexcept {
   return trimmed(text).starts_with('<') && trimmed(text).ends_with('>');
 }
 
-tl::expected<std::vector<text_table>, std::string> read_web_page(std::string_view text) {
+tl::expected<std::vector<text_table>, phrase> read_web_page(std::string_view text) {
   return page_reader{}.read(text);
 }
 

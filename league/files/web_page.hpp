@@ -18,6 +18,6 @@ bool is_web_page(std::string_view text) noexcept;
 /// before a table is a row of it. Nothing that the page names is fetched.
 /// @param text as read_text() gives it
 /// @returns the tables, or what is wrong, as one sentence without the file's name
-tl::expected<std::vector<text_table>, std::string> read_web_page(std::string_view text);
+tl::expected<std::vector<text_table>, phrase> read_web_page(std::string_view text);
 
 } // namespace touchline::league

@@ -1,5 +1,6 @@
 #include "league/files/workbook.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/xml_archive.hpp"
 #include "league/match_reader.hpp"
@@ -62,12 +63,13 @@ class workbook_reader {
 public:
   explicit workbook_reader(const xml_archive& from) : from_{from} {}
 
-  tl::expected<std::vector<text_table>, std::string> read() {
+  tl::expected<std::vector<text_table>, phrase> read() {
     const auto book = from_.part("xl/workbook.xml");
     const auto links = from_.part("xl/_rels/workbook.xml.rels");
     if (!book || !links)
-      return tl::unexpected<std::string>{
-        "the file is an archive but no workbook; save the table as XLSX or CSV"};
+      return tl::unexpected{
+        phrase("file.not-a-workbook",
+               "The file is a ZIP archive, not a spreadsheet. Save the table as XLSX or CSV.")};
     const auto root = book->document_element();
     const auto settings = child(root, "workbookPr");
     is_1904_ = settings.attribute("date1904").as_bool();
@@ -94,11 +96,11 @@ public:
         sheets.push_back(std::move(*read));
       }
       if (cells_ > max_table_cells)
-        return tl::unexpected{"the workbook has more than " + std::to_string(max_table_cells)
-                              + " cells; a season needs far fewer"};
+        return tl::unexpected{too_many_cells()};
     }
     if (sheets.empty())
-      return tl::unexpected<std::string>{"the workbook has no sheet that can be read"};
+      return tl::unexpected{phrase(
+        "file.no-sheet", "The spreadsheet has no readable sheet. Save it again as XLSX or CSV.")};
     return sheets;
   }
 
@@ -208,10 +210,11 @@ bool is_workbook(std::string_view bytes) noexcept {
   return bytes.starts_with("PK\x03\x04");
 }
 
-tl::expected<std::vector<text_table>, std::string> read_workbook(std::string_view bytes) {
+tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes) {
   const auto opened = xml_archive::open(bytes);
   if (!opened)
-    return tl::unexpected<std::string>{"the workbook is damaged; save it again as XLSX"};
+    return tl::unexpected{
+      phrase("file.workbook-damaged", "The spreadsheet is damaged. Save it again as XLSX.")};
   return workbook_reader{*opened}.read();
 }
 

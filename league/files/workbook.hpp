@@ -20,7 +20,7 @@ bool is_workbook(std::string_view bytes) noexcept;
 /// Reads the sheets of a workbook. Days become YYYY-MM-DD and times HH:MM, whatever format the
 /// cells have.
 /// @returns the sheets in their order, or what is wrong, as one sentence without the file's name
-tl::expected<std::vector<text_table>, std::string> read_workbook(std::string_view bytes);
+tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes);
 
 /// What the cells of a column are. Text is never a formula, whatever it begins with.
 enum class cell_kind : std::uint8_t { text, number, day, time };

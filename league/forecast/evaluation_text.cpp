@@ -20,7 +20,7 @@ std::string percent(double share) {
 
 std::string name_of(method who) {
   constexpr std::array<const char*, method_count> names{
-    "this forecast", "the last version of the model", "the table as it stands",
+    "this forecast", "the previous model (plain)", "the current table",
     "the same odds for every match"};
   return names[static_cast<std::size_t>(who)];
 }
@@ -30,18 +30,18 @@ std::string evaluation_text(const evaluation& found) {
   using league::aligned_right;
   constexpr std::size_t name_width = 32;
   constexpr std::size_t width = 10;
-  std::string out = std::to_string(found.matches)
-                    + " matches, each forecast from the results of earlier days; lower is "
-                      "better\n\n"
-                    + aligned_left("", name_width) + aligned_right("rps", width)
-                    + aligned_right("log loss", width) + '\n';
+  std::string out
+    = std::to_string(found.matches)
+      + " matches, each forecast from earlier results only. Lower scores are better.\n\n"
+      + aligned_left("", name_width) + aligned_right("rps", width)
+      + aligned_right("log loss", width) + '\n';
   for (std::size_t who = 0; who < method_count; ++who)
     out += aligned_left(name_of(static_cast<method>(who)), name_width)
            + aligned_right(league::fixed(found.scores[who].rps, score_digits), width)
            + aligned_right(league::fixed(found.scores[who].log_loss, score_digits), width) + '\n';
-  out += "\nSaid   Happened   Cases\n";
+  out += "\nForecast   Observed   Cases\n";
   for (const auto& row : found.calibration)
-    out += aligned_right(percent(row.said), 4) + aligned_right(percent(row.happened), 11)
+    out += aligned_right(percent(row.said), 8) + aligned_right(percent(row.happened), 11)
            + aligned_right(std::to_string(row.cases), 8) + '\n';
   if (found.seasons.size() < 2)
     return out;

@@ -20,10 +20,11 @@ public:
     state_.play_offs = question.play_offs;
   }
 
-  tl::expected<season_forecast, std::string> answer() {
+  tl::expected<season_forecast, phrase> answer() {
     const auto placed = place_in_history();
     if (!placed)
-      return tl::unexpected{season_.league + ' ' + season_.season + " has no match."};
+      return tl::unexpected{phrase("forecast.no-matches", "{division} {season} has no matches.",
+                                   {{"division", season_.league}, {"season", season_.season}})};
     divide_matches();
     if (auto wrong = assume())
       return tl::unexpected{std::move(*wrong)};
@@ -64,14 +65,15 @@ private:
     return std::find(out.begin(), out.end(), team) != out.end();
   }
 
-  std::optional<std::string> assume() {
+  std::optional<phrase> assume() {
     for (const auto& assumed : question_.assumed) {
       const auto match = std::find_if(open_.begin(), open_.end(), [&](const dated_match* x) {
         return x->home == assumed.home && x->away == assumed.away;
       });
       if (match == open_.end())
-        return season_.teams[assumed.home].name + " have no match at home against "
-               + season_.teams[assumed.away].name + " to come.";
+        return phrase(
+          "forecast.no-such-match", "{home} v {away} is not one of the remaining fixtures.",
+          {{"home", season_.teams[assumed.home].name}, {"away", season_.teams[assumed.away].name}});
       open_.erase(match);
       state_.results.push_back(
         {assumed.home, assumed.away, assumed.home_goals, assumed.away_goals});
@@ -169,7 +171,7 @@ std::optional<day_number> end_of_round(const dated_season& season, int round) {
   return end;
 }
 
-tl::expected<season_forecast, std::string> forecast_season(const forecast_question& question) {
+tl::expected<season_forecast, phrase> forecast_season(const forecast_question& question) {
   return season_asked{question}.answer();
 }
 

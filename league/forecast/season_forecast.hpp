@@ -5,6 +5,7 @@
 #include "league/forecast/dated_season.hpp"
 #include "league/forecast/match_odds.hpp"
 #include "league/forecast/season_outlook.hpp"
+#include "touchline/phrase.hpp"
 
 #include <array>
 #include <cstddef>
@@ -78,6 +79,6 @@ std::optional<day_number> end_of_round(const dated_season& season, int round);
 
 /// Answers the question, or says in a sentence what is wrong with it: an assumed match that is not
 /// to come. The same question has the same answer on every machine.
-tl::expected<season_forecast, std::string> forecast_season(const forecast_question& question);
+tl::expected<season_forecast, phrase> forecast_season(const forecast_question& question);
 
 } // namespace touchline::forecast

@@ -117,7 +117,7 @@ private:
     if (league != nullptr && league->last_day >= first_day(season)) {
       if (is_same(placed, history_.seasons[league->newest])) {
         history_.notes.push_back(added.league + ' ' + added.season
-                                 + " is there twice; the first one counts.");
+                                 + " was given twice. Only the first copy is used.");
         return;
       }
       league = nullptr;

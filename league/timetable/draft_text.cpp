@@ -12,12 +12,12 @@ namespace touchline::timetable {
 namespace {
 
 std::string pairing_text(const season_wishes& wishes, const drafted_match& match) {
-  return wishes.teams[match.home] + " - " + wishes.teams[match.away];
+  return wishes.teams[match.home] + " v " + wishes.teams[match.away];
 }
 
 std::string wish_text(const season_wishes& wishes, std::size_t number) {
   const auto& one = wishes.wishes[number];
-  return one.line == 0 ? "\"" + one.text + "\" (there from the start)"
+  return one.line == 0 ? "\"" + one.text + "\" (added automatically)"
                        : "line " + std::to_string(one.line) + ", \"" + one.text + "\"";
 }
 
@@ -56,13 +56,14 @@ std::string move_text(const season_wishes& wishes, const season_draft& draft, co
 /// What to change, where no other wish is the cause.
 std::string advice_text(const season_draft& draft, const wish& wanted) {
   if (wanted.kind == wish_kind::ground && !wanted.has_pitches)
-    return "    It takes one match at a time. If it has more room, write \"ground: " + wanted.ground
-           + " (" + std::to_string(std::max(2U, wanted.number)) + " pitches)\".\n";
+    return "    The ground is assumed to hold one match at a time. If it has more pitches, write "
+           "\"ground: "
+           + wanted.ground + " (" + std::to_string(std::max(2U, wanted.number)) + " pitches)\".\n";
   if (wanted.kind == wish_kind::at_home || wanted.kind == wish_kind::away
       || wanted.kind == wish_kind::match_on)
     for (const auto& x : wanted.days)
       if (x.first == x.last && std::ranges::count(draft.matches, x.first, &drafted_match::day) == 0)
-        return "    The league has no match on " + day_text(x.first) + ".\n";
+        return "    The division has no matches on " + day_text(x.first) + ".\n";
   return {};
 }
 
@@ -130,10 +131,11 @@ std::string report_text(const season_wishes& wishes, const season_draft& draft) 
       continue;
     }
     ++count;
-    unmet += "  " + std::string{wanted.must ? "Must: " : "Wish: "} + wish_text(wishes, one.wish)
-             + '\n' + matches_text(wishes, draft, one.matches) + advice_text(draft, wanted);
+    unmet += "  " + std::string{wanted.must ? "Required: " : "Preferred: "}
+             + wish_text(wishes, one.wish) + '\n' + matches_text(wishes, draft, one.matches)
+             + advice_text(draft, wanted);
     if (!one.instead.empty())
-      unmet += "    It can be had if this gives way:\n" + joined(wishes, one.instead);
+      unmet += "    It can be met if you relax the following:\n" + joined(wishes, one.instead);
   }
   for (const auto& x : draft.matches)
     if (x.was_postponed) {
@@ -146,16 +148,17 @@ std::string report_text(const season_wishes& wishes, const season_draft& draft) 
     out
       += std::to_string(changes) + (changes == 1 ? " match moves:\n" : " matches move:\n") + moved;
   if (count == 0)
-    return out + "Every wish is met.\n";
-  out += std::to_string(count) + (count == 1 ? " wish is not met:\n" : " wishes are not met:\n")
+    return out + "All scheduling rules are met.\n";
+  out += std::to_string(count)
+         + (count == 1 ? " scheduling rule is not met:\n" : " scheduling rules are not met:\n")
          + unmet;
   if (draft.contradiction.size() == 1)
-    out += "No list was found that keeps this; change it, or let it give way with \"(if "
-           "possible)\":\n"
+    out += "No fixture list was found that meets this rule. Change it, or add \"(if possible)\" to "
+           "make it a preference:\n"
            + joined(wishes, draft.contradiction);
   if (draft.contradiction.size() > 1)
-    out += "No list was found that keeps all of these, and there is one as soon as any of them is "
-           "changed or may give way:\n"
+    out += "No fixture list was found that meets all of these rules. Change any one of them, or "
+           "add \"(if possible)\" to make it a preference:\n"
            + joined(wishes, draft.contradiction);
   return out;
 }

@@ -38,7 +38,7 @@ void avoid_lost_days(const std::vector<kept_match>& kept, season_wishes& wishes)
     added.kind = wish_kind::match_not_on;
     added.match = *pairings[at];
     added.days = {{*x.postponed_from, *x.postponed_from}};
-    added.text.append(x.home).append(" - ").append(x.away).append(" was postponed from ");
+    added.text.append(x.home).append(" v ").append(x.away).append(" was postponed from ");
     added.text.append(day_text(*x.postponed_from));
   }
 }

@@ -62,7 +62,8 @@ std::string match_grid(const std::vector<std::string>& teams, const std::vector<
     }
     out += line(row.name, cells);
   }
-  out += "\nIn capitals at home, in small letters away:\n";
+  out += "\nEach cell shows the opponent, in capitals for a home match and in lower case for an "
+         "away match.\n";
   for (std::size_t team = 0; team < teams.size(); ++team)
     out += "  " + padded(codes[team], width) + teams[team] + '\n';
   return out;

@@ -83,7 +83,7 @@ tl::expected<std::vector<day_range>, std::string> read_recurring_days(std::strin
         && std::ranges::any_of(*within, [on](auto& x) { return x.contains(on); }))
       found.push_back({on, on});
   if (found.empty())
-    return tl::unexpected{"\"" + plain(text) + "\" names no day of the season"};
+    return tl::unexpected{"\"" + plain(text) + "\" does not match any date in the season"};
   return found;
 }
 

@@ -25,7 +25,7 @@ std::uint32_t number_in(std::string_view text, const std::string& where) {
   std::uint32_t value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error != std::errc{} || end != text.data() + text.size())
-    throw bad_instance{where + " is \"" + std::string{text} + "\" and should be a whole number"};
+    throw bad_instance{where + " is \"" + std::string{text} + "\" but must be a whole number"};
   return value;
 }
 
@@ -46,8 +46,7 @@ public:
   robinx_instance read(const pugi::xml_document& document) {
     const auto root = document.child("Instance");
     if (!root)
-      throw bad_instance{
-        "the file has no element Instance: it is no instance of the RobinX format"};
+      throw bad_instance{"the file is not a RobinX instance, because it has no Instance element"};
     found_.name = root.child("MetaData").child("InstanceName").text().as_string();
     read_resources(root.child("Resources"));
     read_format(root.child("Structure").child("Format"));
@@ -69,7 +68,7 @@ private:
                 slot_groups_);
     if (found_.teams.size() < 2)
       throw bad_instance{"the file has " + std::to_string(found_.teams.size())
-                         + " teams and should have at least 2"};
+                         + " teams but must have at least 2"};
   }
 
   static void read_things(const pugi::xml_node& list, const char* kind, const char* group_name,
@@ -78,7 +77,7 @@ private:
       const auto id
         = number_in(one.attribute("id").as_string(), std::string{"the id of a "} + kind);
       if (id != names.size())
-        throw bad_instance{std::string{"the ids of the "} + kind + "s are not 0, 1, 2 and so on"};
+        throw bad_instance{std::string{"the ids of the "} + kind + "s must be 0, 1, 2 and so on"};
       if (id >= most)
         throw bad_instance{"the file has more than " + std::to_string(most) + " " + kind + "s"};
       names.emplace_back(one.attribute("name").as_string());
@@ -99,16 +98,16 @@ private:
       = number_in(format.child("numberRoundRobin").text().as_string("2"), "numberRoundRobin");
     if (rules.meetings < 1 || rules.meetings > most_meetings)
       throw bad_instance{"numberRoundRobin is " + std::to_string(rules.meetings)
-                         + " and should be 1 to " + std::to_string(most_meetings)};
+                         + " but must be 1 to " + std::to_string(most_meetings)};
     const auto circle = rules.teams % 2 == 0 ? rules.teams - 1 : rules.teams;
     if (rules.slots < circle * rules.meetings)
       throw bad_instance{std::to_string(rules.teams) + " teams that meet "
                          + std::to_string(rules.meetings) + " times need "
-                         + std::to_string(circle * rules.meetings) + " slots, and the file has "
+                         + std::to_string(circle * rules.meetings) + " slots, but the file has "
                          + std::to_string(rules.slots)};
     rules.halves = std::string_view{format.child("gameMode").text().as_string()} == "P";
     if (rules.halves && (rules.meetings != 2 || rules.has_rests()))
-      throw bad_instance{"gameMode P is supported for two meetings in as few slots as possible"};
+      throw bad_instance{"gameMode P is supported only for a compact double round robin"};
   }
 
   static bad_instance unknown_member(const std::string& where, const std::string& id,
@@ -126,13 +125,13 @@ private:
     for (const auto& id : parts_of(one.attribute(attribute.c_str()).as_string(), ';')) {
       const auto number = number_in(id, where);
       if (number >= count)
-        throw unknown_member(where, id, ", and the highest is " + std::to_string(count - 1));
+        throw unknown_member(where, id, ", but the highest id is " + std::to_string(count - 1));
       found.insert(static_cast<std::uint8_t>(number));
     }
     for (const auto& id : parts_of(one.attribute(group_attribute.c_str()).as_string(), ';')) {
       const auto group = known.find(number_in(id, group_where));
       if (group == known.end())
-        throw unknown_member(group_where, id, ", a group of nobody");
+        throw unknown_member(group_where, id, ", which is a group with no members");
       found.insert(group->second.begin(), group->second.end());
     }
     return {found.begin(), found.end()};
@@ -159,7 +158,7 @@ private:
     if (text == "HA")
       return venue::either;
     throw bad_instance{std::string{attribute} + " of " + one.name() + " is \"" + std::string{text}
-                       + "\" and should be H, A or HA"};
+                       + "\" but must be H, A or HA"};
   }
 
   static std::uint32_t value(const pugi::xml_node& one, const char* attribute,
@@ -213,9 +212,8 @@ private:
       made.kind = rule_kind::apart;
       made.teams = teams(one, "");
     } else {
-      throw bad_instance{
-        "the constraint " + std::string{kind}
-        + " is not supported; known are CA1, CA2, CA3, CA4, GA1, BR1, BR2, FA2, SE1"};
+      throw bad_instance{"the constraint " + std::string{kind}
+                         + " is not supported. Use CA1, CA2, CA3, CA4, GA1, BR1, BR2, FA2 or SE1"};
     }
     add(one, std::move(made));
   }
@@ -246,11 +244,12 @@ private:
       const auto both = parts_of(meeting, ',');
       if (both.size() != 2)
         throw bad_instance{"meetings of GA1 has \"" + meeting
-                           + "\" and should have pairs such as 0,5"};
+                           + "\" but must have pairs such as 0,5"};
       const auto home = number_in(both[0], "meetings of GA1");
       const auto away = number_in(both[1], "meetings of GA1");
       if (home >= found_.teams.size() || away >= found_.teams.size() || home == away)
-        throw bad_instance{"meetings of GA1 has \"" + meeting + "\", which are no two teams"};
+        throw bad_instance{"meetings of GA1 has \"" + meeting
+                           + "\", which is not a pair of different teams"};
       add_once(found, {static_cast<team_number>(home), static_cast<team_number>(away)});
     }
     return found;
@@ -296,7 +295,7 @@ tl::expected<robinx_instance, std::string> read_robinx(std::string_view text) {
   if (!parsed) {
     const auto end = text.begin() + std::min<std::ptrdiff_t>(parsed.offset, std::ssize(text));
     return tl::unexpected{"line " + std::to_string(std::count(text.begin(), end, '\n') + 1)
-                          + " is no XML: " + parsed.description()};
+                          + " is not valid XML: " + parsed.description()};
   }
   try {
     return instance_reader{}.read(document);

@@ -40,9 +40,9 @@ public:
     if (!wishes_.last)
       shorten(rounds);
     if (slots_.size() > most_slots)
-      return tl::unexpected{"the season has " + std::to_string(slots_.size())
-                            + " weekends and midweek rounds, and at most "
-                            + std::to_string(most_slots) + " are planned; end it earlier"};
+      return tl::unexpected{"The season has " + std::to_string(slots_.size())
+                            + " weekends and midweek rounds, but the limit is "
+                            + std::to_string(most_slots) + ". End it earlier."};
     choose_rounds(rounds);
     return std::move(slots_);
   }
@@ -193,15 +193,16 @@ private:
     const auto missing = rounds - open_slots();
     auto out = std::to_string(wishes_.teams.size()) + " teams that meet "
                + how_often(wishes_.meetings) + " play " + std::to_string(rounds)
-               + " rounds, and from " + day_text(wishes_.first) + " to "
+               + " rounds, but from " + day_text(wishes_.first) + " to "
                + day_text(wishes_.last.value_or(wishes_.first + longest_season))
-               + " there are only " + std::to_string(open_slots()) + " weekends to play on: "
-               + std::to_string(missing) + " too few. Let the season begin earlier or end later";
+               + " the number of available weekends is only " + std::to_string(open_slots())
+               + ", which is " + std::to_string(missing)
+               + " too few. Start the season earlier or end it later";
     for (const auto& one : wishes_.wishes)
       if (one.kind == wish_kind::closed && one.teams.empty())
-        out += ", play on days of line " + std::to_string(one.line) + " (" + one.text + ")";
+        out += ", or reopen the dates on line " + std::to_string(one.line) + " (" + one.text + ")";
     if (wishes_.midweek.empty())
-      out += ", allow midweek rounds (\"midweek: Wednesday 19:30\")";
+      out += ", or allow midweek rounds (\"midweek: Wednesday 19:30\")";
     if (wishes_.meetings > 1)
       out += ", or let teams meet " + how_often(wishes_.meetings - 1);
     return out + ".";

@@ -125,7 +125,7 @@ void add_known_grounds(const known_grounds& known, season_wishes& wishes) {
       closing.kind = wish_kind::not_at_home;
       closing.teams = {*team};
       closing.days = days;
-      closing.text.append("the closed dates of the ground of ").append(name);
+      closing.text.append("closure dates for the ground of ").append(name);
     }
 }
 

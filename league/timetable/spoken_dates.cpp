@@ -89,7 +89,7 @@ struct partial_day {
 
 tl::unexpected<std::string> no_day(std::string_view text) {
   return tl::unexpected{"\"" + std::string{text}
-                        + "\" is no day; write it like 5 September 2026 or 2026-09-05"};
+                        + "\" is not a valid date. Write it like 5 September 2026 or 2026-09-05"};
 }
 
 /// "2026-09-05", "05/09/2026", "5.9.26".
@@ -175,10 +175,11 @@ tl::expected<calendar_day, std::string> complete(const partial_day& given, calen
        ++later)
     found = in(static_cast<int>(found.year()) + 1);
   if (!found.ok() || static_cast<int>(found.year()) < 1900 || static_cast<int>(found.year()) > 9998)
-    return tl::unexpected{"\"" + given.text + "\" is no day of the calendar"};
+    return tl::unexpected{"\"" + given.text + "\" is not a valid date"};
   const calendar_day result{found};
   if (given.on_weekday && weekday{result} != weekday{*given.on_weekday})
-    return tl::unexpected{"\"" + given.text + "\" cannot be: that day is " + day_text(result)};
+    return tl::unexpected{"\"" + given.text + "\" has the wrong weekday. That date is "
+                          + day_text(result)};
   return result;
 }
 
@@ -284,7 +285,7 @@ tl::expected<day_range, std::string> complete(const partial_range& given, calend
   if (given.open.ends_with("weekend of ")) {
     const auto friday = *from - (weekday{*from} - std::chrono::Friday);
     if (*to > friday + 3 * one)
-      return tl::unexpected{day_text(*to) + " is not at that weekend"};
+      return tl::unexpected{day_text(*to) + " is not part of that weekend"};
     return day_range{friday, friday + 3 * one};
   }
   if (given.open == "from " || given.open == "after ")
@@ -398,9 +399,9 @@ tl::expected<std::vector<playing_day>, std::string> read_playing_days(std::strin
     auto words = split(item, " ");
     const auto on = words.empty() ? std::nullopt : weekday_of(words.front());
     if (!on)
-      return tl::unexpected{"\"" + plain(item)
-                            + "\" is no weekday with a time; write it like "
-                              "Saturday 15:00"};
+      return tl::unexpected{
+        "\"" + plain(item)
+        + "\" is not a weekday with a kick-off time. Write it like Saturday 15:00"};
     words.erase(words.begin());
     if (!words.empty() && words.front() == "at")
       words.erase(words.begin());
@@ -409,7 +410,7 @@ tl::expected<std::vector<playing_day>, std::string> read_playing_days(std::strin
       time += (time.empty() ? "" : " ") + word;
     const auto kick_off = time.empty() ? usual : read_time(time);
     if (!kick_off)
-      return tl::unexpected{"\"" + time + "\" is no kick-off time; write it like 15:00"};
+      return tl::unexpected{"\"" + time + "\" is not a valid kick-off time. Write it like 15:00"};
     found.push_back({weekday{*on}, *kick_off});
     if (time.empty())
       without_time.push_back(found.size() - 1);
@@ -418,7 +419,7 @@ tl::expected<std::vector<playing_day>, std::string> read_playing_days(std::strin
         found[place].kick_off = *kick_off;
   }
   if (found.empty())
-    return tl::unexpected{std::string{"no weekday is named; write it like Saturday 15:00"}};
+    return tl::unexpected{std::string{"the weekday is missing. Write it like Saturday 15:00"}};
   return found;
 }
 
@@ -432,7 +433,7 @@ tl::expected<std::vector<day_range>, std::string> read_days(std::string_view tex
     parts.push_back(std::move(*range));
   }
   if (parts.empty())
-    return tl::unexpected{std::string{"no day is named; write it like 5 September 2026"}};
+    return tl::unexpected{std::string{"the date is missing. Write it like 5 September 2026"}};
   share_months(parts);
   std::vector<day_range> found;
   for (const auto& part : parts) {

@@ -118,7 +118,7 @@ tl::expected<wish_line, std::string> with_strength(wish_line made) {
   } else if (inside.starts_with("weight")) {
     made.weight = read_number(stripped(std::string_view{inside}.substr("weight"sv.size())));
     if (!made.weight || *made.weight < 1 || *made.weight > heaviest)
-      return tl::unexpected{"a weight is a number from 1 to " + std::to_string(heaviest)
+      return tl::unexpected{"a weight must be a number from 1 to " + std::to_string(heaviest)
                             + ", as in \"(weight 5)\""};
   } else if (inside != "must") {
     return made;
@@ -223,8 +223,8 @@ tl::expected<wish_line, std::string> read_phrase(wish_line made, const std::stri
     made.meaning = wish_key::meetings;
   } else {
     return tl::unexpected{"\"" + phrase
-                          + "\" is not understood; a wish begins with what it is about, as "
-                            "in \"closed: Ashby Town on 10 October\""};
+                          + "\" was not recognised. Start the rule with a keyword, as in \"closed: "
+                            "Ashby Town on 10 October\""};
   }
   return made;
 }
@@ -269,7 +269,8 @@ tl::expected<std::vector<wish_line>, std::string> read_wish_line(std::uint32_t n
     comment = line.find(" #", comment + 1);
   auto text = stripped(line.substr(0, comment));
   if (std::ranges::any_of(text, [](unsigned char x) { return x < ' ' && x != '\t'; }))
-    return tl::unexpected<std::string>{"it has a control character; save the wishes as plain text"};
+    return tl::unexpected<std::string>{
+      "the line contains a control character. Save the rules as plain text"};
   if (text.starts_with("- ") || text.starts_with("* "))
     text = stripped(std::string_view{text}.substr(2));
   if (text.empty() || text.starts_with('#'))

@@ -48,7 +48,7 @@ std::uint32_t number_within(std::string_view text, std::string_view what) {
       word += letter;
     else if (const auto number = read_number(std::exchange(word, {})))
       return *number;
-  throw refusal{"\"" + std::string{text} + "\" has no number; write it like \"" + std::string{what}
+  throw refusal{"\"" + std::string{text} + "\" needs a number. Write it like \"" + std::string{what}
                 + "\""};
 }
 
@@ -62,7 +62,7 @@ public:
 
   season_wishes read(std::string_view text, const known_grounds& grounds) {
     if (text.size() > most_wish_bytes)
-      throw refusal{"the wishes are longer than " + std::to_string(most_wish_bytes) + " bytes"};
+      throw refusal{"the rules are longer than " + std::to_string(most_wish_bytes) + " bytes"};
     constexpr auto mark = "\xef\xbb\xbf"sv;
     if (text.starts_with(mark))
       text.remove_prefix(mark.size());
@@ -81,12 +81,11 @@ public:
       found_.teams.clear();
     each(&wish_reader::read_frame);
     if (found_.teams.size() < league::min_league_teams || found_.teams.size() > most_teams)
-      throw refusal{"a league has 2 to " + std::to_string(most_teams)
-                    + " teams, and the wishes name " + std::to_string(found_.teams.size())
-                    + "; write them like \"teams: Ashby "
-                      "Town, Barton Rovers\" or \"teams: 12\""};
+      throw refusal{"a division needs 2 to " + std::to_string(most_teams)
+                    + " teams, but the rules name " + std::to_string(found_.teams.size())
+                    + ". List them like \"teams: Ashby Town, Barton Rovers\" or \"teams: 12\""};
     if (!first_)
-      throw refusal{"the first day of the season is missing; write it like \"from: 5 September\""};
+      throw refusal{"the season's start date is missing. Write it like \"from: 5 September\""};
     found_.first = *first_;
     if (found_.days.empty())
       found_.days = {{std::chrono::Saturday, 15 * 60}};
@@ -118,7 +117,7 @@ private:
         in_line(one.line, [&] { (this->*part_of_reading)(one); });
       } catch (refusal& refused) {
         if (one.value.ends_with(')') && one.meaning != wish_key::ground)
-          refused.reason += ", and put a remark behind a #";
+          refused.reason += ". To add a comment, start it with #";
         throw;
       }
   }
@@ -141,7 +140,7 @@ private:
         count.resize(count.size() - ending.size());
     if (const auto number = read_number(count)) {
       if (*number > most_teams)
-        throw refusal{"a league has at most " + std::to_string(most_teams) + " teams"};
+        throw refusal{"a division can have at most " + std::to_string(most_teams) + " teams"};
       for (std::uint32_t team = 1; team <= *number; ++team)
         found_.teams.push_back("Team " + std::to_string(team));
       return;
@@ -149,7 +148,7 @@ private:
     for (const auto& name : listed_items(value)) {
       const auto same = [&](const std::string& other) { return plain(other) == plain(name); };
       if (std::any_of(found_.teams.begin(), found_.teams.end(), same))
-        throw refusal{"the team " + name + " is named twice"};
+        throw refusal{"the team " + name + " is listed twice"};
       found_.teams.push_back(name);
     }
   }
@@ -170,13 +169,13 @@ private:
                       .back()
                       .last;
       if (*found_.last < found_.first)
-        throw refusal{"the season ends on " + day_text(*found_.last) + ", before it begins on "
+        throw refusal{"the season ends on " + day_text(*found_.last) + ", before it starts on "
                       + day_text(found_.first)};
     } else if (one.meaning == wish_key::meetings) {
       found_.meetings
         = plain(one.value) == "home and away" ? 2 : number_within(plain(one.value), "meetings: 2");
       if (found_.meetings < 1 || found_.meetings > most_meetings)
-        throw refusal{"teams meet 1 to " + std::to_string(most_meetings) + " times"};
+        throw refusal{"teams can meet 1 to " + std::to_string(most_meetings) + " times"};
     }
   }
 
@@ -224,7 +223,7 @@ private:
   std::vector<team_number> some_teams(const std::string& text) const {
     if (auto found = teams_named(text))
       return *found;
-    throw refusal{"\"" + text + "\" names no team of the league, or not clearly; there are "
+    throw refusal{"\"" + text + "\" does not clearly match a team. The teams are "
                   + joined(found_.teams, 24)};
   }
 
@@ -304,7 +303,7 @@ private:
     days.resize(end);
     if (const auto minutes = read_time(time))
       return minutes;
-    throw refusal{"\"" + time + "\" is no kick-off time; write it like 15:00"};
+    throw refusal{"\"" + time + "\" is not a valid kick-off time. Write it like 15:00"};
   }
 
   void read_ground(const wish_line& one) {
@@ -315,7 +314,7 @@ private:
   void check_ground(const wish_line& one) {
     for (const auto& x : found_.wishes)
       if (x.kind == wish_kind::ground && x.line == one.line && x.teams.empty())
-        throw refusal{"no team is known to play at " + x.ground + "; name its teams, as in \""
+        throw refusal{"no team is listed as playing at " + x.ground + ". List its teams, as in \""
                       + x.ground + " = " + joined({found_.teams[0], found_.teams[1]}, 2) + "\""};
   }
 
@@ -331,7 +330,7 @@ private:
         return;
       case wish_key::home_day:
         if (!add_home_day(one))
-          throw refusal{"\"" + one.value + "\" should name a team and one weekday, as in \""
+          throw refusal{"\"" + one.value + "\" must name a team and one weekday, as in \""
                         + found_.teams[0] + " on Sunday 14:00\""};
         return;
       case wish_key::kick_off:
@@ -356,7 +355,7 @@ private:
         auto made = made_of(one, is_in_turn ? wish_kind::in_turn : wish_kind::together);
         made.teams = some_teams(one.value);
         if (made.teams.size() < 2)
-          throw refusal{std::string{"it takes two teams to be at home "}
+          throw refusal{std::string{"at least two teams are needed to play at home "}
                         + (is_in_turn ? "in turn" : "together")};
         return add(std::move(made));
       }
@@ -400,9 +399,9 @@ private:
     if (part_days(value, of_somebody))
       return add(std::move(made));
     if (plain(value).find(" on ") != std::string::npos || !league_too)
-      throw refusal{"\"" + value + "\" should name a team"
+      throw refusal{"\"" + value + "\" must name a team"
                     + (league_too ? " or a ground" : std::string{})
-                    + " of the league and days, as in \"" + joined({found_.teams.front()}, 1)
+                    + " and one or more dates, as in \"" + joined({found_.teams.front()}, 1)
                     + " on 10 October\""};
     take_days(made, value);
     add(std::move(made));
@@ -422,7 +421,9 @@ private:
       = found_.first - (made.kind == wish_kind::match_on ? earliest_opening : std::chrono::days{});
     made.days = checked(read_recurring_days(text, start));
     if (is_wanted && made.days.size() > 1 && !read_days(text, start))
-      throw refusal{"\"" + text + "\" are many days; name one, or say which will not do"};
+      throw refusal{
+        "\"" + text
+        + "\" covers several dates. Give a single date, or list the dates to avoid instead"};
   }
 
   void give_rounds_their_days() {
@@ -438,7 +439,7 @@ private:
       for (const auto round : rounds) {
         auto& one = found_.wishes[number];
         if (std::cmp_greater(round, slots->size()))
-          throw refusal{"line " + std::to_string(one.line) + ": the season has "
+          throw refusal{"line " + std::to_string(one.line) + ": the season has only "
                         + std::to_string(slots->size()) + " rounds"};
         const auto& slot
           = round < 0 ? slots->back() : (*slots)[static_cast<std::size_t>(round) - 1];
@@ -463,7 +464,7 @@ private:
       };
       if (std::ranges::none_of(found_.days, is_beside)
           && std::ranges::none_of(found_.midweek, is_beside))
-        throw refusal{"the league has no rounds in that part of the week; add a line such as "
+        throw refusal{"the division has no rounds in that part of the week. Add a line such as "
                       "\"midweek: Wednesday 19:30\""};
       const auto has_time = when.find(' ') != std::string::npos;
       for (const auto team : *teams) {
@@ -500,7 +501,7 @@ private:
       return;
     }
     throw refusal{"\"" + value
-                  + "\" has no time; write it like \"kick-off: 14:00 from November to "
+                  + "\" needs a time. Write it like \"kick-off: 14:00 from November to "
                     "January\" or \"kick-off: "
                   + found_.teams[0] + " 14:00\""};
   }
@@ -548,7 +549,7 @@ private:
     made.kind = kind;
     if (part_days(value, with))
       return add(std::move(made));
-    throw refusal{"\"" + value + "\" should name two teams of the league and a day, as in \""
+    throw refusal{"\"" + value + "\" must name two of the teams and a date, as in \""
                   + found_.teams[0] + " - " + found_.teams[1] + " on 26 December\""};
   }
 
@@ -563,8 +564,8 @@ private:
     }
     const auto equals = value.find('=');
     if (equals == 0 || value.empty() || made.number == 0)
-      throw refusal{"a ground has a name, its teams and how many matches it takes in a day, as in "
-                    "\"Recreation Ground = Ashby Town, Barton Rovers (1 a day)\""};
+      throw refusal{"a ground needs a name, its teams and the number of matches it can host in a "
+                    "day, as in \"Recreation Ground = Ashby Town, Barton Rovers (1 a day)\""};
     made.ground = stripped(std::string_view{value}.substr(0, equals));
     if (equals != std::string::npos)
       made.teams = some_teams(stripped(std::string_view{value}.substr(equals + 1)));
@@ -576,7 +577,7 @@ private:
         std::erase_if(made.teams, is_there);
       } else if (const auto team = std::ranges::find_if(made.teams, is_there);
                  team != made.teams.end()) {
-        throw refusal{found_.teams[*team] + " has the ground " + other.ground + " already"};
+        throw refusal{found_.teams[*team] + " already plays at " + other.ground};
       }
     }
     if (same == nullptr)
@@ -614,13 +615,16 @@ private:
   void add_usual_wishes() {
     const auto teams = static_cast<std::uint32_t>(found_.teams.size());
     const auto rounds = league::round_count(teams, 1);
-    add_usual(wish_kind::in_a_row, "never more than 2 matches at home or away running", 2, 60);
+    add_usual(wish_kind::in_a_row, "at most 2 home or 2 away matches in a row", 2, 60);
     add_usual(wish_kind::return_match,
               "at least " + std::to_string(rounds / 2) + " rounds before the return match",
               rounds / 2, 5);
     // As many as a season has that repeats its first half (de Werra, see league/fixture_list.hpp).
     const auto few = std::max(teams * 3, 6U) * found_.meetings / 2 - 3;
-    add_usual(wish_kind::breaks, "at most " + std::to_string(few) + " breaks together", few, 5);
+    add_usual(wish_kind::breaks,
+              "at most " + std::to_string(few)
+                + " breaks (consecutive home or away matches) in total",
+              few, 5);
   }
 
   /// What it is worth that a match stays where the list has it: more than most wishes.

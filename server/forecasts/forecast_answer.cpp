@@ -82,9 +82,9 @@ void set_baselines(const forecast::method_scores& scores, Baselines& out) {
 
 } // namespace
 
-tl::expected<forecast::forecast_question, std::string> read_question(const ForecastGet& asked,
-                                                                     const forecast_material& from,
-                                                                     std::string_view dashes) {
+tl::expected<forecast::forecast_question, phrase> read_question(const ForecastGet& asked,
+                                                                const forecast_material& from,
+                                                                std::string_view dashes) {
   const auto& season = from.seasons[from.season];
   forecast::forecast_question out{from.seasons, from.season, from.by, from.play_offs,
                                   {},           {},          {},      usual_forecast_days};

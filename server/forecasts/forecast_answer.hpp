@@ -18,9 +18,9 @@ inline constexpr int usual_forecast_days = 7;
 
 /// What `asked` means for a season, or a sentence that says what is wrong with it. The question
 /// looks into `from`. `dashes` stands before the names of fields in the sentence: "--" for options.
-tl::expected<forecast::forecast_question, std::string> read_question(const ForecastGet& asked,
-                                                                     const forecast_material& from,
-                                                                     std::string_view dashes = {});
+tl::expected<forecast::forecast_question, phrase> read_question(const ForecastGet& asked,
+                                                                const forecast_material& from,
+                                                                std::string_view dashes = {});
 
 Forecast to_message(const forecast::forecast_question& question,
                     const forecast::season_forecast& found);

@@ -14,12 +14,14 @@ namespace touchline::nodes {
 
 namespace {
 
-actors::side_result refused_forecast(ErrorCode code, std::string text) {
+actors::side_result refused_forecast(ErrorCode code, phrase text) {
   return tl::unexpected{refusal{code, std::move(text)}};
 }
 
 actors::side_result node_is_ending() {
-  return refused_forecast(UNAVAILABLE, "The node that makes the forecast is ending; ask again.");
+  return refused_forecast(
+    UNAVAILABLE,
+    phrase("forecast.shutting-down", "The server is shutting down. Try again in a moment."));
 }
 
 /// Null when the read is forecast.quality.
@@ -106,8 +108,11 @@ void forecast_desk::run() {
     try {
       result = ending_ ? node_is_ending() : answer_to(asked, arrivals);
     } catch (const std::exception& failure) {
-      spdlog::error("a forecast failed: {}", failure.what());
-      result = refused_forecast(HANDLER_FAILED, "The forecast failed; the node's log says why.");
+      spdlog::error("could not calculate a forecast: {}", failure.what());
+      result = refused_forecast(
+        HANDLER_FAILED,
+        phrase("forecast.failed",
+               "The forecast could not be calculated. The server's log has the details."));
     }
     for (const auto& caller : asked.callers)
       caller.done(result);
@@ -163,11 +168,11 @@ tl::expected<forecast_material, refusal> forecast_desk::read_season(const season
 
 /// With the lock held.
 void forecast_desk::show_metrics() const {
-  show_gauge(system_, "waiting-forecasts", "Different forecasts that wait to be made.",
+  show_gauge(system_, "waiting-forecasts", "Distinct forecasts waiting to be calculated.",
              waiting_.size());
-  show_total(system_, "forecasts", "Forecasts that were made, not those that were kept.", made_);
-  show_total(system_, "refused-forecasts", "Forecasts that were refused because too many waited.",
-             refused_);
+  show_total(system_, "forecasts", "Forecasts calculated, excluding cached replies.", made_);
+  show_total(system_, "refused-forecasts",
+             "Forecast requests rejected because the queue was full or too slow.", refused_);
 }
 
 } // namespace touchline::nodes

@@ -42,14 +42,14 @@ std::string title_of(const forecast_heading& about, const forecast::season_forec
   auto out = about.season.league + ' ' + about.season.season + ", after "
              + std::to_string(found.played) + " of " + std::to_string(found.matches) + " matches";
   if (found.until != forecast::unknown_day)
-    out += ", until " + forecast::day_text(found.until);
+    out += ", up to " + forecast::day_text(found.until);
   return out + '\n';
 }
 
 std::string too_few_text(const forecast::season_forecast& found) {
-  return "\nToo few results yet: " + std::to_string(found.known_results)
-         + " are known, and a forecast needs " + std::to_string(found.needed_results)
-         + ". Those of earlier seasons count.\n";
+  return "\nThere are too few results for a forecast: it needs "
+         + std::to_string(found.needed_results) + " and has " + std::to_string(found.known_results)
+         + ". Results from earlier seasons also count.\n";
 }
 
 constexpr auto json_indent = 2;
@@ -76,7 +76,7 @@ std::string cell_text(const forecast::chance& x) {
 std::string places_text(const forecast_heading& about, const forecast::season_forecast& found,
                         size_t name_width) {
   constexpr size_t width = 4;
-  auto out = '\n' + aligned_left("Chance of each place, in %", name_width);
+  auto out = '\n' + aligned_left("Chance of each position, %", name_width);
   const auto places = found.outlook.teams.front().places.size();
   for (size_t place = 1; place <= places; ++place)
     out += aligned_right(std::to_string(place), width);
@@ -101,7 +101,7 @@ std::string forecast_text(const forecast_heading& about, const forecast::season_
   auto out = title_of(about, found);
   if (!found.has_enough_results)
     return out + too_few_text(found);
-  size_t name_width = std::string_view{"Chance of each place, in %"}.size();
+  size_t name_width = std::string_view{"Chance of each position, %"}.size();
   for (auto& team : about.season.teams)
     name_width = std::max(name_width, league::width_of(team.name));
   const auto prizes = prizes_of(about.question.by.outcome);
@@ -124,9 +124,10 @@ std::string forecast_text(const forecast_heading& about, const forecast::season_
       out += aligned_right(chance_text(team.prizes[static_cast<size_t>(what)]), width_of(what));
     out += '\n';
   }
-  return out + places_text(about, found, name_width) + "\nFrom "
+  return out + places_text(about, found, name_width) + "\nBased on "
          + count_text(about.question.options.runs)
-         + " ways in which the season may end; 8 of 10 are within the range.\n";
+         + (about.question.options.runs == 1 ? " simulation" : " simulations")
+         + " of the rest of the season. Range covers the middle 80 % of outcomes.\n";
 }
 
 std::string forecast_csv(const forecast_heading& about, const forecast::season_forecast& found) {
@@ -161,7 +162,7 @@ std::string forecast_csv(const forecast_heading& about, const forecast::season_f
 // -- matches --------------------------------------------------------------------------------------
 
 std::string date_text(const forecast::match_forecast& match) {
-  return match.day == forecast::unknown_day ? "no day yet" : forecast::day_text(match.day);
+  return match.day == forecast::unknown_day ? "date TBC  " : forecast::day_text(match.day);
 }
 
 /// "Arsenal: champion 29 % after a win, 9 % after a defeat"; empty when hardly anything hangs on
@@ -179,10 +180,10 @@ std::string matches_text(const forecast_heading& about, const forecast::season_f
   if (!found.has_enough_results)
     return out + too_few_text(found);
   if (found.upcoming.empty())
-    return out + "\nNo match is to come.\n";
+    return out + "\nThere are no upcoming matches.\n";
   const auto& teams = about.season.teams;
   const auto name_of = [&](const forecast::match_forecast& match) {
-    return teams[match.home].name + " - " + teams[match.away].name;
+    return teams[match.home].name + " v " + teams[match.away].name;
   };
   size_t width = 0;
   for (auto& match : found.upcoming)

@@ -53,8 +53,8 @@ league::play_off_result play_off_result_of(const Score& score) {
 
 } // namespace
 
-tl::expected<forecast_material, std::string> to_forecast_material(
-  const league::season_file& file, const league::rule_choice& choice) {
+tl::expected<forecast_material, phrase> to_forecast_material(const league::season_file& file,
+                                                             const league::rule_choice& choice) {
   auto by = league::rules_for(file, choice);
   if (!by)
     return tl::unexpected{by.error().message};
@@ -110,7 +110,7 @@ forecast::dated_season to_dated_season(const FixtureList& list) {
   return season;
 }
 
-tl::expected<forecast_material, std::string> to_forecast_material(const FixtureList& list) {
+tl::expected<forecast_material, phrase> to_forecast_material(const FixtureList& list) {
   auto by = actors::to_league_rules(list.rules(), list.teams(), list.fixtures());
   if (!by)
     return tl::unexpected{by.error()};
@@ -127,22 +127,28 @@ tl::expected<forecast_material, std::string> to_forecast_material(const FixtureL
   return made;
 }
 
-tl::expected<forecast::assumed_result, std::string> read_assumed_result(
+tl::expected<forecast::assumed_result, phrase> read_assumed_result(
   const std::string& field, std::string_view text, const forecast::dated_season& season) {
-  const auto wrong = [&](const std::string& why) {
-    return tl::unexpected{field + " takes a match to come and its result, as in \""
-                          + season.teams.front().name + '-' + season.teams.back().name
-                          + "=2-1\", not \"" + excerpt(text) + "\": " + why + '.'};
+  const auto wrong = [&](const phrase& why) {
+    return tl::unexpected{phrase("forecast.bad-assumption",
+                                 "\"{text}\" is not a valid value for {field}. {problem} Give an "
+                                 "unplayed match and its score, such as \"{home}-{away}=2-1\".",
+                                 {{"text", excerpt(text)},
+                                  {"field", field},
+                                  {"problem", why},
+                                  {"home", season.teams.front().name},
+                                  {"away", season.teams.back().name}})};
   };
   constexpr size_t longest_bytes = 500;
   if (text.size() > longest_bytes)
-    return wrong("it is too long");
+    return wrong(phrase("forecast.assumption-too-long", "It is too long."));
   const auto equals = text.rfind('=');
   if (equals == std::string_view::npos)
-    return wrong("there is no = before a result");
+    return wrong(phrase("forecast.assumption-without-equals", "It has no equals sign."));
   const auto score = league::read_written_score(text.substr(equals + 1));
   if (!score || !score->full_time)
-    return wrong("there is no result behind the =");
+    return wrong(
+      phrase("forecast.assumption-without-score", "It has no score after the equals sign."));
   league::season_file names;
   names.teams = season.teams;
   // Names have hyphens too, so that every one of them may be the one between the teams.
@@ -154,11 +160,14 @@ tl::expected<forecast::assumed_result, std::string> read_assumed_result(
       return forecast::assumed_result{*home, *away, static_cast<uint8_t>(score->full_time->home),
                                       static_cast<uint8_t>(score->full_time->away)};
   }
-  return wrong("these are not two teams of " + season.league + ' ' + season.season);
+  return wrong(phrase("forecast.assumption-unknown-teams",
+                      "It does not name two teams in {division} {season}.",
+                      {{"division", season.league}, {"season", season.season}}));
 }
 
-tl::expected<forecast::day_number, std::string> read_known_until(
-  const std::string& field, const std::string& text, const forecast::dated_season& season) {
+tl::expected<forecast::day_number, phrase> read_known_until(const std::string& field,
+                                                            const std::string& text,
+                                                            const forecast::dated_season& season) {
   int round = 0;
   const auto* end = text.data() + text.size();
   if (auto [stop, error] = std::from_chars(text.data(), end, round);
@@ -170,14 +179,18 @@ tl::expected<forecast::day_number, std::string> read_known_until(
     int last = 0;
     for (auto& match : season.matches)
       last = std::max(last, match.round);
-    return tl::unexpected{season.league + ' ' + season.season + " has no round " + text
-                          + " with a day; its rounds go from 1 to " + std::to_string(last) + '.'};
+    return tl::unexpected{phrase(
+      "forecast.no-such-round",
+      "{division} {season} has no scheduled round {round}. Choose a round from 1 to {last}.",
+      {{"division", season.league}, {"season", season.season}, {"round", text}, {"last", last}})};
   }
   auto written = league::read_written_day(text, season.start_year);
   if (auto day = written ? written->certain() : std::nullopt)
     return forecast::number_of(std::chrono::year{day->year} / day->month / day->day);
-  return tl::unexpected{field + " takes a round, as 20, or a day, as 2026-03-01; not \""
-                        + excerpt(text) + "\"."};
+  return tl::unexpected{phrase("forecast.bad-cut-off",
+                               "\"{text}\" is not a valid value for {field}. Give a round, such as "
+                               "20, or a date, such as 2026-03-01.",
+                               {{"text", excerpt(text)}, {"field", field}})};
 }
 
 } // namespace touchline::nodes

@@ -24,22 +24,23 @@ struct forecast_material {
 };
 
 /// The season of a file with its rules, without other seasons; a sentence when the rules cannot be.
-tl::expected<forecast_material, std::string> to_forecast_material(
-  const league::season_file& file, const league::rule_choice& choice);
+tl::expected<forecast_material, phrase> to_forecast_material(const league::season_file& file,
+                                                             const league::rule_choice& choice);
 
 /// The season of a league, in the same way.
-tl::expected<forecast_material, std::string> to_forecast_material(const FixtureList& list);
+tl::expected<forecast_material, phrase> to_forecast_material(const FixtureList& list);
 
 /// A season of the league as one among others.
 forecast::dated_season to_dated_season(const FixtureList& list);
 
 /// The result that `text` assumes of a match to come: "Arsenal-Chelsea=2-1". Names may be
 /// shortened. `field` is what a refusal calls the place of the text.
-tl::expected<forecast::assumed_result, std::string> read_assumed_result(
+tl::expected<forecast::assumed_result, phrase> read_assumed_result(
   const std::string& field, std::string_view text, const forecast::dated_season& season);
 
 /// The day up to which results are known when somebody says "after 20", a round, or a day.
-tl::expected<forecast::day_number, std::string> read_known_until(
-  const std::string& field, const std::string& text, const forecast::dated_season& season);
+tl::expected<forecast::day_number, phrase> read_known_until(const std::string& field,
+                                                            const std::string& text,
+                                                            const forecast::dated_season& season);
 
 } // namespace touchline::nodes

@@ -74,9 +74,10 @@ public:
       return site.error();
     if (!site || !site->without_forecast())
       return std::nullopt;
-    return refusal{NOT_FOUND, "The league " + league
-                                + " has switched its forecast off; its administrators switch it on "
-                                  "under \"Public pages\", or with site.update."};
+    return refusal{NOT_FOUND, phrase("forecast.turned-off",
+                                     "The forecast for {division, division} is turned off. An "
+                                     "administrator can turn it on under \"Public pages\".",
+                                     {{"division", league}})};
   }
 
   /// Adds the newest of some seasons of a league.
@@ -103,8 +104,13 @@ private:
   answer ask(Message question) {
     if (auto reply = from_.client.ask_until("forecast", std::move(question), from_.stop))
       return std::move(*reply);
-    return {{}, UNAVAILABLE, "A season that the forecast is made of does not answer; ask again.",
-            {}, 0,           false};
+    return {{},
+            UNAVAILABLE,
+            phrase("forecast.season-unavailable",
+                   "A season needed for the forecast could not be loaded. Try again in a moment."),
+            {},
+            0,
+            false};
   }
 
   template <class Body>
@@ -113,7 +119,8 @@ private:
       return tl::unexpected{refusal{reply.code, reply.text}};
     Body body;
     if (!body.ParseFromString(reply.body))
-      return tl::unexpected{refusal{DAMAGED, "An answer for the forecast is unreadable."}};
+      return tl::unexpected{
+        refusal{DAMAGED, "A reply needed for the forecast could not be parsed."}};
     return body;
   }
 

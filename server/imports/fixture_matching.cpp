@@ -141,7 +141,7 @@ std::vector<std::string> missing_matches(std::span<const Fixture> fixtures,
       auto& here = hosted[{home.team(), away.team()}];
       const auto there = hosted[{away.team(), home.team()}];
       for (; here + there < usual_meetings(rules) && 2 * here < usual_meetings(rules); ++here) {
-        out.push_back(home.name() + " – " + away.name());
+        out.push_back(home.name() + " v " + away.name());
         if (out.size() > few || out.size() * few > fixtures.size())
           return {};
       }

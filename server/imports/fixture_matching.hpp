@@ -19,7 +19,7 @@ std::vector<std::optional<size_t>> match_fixtures(const league::season_file& fil
                                                   std::span<const Fixture> fixtures,
                                                   const SeasonRules& rules);
 
-/// The few matches that a list lacks, as "Ash – Cob"; none when it is whole, or far from it.
+/// The few matches that a list lacks, as "Ash v Cob"; none when it is whole, or far from it.
 std::vector<std::string> missing_matches(std::span<const Fixture> fixtures,
                                          const FixtureList& season);
 

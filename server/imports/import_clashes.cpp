@@ -97,7 +97,8 @@ changed_matches division_of(const season_update& update) {
 
 void add_notes(const std::vector<Clash>& warnings, update_report& report) {
   for (const auto& x : warnings)
-    report.notes.push_back("Warning: " + x.text());
+    report.notes.push_back(phrase("import.warning", "Warning: {warning}",
+                                  {{"warning", phrase::restored(x.text(), x.phrase())}}));
 }
 
 } // namespace

@@ -53,15 +53,15 @@ struct known_season {
 /// One thing that an import does, or does not do, to a match.
 struct match_change {
   uint32_t number = 0;
-  std::string match;  ///< "Ash – Bay"
-  std::string before; ///< what the league has; empty for nothing
+  phrase before;      ///< what the league has; empty for nothing
+  phrase after;       ///< what the file has
   std::string after;  ///< what the file has
 };
 
 /// What an import does, in people's words.
 struct update_report {
   std::vector<std::string> new_teams;
-  std::vector<std::string> other_names; ///< names of the file that are read as those of teams
+  std::vector<phrase> other_names; ///< names of the file that are read as those of teams
   std::vector<match_change> new_matches;
   std::vector<match_change> moved;
   std::vector<match_change> called_off;
@@ -70,9 +70,9 @@ struct update_report {
   /// Results and days that stay as the league has them, though the file has others.
   std::vector<match_change> kept;
   std::vector<league::import_error> left_out;
-  std::vector<std::string> notes;
+  std::vector<phrase> notes;
   /// What only the caller can say. Nothing is done as long as there is a question.
-  std::vector<std::string> questions;
+  std::vector<phrase> questions;
   /// Those of the questions that a choice between teams answers.
   std::vector<league::team_choice> team_questions;
   uint32_t known_results = 0; ///< that the league has as the file does

@@ -79,12 +79,13 @@ SeasonRules with_season(SeasonRules written, const SeasonRules& season) {
   return written;
 }
 
-tl::expected<FixtureList, std::string> read_exported(const league::season_file& file) {
+tl::expected<FixtureList, phrase> read_exported(const league::season_file& file) {
   FixtureList list;
   google::protobuf::util::JsonParseOptions options;
   options.ignore_unknown_fields = true;
   if (!google::protobuf::util::JsonStringToMessage(file.exported, &list, options).ok())
-    return tl::unexpected<std::string>{"They are not as Touchline writes them."};
+    return tl::unexpected{
+      phrase("import.rules-unreadable", "They are not in the format that Touchline exports.")};
   take_keys(file, list);
   auto& rules = *list.mutable_rules();
   // A copy belongs to no pyramid, and has each club once.
@@ -103,9 +104,10 @@ tl::expected<FixtureList, std::string> read_exported(const league::season_file& 
   }
   if (auto known = actors::to_league_rules(rules, list.teams()); !known)
     return tl::unexpected{known.error()};
-  for (auto& wrong : {actors::check_split(rules, file.teams.size()), check_time_zones(rules)})
-    if (wrong)
-      return tl::unexpected{*wrong};
+  if (auto wrong = actors::check_split(rules, file.teams.size()))
+    return tl::unexpected{*wrong};
+  if (auto wrong = check_time_zones(rules))
+    return tl::unexpected{*wrong};
   return list;
 }
 

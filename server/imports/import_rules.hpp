@@ -17,7 +17,7 @@ SeasonRules with_season(SeasonRules written, const SeasonRules& season);
 
 /// The rules and the order of teams that an export has, with the keys of `file.teams`; or what is
 /// wrong with them, as a sentence.
-tl::expected<FixtureList, std::string> read_exported(const league::season_file& file);
+tl::expected<FixtureList, phrase> read_exported(const league::season_file& file);
 
 /// Makes the matches of an export what they were before a withdrawal or an early end struck them
 /// off, and marks those after a split: the same decisions will be made again.

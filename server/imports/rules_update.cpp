@@ -45,7 +45,7 @@ public:
   }
 
 private:
-  void note(std::string sentence) { out_.report.notes.push_back(std::move(sentence)); }
+  void note(phrase sentence) { out_.report.notes.push_back(std::move(sentence)); }
 
   std::string name_of(const std::string& team) const {
     const auto index = actors::index_of_team(season_.teams(), team);
@@ -66,7 +66,8 @@ private:
       return;
     const auto list = read_exported(file_);
     if (!list)
-      return note("The rules in the file are left out. " + list.error());
+      return note(phrase("import.rules-ignored", "The rules in the file are ignored. {problem}",
+                         {{"problem", list.error()}}));
     exported_ = list->rules();
     rewind_decisions(*exported_, file_);
     if (choice_.reading.meetings == 0)
@@ -95,8 +96,10 @@ private:
     const auto& chosen = choice_.rules.rule_set;
     auto written = choice_.written_rules;
     if (!written && !chosen.empty() && chosen != rules_.rule_set())
-      return note("The season stays under the rules " + rules_.rule_set()
-                  + "; season.update gives it others.");
+      return note(phrase("import.rule-set-kept",
+                         "The season keeps the rule set '{name}'. An import does not change an "
+                         "existing season's rule set.",
+                         {{"name", rules_.rule_set()}}));
     if (!written && exported_) {
       written = without_decisions(*exported_);
       written->set_pyramid(rules_.pyramid());
@@ -105,8 +108,10 @@ private:
     if (!written)
       return;
     if (auto others = actors::changed_rules(rules_, with_season(*written, rules_)); !others.empty())
-      note("The season keeps its rules, which are others than those of the file: " + others
-           + ". season.update gives it others.");
+      note(phrase("import.rules-kept",
+                  "The season keeps its own rules, although the file has different settings for: "
+                  "{rules}. To use those, change the season's rules.",
+                  {{"rules", others}}));
   }
 
   /// How often teams meet may show in the course of a season.
@@ -124,7 +129,9 @@ private:
         || (!shows_more && choice_.reading.meetings == 0 && parts_.empty()))
       return;
     rules_.set_meetings(meetings);
-    note("Every two teams meet " + std::to_string(meetings) + " times.");
+    note(phrase("import.meetings",
+                "Teams play each other {count, plural, one {once} =2 {twice} other {# times}}.",
+                {{"count", meetings}}));
   }
 
   /// Teams that left the table when their import was taken back come again with their matches.
@@ -162,21 +169,25 @@ private:
       if (!exported_ && std::ranges::any_of(group.teams(), [&](auto& x) {
             return part_of(x) != part_of(group.teams(0));
           }))
-        note("The file divides the league otherwise than the season does, which keeps its "
-             + group.name() + '.');
+        note(phrase("import.split-kept",
+                    "The file splits the division differently. The season keeps its section "
+                    "'{section}' unchanged.",
+                    {{"section", group.name()}}));
     if (rules_.split().points_halved() || !later_points_.empty())
       return;
     if (is_halved && season_.teams_size() <= static_cast<int>(league::max_teams))
       later_points_ = halved_points(file_, at_split);
     else if (!exported_
              && std::ranges::count(rules_.adjustments(), SPLIT_HALVING, &Adjustment::cause) == 0)
-      note("The file does not say whether points are halved at the split; all of them go on. If "
-           "the league halves them, the table and its champion may be wrong: import the file with "
-           "points_halved, a parameter over HTTP and a field of split in a file of --rules.");
+      note(phrase("import.points-not-halved",
+                  "The file does not say whether points are halved at the split, so teams keep all "
+                  "their points. If your league halves them, the table and the champions may be "
+                  "wrong. In that case, import the file with points_halved (an HTTP parameter, or "
+                  "a field of split in the --rules file)."));
   }
 
   /// Where nobody has chosen the tie-breaks, the parts of teams that were level show them.
-  tl::expected<Split, std::string> find_split_rule(FixtureList season) {
+  tl::expected<Split, phrase> find_split_rule(FixtureList season) {
     auto split = split_rule(file_, season);
     if (split || rules_.rule_set() != "standard" || !rules_.tie_breaks().empty()
         || !choice_.rules.rule_set.empty())
@@ -187,8 +198,11 @@ private:
         season.mutable_rules()->add_tie_breaks(x);
       if (auto other = split_rule(file_, season)) {
         *rules_.mutable_tie_breaks() = season.rules().tie_breaks();
-        note(std::string{first == WINS ? "Wins" : "Head-to-head points"}
-             + " count before goal difference: so the table gives the parts that the file has.");
+        note(phrase(
+          "import.tie-break-chosen",
+          "Teams that are level on points are ranked by {wins, select, true {wins} other "
+          "{head-to-head points}} before goal difference, so that the split matches the file.",
+          {{"wins", first == WINS}}));
         return other;
       }
     }
@@ -200,11 +214,13 @@ private:
     return at == parts_.end() ? 0 : at->second;
   }
 
-  void divide(const tl::expected<Split, std::string>& split, bool is_halved) {
+  void divide(const tl::expected<Split, phrase>& split, bool is_halved) {
     if (!split)
-      return note("The file divides the league, but " + split.error()
-                  + ". All matches count in one table, where a team of a lower part may stand "
-                    "above one of a higher part.");
+      return note(phrase("import.split-failed",
+                         "The file splits the division, but the split cannot be applied. {problem} "
+                         "All matches count in one table, so a team from a lower section may "
+                         "finish above a team from a higher one.",
+                         {{"problem", split.error()}}));
     // A season is divided at the moment at which it would end: one that is over has to go on first.
     if (known_.imports && known_.imports->over()) {
       auto longer = rules_;
@@ -213,11 +229,13 @@ private:
     }
     *rules_.mutable_split() = *split;
     rules_.mutable_split()->set_points_halved(is_halved);
-    std::string sizes;
+    std::vector<std::string> sizes;
     for (auto size : split->sizes())
-      sizes += (sizes.empty() ? "" : " and ") + std::to_string(size);
-    note("The league is divided into parts of " + sizes
-         + " teams, which stand one above the other.");
+      sizes.push_back(std::to_string(size));
+    note(phrase("import.split",
+                "The division splits into sections of {sizes, list} teams. Teams cannot move "
+                "between sections after the split.",
+                {{"sizes", sizes}}));
   }
 
   // -- what the league decided --------------------------------------------------------------------
@@ -255,6 +273,22 @@ private:
               });
   }
 
+  phrase points_note(const Adjustment& x) const {
+    auto sentence
+      = phrase("import.points",
+               "{team}: {points, plural, one {# point} other {# points}} {deducted, select, true "
+               "{deducted} other {added}}{dated, select, true { on {date, date}} other {}}.",
+               {{"team", name_of(x.team())},
+                {"points", std::abs(x.points())},
+                {"deducted", x.points() < 0},
+                {"dated", !x.date().empty()},
+                {"date", x.date()}});
+    if (x.reason().empty())
+      return sentence;
+    return phrase("import.points-reason", "{points} Reason: {reason}",
+                  {{"points", sentence}, {"reason", x.reason()}});
+  }
+
   /// What the league has said already it does not say again.
   void plan_points() {
     if (!waits_for_split())
@@ -268,8 +302,7 @@ private:
       message.set_date(x.date());
       message.set_reason(x.reason());
       message.set_cause(x.cause());
-      const league::point_decision told{x.team(), x.points(), x.date(), x.reason()};
-      note("Points of " + name_of(x.team()) + ": " + league::point_text({&told, 1}) + '.');
+      note(points_note(x));
     }
   }
 
@@ -283,13 +316,14 @@ private:
       message.set_results_stand(x.results_stand());
       message.set_date(x.date());
       message.set_reason(x.reason());
-      note(name_of(x.team()) + " withdraws, as the file says.");
+      note(phrase("import.withdrawal", "The file records that {team} withdrew.",
+                  {{"team", name_of(x.team())}}));
     }
     if (exported_->ending() == PLAYED_OUT || season_.complete() || waits_for_split())
       return;
     out_.end.emplace().set_how(exported_->ending());
     out_.end->set_reason(exported_->ending_reason());
-    note("The season ends before its last match, as the file says.");
+    note(phrase("import.ended-early", "The file records that the season ended early."));
   }
 
   league::season_file& file_;

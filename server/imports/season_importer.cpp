@@ -46,9 +46,20 @@ std::string scope_of(const std::string& season, const known_season& known) {
          + (undone > 0 ? "/undone-" + std::to_string(undone) : std::string{});
 }
 
+phrase numbered_match(uint32_t number) {
+  return phrase("import.match-number", "match {number}", {{"number", number}});
+}
+
+/// "Ash v Bay 2-1".
+phrase label_of(const match_change& x) {
+  if (x.after.json().empty())
+    return x.match + (x.after.empty() ? "" : ' ' + x.after);
+  return phrase("import.match-change", "{match} {change}",
+                {{"match", x.match}, {"change", x.after}});
+}
+
 /// What the league has refused did not happen to the match.
-void tell_refusal(uint32_t number, const std::string& label, const std::string& why,
-                  season_update& plan) {
+void tell_refusal(uint32_t number, const phrase& label, const phrase& why, season_update& plan) {
   auto& report = plan.report;
   // The file's word is new again next time.
   auto& said = *plan.said.mutable_said();
@@ -69,8 +80,10 @@ void add_report(const season_update& next, update_report& to) {
     add(to.new_matches, next.after_split);
     if (next.after_split.empty())
       to.notes.push_back(
-        std::to_string(count)
-        + " matches after the split are left out until all matches before it are decided.");
+        phrase("import.after-split",
+               "{count, plural, one {# match after the split is} other {# matches after the split "
+               "are}} skipped until every match before the split has a result.",
+               {{"count", count}}));
   }
   add(to.results, next.report.results);
   std::erase_if(to.results, is_announced);
@@ -129,7 +142,7 @@ void season_importer::remember(const season_update& plan, Message message) {
 }
 
 template <class Message>
-void season_importer::send_match(season_update& plan, Message message, const std::string& label) {
+void season_importer::send_match(season_update& plan, Message message, const phrase& label) {
   message.set_league(plan.league);
   message.set_season(plan.season);
   // Points are about a team, and no match.
@@ -157,7 +170,7 @@ void season_importer::send_match(season_update& plan, Message message, const std
 template <class Message>
 void season_importer::send_each(season_update& plan, const std::vector<Message>& messages) {
   for (auto& x : messages)
-    send_match(plan, x, "match " + std::to_string(x.number()));
+    send_match(plan, x, numbered_match(x.number()));
   client_.wait();
 }
 
@@ -265,8 +278,9 @@ tl::expected<void, refusal> season_importer::send_plan(season_update& plan) {
   if (auto done = send_matches(plan); !done)
     return done;
   if (is_upgrading_ && !plan.is_empty())
-    plan.report.notes.emplace_back(
-      "This import cannot be taken back as a whole: the upgrade of the cluster is not finished.");
+    plan.report.notes.push_back(
+      phrase("import.no-undo",
+             "This import cannot be undone in one step, because a server upgrade is in progress."));
   return client_.settle();
 }
 
@@ -367,10 +381,10 @@ tl::expected<void, refusal> season_importer::open(const season_update& plan) {
 }
 
 tl::expected<void, refusal> season_importer::send_matches(season_update& plan) {
-  std::map<uint32_t, std::string> labels;
+  std::map<uint32_t, phrase> labels;
   for (auto* list : {&plan.report.results, &plan.report.corrected, &plan.report.called_off})
     for (auto& x : *list)
-      labels[x.number] = x.match + (x.after.empty() ? "" : ' ' + x.after);
+      labels[x.number] = label_of(x);
   const auto count = plan.results.size() + plan.corrections.size() + plan.called_off.size()
                      + plan.adjustments.size() + plan.withdrawn.size() + plan.removed.size()
                      + plan.moves.size() + plan.leaving.size() + (plan.end ? 1 : 0);
@@ -382,7 +396,9 @@ tl::expected<void, refusal> season_importer::send_matches(season_update& plan) {
   send_each(plan, plan.removed);
   send_each(plan, plan.moves);
   for (auto& x : plan.adjustments)
-    send_match(plan, x, "points of " + x.team());
+    send_match(
+      plan, x,
+      phrase("import.points-label", "points adjustment for {team, team}", {{"team", x.team()}}));
   for (auto& x : plan.called_off)
     send_match(plan, x, labels[x.number()]);
   for (auto& x : plan.corrections)
@@ -396,7 +412,7 @@ tl::expected<void, refusal> season_importer::send_matches(season_update& plan) {
     pace_.wait(sent, [&] { return access_.failure().has_value() || is_told_to_stop(); });
     if (is_told_to_stop()) {
       client_.wait();
-      client_.fail({UNAVAILABLE, "The import was stopped; the same command goes on where it was."});
+      client_.fail({UNAVAILABLE, "The import was stopped. Run the same command again to resume."});
     }
     if (client_.failed())
       break;
@@ -405,11 +421,13 @@ tl::expected<void, refusal> season_importer::send_matches(season_update& plan) {
   }
   client_.wait();
   for (auto& x : plan.leaving) {
-    send_match(plan, x, "withdrawal of " + x.team());
+    send_match(
+      plan, x,
+      phrase("import.withdrawal-label", "withdrawal of {team, team}", {{"team", x.team()}}));
     client_.wait();
   }
   if (plan.end)
-    send_match(plan, *plan.end, "end of the season");
+    send_match(plan, *plan.end, phrase("import.end-label", "end of the season"));
   auto done = client_.finish();
   display_.end();
   if (!done || (plan.said.said().empty() && !changes_season(plan)))
@@ -431,14 +449,18 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
   if (!known)
     return tl::unexpected{known.error()};
   if (!known->list || !known->imports || known->imports->imports().empty())
-    return tl::unexpected{refusal{NOT_FOUND, "The season " + season + " of " + league
-                                               + " has no import that could be taken back."}};
+    return tl::unexpected{
+      refusal{NOT_FOUND, phrase("import.nothing-to-undo",
+                                "Season {season} of {division, division} has no import to undo.",
+                                {{"season", season}, {"division", league}})}};
   const auto& all = known->imports->imports();
   auto at
     = import.empty() ? std::prev(all.end()) : std::ranges::find(all, import, &SeasonImport::import);
   if (at == all.end())
-    return tl::unexpected{refusal{NOT_FOUND, "The season " + season + " of " + league
-                                               + " has no import " + import + '.'}};
+    return tl::unexpected{refusal{
+      NOT_FOUND, phrase("import.not-found",
+                        "Season {season} of {division, division} has no import with the ID {id}.",
+                        {{"season", season}, {"division", league}, {"id", import}})}};
   if (auto lost = check_undo(*known->imports, known->list->rules(), *at))
     return tl::unexpected{*lost};
   scope_ = scope_of(season, *known);
@@ -460,17 +482,17 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
   plan.league = league;
   plan.season = season;
   if (plan.removal) {
-    send_match(plan, *plan.removal, "the season");
+    send_match(plan, *plan.removal, phrase("import.season-label", "the season"));
   } else {
     for (const auto& x : plan.restored)
-      send_match(plan, x, "match " + std::to_string(x.matches(0).fixture().number()));
+      send_match(plan, x, numbered_match(x.matches(0).fixture().number()));
     if (auto done = client_.finish(); !done)
       return tl::unexpected{done.error()};
     // A team with a match that stays is still in the table.
     if (!plan.report.left_out.empty())
       plan.report.notes.clear();
     else if (!plan.rules.empty())
-      send_match(plan, plan.rules.front(), "teams without a match");
+      send_match(plan, plan.rules.front(), phrase("import.teams-label", "teams with no matches"));
     client_.wait();
     auto record = plan.said;
     record.set_season(season);

@@ -78,7 +78,7 @@ private:
 
   /// A message about one match; a refusal is told in the report.
   template <class Message>
-  void send_match(season_update& plan, Message message, const std::string& label);
+  void send_match(season_update& plan, Message message, const phrase& label);
 
   /// Such messages, all answered before anything else is sent.
   template <class Message>

@@ -154,7 +154,7 @@ tl::expected<void, refusal> season_player::play_matches(const season_plan& plan,
     pace_.wait(out.played_now, [&] { return access_.failure().has_value() || is_told_to_stop(); });
     if (is_told_to_stop()) {
       client_.wait();
-      client_.fail({UNAVAILABLE, "The season was stopped; the same command goes on where it was."});
+      client_.fail({UNAVAILABLE, "The season was stopped. Run the same command again to resume."});
     }
     if (client_.failed())
       break;

@@ -50,20 +50,20 @@ std::map<std::string, size_t> split_parts(const league::season_file& file) {
   return parts;
 }
 
-tl::expected<Split, std::string> split_rule(const league::season_file& file,
-                                            const FixtureList& season) {
-  using why = tl::unexpected<std::string>;
+tl::expected<Split, phrase> split_rule(const league::season_file& file, const FixtureList& season) {
+  using why = tl::unexpected<phrase>;
   if (season.teams_size() > static_cast<int>(league::max_teams) || !season.rules().groups().empty()
       || season.rules().points_per_game())
-    return why{"the rules of the season allow no split"};
+    return why{phrase("import.split-not-allowed", "The season's rules do not allow a split.")};
   int before = 0;
   for (auto& x : file.matches) {
     before += x.split_part == 0 ? 1 : 0;
     if (x.split_part == 0 && !x.counts() && x.status != league::match_status::annulled)
-      return why{file.team_name(x.home) + " – " + file.team_name(x.away) + " has no result"};
+      return why{phrase("import.split-before-result", "{home} v {away} has no result.",
+                        {{"home", file.team_name(x.home)}, {"away", file.team_name(x.away)}})};
   }
   if (season.fixtures_size() > before)
-    return why{"the season has later matches already"};
+    return why{phrase("import.split-too-late", "The season already has later matches.")};
   auto parts = split_parts(file);
   const auto table = table_at_split(file, season);
   Split split;
@@ -73,15 +73,17 @@ tl::expected<Split, std::string> split_rule(const league::season_file& file,
     const auto& team = season.teams(row.team);
     const auto part = parts[team.team()];
     if (part != above && part > 0 && !seen.insert(part).second)
-      return why{"the table puts " + team.name()
-                 + " into another part, for want of a deduction or a tie-break"};
+      return why{phrase("import.split-differs",
+                        "The table puts {team} in a different section, so a points deduction or a "
+                        "tie-break may be missing.",
+                        {{"team", team.name()}})};
     if (part != above)
       split.add_sizes(0);
     above = part;
     ++*split.mutable_sizes()->rbegin();
   }
   if (split.sizes_size() < 2 || std::ranges::count(split.sizes(), 1u) > 0)
-    return why{"a team is left without a part"};
+    return why{phrase("import.split-lone-team", "One team would have no section to play in.")};
   // Teams that have left count for the last part.
   *split.mutable_sizes()->rbegin()
     += static_cast<uint32_t>(season.teams_size()) - static_cast<uint32_t>(table.size());

@@ -17,11 +17,9 @@ namespace touchline::nodes {
 /// The part of each team that plays after the split, by its key; empty when there is no split.
 std::map<std::string, size_t> split_parts(const league::season_file& file);
 
-/// The rule that divides the season as the file does, or why there is none, as a part of a
-/// sentence.
+/// The rule that divides the season as the file does, or why there is none.
 /// @param season its teams, its rules and the matches that it has
-tl::expected<Split, std::string> split_rule(const league::season_file& file,
-                                            const FixtureList& season);
+tl::expected<Split, phrase> split_rule(const league::season_file& file, const FixtureList& season);
 
 /// What takes half of the points that the teams had at the split.
 std::vector<Adjustment> halved_points(const league::season_file& file, const FixtureList& season);

@@ -3,6 +3,7 @@
 #include "actors/fixture_manager/meetings.hpp"
 #include "actors/season_rules.hpp"
 #include "server/imports/import_rules.hpp"
+#include "server/imports/report_phrases.hpp"
 #include "server/imports/season_update.hpp"
 
 #include <algorithm>
@@ -43,11 +44,12 @@ std::string decided_team(const SeasonRules& imported, const SeasonRules& now) {
 
 class undo_planner {
 public:
-  undo_planner(const Imports& season, const SeasonImport& import)
+  undo_planner(const Imports& season, const FixtureList& list, const SeasonImport& import)
     : season_{season},
+      list_{list},
       import_{import} {}
 
-  season_update plan(const FixtureList& list) {
+  season_update plan() {
     out_.said.set_import(import_.import());
     out_.said.set_undone(true);
     for (auto& before : import_.before())
@@ -55,11 +57,12 @@ public:
         restore(before);
     for (auto number : import_.added())
       remove(number);
-    remove_teams(list);
-    if (const auto rules = actors::without_import(list.rules(), import_);
-        !out_.removal && rules.SerializeAsString() != list.rules().SerializeAsString())
-      out_.report.notes.emplace_back(
-        "Points, withdrawals and rules that came with this import go with it.");
+    remove_teams(list_);
+    if (const auto rules = actors::without_import(list_.rules(), import_);
+        !out_.removal && rules.SerializeAsString() != list_.rules().SerializeAsString())
+      out_.report.notes.push_back(phrase(
+        "import.undo-decisions",
+        "Points adjustments, withdrawals and rule changes from this import are also undone."));
     return std::move(out_);
   }
 
@@ -70,7 +73,7 @@ private:
 
   bool is_added(uint32_t number) const { return std::ranges::count(import_.added(), number) > 0; }
 
-  static std::string name_of(const Fixture& x) { return x.home() + " – " + x.away(); }
+  std::string name_of(const Fixture& x) const { return match_title(list_.teams(), x); }
 
   /// Whether the import has put a match with the other hosts in the place of this one.
   bool was_exchanged(const Fixture& x) const {
@@ -97,11 +100,12 @@ private:
   }
 
   void report_result(const Fixture& x, const Fixture& before) {
-    const auto score = x.has_score() ? score_text(x.score()) : "no result";
+    const auto score = x.has_score() ? reported_score(x.score()) : reported_no_result();
     if (!before.has_score() && (x.has_score() || x.state() == ABANDONED || x.state() == VOID))
-      out_.report.results.push_back({x.number(), name_of(x), score_text(x.score()), ""});
+      out_.report.results.push_back({x.number(), name_of(x), reported_score(x.score()), ""});
     else if (!has_same_score(x, before))
-      out_.report.corrected.push_back({x.number(), name_of(x), score, score_text(before.score())});
+      out_.report.corrected.push_back(
+        {x.number(), name_of(x), score, reported_score(before.score())});
   }
 
   /// Also notes the earlier date as the file's, so that a file that has another one moves it again.
@@ -109,7 +113,7 @@ private:
     auto& said = *out_.said.mutable_said()->rbegin();
     if (before.state() == POSTPONED && x.state() != POSTPONED) {
       said.set_state(POSTPONED);
-      out_.report.moved.push_back({x.number(), name_of(x), x.date(), "postponed"});
+      out_.report.moved.push_back({x.number(), name_of(x), x.date(), reported_state(POSTPONED)});
     }
     if (before.date().empty()
         || (x.date() == before.date() && x.time() == before.time()
@@ -125,7 +129,7 @@ private:
   void restore(const Fixture& before) {
     const auto& x = now(before.number());
     if (was_entered(season_, import_, x) && !has_same_score(x, before)) {
-      out_.report.kept.push_back({x.number(), name_of(x), score_text(x.score()), ""});
+      out_.report.kept.push_back({x.number(), name_of(x), reported_score(x.score()), ""});
       return;
     }
     forget(before);
@@ -133,7 +137,8 @@ private:
       if (!was_exchanged(x))
         return;
       returning_.insert({x.home(), x.away()});
-      out_.report.moved.push_back({x.number(), name_of(x), "removed", before.date()});
+      out_.report.moved.push_back(
+        {x.number(), name_of(x), phrase("import.removed", "removed"), before.date()});
     }
     report_result(x, before);
     report_date(x, before);
@@ -166,7 +171,8 @@ private:
       (is_added(x.number()) ? going : staying).insert({x.home(), x.away()});
     if (staying.empty() && is_added(1)) {
       out_.removal.emplace().set_with_results(true);
-      out_.report.notes.emplace_back("The season came with this import, and is removed.");
+      out_.report.notes.push_back(phrase(
+        "import.undo-season-removed", "This import created the season, so the season is removed."));
       return;
     }
     auto rules = without_decisions(list.rules());
@@ -174,13 +180,16 @@ private:
       if (going.contains(x.team()) && !staying.contains(x.team())
           && !actors::is_expelled(list.rules(), x.team())) {
         rules.add_expelled(x.team());
-        out_.report.notes.push_back(x.name() + " has no match left, and leaves the table.");
+        out_.report.notes.push_back(phrase(
+          "import.undo-team-removed", "{team} has no matches left and is removed from the table.",
+          {{"team", x.name()}}));
       }
     if (rules.expelled_size() > list.rules().expelled_size())
       *out_.rules.emplace_back().mutable_rules() = std::move(rules);
   }
 
   const Imports& season_;
+  const FixtureList& list_;
   const SeasonImport& import_;
   season_update out_;
   /// Teams of the matches that the import removed and that come back.
@@ -191,21 +200,26 @@ private:
 
 season_update plan_undo(const Imports& season, const FixtureList& list,
                         const SeasonImport& import) {
-  return undo_planner{season, import}.plan(list);
+  return undo_planner{season, list, import}.plan();
 }
 
 std::optional<refusal> check_undo(const Imports& season, const SeasonRules& rules,
                                   const SeasonImport& import) {
   if (const auto team = decided_team(import.rules_after(), rules);
       !import.has_rules_before() && import.has_rules_after() && !team.empty())
-    return refusal{CONFLICT, "The season came with this import, and something was decided about "
-                               + team + " since; take that back first, or remove the season."};
+    return refusal{
+      CONFLICT, phrase("import.undo-after-decision",
+                       "This import created the season, and {team, team} has since had a points "
+                       "adjustment, withdrawal or merger. Undo that first, or remove the season.",
+                       {{"team", team}})};
   for (auto number : import.added())
     if (const auto& x = season.fixtures(static_cast<int>(number) - 1);
         was_entered(season, import, x))
-      return refusal{CONFLICT, x.home() + " against " + x.away()
-                                 + " came with this import, and its result was entered by hand; "
-                                   "take such results back first, or remove the season."};
+      return refusal{CONFLICT,
+                     phrase("import.undo-after-result",
+                            "This import added {home, team} v {away, team}, and its result was "
+                            "entered by hand. Remove any such results first, or remove the season.",
+                            {{"home", x.home()}, {"away", x.away()}})};
   return std::nullopt;
 }
 

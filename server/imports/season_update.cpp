@@ -2,12 +2,14 @@
 
 #include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
+#include "league/file_errors.hpp"
 #include "league/files/team_matching.hpp"
 #include "league/match_reader.hpp"
 #include "league/team_names.hpp"
 #include "server/imports/fixture_matching.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/local_times.hpp"
+#include "server/imports/report_phrases.hpp"
 #include "server/imports/rules_update.hpp"
 #include "server/imports/season_split.hpp"
 #include "server/seasons/season_messages.hpp"
@@ -68,11 +70,13 @@ place with_changes(place present, const place& before, const place& after) {
   return present;
 }
 
-std::string text_of(const place& x) {
-  auto text = x.date.empty() ? std::string{"no day"} : x.date;
-  if (!x.time.empty())
-    text += ' ' + x.time;
-  return x.ground.empty() ? text : text + ", " + x.ground;
+phrase text_of(const place& x) {
+  auto details = x.time.empty() ? std::string{} : ' ' + x.time;
+  if (!x.ground.empty())
+    details += ", " + x.ground;
+  if (x.date.empty())
+    return phrase("import.no-date", "no date{details}", {{"details", details}});
+  return x.date + details;
 }
 
 /// The same match seen from the other side. Its ground is that of the former home team.
@@ -120,9 +124,10 @@ public:
     describe_season();
     plan_rules(file_, known_, choice_, season_, out_);
     if (!to_local_times(file_.matches, actors::time_zone_of(season_.rules())))
-      out_.report.notes.emplace_back(
-        "The file gives times in UTC or with an offset, and the season has no time zone: they are "
-        "taken as written. Give it one with season.update and import the file again.");
+      out_.report.notes.push_back(
+        phrase("import.no-time-zone",
+               "The file gives times in UTC or with an offset, but the season has no time zone, so "
+               "they are not converted. Set the season's time zone, then import the file again."));
     auto later = take_later_matches();
     find_matches();
     plan_list();
@@ -133,7 +138,10 @@ public:
     annul_drawn_matches();
     tell_later_matches(later);
     for (auto& x : missing_matches(fixtures_, season_))
-      out_.report.notes.push_back(x + " is missing; the season is not complete without it.");
+      out_.report.notes.push_back(phrase(
+        "import.missing-match",
+        "{match} is missing from the fixture list. The season cannot be completed without it.",
+        {{"match", x}}));
     out_.fixtures_before = static_cast<uint32_t>(known_count_);
     out_.fixtures_after = static_cast<uint32_t>(fixtures_.size());
     return std::move(out_);
@@ -154,7 +162,8 @@ private:
     // A replay asks nobody: in a new season, a club that may be another one is a club of its own.
     if (choice_.own_league && !known_.list && choice_.teams.empty())
       for (auto& x : matches.questions)
-        out_.report.notes.push_back(x + " It is taken for a new one.");
+        out_.report.notes.push_back(phrase(
+          "import.assumed-new-team", "{question} It is treated as a new team.", {{"question", x}}));
     else
       std::tie(out_.report.questions, out_.report.team_questions)
         = std::pair{std::move(matches.questions), std::move(matches.choices)};
@@ -220,7 +229,8 @@ private:
     if (fresh.empty())
       return;
     for (auto& name : fresh)
-      out_.report.other_names.push_back(name + " is " + known.name);
+      out_.report.other_names.push_back(phrase("import.other-name", "{name} is treated as {team}",
+                                               {{"name", name}, {"team", known.name}}));
     add_aliases(known.key, fresh);
   }
 
@@ -270,7 +280,7 @@ private:
       out_.report.new_matches.push_back({0, name_of(x), "", text_of(place_of(x, {}))});
       if (x.counts())
         out_.report.results.push_back(
-          {0, name_of(x), "", actors::score_text(to_result(file_, x).score())});
+          {0, name_of(x), "", reported_score(to_result(file_, x).score())});
     }
     for (size_t i = 0; i < file_.matches.size(); ++i)
       if (const auto& x = file_.matches[i]; x.split_part > 0 && fixture_of_[i] != nullptr)
@@ -288,9 +298,9 @@ private:
       auto& message = out_.results.emplace_back();
       message.set_number(x->number());
       message.set_abandoned(ANNULLED);
-      message.set_reason("not played after the league was divided");
+      message.set_reason("Not played after the division was split");
       out_.report.called_off.push_back(
-        {x->number(), x->home() + " – " + x->away(), x->date(), "annulled"});
+        {x->number(), match_title(season_.teams(), *x), x->date(), reported_state(VOID)});
       remember(x->number());
     }
   }
@@ -324,11 +334,16 @@ private:
       const auto& known = hosted[teams_of(match)];
       if (known.size() == 1 && !known.front()->date().empty())
         return false;
-      const auto why = std::string{"it has a score but no day, and the league has "}
-                       + (known.size() > 1 ? "several such matches" : "no day for this match");
+      const auto why = known.size() > 1 ? phrase("import.undated-result-ambiguous",
+                                                 "This result has no date, and the fixture list "
+                                                 "has more than one such match. Add the date.")
+                                        : phrase("import.undated-result",
+                                                 "This result has no date, and the fixture list "
+                                                 "has no date for the match. Add the date.");
+      const auto where = league::place_phrase(match.place);
       out_.report.left_out.push_back({league::import_code::missing_field,
-                                      out_.record.file() + ", " + match.place + ": " + why + '.',
-                                      match.number, 0, match.place, why});
+                                      league::in_file(out_.record.file(), where, why), match.number,
+                                      0, where, why});
       return true;
     });
   }
@@ -343,8 +358,9 @@ private:
       if (auto& match = file_.matches[i]; is_exchanged(i) && fixture_of_[i]->reversed()) {
         const auto listed = name_of(match);
         swap_sides(match);
-        out_.report.notes.push_back(listed + " has been reversed, and is read as " + name_of(match)
-                                    + '.');
+        out_.report.notes.push_back(
+          phrase("import.reversed", "{listed} has been reversed, so it is imported as {match}.",
+                 {{"listed", listed}, {"match", name_of(match)}}));
       }
   }
 
@@ -353,7 +369,7 @@ private:
   }
 
   std::string name_of(const season_match& x) const {
-    return file_.team_name(x.home) + " – " + file_.team_name(x.away);
+    return file_.team_name(x.home) + " v " + file_.team_name(x.away);
   }
 
   // -- the list -----------------------------------------------------------------------------------
@@ -383,9 +399,11 @@ private:
         add(i);
     }
     if (too_late > 0)
-      out_.report.notes.push_back("The league matches of the season are over; "
-                                  + std::to_string(too_late)
-                                  + " matches that the file has more are left out.");
+      out_.report.notes.push_back(
+        phrase("import.season-over",
+               "The season's league matches are over, so {count, plural, one {# extra match in the "
+               "file is} other {# extra matches in the file are}} skipped.",
+               {{"count", too_late}}));
     finish_list();
   }
 
@@ -399,10 +417,10 @@ private:
     const auto& match = file_.matches[index];
     auto& known = *std::exchange(fixture_of_[index], nullptr);
     (is_held ? out_.report.kept : out_.report.called_off)
-      .push_back(
-        {known.number(), file_.team_name(match.away) + " – " + file_.team_name(match.home),
-         known.has_score() ? actors::score_text(known.score()) : text_of(present_place(known)),
-         "hosted by " + file_.team_name(match.home)});
+      .push_back({known.number(), file_.team_name(match.away) + " v " + file_.team_name(match.home),
+                  known.has_score() ? reported_score(known.score()) : text_of(present_place(known)),
+                  phrase("import.other-home-team", "{team} at home",
+                         {{"team", file_.team_name(match.home)}})});
     if (is_held)
       return;
     remember(known.number());
@@ -559,8 +577,8 @@ private:
     }
     if (!known_.list && list.fixtures().empty())
       out_.report.questions.push_back(
-        "No match of the file has a day, and the league has no such season; add a column with the "
-        "days, or import the fixture list first.");
+        phrase("import.no-dates", "The file has no match dates, and this season does not exist "
+                                  "yet. Add a date column, or import the fixture list first."));
     else if (!list.fixtures().empty())
       out_.list = std::move(list);
   }
@@ -615,9 +633,11 @@ private:
       return;
     }
     if (match.status == league::match_status::awarded)
-      out_.report.notes.push_back(name_of(match)
-                                  + " was awarded, and the file does not say to whom; it stays "
-                                    "open. H-W and A-W say it, or a score.");
+      out_.report.notes.push_back(
+        phrase("import.awarded-without-winner",
+               "{match} was awarded, but the file does not say to which team, so no result is "
+               "imported. Enter a score, or H-W or A-W for a home or away walkover.",
+               {{"match", name_of(match)}}));
     said.set_state(state_of(match));
     const auto is_new = before == said_.end() || before->second.state() != said.state();
     if (said.state() != SCHEDULED && fixture.has_score())
@@ -654,12 +674,12 @@ private:
 
   void take_score(const season_match& match, const Fixture& fixture, ResultCreate result,
                   bool is_new) {
-    const auto text = actors::score_text(result.score());
+    const auto text = reported_score(result.score());
     if (!fixture.has_score()) {
       if (is_over() && fixture.number() <= known_count_ && !choice_.corrections)
         return;
       if (fixture.state() == VOID || (!is_new && fixture.revision() > 0)) {
-        out_.report.kept.push_back({fixture.number(), name_of(match), "no result", text});
+        out_.report.kept.push_back({fixture.number(), name_of(match), reported_no_result(), text});
         return;
       }
       if (match.date && fixture.state() == POSTPONED)
@@ -673,7 +693,7 @@ private:
       ++out_.report.known_results;
       return;
     }
-    const match_change change{fixture.number(), name_of(match), actors::score_text(fixture.score()),
+    const match_change change{fixture.number(), name_of(match), reported_score(fixture.score()),
                               text};
     if (!choice_.corrections || !is_new) {
       out_.report.kept.push_back(change);
@@ -696,15 +716,11 @@ private:
     remember(fixture.number());
   }
 
-  static std::string word_for(FixtureState state) {
-    return state == POSTPONED ? "postponed" : state == VOID ? "annulled" : "abandoned";
-  }
-
   /// The league has a result, and the file says that there is none.
   void strike_result(const season_match& match, const Fixture& fixture, bool is_new) {
     const auto state = state_of(match);
-    const match_change change{fixture.number(), name_of(match), actors::score_text(fixture.score()),
-                              word_for(state)};
+    const match_change change{fixture.number(), name_of(match), reported_score(fixture.score()),
+                              reported_state(state)};
     if (!choice_.corrections || !is_new) {
       out_.report.kept.push_back(change);
       if (is_new)
@@ -734,7 +750,7 @@ private:
     if (fixture.state() == state || fixture.state() == VOID)
       return;
     out_.report.called_off.push_back(
-      {fixture.number(), name_of(match), text_of(listed_place(fixture)), word_for(state)});
+      {fixture.number(), name_of(match), text_of(listed_place(fixture)), reported_state(state)});
     remember(fixture.number());
     if (state == POSTPONED)
       return postpone(match, fixture);
@@ -775,7 +791,7 @@ private:
         result.mutable_score()->set_shootout_away(static_cast<uint32_t>(match.shoot_out->away));
       }
       out_.report.results.push_back(
-        {at->number(), name_of(match), "", actors::score_text(result.score())});
+        {at->number(), name_of(match), "", reported_score(result.score())});
       out_.results.push_back(std::move(result));
       remember(at->number());
     }
@@ -804,8 +820,8 @@ bool season_update::is_empty() const {
          && adjustments.empty() && leaving.empty() && !end;
 }
 
-tl::expected<import_target, std::string> target_of(const league::season_file& file,
-                                                   const import_choice& choice) {
+tl::expected<import_target, phrase> target_of(const league::season_file& file,
+                                              const import_choice& choice) {
   auto rules = league::rules_for(file, choice.rules);
   if (!rules)
     return tl::unexpected{rules.error().message};

@@ -18,8 +18,8 @@ struct import_target {
 };
 
 /// The league and season that a file's season is for, and the rules if it is new.
-tl::expected<import_target, std::string> target_of(const league::season_file& file,
-                                                   const import_choice& choice);
+tl::expected<import_target, phrase> target_of(const league::season_file& file,
+                                              const import_choice& choice);
 
 /// Compares a file with what the league knows. `import` names the import, and `file_name` its file.
 season_update plan_update(const league::season_file& file, const import_target& target,

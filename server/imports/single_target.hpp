@@ -9,13 +9,17 @@
 namespace touchline::nodes {
 
 /// A sentence when a file with several leagues would pour them all into `league`.
-inline std::optional<std::string> check_single_target(const league::file_contents& file,
-                                                      const std::string& league) {
+inline std::optional<phrase> check_single_target(const league::file_contents& file,
+                                                 const std::string& league) {
   for (const auto& one : file.seasons)
     for (const auto& other : file.seasons)
       if (!league.empty() && one.league != other.league && one.season == other.season)
-        return "The file has several leagues, as \"" + one.league + "\" and \"" + other.league
-               + "\", and " + league + " is one; bring its matches alone, or name no league.";
+        return phrase(
+          "import.several-divisions",
+          "The file contains several divisions, including \"{first}\" and \"{second}\", so it "
+          "cannot be imported into {division, division}. Use a file with only that division's "
+          "matches, or import this file without choosing a division.",
+          {{"first", one.league}, {"second", other.league}, {"division", league}});
   return std::nullopt;
 }
 

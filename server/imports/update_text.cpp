@@ -38,11 +38,32 @@ void add_list(std::string& out, const List& list, const std::string& title) {
     out += "  and " + std::to_string(list.size() - shown_lines) + " more\n";
 }
 
+/// An empty string stands for a text that needs no translation.
+nlohmann::json phrases_of(const std::vector<phrase>& list) {
+  auto out = nlohmann::json::array();
+  for (const auto& x : list)
+    out.push_back(x.json());
+  return out;
+}
+
+nlohmann::json texts_of(const std::vector<phrase>& list) {
+  return std::vector<std::string>(list.begin(), list.end());
+}
+
+/// Sets the field `name`, and `name_phrase` if the text can be translated.
+void put_phrase(nlohmann::json& into, const std::string& name, const phrase& text) {
+  into[name] = text.text();
+  if (!text.json().empty())
+    into[name + "_phrase"] = text.json();
+}
+
 nlohmann::json json_of(const std::vector<match_change>& list) {
   auto out = nlohmann::json::array();
-  for (auto& x : list)
-    out.push_back(
-      {{"number", x.number}, {"match", x.match}, {"before", x.before}, {"after", x.after}});
+  for (auto& x : list) {
+    out.push_back({{"number", x.number}, {"match", x.match}});
+    put_phrase(out.back(), "before", x.before);
+    put_phrase(out.back(), "after", x.after);
+  }
   return out;
 }
 
@@ -51,52 +72,57 @@ nlohmann::json json_of(const std::vector<match_change>& list) {
 std::string update_text(const season_update& update, bool is_preview) {
   const auto& x = update.report;
   auto out = update.league_name + ' ' + update.season + " (" + update.league + '/' + update.season
-             + ")" + (is_preview ? ", nothing is changed yet" : "") + '\n';
-  add_list(out, x.questions, "To be said first");
+             + ")" + (is_preview ? ": preview, nothing has been changed" : "") + '\n';
+  add_list(out, x.questions, "Answer before importing");
   add_list(out, x.new_teams, counted(x.new_teams.size(), "new team", "new teams"));
   add_list(out, x.other_names, "Other spellings");
   add_list(out, x.new_matches, counted(x.new_matches.size(), "new match", "new matches"));
-  add_list(out, x.moved, counted(x.moved.size(), "match moved", "matches moved"));
+  add_list(out, x.moved, counted(x.moved.size(), "match rearranged", "matches rearranged"));
   add_list(out, x.called_off,
-           counted(x.called_off.size(), "match called off", "matches called off"));
+           counted(x.called_off.size(), "match", "matches")
+             + " postponed, abandoned, void or replaced");
   add_list(out, x.results, counted(x.results.size(), "new result", "new results"));
   add_list(out, x.corrected, counted(x.corrected.size(), "corrected result", "corrected results"));
-  add_list(out, x.kept,
-           "Stays as the league has it, though the file has it otherwise (--corrections takes what "
-           "the file has changed)");
-  add_list(out, x.left_out, "Left out");
+  add_list(
+    out, x.kept,
+    "Different in the file, but not changed (use --corrections to apply the file's changes)");
+  add_list(out, x.left_out, "Skipped");
   add_list(out, x.notes, "Notes");
   if (x.questions.empty() && update.is_empty())
-    out += "Everything is as the file has it.\n";
+    out += "The season already matches the file.\n";
   return out;
 }
 
 std::string undo_text(const update_report& x) {
   std::string out;
-  add_list(out, x.results, counted(x.results.size(), "result taken back", "results taken back"));
+  add_list(out, x.results, counted(x.results.size(), "result removed", "results removed"));
   add_list(out, x.corrected, counted(x.corrected.size(), "result restored", "results restored"));
   add_list(out, x.moved, counted(x.moved.size(), "match moved back", "matches moved back"));
   add_list(out, x.called_off, counted(x.called_off.size(), "match removed", "matches removed"));
-  add_list(out, x.kept, "Stays, because somebody has changed it since");
-  add_list(out, x.left_out, "Could not be taken back");
+  add_list(out, x.kept, "Not undone, because it was changed after the import");
+  add_list(out, x.left_out, "Could not be undone");
   add_list(out, x.notes, "Notes");
-  return out.empty() ? "There was nothing to take back.\n" : out;
+  return out.empty() ? "There was nothing to undo.\n" : out;
 }
 
 nlohmann::json update_json(const season_update& update) {
   const auto& x = update.report;
   auto left_out = nlohmann::json::array();
-  for (auto& fault : x.left_out)
-    left_out.push_back({{"place", fault.place}, {"reason", fault.reason}});
+  for (auto& fault : x.left_out) {
+    auto& added = left_out.emplace_back();
+    put_phrase(added, "place", fault.place);
+    put_phrase(added, "reason", fault.reason);
+  }
   auto team_questions = nlohmann::json::array();
   for (const auto& choice : x.team_questions)
     team_questions.push_back(
-      {{"question", choice.question}, {"name", choice.name}, {"similar", choice.similar}});
+      {{"question", choice.question.text()}, {"name", choice.name}, {"similar", choice.similar}});
   return {{"league", update.league},
           {"season", update.season},
           {"league_name", update.league_name},
           {"new_teams", x.new_teams},
-          {"other_names", x.other_names},
+          {"other_names", texts_of(x.other_names)},
+          {"other_names_phrases", phrases_of(x.other_names)},
           {"new_matches", json_of(x.new_matches)},
           {"moved", json_of(x.moved)},
           {"called_off", json_of(x.called_off)},
@@ -104,8 +130,10 @@ nlohmann::json update_json(const season_update& update) {
           {"corrected", json_of(x.corrected)},
           {"kept", json_of(x.kept)},
           {"left_out", std::move(left_out)},
-          {"notes", x.notes},
-          {"questions", x.questions},
+          {"notes", texts_of(x.notes)},
+          {"notes_phrases", phrases_of(x.notes)},
+          {"questions", texts_of(x.questions)},
+          {"questions_phrases", phrases_of(x.questions)},
           {"team_questions", std::move(team_questions)}};
 }
 

@@ -8,6 +8,7 @@
 #include "server/history/known_seasons.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/planned_league.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <map>
@@ -278,7 +279,7 @@ tl::expected<std::string, refusal> season_before(league_access& access,
     for (const auto& key : keys) {
       const auto known = seasons_of(access.store(), key, any_number);
       if (!known)
-        return tl::unexpected{refusal{UNAVAILABLE, "The league's seasons cannot be read."}};
+        return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
       for (const auto& x : *known)
         if (x < season.season())
           latest = std::max(latest, x);

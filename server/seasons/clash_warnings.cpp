@@ -5,6 +5,7 @@
 #include "messages/pyramid.hpp"
 #include "server/seasons/clashes.hpp"
 #include "server/seasons/league_season.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <set>
@@ -53,10 +54,12 @@ void add_unknown_pitches(const LeagueSeason& season, const match_numbers& number
       const auto* ground = ground_of(season, entry, x);
       if (ground == nullptr || ground->pitches().empty() || find_pitch(*ground, x.pitch()))
         continue;
-      auto& text = *warnings.emplace_back().mutable_text();
-      text.append(ground->name()).append(" has no pitch called \"").append(x.pitch());
-      text.append("\". Check the pitch of ").append(match_title(entry.list().teams(), x));
-      text.append(".");
+      set_sentence(warnings.emplace_back(),
+                   phrase("clash.unknown-pitch",
+                          "{ground} has no pitch called \"{pitch}\". Check the pitch for {match}.",
+                          {{"ground", ground->name()},
+                           {"pitch", x.pitch()},
+                           {"match", match_title(entry.list().teams(), x)}}));
     }
 }
 
@@ -97,15 +100,18 @@ std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& cha
   add_unknown_pitches(season, numbers, out);
   if (const auto all = out.size(); all > max_clash_warnings) {
     out.resize(max_clash_warnings);
-    out.emplace_back().set_text("Not shown: " + std::to_string(all - max_clash_warnings)
-                                + " more. The Fixtures page lists them all.");
+    set_sentence(out.emplace_back(),
+                 phrase("clash.more", "Not shown: {count} more. The Fixtures page lists them all.",
+                        {{"count", all - max_clash_warnings}}));
   }
   return out;
 }
 
 Clash unchecked_warning() {
   Clash out;
-  out.set_text("Double bookings could not be checked. Look for them on the Fixtures page.");
+  set_sentence(out,
+               phrase("clash.unchecked",
+                      "Double bookings could not be checked. Look for them on the Fixtures page."));
   return out;
 }
 

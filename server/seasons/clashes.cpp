@@ -2,13 +2,13 @@
 
 #include "actors/calendar.hpp"
 #include "actors/league_values.hpp"
+#include "league/file_errors.hpp"
 #include "league/team_names.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
-#include "text/counted.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <map>
 #include <optional>
@@ -29,48 +29,44 @@ struct booked_match {
 
 using booked_matches = std::vector<const booked_match*>;
 
-/// "1 November 2026".
-std::string date_in_words(const std::string& date) {
-  static constexpr std::array months{"January",   "February", "March",    "April",
-                                     "May",       "June",     "July",     "August",
-                                     "September", "October",  "November", "December"};
-  const auto day = actors::parse_date(date);
-  if (!day)
-    return date;
-  return std::to_string(unsigned{day->day()}) + ' ' + months.at(unsigned{day->month()} - 1) + ' '
-         + std::to_string(int{day->year()});
-}
-
-/// "Ash v Bay (Division One, 10:30) and Cove v Dale (Division Two, 10:30)".
-std::string matches_in_words(const Clash& clash) {
+/// Each as "Ash v Bay (Division One, 10:30)".
+std::vector<phrase> matches_in_words(const Clash& clash) {
   constexpr int most = 4;
   const auto named = std::min(clash.matches_size(), most);
-  std::string out;
+  std::vector<phrase> out;
   for (int i = 0; i < named; ++i) {
     const auto& x = clash.matches(i);
-    if (i > 0)
-      out.append(i + 1 == clash.matches_size() ? " and " : ", ");
-    out.append(x.home_name()).append(" v ").append(x.away_name());
-    out.append(" (").append(x.league_name()).append(x.time().empty() ? "" : ", ");
-    out.append(x.time()).append(")");
+    auto text = x.home_name();
+    text.append(" v ").append(x.away_name());
+    text.append(" (").append(x.league_name()).append(x.time().empty() ? "" : ", ");
+    text.append(x.time()).append(")");
+    out.emplace_back(std::move(text));
   }
   if (named < clash.matches_size())
-    out.append(" and ").append(std::to_string(clash.matches_size() - named)).append(" more");
+    out.push_back(league::more_items(static_cast<size_t>(clash.matches_size() - named)));
   return out;
 }
 
-std::string clash_sentence(const Clash& clash) {
-  const auto rest = " on " + date_in_words(clash.date()) + ": " + matches_in_words(clash) + '.';
+phrase clash_sentence(const Clash& clash, const phrase& subject) {
+  const auto matches = matches_in_words(clash);
   switch (clash.kind()) {
     case TEAM_CLASH:
-      return clash.subject() + " has "
-             + counted(static_cast<size_t>(clash.matches_size()), "match", "matches") + rest;
+      return phrase("clash.team", "{team} has {count} matches on {date, date}: {matches, list}.",
+                    {{"team", subject},
+                     {"count", clash.matches_size()},
+                     {"date", clash.date()},
+                     {"matches", matches}});
     case GROUND_CLOSED:
-      return clash.subject() + " is closed" + rest;
+      return phrase("clash.ground-closed", "{ground} is closed on {date, date}: {matches, list}.",
+                    {{"ground", subject}, {"date", clash.date()}, {"matches", matches}});
     case DATE_CLOSED:
-      return "The calendar allows no matches" + rest;
+      return phrase("clash.date-closed",
+                    "The calendar allows no matches on {date, date}: {matches, list}.",
+                    {{"date", clash.date()}, {"matches", matches}});
     default:
-      return clash.subject() + " is double-booked" + rest;
+      return phrase("clash.double-booked",
+                    "{subject} is double-booked on {date, date}: {matches, list}.",
+                    {{"subject", subject}, {"date", clash.date()}, {"matches", matches}});
   }
 }
 
@@ -155,13 +151,13 @@ private:
     return all;
   }
 
-  void add(ClashKind kind, const std::string& subject, const booked_matches& matches) {
+  void add(ClashKind kind, const phrase& subject, const booked_matches& matches) {
     if (without_results(matches).empty())
       return;
     auto& clash = found_.emplace_back();
     clash.set_kind(kind);
     clash.set_date(matches.front()->match->date());
-    clash.set_subject(subject);
+    clash.set_subject(subject.text());
     for (const auto* x : matches) {
       auto& added = *clash.add_matches();
       added.set_league(x->division->division().league());
@@ -171,7 +167,7 @@ private:
       added.set_away_name(team_name_in(x->division->list().teams(), x->match->away()));
       added.set_time(x->match->time());
     }
-    clash.set_text(clash_sentence(clash));
+    set_sentence(clash, clash_sentence(clash, subject));
   }
 
   void check_teams(const std::vector<booked_match>& matches) {
@@ -215,20 +211,23 @@ private:
       const auto by_club = closed_by_clubs_.find(site);
       if ((first.ground && any_covers(first.ground->closed(), date))
           || (by_club != closed_by_clubs_.end() && any_covers(by_club->second, date)))
-        add(GROUND_CLOSED,
-            first.ground ? first.ground->name()
-                         : "The ground of "
-                             + team_name_in(first.division->list().teams(), first.match->home()),
-            without_results(own));
+        add(
+          GROUND_CLOSED,
+          first.ground
+            ? phrase{first.ground->name()}
+            : phrase("clash.ground-of", "The ground of {team}",
+                     {{"team", team_name_in(first.division->list().teams(), first.match->home())}}),
+          without_results(own));
     }
   }
 
   void check_referees(const std::vector<booked_match>& matches) {
-    std::map<std::string, std::pair<std::string, booked_matches>> by_account;
+    std::map<std::string, std::pair<phrase, booked_matches>> by_account;
     for (const auto& x : matches)
       if (const auto at = referees_.find({x.division, x.match->number()}); at != referees_.end()) {
         auto& [name, own] = by_account[at->second->account()];
-        name = at->second->name().empty() ? "The referee" : at->second->name();
+        name = at->second->name().empty() ? phrase("clash.referee", "The referee")
+                                          : phrase{at->second->name()};
         own.push_back(&x);
       }
     for (const auto& [account, referee] : by_account)

@@ -4,6 +4,7 @@
 #include "league/team_names.hpp"
 #include "messages/calendars.hpp"
 #include "messages/clubs.hpp"
+#include "messages/field_names.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/grounds.hpp"
 #include "messages/leagues.hpp"
@@ -24,7 +25,7 @@ namespace {
 
 tl::expected<League, refusal> read_divisions(league_access& access, optional_reads& reads,
                                              const std::string& pyramid) {
-  if (auto wrong = check_key("The league's key", pyramid))
+  if (auto wrong = check_key(field_names::league_key, pyramid))
     return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
   auto key = pyramid;
   auto out = reads.of_league<League, PyramidDescribe>(key);
@@ -168,7 +169,7 @@ tl::expected<League, refusal> read_league(league_access& access, const std::stri
 tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
                                                        const std::string& pyramid,
                                                        const std::string& season) {
-  if (auto wrong = check_key("The season's key", season))
+  if (auto wrong = check_key(field_names::season_key, season))
     return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
   optional_reads reads{access};
   auto described = read_divisions(access, reads, pyramid);

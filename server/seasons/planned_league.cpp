@@ -7,6 +7,7 @@
 #include "messages/runtime/text.hpp"
 #include "server/history/kick_off.hpp"
 #include "server/seasons/clashes.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -111,9 +112,10 @@ std::vector<ScheduleProblem> unknown_team_problems(const LeagueSeason& season,
       continue;
     auto& added = out.emplace_back();
     added.set_rule(number);
-    added.set_text("Scheduling rule " + std::to_string(number)
-                   + " names a team that is not in this season: \"" + excerpt(*unknown)
-                   + "\". Correct or remove the rule.");
+    set_sentence(added, phrase("schedule.rule-unknown-team",
+                               "Scheduling rule {number} names a team that is not in this season: "
+                               "\"{team}\". Correct or remove the rule.",
+                               {{"number", number}, {"team", excerpt(*unknown)}}));
   }
   return out;
 }
@@ -190,7 +192,8 @@ void planned_league::add_matches(const LeagueSeason::Entry& entry,
       continue;
     const auto [known, is_new] = referee_by_account_.emplace(x.account(), referee_names_.size());
     if (is_new)
-      referee_names_.push_back(x.name().empty() ? "the referee" : x.name());
+      referee_names_.push_back(x.name().empty() ? phrase("schedule.referee", "the referee")
+                                                : phrase{x.name()});
     referees[x.number()] = known->second;
   }
   for (const auto& x : entry.list().fixtures()) {
@@ -246,53 +249,60 @@ std::string planned_league::pitch_of(const scheduling::match& x) const {
   return season_.grounds(static_cast<int>(x.ground)).pitches(static_cast<int>(x.pitch));
 }
 
-std::string planned_league::rule_text(scheduling::index constraint) const {
+phrase planned_league::rule_text(scheduling::index constraint) const {
   constexpr size_t most_names = 3;
   const auto& rule = plan_.constraints[constraint];
-  std::string names;
+  std::vector<phrase> names;
   for (size_t at = 0; at < std::min(rule.teams.size(), most_names); ++at)
-    names.append(at == 0 ? "" : ", ").append(team(rule.teams[at]).name());
+    names.emplace_back(team(rule.teams[at]).name());
   if (rule.teams.size() > most_names)
-    names += " and others";
+    names.push_back(phrase("schedule.other-teams", "others"));
   switch (rule.kind) {
     case scheduling::constraint_kind::team_unavailable:
-      return "dates on which " + names + " cannot play";
+      return phrase("schedule.rule-unavailable", "dates on which {teams, list} cannot play",
+                    {{"teams", names}});
     case scheduling::constraint_kind::not_at_home:
-      return "dates on which " + names + " cannot play at home";
+      return phrase("schedule.rule-not-at-home", "dates on which {teams, list} cannot play at home",
+                    {{"teams", names}});
     case scheduling::constraint_kind::at_home:
-      return "dates on which " + names + " must play at home";
+      return phrase("schedule.rule-at-home", "dates on which {teams, list} must play at home",
+                    {{"teams", names}});
     case scheduling::constraint_kind::alternate_at_home:
-      return names + " not at home on the same date";
+      return phrase("schedule.rule-alternate", "{teams, list} not at home on the same date",
+                    {{"teams", names}});
     case scheduling::constraint_kind::match_on:
-      return "the date of " + team(rule.teams[0]).name() + " v " + team(rule.teams[1]).name();
+      return phrase("schedule.rule-match-date", "the date of {home} v {away}",
+                    {{"home", team(rule.teams[0]).name()}, {"away", team(rule.teams[1]).name()}});
     case scheduling::constraint_kind::home_day:
       break;
   }
-  return "the home day of " + names;
+  return phrase("schedule.rule-home-day", "the home match day of {teams, list}",
+                {{"teams", names}});
 }
 
-std::string planned_league::subject_of(scheduling::obstacle found) const {
+phrase planned_league::subject_of(scheduling::obstacle found) const {
   const auto place = static_cast<int>(found.subject);
   switch (found.kind) {
     case scheduling::obstacle_kind::team_busy:
       return team(found.subject).name();
     case scheduling::obstacle_kind::club_ground_closed:
-      return "the ground of " + team(found.subject).name();
+      return phrase("schedule.ground-of", "the ground of {team}",
+                    {{"team", team(found.subject).name()}});
     case scheduling::obstacle_kind::ground_closed:
     case scheduling::obstacle_kind::ground_busy:
       return season_.grounds(place).name();
     case scheduling::obstacle_kind::referee_busy:
       return referee_names_[found.subject];
     case scheduling::obstacle_kind::constraint:
-      return "scheduling rule " + std::to_string(rule_number(found.subject)) + " ("
-             + rule_text(found.subject) + ")";
+      return phrase("schedule.rule", "scheduling rule {number} ({rule})",
+                    {{"number", rule_number(found.subject)}, {"rule", rule_text(found.subject)}});
     case scheduling::obstacle_kind::out_of_order:
       return season_.divisions(place).division().name();
     case scheduling::obstacle_kind::date_closed:
     case scheduling::obstacle_kind::outside_season:
       break;
   }
-  return "the calendar";
+  return phrase("schedule.calendar", "the calendar");
 }
 
 } // namespace touchline::nodes

@@ -3,6 +3,7 @@
 
 #include "league/scheduling/match_diary.hpp"
 #include "messages/schedules.hpp"
+#include "touchline/phrase.hpp"
 
 #include <map>
 #include <optional>
@@ -62,7 +63,7 @@ public:
   uint32_t rule_number(scheduling::index constraint) const { return rule_numbers_[constraint]; }
 
   /// The name of the team, ground, referee or division of an obstacle, or its rule in words.
-  std::string subject_of(scheduling::obstacle found) const;
+  phrase subject_of(scheduling::obstacle found) const;
 
   /// Rules that fix a match between teams of different divisions, which the plan leaves out.
   const std::vector<uint32_t>& impossible_rules() const noexcept { return impossible_rules_; }
@@ -72,13 +73,13 @@ private:
   void add_teams(int place, const drafted_division* drafted);
   void add_matches(const LeagueSeason::Entry& entry, const std::vector<scheduling::index>& members);
   void add_rule(const SchedulingRule& rule, uint32_t number);
-  std::string rule_text(scheduling::index constraint) const;
+  phrase rule_text(scheduling::index constraint) const;
 
   const LeagueSeason& season_;
   scheduling::league_plan plan_;
   std::vector<const TeamRef*> teams_;
   std::vector<const Fixture*> fixtures_;
-  std::vector<std::string> referee_names_;
+  std::vector<phrase> referee_names_;
   std::vector<uint32_t> rule_numbers_;
   std::vector<uint32_t> impossible_rules_;
   std::map<std::string, scheduling::index> team_by_id_;

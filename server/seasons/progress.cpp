@@ -46,9 +46,9 @@ void progress::begin(std::string title, uint32_t total, uint32_t done) {
   if (!out_ || done == 0)
     return;
   if (done == total)
-    std::fprintf(out_, "%s: all %u results are recorded already\n", title_.c_str(), total);
+    std::fprintf(out_, "%s: all %u results are already recorded\n", title_.c_str(), total);
   else
-    std::fprintf(out_, "%s: %u of %u results are recorded already\n", title_.c_str(), done, total);
+    std::fprintf(out_, "%s: %u of %u results are already recorded\n", title_.c_str(), done, total);
 }
 
 void progress::advance(const std::string& match) {

@@ -7,9 +7,11 @@
 #include "actors/pyramid/rollover_input.hpp"
 #include "actors/pyramid/rollover_plan.hpp"
 #include "actors/team_manager/divisions.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 namespace touchline::nodes {
 
@@ -25,7 +27,7 @@ public:
     const auto bytes = states_(kind + '/' + key);
     State state;
     if (!bytes || !state.ParseFromString(*bytes))
-      failure = refusal{UNAVAILABLE, "The league cannot be read at the moment. Try again."};
+      failure = refusal{UNAVAILABLE, league_unreadable()};
     return state;
   }
 
@@ -63,8 +65,8 @@ private:
 
 tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
                                                      const RolloverRequest& request) {
-  for (const auto& wrong : {check_key("The league's key", request.pyramid()),
-                            check_key("The season's key", request.season())})
+  for (const auto& wrong : {check_key(field_names::league_key, request.pyramid()),
+                            check_key(field_names::season_key, request.season())})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
   preview_reader reader{states};

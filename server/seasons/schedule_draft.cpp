@@ -4,16 +4,18 @@
 #include "actors/league_values.hpp"
 #include "actors/pyramid/league_description.hpp"
 #include "actors/season_calendar/calendar_check.hpp"
+#include "league/file_errors.hpp"
 #include "league/fixture_list.hpp"
 #include "league/scheduling/league_draft.hpp"
 #include "league/timetable/spoken_dates.hpp"
+#include "messages/field_names.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/seasons/calendar_proposal.hpp"
 #include "server/seasons/clashes.hpp"
 #include "server/seasons/planned_league.hpp"
-#include "text/counted.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <set>
@@ -24,7 +26,7 @@ namespace {
 
 using draft_entries = std::vector<DraftRequest::Entry>;
 
-tl::unexpected<refusal> refuse_draft(std::string text) {
+tl::unexpected<refusal> refuse_draft(phrase text) {
   return tl::unexpected{refusal{INVALID_ARGUMENT, std::move(text)}};
 }
 
@@ -49,37 +51,48 @@ draft_entries entries_to_draft(const LeagueSeason& season, const DraftRequest& a
   return out;
 }
 
-std::optional<std::string> check_draft_entry(const DraftRequest::Entry& entry) {
-  for (const auto& wrong : {check_key("A division's key", entry.league()),
-                            check_name("A division's name", entry.name())})
+phrase team_listed_twice(const TeamRef& team) {
+  return phrase("schedule.team-twice", "{team} is listed twice. List each team once.",
+                {{"team", team.name()}});
+}
+
+std::optional<phrase> check_draft_entry(const DraftRequest::Entry& entry) {
+  for (const auto& wrong : {check_key(field_names::division_key, entry.league()),
+                            check_name(field_names::division_name, entry.name())})
     if (wrong)
       return wrong;
   const auto teams = static_cast<size_t>(entry.teams_size());
   if (teams < league::min_league_teams || teams > league::max_teams)
-    return entry.name() + " has " + counted(teams, "team") + ". A division needs 2 to "
-           + std::to_string(league::max_teams) + ".";
+    return phrase(
+      "schedule.division-size",
+      "{division} has {count, plural, one {# team} other {# teams}}. A division needs 2 to {most}.",
+      {{"division", entry.name()}, {"count", teams}, {"most", league::max_teams}});
   if (entry.meetings() > league::max_meetings)
-    return "The teams of " + entry.name() + " can meet 1 to " + std::to_string(league::max_meetings)
-           + " times, not " + std::to_string(entry.meetings()) + ".";
+    return phrase(
+      "schedule.division-meetings",
+      "The teams in {division} can meet 1 to {most} times, not {count}.",
+      {{"division", entry.name()}, {"most", league::max_meetings}, {"count", entry.meetings()}});
   std::set<std::string> names;
   for (const auto& x : entry.teams()) {
     for (const auto& wrong :
-         {check_key("A team's key", x.team()), check_name("A team's name", x.name())})
+         {check_key(field_names::team_key, x.team()), check_name(field_names::team_name, x.name())})
       if (wrong)
         return wrong;
     if (!names.insert(x.name()).second)
-      return x.name() + " is listed twice. List each team once.";
+      return team_listed_twice(x);
   }
   return std::nullopt;
 }
 
-std::optional<std::string> check_draft_entries(const std::string& pyramid,
-                                               const draft_entries& entries) {
+std::optional<phrase> check_draft_entries(const std::string& pyramid,
+                                          const draft_entries& entries) {
   if (entries.empty())
-    return "There is no division to draft. Add a division with teams that has no fixtures yet.";
+    return phrase("schedule.nothing-to-draft", "There is no division to draft fixtures for. Add a "
+                                               "division that has teams but no fixtures yet.");
   if (entries.size() > max_drafted_divisions)
-    return "At most " + std::to_string(max_drafted_divisions)
-           + " divisions can be drafted at once. Draft them in several parts.";
+    return phrase("schedule.too-many-divisions",
+                  "At most {most} divisions can be drafted at once. Draft fewer at a time.",
+                  {{"most", max_drafted_divisions}});
   std::set<std::string> divisions;
   std::set<std::string> teams;
   size_t matches = 0;
@@ -87,31 +100,36 @@ std::optional<std::string> check_draft_entries(const std::string& pyramid,
     if (auto wrong = check_draft_entry(entry))
       return wrong;
     if (!divisions.insert(entry.league()).second)
-      return entry.name() + " is listed twice. List each division once.";
+      return phrase("schedule.division-twice",
+                    "{division} is listed twice. List each division once.",
+                    {{"division", entry.name()}});
     for (const auto& x : entry.teams())
       if (!teams.insert(team_id(pyramid, entry.league(), x.team())).second)
-        return x.name() + " is listed twice. List each team once.";
+        return team_listed_twice(x);
     const auto size = static_cast<size_t>(entry.teams_size());
     matches += size * (size - 1) / 2 * entry.meetings();
   }
   if (matches > scheduling::max_drafted_matches)
-    return "These divisions have " + std::to_string(matches) + " matches, and at most "
-           + std::to_string(scheduling::max_drafted_matches)
-           + " can be drafted at once. Draft them in several parts.";
+    return phrase("schedule.too-many-matches",
+                  "These divisions have {count} matches, and at most {most} can be drafted at "
+                  "once. Draft fewer divisions at a time.",
+                  {{"count", matches}, {"most", scheduling::max_drafted_matches}});
   return std::nullopt;
 }
 
-std::optional<std::string> check_draft_grounds(const DraftRequest& asked) {
+std::optional<phrase> check_draft_grounds(const DraftRequest& asked) {
   if (asked.grounds_size() > actors::max_grounds)
-    return "A league can have at most " + std::to_string(actors::max_grounds) + " grounds.";
+    return phrase("schedule.too-many-grounds", "A league can have at most {most} grounds.",
+                  {{"most", actors::max_grounds}});
   for (const auto& x : asked.grounds()) {
-    for (const auto& wrong :
-         {check_key("A ground's id", x.ground_id()), check_name("A ground's name", x.name()),
-          actors::check_periods(x.closed()), actors::check_team_ids(x.teams())})
+    for (const auto& wrong : {check_key(field_names::ground_id, x.ground_id()),
+                              check_name(field_names::ground_name, x.name()),
+                              actors::check_periods(x.closed()), actors::check_team_ids(x.teams())})
       if (wrong)
         return wrong;
     if (x.pitches_size() > actors::max_pitches)
-      return "A ground can have at most " + std::to_string(actors::max_pitches) + " pitches.";
+      return phrase("schedule.too-many-pitches", "A ground can have at most {most} pitches.",
+                    {{"most", actors::max_pitches}});
   }
   return std::nullopt;
 }
@@ -185,67 +203,88 @@ void seat_drafted_divisions(const DraftRequest& asked, const draft_entries& entr
 
 // -- the answer -----------------------------------------------------------------------------------
 
-std::string shortage_text(const planned_league& planned, const DraftRequest::Entry& entry,
-                          scheduling::date_shortage shortage) {
+phrase shortage_text(const planned_league& planned, const DraftRequest::Entry& entry,
+                     scheduling::date_shortage shortage) {
   const auto& plan = planned.plan();
   if (plan.divisions[shortage.division].days.empty() && plan.midweek.empty())
-    return "The calendar has no match days for " + entry.name()
-           + ". Choose the day of the week on which it plays.";
-  return entry.name() + " needs " + counted(shortage.rounds, "date")
-         + ", but the calendar has only " + std::to_string(shortage.dates) + " from "
-         + timetable::day_text(plan.start) + " to " + timetable::day_text(plan.end)
-         + ". Start earlier, finish later" + (plan.closed.empty() ? "" : ", close fewer dates")
-         + (entry.meetings() > 1 ? ", let the teams meet less often" : "")
-         + " or add a midweek day.";
+    return phrase("schedule.no-match-days",
+                  "The calendar has no match days for {division}. Choose the day of the week on "
+                  "which it plays.",
+                  {{"division", entry.name()}});
+  return phrase("schedule.too-few-dates",
+                "{division} needs {needed, plural, one {# date} other {# dates}}, but the calendar "
+                "has only {available} from {start, date} to {end, date}. Start earlier, finish "
+                "later{closed, select, true {, close fewer dates} other {}}{repeated, select, true "
+                "{, let the teams meet less often} other {}} or add a midweek day.",
+                {{"division", entry.name()},
+                 {"needed", shortage.rounds},
+                 {"available", shortage.dates},
+                 {"start", timetable::date_text(plan.start)},
+                 {"end", timetable::date_text(plan.end)},
+                 {"closed", !plan.closed.empty()},
+                 {"repeated", entry.meetings() > 1}});
 }
 
-std::string drafted_matches_text(const planned_league& planned,
-                                 const scheduling::league_draft& draft,
-                                 const std::vector<scheduling::index>& numbers) {
+std::vector<phrase> drafted_matches_text(const planned_league& planned,
+                                         const scheduling::league_draft& draft,
+                                         const std::vector<scheduling::index>& numbers) {
   constexpr size_t most = 3;
-  std::string out;
+  std::vector<phrase> out;
   for (size_t at = 0; at < std::min(numbers.size(), most); ++at) {
     const auto& x = draft.matches[numbers[at]];
-    out.append(at == 0 ? "" : ", ").append(planned.title_of(x));
-    out.append(" on ").append(timetable::day_text(*x.day));
+    out.push_back(phrase("schedule.match-on", "{match} on {date, date}",
+                         {{"match", planned.title_of(x)}, {"date", timetable::date_text(*x.day)}}));
   }
   if (numbers.size() > most)
-    out.append(" and ").append(std::to_string(numbers.size() - most)).append(" more");
+    out.push_back(league::more_items(numbers.size() - most));
   return out;
+}
+
+phrase draft_problem_text(const planned_league& planned, const scheduling::league_draft& draft,
+                          const scheduling::draft_problem& found) {
+  const auto subject = planned.subject_of(found.cause);
+  const auto matches = drafted_matches_text(planned, draft, found.matches);
+  switch (found.cause.kind) {
+    case scheduling::obstacle_kind::constraint:
+      return phrase(
+        "schedule.rule-not-met",
+        "The draft does not meet {rule}{count, plural, =0 {} other {: {matches, list}}}. "
+        "{preference, select, true {The rule is only a preference, so the draft can still be "
+        "used.} other {Change the rule, or add or reopen dates in the calendar.}}",
+        {{"rule", subject},
+         {"count", matches.size()},
+         {"matches", matches},
+         {"preference", planned.plan().constraints[found.cause.subject].preference}});
+    case scheduling::obstacle_kind::ground_busy:
+      return phrase("schedule.too-few-pitches",
+                    "There are too few free pitches at {ground} for {matches, list}. Add a "
+                    "kick-off time, a pitch or more dates, or move a team to another ground.",
+                    {{"ground", subject}, {"matches", matches}});
+    case scheduling::obstacle_kind::ground_closed:
+    case scheduling::obstacle_kind::club_ground_closed:
+      return phrase("schedule.ground-never-open",
+                    "No date was found on which {ground} is open for {matches, list}. Add more "
+                    "dates, or move these matches to another ground.",
+                    {{"ground", subject}, {"matches", matches}});
+    case scheduling::obstacle_kind::out_of_order:
+      return phrase("schedule.out-of-order",
+                    "In {division}, some teams meet again before they have met everyone, because "
+                    "of {matches, list}. Add more dates to avoid this.",
+                    {{"division", subject}, {"matches", matches}});
+    default:
+      return phrase("schedule.no-free-date",
+                    "No free date was found for {matches, list}. Add more dates to the calendar.",
+                    {{"matches", matches}});
+  }
 }
 
 ScheduleProblem draft_problem_of(const planned_league& planned,
                                  const scheduling::league_draft& draft,
                                  const scheduling::draft_problem& found) {
-  const auto subject = planned.subject_of(found.cause);
-  const auto matches = drafted_matches_text(planned, draft, found.matches);
   ScheduleProblem out;
-  switch (found.cause.kind) {
-    case scheduling::obstacle_kind::constraint:
-      out.set_rule(planned.rule_number(found.cause.subject));
-      out.set_text("The draft does not meet " + subject + (matches.empty() ? "" : ": ") + matches
-                   + (planned.plan().constraints[found.cause.subject].preference
-                        ? ". The rule is only a preference, so the draft can still be used."
-                        : ". Change the rule, or add or reopen dates in the calendar."));
-      break;
-    case scheduling::obstacle_kind::ground_busy:
-      out.set_text("There are too few free pitches at " + subject + " for " + matches
-                   + ". Add a kick-off time, a pitch or more dates, or move a team to another "
-                     "ground.");
-      break;
-    case scheduling::obstacle_kind::ground_closed:
-    case scheduling::obstacle_kind::club_ground_closed:
-      out.set_text("No date was found on which " + subject + " is open for " + matches
-                   + ". Add more dates, or move these matches to another ground.");
-      break;
-    case scheduling::obstacle_kind::out_of_order:
-      out.set_text("In " + subject
-                   + ", some teams meet again before they have met everyone, because of " + matches
-                   + ". Add more dates to avoid this.");
-      break;
-    default:
-      out.set_text("No free date was found for " + matches + ". Add more dates to the calendar.");
-  }
+  if (found.cause.kind == scheduling::obstacle_kind::constraint)
+    out.set_rule(planned.rule_number(found.cause.subject));
+  set_sentence(out, draft_problem_text(planned, draft, found));
   return out;
 }
 
@@ -299,22 +338,24 @@ tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
   const auto entries = entries_to_draft(season, asked);
   *season.mutable_calendar() = asked.has_calendar() ? asked.calendar() : working_calendar(season);
   for (const auto& wrong :
-       {check_key("The season's key", season.season()),
+       {check_key(field_names::season_key, season.season()),
         check_draft_entries(season.league().pyramid(), entries), check_draft_grounds(asked),
         asked.has_calendar() ? actors::check_calendar(asked.calendar()) : std::nullopt})
     if (wrong)
       return refuse_draft(*wrong);
   if (season.calendar().start().empty() || season.calendar().end().empty())
-    return refuse_draft("The season has no first or last date yet. Set its calendar first.");
+    return refuse_draft(season_dates_missing());
   const auto is_drafted = [&entries](const std::string& key) {
     return std::ranges::count(entries, key, &DraftRequest::Entry::league) > 0;
   };
   ScheduleDraft out;
   for (const auto& x : season.divisions())
     if (is_drafted(x.division().league()) && !x.list().fixtures().empty())
-      out.add_problems()->set_text(x.division().name()
-                                   + " already has fixtures this season, which a draft cannot "
-                                     "replace. Rearrange them, or remove its season first.");
+      set_sentence(*out.add_problems(),
+                   phrase("schedule.has-fixtures",
+                          "{division} already has fixtures this season, which a draft cannot "
+                          "replace. Rearrange them, or remove its season first.",
+                          {{"division", x.division().name()}}));
   // Before the seating, which drops the divisions that will be drafted later.
   for (auto& x :
        unknown_team_problems(season, drafted_team_ids(season.league().pyramid(), entries)))
@@ -325,8 +366,10 @@ tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
     drafted[place++] = {x.meetings(), {x.present_ids().begin(), x.present_ids().end()}};
   const planned_league planned{season, drafted};
   if (scheduling::count_home_times(planned.plan()) > scheduling::max_home_times)
-    return refuse_draft("The calendar has too many dates and kick-off times to draft this many "
-                        "teams at once. Remove some, or draft the divisions in several parts.");
+    return refuse_draft(
+      phrase("schedule.calendar-too-large",
+             "The calendar has too many dates and kick-off times to draft this many teams at once. "
+             "Remove some, or draft fewer divisions at a time."));
   const auto draft = scheduling::draft_league(planned.plan(), asked.seed(),
                                               scheduling::usual_draft_steps(planned.plan()));
   if (!draft)
@@ -341,8 +384,10 @@ tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
   for (const auto number : planned.impossible_rules()) {
     auto& added = *out.add_problems();
     added.set_rule(number);
-    added.set_text("Scheduling rule " + std::to_string(number)
-                   + " fixes a match between teams of different divisions. Remove the rule.");
+    set_sentence(added, phrase("schedule.rule-across-divisions",
+                               "Scheduling rule {number} sets the date of a match between teams in "
+                               "different divisions. Remove the rule.",
+                               {{"number", number}}));
   }
   for (auto& clash : find_clashes(season))
     if (std::ranges::any_of(clash.matches(), is_drafted, &Clash::Match::league))

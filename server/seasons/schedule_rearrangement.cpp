@@ -8,6 +8,7 @@
 #include "messages/runtime/text.hpp"
 #include "server/seasons/calendar_proposal.hpp"
 #include "server/seasons/planned_league.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <map>
@@ -54,15 +55,18 @@ tl::expected<open_matches, refusal> named_open_matches(const planned_league& pla
   for (const auto& x : asked.matches()) {
     const auto found = numbers.find({x.league(), x.number()});
     if (found == numbers.end())
-      return tl::unexpected{refusal{NOT_FOUND, "The division \"" + excerpt(x.league())
-                                                 + "\" has no match number "
-                                                 + std::to_string(x.number()) + " this season."}};
+      return tl::unexpected{refusal{
+        NOT_FOUND,
+        phrase("schedule.no-such-match",
+               "The division \"{division, division}\" has no match number {number} this season.",
+               {{"division", excerpt(x.league())}, {"number", x.number()}})}};
     const auto number = found->second;
     if (!can_be_rearranged(planned.division_of(number).list(), planned.fixture_of(number)))
       return tl::unexpected{
-        refusal{CONFLICT, planned.title_of(planned.plan().matches[number])
-                            + " cannot be rearranged, because it has a result, is void, or its "
-                              "season is over. Leave it out."}};
+        refusal{CONFLICT, phrase("schedule.cannot-rearrange",
+                                 "{match} cannot be rearranged, because it has a result, is void, "
+                                 "or its season is over. Leave it out.",
+                                 {{"match", planned.title_of(planned.plan().matches[number])}})}};
     named[number] = open_match_of(planned, number, true);
   }
   open_matches out;
@@ -96,27 +100,41 @@ void add_rearranged_match(const planned_league& planned, scheduling::index numbe
   after.set_revision(before.revision() + 1);
 }
 
-std::string why_unplaced(const planned_league& planned, const scheduling::unplaced_match& x) {
-  const auto more_dates = "extend the season or add a midweek day in the calendar";
+phrase why_unplaced(const planned_league& planned, const scheduling::unplaced_match& x) {
   if (!x.cause)
-    return "the season has no match day left before it ends on "
-           + timetable::day_text(planned.plan().end) + ". To find one, " + more_dates + '.';
+    return phrase("schedule.no-days-left",
+                  "the season has no match day left before it ends on {end, date}. To find one, "
+                  "extend the season or add a midweek day in the calendar.",
+                  {{"end", timetable::date_text(planned.plan().end)}});
   const auto subject = planned.subject_of(*x.cause);
-  const std::string when = "on the dates on which both teams are free, ";
   switch (x.cause->kind) {
     case scheduling::obstacle_kind::ground_busy:
-      return when + subject + " is fully booked. Add a kick-off time, choose another ground, or "
-             + more_dates + '.';
+      return phrase(
+        "schedule.ground-booked",
+        "on the dates on which both teams are free, {ground} is fully booked. Add a kick-off time, "
+        "choose another ground, or extend the season or add a midweek day in the calendar.",
+        {{"ground", subject}});
     case scheduling::obstacle_kind::ground_closed:
     case scheduling::obstacle_kind::club_ground_closed:
-      return when + subject + " is closed. Choose another ground, or " + more_dates + '.';
+      return phrase("schedule.ground-closed",
+                    "on the dates on which both teams are free, {ground} is closed. Choose another "
+                    "ground, or extend the season or add a midweek day in the calendar.",
+                    {{"ground", subject}});
     case scheduling::obstacle_kind::referee_busy:
-      return when + subject + " has another match. Appoint another referee, or " + more_dates + '.';
+      return phrase(
+        "schedule.referee-booked",
+        "on the dates on which both teams are free, {referee} has another match. Appoint another "
+        "referee, or extend the season or add a midweek day in the calendar.",
+        {{"referee", subject}});
     case scheduling::obstacle_kind::constraint:
-      return "no free date meets " + subject + ". Change the rule, or " + more_dates + '.';
+      return phrase("schedule.no-date-meets-rule",
+                    "no free date meets {rule}. Change the rule, or extend the season or add a "
+                    "midweek day in the calendar.",
+                    {{"rule", subject}});
     default:
-      return std::string{"one of the teams plays on every remaining match day. To find a date, "}
-             + more_dates + '.';
+      return phrase("schedule.team-booked",
+                    "one of the teams plays on every remaining match day. To find a date, extend "
+                    "the season or add a midweek day in the calendar.");
   }
 }
 
@@ -128,16 +146,20 @@ void add_rearrangement_problems(const planned_league& planned,
   };
   for (const auto& x : found.unplaced) {
     auto& added = *out.add_problems();
-    added.set_text("No date was found for " + title(x.number) + ": " + why_unplaced(planned, x));
+    set_sentence(added, phrase("schedule.no-date-found", "No date was found for {match}: {reason}",
+                               {{"match", title(x.number)}, {"reason", why_unplaced(planned, x)}}));
     if (x.cause && x.cause->kind == scheduling::obstacle_kind::constraint)
       added.set_rule(planned.rule_number(x.cause->subject));
   }
   for (const auto& [rule, number] : found.broken) {
     auto& added = *out.add_problems();
     added.set_rule(planned.rule_number(rule));
-    added.set_text("The new date of " + title(number) + " does not meet "
-                   + planned.subject_of({scheduling::obstacle_kind::constraint, rule})
-                   + ". Choose a date by hand if it must.");
+    set_sentence(
+      added, phrase("schedule.new-date-breaks-rule",
+                    "The new date of {match} does not meet {rule}. If the rule must be met, choose "
+                    "a date yourself.",
+                    {{"match", title(number)},
+                     {"rule", planned.subject_of({scheduling::obstacle_kind::constraint, rule})}}));
   }
 }
 
@@ -151,13 +173,14 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
   if (!start)
     return tl::unexpected{
       refusal{INVALID_ARGUMENT,
-              '"' + excerpt(asked.start()) + "\" is not a valid date. Write it as YYYY-MM-DD."}};
+              phrase("schedule.bad-date", "\"{text}\" is not a valid date. Write it as YYYY-MM-DD.",
+                     {{"text", excerpt(asked.start())}})}};
   if (std::ranges::all_of(season.divisions(), [](auto& x) { return x.list().fixtures().empty(); }))
-    return tl::unexpected{refusal{NOT_FOUND, "This season has no fixtures to rearrange."}};
+    return tl::unexpected{refusal{
+      NOT_FOUND, phrase("schedule.no-fixtures", "This season has no fixtures to rearrange.")}};
   *season.mutable_calendar() = working_calendar(season);
   if (season.calendar().start().empty() || season.calendar().end().empty())
-    return tl::unexpected{
-      refusal{CONFLICT, "The season has no first or last date yet. Set its calendar first."}};
+    return tl::unexpected{refusal{CONFLICT, season_dates_missing()}};
   const planned_league planned{season};
   const auto open = asked.matches().empty() ? all_open_matches(planned, today)
                                             : named_open_matches(planned, asked);
@@ -165,10 +188,12 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
     return tl::unexpected{open.error()};
   const auto found = scheduling::rearrange(planned.plan(), *open, today, std::max(*start, today));
   if (!found)
-    return tl::unexpected{
-      refusal{INVALID_ARGUMENT,
-              "More than " + std::to_string(scheduling::max_rearranged_matches)
-                + " matches need a new date. Check the calendar, or select some of them."}};
+    return tl::unexpected{refusal{
+      INVALID_ARGUMENT,
+      phrase(
+        "schedule.too-many-to-rearrange",
+        "More than {most} matches need a new date. Check the calendar, or select some of them.",
+        {{"most", scheduling::max_rearranged_matches}})}};
   Rearrangement out;
   out.mutable_change()->set_pyramid(season.league().pyramid());
   out.mutable_change()->set_season(season.season());

@@ -62,9 +62,10 @@ tl::expected<void, refusal> season_client::settle() {
   if (auto why = access_.failure())
     return tl::unexpected{*why};
   return tl::unexpected{
-    refusal{DEADLINE_EXCEEDED, "The season's messages did not come to rest within "
-                                 + std::to_string(rest_deadline_ms / 1000)
-                                 + " seconds; run it again, nothing that was recorded is lost."}};
+    refusal{DEADLINE_EXCEEDED, phrase("import.timed-out",
+                                      "The season was still being updated after {seconds} seconds. "
+                                      "Try again: everything recorded so far is saved.",
+                                      {{"seconds", rest_deadline_ms / 1000}})}};
 }
 
 } // namespace touchline::nodes

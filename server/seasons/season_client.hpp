@@ -68,7 +68,7 @@ public:
       return tl::unexpected{refusal{reply.code, reply.text}};
     if (!body.ParseFromString(reply.body))
       return tl::unexpected{
-        refusal{DAMAGED, "The answer of " + body.GetTypeName() + " is unreadable."}};
+        refusal{DAMAGED, "The reply to " + body.GetTypeName() + " could not be parsed."}};
     return body;
   }
 

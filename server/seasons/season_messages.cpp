@@ -28,16 +28,16 @@ tl::expected<std::string, std::string> read_text(const std::filesystem::path& fi
   std::error_code failed;
   auto status = std::filesystem::status(file, failed);
   if (!std::filesystem::exists(status))
-    return tl::unexpected{"There is no file " + name + "."};
+    return tl::unexpected{"The file " + name + " does not exist."};
   if (!std::filesystem::is_regular_file(status))
-    return tl::unexpected{name + " is not a file; name one that holds a season."};
+    return tl::unexpected{name + " is not a regular file. Specify a file that contains a season."};
   auto bytes = std::filesystem::file_size(file, failed);
   if (auto refused = league::refuse_size(failed ? 0 : bytes, name))
     return tl::unexpected{refused->message};
   std::ifstream in{file, std::ios::binary};
   std::string text{std::istreambuf_iterator<char>{in}, {}};
   if (!in.good() && !in.eof())
-    return tl::unexpected{name + " cannot be read; check its permissions."};
+    return tl::unexpected{name + " cannot be read. Check its permissions."};
   return text;
 }
 

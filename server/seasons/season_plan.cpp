@@ -21,10 +21,10 @@ std::optional<refusal> check_recorded(const Fixture& recorded, const ResultCreat
   auto now = actors::score_text(planned.score());
   if (before == now)
     return std::nullopt;
-  return refusal{CONFLICT, planned.home() + " against " + planned.away() + " is recorded as "
-                             + before + ", not " + now
-                             + "; a correction is a message of its own, result.correct, and "
-                               "another data directory takes another season."};
+  return refusal{
+    CONFLICT, planned.home() + " v " + planned.away() + " is already recorded as " + before
+                + ", not " + now
+                + ". Correct the result with result.correct, or use a different data directory."};
 }
 
 tl::expected<uint32_t, refusal> choose_model(const simulation& what,
@@ -34,12 +34,12 @@ tl::expected<uint32_t, refusal> choose_model(const simulation& what,
   if (!begun)
     return what.model == 0 ? league::newest_model : what.model;
   const auto model = *begun == 0 ? league::drifting_model : *begun;
-  const auto said = "This simulation was begun with model " + std::to_string(model);
+  const auto said = "This simulation was started with model " + std::to_string(model);
   if (model > league::newest_model)
-    return tl::unexpected{refusal{CONFLICT, said + ", which takes a newer version of Touchline."}};
+    return tl::unexpected{refusal{CONFLICT, said + ", which needs a newer version of Touchline."}};
   if (what.model != 0 && what.model != model)
     return tl::unexpected{
-      refusal{CONFLICT, said + "; leave out --model, or take another data directory."}};
+      refusal{CONFLICT, said + ". Omit --model, or use a different data directory."}};
   return model;
 }
 

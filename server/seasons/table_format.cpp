@@ -181,7 +181,7 @@ std::string table_notes(const LeagueTable& table) {
   const auto usual = league::to_string(league::tie_break::goal_difference);
   for (int i = 1; i < table.rows_size(); ++i)
     if (const auto& by = table.rows(i).decided_by(); !by.empty() && by != usual)
-      out += "  " + table.rows(i - 1).name() + " before " + table.rows(i).name() + ": " + by + '\n';
+      out += "  " + table.rows(i - 1).name() + " above " + table.rows(i).name() + ": " + by + '\n';
   return table.note().empty() ? out : out + "  " + table.note() + '\n';
 }
 

@@ -5,6 +5,7 @@
 #include "messages/pyramid.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "server/history/known_seasons.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <vector>
 
@@ -25,13 +26,15 @@ tl::expected<std::vector<std::string>, refusal> stored_divisions(league_access& 
   for (std::string after;;) {
     const auto first = access.store().addresses(prefix, after, 1);
     if (!first)
-      return tl::unexpected{refusal{UNAVAILABLE, "The league's divisions cannot be read."}};
+      return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
     if (first->empty())
       return out;
     if (out.size() > max_stored_divisions)
-      return tl::unexpected{refusal{TOO_LARGE, "The league has more than "
-                                                 + std::to_string(max_stored_divisions)
-                                                 + " divisions, too many to read at once."}};
+      return tl::unexpected{refusal{
+        TOO_LARGE,
+        phrase("schedule.league-too-large",
+               "The league has more than {most} divisions, which is too many to load at once.",
+               {{"most", max_stored_divisions}})}};
     const auto& address = first->front();
     const auto end = address.find('/', season_kind.size());
     // No address contains 0xff, so this skips the division's other seasons.
@@ -56,7 +59,7 @@ tl::expected<void, refusal> add_undescribed_divisions(league_access& access, opt
       continue;
     const auto seasons = seasons_of(access.store(), key, most_seasons);
     if (!seasons)
-      return tl::unexpected{refusal{UNAVAILABLE, "The league's seasons cannot be read."}};
+      return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
     if (seasons->empty())
       continue;
     const auto list = reads.of_season<FixtureList, FixtureListGet>(key, seasons->back());

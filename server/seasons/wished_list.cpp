@@ -201,7 +201,7 @@ tl::expected<drafted_list, std::string> draft_list(const std::string& text,
     = timetable::read_wishes(lines, today, about.teams, grounds,
                              usual_meetings(about.now ? about.now->rules() : SeasonRules{}));
   if (!wishes)
-    return tl::unexpected{"In the wishes, " + wishes.error() + '.'};
+    return tl::unexpected{"Error in the scheduling rules: " + wishes.error() + '.'};
   const auto kept = kept_matches_of(about.now);
   timetable::avoid_lost_days(kept, *wishes);
   auto draft = timetable::draft_season(*wishes, how);

@@ -21,6 +21,7 @@ import {
   ul
 } from '../components/elements.js';
 import { headers } from '../components/account.js';
+import { loadPhrases, phraseText, problemText } from '../components/phrases.js';
 import { refreshLeague } from '../league_data.js';
 import { to } from '../route.js';
 import { withoutSeason } from '../words.js';
@@ -47,12 +48,28 @@ const kinds = [
   'notes'
 ];
 
-const words = x =>
-  typeof x === 'string'
-    ? x
-    : [x.match ?? x.place, x.before && x.after ? `${x.before} → ${x.after}` : (x.after ?? x.reason)]
-        .filter(Boolean)
-        .join(': ');
+/**
+ * A text of an entry in the import's report, in the page's language.
+ * @param {Record<string, string>} entry
+ * @param {string} name
+ */
+const field = (entry, name) => phraseText(entry[`${name}_phrase`], entry[name]);
+
+/**
+ * The entry at `index` of one of the report's lists, as a line of text.
+ * @param {any} plan
+ * @param {string} kind
+ * @param {number} index
+ * @returns {string}
+ */
+function words(plan, kind, index) {
+  const entry = plan[kind][index];
+  if (typeof entry === 'string') return phraseText(plan[`${kind}_phrases`]?.[index], entry);
+  const [before, after] = [field(entry, 'before'), field(entry, 'after')];
+  const change = before && after ? `${before} → ${after}` : after || field(entry, 'reason');
+  const place = field(entry, 'place').replace(/^./u, x => x.toUpperCase());
+  return [entry.match ?? place, change].filter(Boolean).join(': ');
+}
 
 /** What a file changes, or has changed. */
 const changes = plan =>
@@ -62,7 +79,7 @@ const changes = plan =>
       details(
         { key: x, class: x },
         summary({}, texts.importing.kinds[x](plan[x].length)),
-        ul({ class: 'plain' }, ...plan[x].map((y, i) => li({ key: i }, words(y))))
+        ul({ class: 'plain' }, ...plan[x].map((_, i) => li({ key: i }, words(plan, x, i))))
       )
     );
 
@@ -180,9 +197,12 @@ export class ImportBox extends Component {
     this.answer('corrections', String(corrections));
   }
 
-  question(sentence) {
-    const { team_questions: choices = [] } = this.state.plan;
-    const { name, similar } = choices.find(x => x.question === sentence) ?? {};
+  /** @param {number} index In the plan's questions. */
+  question(index) {
+    const { plan } = this.state;
+    const sentence = words(plan, 'questions', index);
+    const { name, similar } =
+      plan.team_questions?.find(x => x.question === plan.questions[index]) ?? {};
     if (!name) return p({ class: 'bad-words', key: sentence }, sentence);
     const clubs = [...similar, ''];
     return label(
@@ -272,7 +292,8 @@ export class ImportBox extends Component {
       body: file
     });
     const body = await reply.json();
-    if (!reply.ok) throw Object.assign(new Error(body.detail), { asked: body.question });
+    await loadPhrases();
+    if (!reply.ok) throw Object.assign(new Error(problemText(body)), { asked: body.question });
     return body;
   }
 
@@ -310,7 +331,7 @@ export class ImportBox extends Component {
       { class: 'import-plan', role: 'status', ...unsaved(plan.preview && hasChanges) },
       h3({}, name, ' ', span({ class: 'quiet' }, plan.season)),
       taken && this.existingLeague(taken),
-      ...questions.map(x => this.question(x)),
+      ...questions.map((_, i) => this.question(i)),
       ...changes(plan),
       !hasChanges && p({}, texts.importing.nothing),
       plan.preview

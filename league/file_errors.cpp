@@ -1,0 +1,63 @@
+#include "league/file_errors.hpp"
+
+#include "league/file_text.hpp"
+#include "league/files/text_table.hpp"
+
+namespace touchline::league {
+
+phrase place_phrase(const file_place& place) {
+  if (place.match > 0)
+    return phrase("file.place-match", "match {match} (line {line})",
+                  {{"match", place.match}, {"line", place.line}});
+  if (place.line > 0)
+    return phrase("file.place-line", "line {line}", {{"line", place.line}});
+  return phrase("file.place-row", "row {row}", {{"row", place.row}});
+}
+
+phrase in_file(std::string_view file, const phrase& problem) {
+  return phrase("file.problem", "{file}: {problem}", {{"file", file}, {"problem", problem}});
+}
+
+phrase in_file(std::string_view file, const phrase& place, const phrase& problem) {
+  return phrase("file.problem-at", "{file}, {place}: {problem}",
+                {{"file", file}, {"place", place}, {"problem", problem}});
+}
+
+phrase name_problem(std::string_view what, std::string_view name) {
+  switch (fault_of_name(name)) {
+    case name_fault::empty:
+      return phrase("file.name-empty", "{field} is empty. Enter a name of 1 to {most} characters.",
+                    {{"field", what}, {"most", max_name_length}});
+    case name_fault::too_long:
+      return phrase(
+        "file.name-too-long",
+        "{field} is {length} characters long. Shorten it to {most} characters or fewer.",
+        {{"field", what}, {"length", code_points(name)}, {"most", max_name_length}});
+    case name_fault::hidden_characters:
+      return phrase("file.name-hidden-characters",
+                    "{field} contains control or invisible characters. Retype the name.",
+                    {{"field", what}});
+    default:
+      return phrase("file.name-without-letters",
+                    "{field} has no letters or digits. A name needs at least one.",
+                    {{"field", what}});
+  }
+}
+
+phrase not_a_string(std::string_view field, const phrase& found) {
+  return phrase("file.not-a-string", "{field} must be a string, but is {found}.",
+                {{"field", field}, {"found", found}});
+}
+
+phrase too_many_cells() {
+  return phrase(
+    "file.too-many-cells",
+    "The file has more than {most} cells. Remove everything except the season's matches.",
+    {{"most", max_table_cells}});
+}
+
+phrase more_items(std::size_t count) {
+  return phrase("file.more", "{count} more", {{"count", count}});
+}
+
+} // namespace touchline::league

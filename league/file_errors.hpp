@@ -1,0 +1,33 @@
+#pragma once
+
+// Phrases that several readers of files share, and those that say where in a file a problem is.
+
+#include "league/season_match.hpp"
+#include "touchline/phrase.hpp"
+
+#include <string_view>
+
+namespace touchline::league {
+
+/// "row 12", "line 3", "match 3 (line 40)".
+phrase place_phrase(const file_place& place);
+
+/// "results.csv: The file is empty."
+phrase in_file(std::string_view file, const phrase& problem);
+
+/// "results.csv, row 12: The row has a score but no teams."
+phrase in_file(std::string_view file, const phrase& place, const phrase& problem);
+
+/// Why `name` is not valid. `what` is the field or column that holds it, in quotes.
+/// @pre !is_valid_name(name)
+phrase name_problem(std::string_view what, std::string_view name);
+
+/// A JSON field holds `found` ("a number") instead of a string.
+phrase not_a_string(std::string_view field, const phrase& found);
+
+phrase too_many_cells();
+
+/// Ends a list that is cut short: "3 more".
+phrase more_items(std::size_t count);
+
+} // namespace touchline::league
