@@ -17,13 +17,19 @@ namespace {
 using google::protobuf::FieldDescriptor;
 
 std::string introduction() {
-  return "# The catalogue\n\nEvery message of the application, as its `.proto` files describe it. `"
+  return "# The catalogue\n\nThis page lists every message of the application, as declared in its "
+         "`.proto` files. It is the output of `"
          + program_name()
-         + " catalogue` prints this document.\n\n"
-           "S: synchronous, answered after the commit with the result. A: asynchronous, answered "
-           "after the commit with\n\"accepted\" and the id. R: a read, which changes nothing. A "
-           "receiver is an address `kind/key`, its key made of the\nmessage's fields; "
-           "`{field:function}` is derived from a field, such as the tenant that it belongs to.\n";
+         + " catalogue`.\n\n"
+           "Each message has a mode:\n\n"
+           "- S (synchronous): the reply is sent after the commit and contains the result.\n"
+           "- A (asynchronous): the reply is sent after the commit and contains \"accepted\" and "
+           "the command's ID.\n"
+           "- R (read): the message changes nothing.\n\n"
+           "A receiver is an address of the form `kind/key`, whose key is built from the message's "
+           "fields.\n"
+           "`{field:function}` stands for a value derived from a field, such as the tenant that it "
+           "belongs to.\n";
 }
 
 std::string_view letter_of(message_mode mode) {
@@ -116,9 +122,10 @@ std::string contexts_section() {
 }
 
 std::string permissions_section() {
-  std::string out = "\n## Who may send what\n\n"
-                    "About whom an account may send a message that comes from outside; an empty "
-                    "cell: not at all.\n\n| Message | HTTP |";
+  std::string out
+    = "\n## Who may send what\n\n"
+      "Each cell shows on whose behalf an account with that role may send the message. An empty "
+      "cell means that the role may not send it.\n\n| Message | HTTP |";
   std::string rule = "\n| --- | --- |";
   for (const auto& role : policy().roles()) {
     std::string heading{role.phrase.substr(role.phrase.find(' ') + 1)};
@@ -144,7 +151,7 @@ std::string permissions_section() {
 }
 
 std::string fields_section() {
-  std::string out = "\n## Fields\n\n| Message | Fields | Answer |\n| --- | --- | --- |\n";
+  std::string out = "\n## Fields\n\n| Message | Fields | Reply |\n| --- | --- | --- |\n";
   for (auto& message : catalogue_data::messages())
     out += "| " + code(message.name) + " | " + fields_of(*message.descriptor) + " | "
            + (message.reply.empty() ? "" : message.reply) + " |\n";

@@ -16,9 +16,10 @@ server_options within_limits(server_options out) {
   auto files = nodes::raise_process_limits().files;
   auto connections = nodes::connections_within(files, out.limits.connections);
   if (connections < out.limits.connections)
-    spdlog::warn("this process may open {} files: its front takes {} connections, and not {}; "
-                 "raise the limit (ulimit -n, LimitNOFILE), or lower front.limits.connections",
-                 files, connections, out.limits.connections);
+    spdlog::warn(
+      "the open file limit is {}, so the HTTP gateway accepts only {} connections instead of {}; "
+      "raise the limit (ulimit -n, LimitNOFILE) or lower front.limits.connections",
+      files, connections, out.limits.connections);
   out.limits.connections = connections;
   return out;
 }
@@ -75,7 +76,7 @@ bool front::drain() {
 
 void front::reload() {
   if (auto done = server_->reload_certificate(); !done)
-    spdlog::error("{} The front goes on with the one that it had.", done.error().text);
+    spdlog::error("{} The previous certificate stays in use.", done.error().text);
 }
 
 } // namespace touchline::front

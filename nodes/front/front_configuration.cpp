@@ -46,8 +46,8 @@ void read_proxies(settings_section& from, network_list& out) {
   for (auto& text : from.texts_or("trusted-proxies", {}))
     if (!out.add(text))
       from.refuse("trusted-proxies",
-                  "must be at most " + std::to_string(max_networks)
-                    + " addresses and networks of proxies, as in 127.0.0.1 or 10.0.0.0/8, not \""
+                  "must list at most " + std::to_string(max_networks)
+                    + " IP addresses or networks, such as 127.0.0.1 or 10.0.0.0/8, not \""
                     + excerpt(text) + '"');
 }
 
@@ -82,8 +82,9 @@ std::optional<front_configuration> read_front(nodes::settings_file& file, uint32
   if (listen)
     out.server.listen = *listen;
   else
-    from.refuse("listen",
-                "must be HOST:PORT, as in 127.0.0.1:808{id}; {id} stands for a node's id");
+    from.refuse(
+      "listen",
+      "must be HOST:PORT, such as 127.0.0.1:808{id}, where {id} is replaced by the node ID");
   from.optional_time("token-memory", 0, 60'000, out.token_memory_ms);
   from.optional_time("unready", 0, an_hour_ms, out.unready_ms);
   from.optional_time("drain", 0, an_hour_ms, out.drain_ms);
@@ -119,17 +120,17 @@ void check_fronts(nodes::settings_file& file, const nodes::cluster_configuration
     const auto& server = served->server;
     auto where = to_string(server.listen);
     if (auto [at, added] = taken.emplace(node.host + ' ' + where, node.id); !added)
-      file.add("front.listen",
-               "front.listen is " + where + " for the nodes " + std::to_string(at->second) + " and "
-                 + std::to_string(node.id)
-                 + ", which are on one host, where only one can have it; put {id} into it.",
-               false);
+      file.add(
+        "front.listen",
+        "front.listen is " + where + " for both node " + std::to_string(at->second) + " and node "
+          + std::to_string(node.id)
+          + ", which run on the same host. Include {id} in the port to give each node its own.",
+        false);
     if (2 * (served->unready_ms + served->drain_ms) > cluster.drain_timeout_ms && taken.size() == 1
         && !file.refused("cluster.drain-timeout"))
       file.add("front.drain",
-               "front.unready and front.drain are together more than half of "
-               "cluster.drain-timeout: the node may be ended before it has handed over what it "
-               "leads.",
+               "front.unready and front.drain add up to more than half of cluster.drain-timeout, "
+               "so the node may be stopped before it has transferred leadership of its partitions.",
                true);
   }
 }
@@ -137,14 +138,13 @@ void check_fronts(nodes::settings_file& file, const nodes::cluster_configuration
 std::optional<std::string> check_exposure(const front_configuration& config) {
   const auto& x = config.server;
   if (x.certificate.empty() != x.key.empty())
-    return "HTTPS needs both a certificate and its key.";
+    return "HTTPS needs both a certificate and its private key.";
   if (x.certificate.empty() && !nodes::is_loopback(x.listen.host)
       && !config.unsafe_plain_http_beyond_loopback)
     return x.listen.host
-           + " is beyond loopback and there is no certificate: passwords and tokens could be read "
-             "by "
-             "everybody on the network; give a certificate and its key, or the option "
-             "unsafe-plain-http-beyond-loopback where something else encrypts.";
+           + " is not a loopback address and no certificate is set, so anyone on the network could "
+             "read passwords and tokens. Set a certificate and its key, or use "
+             "unsafe-plain-http-beyond-loopback if something else encrypts the traffic.";
   return std::nullopt;
 }
 

@@ -42,7 +42,7 @@ public:
   void drain() override {
     stop_waiting();
     if (front_ && !front_->drain())
-      spdlog::warn("the front ends although clients have not taken their responses");
+      spdlog::warn("stopping the HTTP gateway before all clients have received their responses");
   }
 
   /// One that does not serve yet reads them when it does.
@@ -73,7 +73,7 @@ private:
       = nodes::connect_beside(config_, node_, *key, "front-of-node-" + std::to_string(node_),
                               [this] { return ending_.load(); });
     if (!league) {
-      spdlog::debug("the front does not reach the cluster yet: {}", league.error().text);
+      spdlog::debug("the HTTP gateway cannot reach the cluster yet: {}", league.error().text);
       return false;
     }
     auto front = front::start(**league, *key, served_,
@@ -83,12 +83,12 @@ private:
                                [&node = beside_] { return node.is_stalled(); }});
     if (!front) {
       if (std::exchange(last_failure_, front.error().text) != front.error().text)
-        spdlog::error("the front does not serve: {}", front.error().text);
+        spdlog::error("the HTTP gateway failed to start: {}", front.error().text);
       return false;
     }
     league_ = std::move(*league);
     front_ = std::move(*front);
-    spdlog::info("serves http{}://{}", served_.server.certificate.empty() ? "" : "s",
+    spdlog::info("serving http{}://{}", served_.server.certificate.empty() ? "" : "s",
                  to_string(served_.server.listen));
     serves_ = true;
     if (auto first = front_->first_steps(config_.cluster->find(node_)->host))

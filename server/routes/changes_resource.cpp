@@ -1,15 +1,18 @@
 #include "server/routes/changes_resource.hpp"
 
 #include "messages/disclosure.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/client/written_records.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/records/message_json.hpp"
 #include "server/history/history_reader.hpp"
+#include "server/routes/league_services.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -55,19 +58,20 @@ http_response list_changes(const http_request& request, const Grant& holder,
                            const std::string& league, const std::string& season,
                            nodes::league_access& access) {
   if (!sees_all(holder, pyramid_of(league)))
-    return response_of(wrong(FORBIDDEN, "Who changed what is for administrators of the league."));
+    return response_of(administrators_only());
   for (const auto& why :
-       {check_key("The league's key", league), check_key("The season's key", season)})
+       {check_key(field_names::division_key, league), check_key(field_names::season_key, season)})
     if (why)
       return response_of(wrong(INVALID_ARGUMENT, *why));
   const auto parameters = query_parameters(request.query);
   if (!parameters)
-    return response_of(wrong(INVALID_ARGUMENT, "The query of the URL cannot be decoded."));
+    return response_of(wrong(INVALID_ARGUMENT, "The URL's query string cannot be decoded."));
   std::string before;
   for (auto& [name, value] : *parameters) {
     if (name != "before")
-      return response_of(
-        wrong(INVALID_ARGUMENT, "The only parameter here is `before`.", excerpt(name)));
+      return response_of(wrong(
+        INVALID_ARGUMENT, "Unknown parameter " + excerpt(name) + ". The only parameter is before.",
+        excerpt(name)));
     before = value;
   }
   wait_for_all_records(access);
@@ -78,7 +82,7 @@ http_response list_changes(const http_request& request, const Grant& holder,
                                            .before = before,
                                            .limit = max_league_changes});
   if (!found)
-    return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
+    return response_of(wrong(UNAVAILABLE, records_unavailable()));
   json out{{"changes", json::array()}, {"next", nullptr}, {"complete", found->is_complete}};
   for (auto& x : found->entries)
     out["changes"].push_back(change_json(x));

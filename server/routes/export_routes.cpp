@@ -18,11 +18,12 @@ namespace {
 
 json positions_schema() {
   auto round = object_of({{"name", text()}, {"results", number()}, {"fixtures", number()}});
-  auto team = object_of({{"team", text()},
-                         {"name", text()},
-                         {"positions", list_of(number("After each round."))},
-                         {"places", list_of(number("The same, but shared by tied teams."))},
-                         {"points", list_of(number("After each round."))}});
+  auto team
+    = object_of({{"team", text()},
+                 {"name", text()},
+                 {"positions", list_of(number("The position after a round."))},
+                 {"places", list_of(number("The position after a round, shared by tied teams."))},
+                 {"points", list_of(number("The points total after a round."))}});
   return object_of({{"league", text()},
                     {"season", text()},
                     {"season_rounds", number()},
@@ -119,8 +120,9 @@ void serve_current_calendar(league_services& services, message_handler& messages
     if (!reply.ok() || !team.ParseFromString(reply.body))
       return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
     if (team.season().empty())
-      return x->refuse(
-        wrong(NOT_FOUND, "The team " + excerpt(get->team()) + " plays no season yet."));
+      return x->refuse(wrong(NOT_FOUND, phrase("route.team-without-season",
+                                               "{team, team} has not been entered in a season yet.",
+                                               {{"team", excerpt(get->team())}})));
     x->where.found = services.base.routes.find(number_of<FixtureListGet>);
     x->where.fields = {{"league", team.league()}, {"season", team.season()}};
     x->shown = calendar_of(services, get->team());
@@ -139,21 +141,22 @@ void add_spreadsheet_routes(route_list& routes, league_services& services,
   auto locale_of = [](exchange& x) { return take_parameter(x.request.query, "locale"); };
   auto add_csv = [&routes](const char* name, const char* summary, route_handler handler) {
     routes.add({"GET", season_path(name), name, permission::reader, std::move(handler),
-                route_description{
-                  .summary = summary,
-                  .parameters = {league_in_path,
-                                 season_in_path,
-                                 {"locale", "query", "For the people of a country, as in de-AT"},
-                                 if_none_match},
-                  .content_type = "text/csv"}});
+                route_description{.summary = summary,
+                                  .parameters
+                                  = {league_in_path,
+                                     season_in_path,
+                                     {"locale", "query",
+                                      "Format the file for a language and region, such as de-AT"},
+                                     if_none_match},
+                                  .content_type = "text/csv"}});
   };
-  add_csv("table.csv", "The league table",
+  add_csv("table.csv", "Download the table as CSV",
           rendered<LeagueTableGet>(services, messages,
                                    [=](exchange& x) { return as_table_csv(locale_of(x)); }));
-  add_csv("fixtures.csv", "The fixture list, with the results so far",
+  add_csv("fixtures.csv", "Download the fixture list and results as CSV",
           rendered<FixtureListGet>(
             services, messages, [=](exchange& x) { return as_fixtures_csv(locale_of(x), false); }));
-  add_csv("results.csv", "The fixtures that were played",
+  add_csv("results.csv", "Download the results as CSV",
           rendered<FixtureListGet>(
             services, messages, [=](exchange& x) { return as_fixtures_csv(locale_of(x), true); }));
 
@@ -164,34 +167,34 @@ void add_spreadsheet_routes(route_list& routes, league_services& services,
                                   .content_type = xlsx_type}});
   };
   add_workbook(
-    "table.xlsx", "The league table, for spreadsheet programs",
+    "table.xlsx", "Download the table as an Excel workbook",
     rendered<LeagueTableGet>(services, messages, [](exchange&) { return as_table_workbook(); }));
   add_workbook(
-    "fixtures.xlsx", "The fixture list, with the results so far, for spreadsheet programs",
+    "fixtures.xlsx", "Download the fixture list and results as an Excel workbook",
     rendered<FixtureListGet>(services, messages, [](exchange&) { return as_fixtures_workbook(); }));
 }
 
 void add_calendar_routes(route_list& routes, league_services& services, message_handler& messages) {
-  const route_parameter team{"team", "path", "Its key"};
+  const route_parameter team{"team", "path", "The team's key"};
   const auto of_season = rendered<FixtureListGet>(services, messages, [&services](exchange& x) {
     return calendar_of(services, x.path.field("team"));
   });
-  routes.add({"GET", season_path("teams/{team}/fixtures.ics"), "fixtures.ics", permission::reader,
-              of_season,
-              route_description{.summary = "The fixtures of a team as a calendar",
-                                .parameters = {league_in_path, season_in_path, team, if_none_match},
-                                .content_type = "text/calendar"}});
+  routes.add(
+    {"GET", season_path("teams/{team}/fixtures.ics"), "fixtures.ics", permission::reader, of_season,
+     route_description{.summary = "Download a team's fixtures for one season as a calendar",
+                       .parameters = {league_in_path, season_in_path, team, if_none_match},
+                       .content_type = "text/calendar"}});
   routes.add({"GET", season_path("fixtures.ics"), "season.ics", permission::reader, of_season,
-              route_description{.summary = "The fixtures of a season as a calendar",
+              route_description{.summary = "Download a season's fixtures as a calendar",
                                 .parameters = {league_in_path, season_in_path, if_none_match},
                                 .content_type = "text/calendar"}});
   routes.add(
     {"GET", "/v1/leagues/{league}/teams/{team}/fixtures.ics", "team.ics", permission::reader,
      std::bind_front(serve_current_calendar, std::ref(services), std::ref(messages)),
-     route_description{
-       .summary = "The fixtures that a team plays this season as a calendar, to subscribe to",
-       .parameters = {league_in_path, team, if_none_match},
-       .content_type = "text/calendar"}});
+     route_description{.summary
+                       = "Subscribe to a calendar of a team's fixtures in the current season",
+                       .parameters = {league_in_path, team, if_none_match},
+                       .content_type = "text/calendar"}});
 }
 
 } // namespace
@@ -200,7 +203,7 @@ void add_export_routes(route_list& routes, league_services& services, message_ha
   routes.add(
     {"GET", season_path("positions"), "positions.get", permission::reader,
      rendered<FixtureListGet>(services, messages, [](exchange&) { return as_positions(); }),
-     route_description{.summary = "The place and the points of every team after every round",
+     route_description{.summary = "Get each team's position and points after each round",
                        .parameters = {league_in_path, season_in_path, if_none_match},
                        .response = {"Positions", json_schema::positions_schema()}}});
   add_spreadsheet_routes(routes, services, messages);

@@ -20,7 +20,7 @@ namespace {
 
 using nlohmann::json;
 
-tl::unexpected<problem> wrong_draft(std::string detail, std::string field = {}) {
+tl::unexpected<problem> wrong_draft(phrase detail, std::string field = {}) {
   return tl::unexpected{wrong(INVALID_ARGUMENT, std::move(detail), std::move(field))};
 }
 
@@ -56,9 +56,8 @@ void lower_search_priority() {
 tl::expected<draft_request, problem> read_draft_request(const http_request& request) {
   auto body = json::parse(request.body, nullptr, false);
   if (!body.is_object())
-    return wrong_draft(
-      "Wishes are posted as JSON: {\"wishes\": \"twelve clubs, Saturdays at three, from "
-      "5 September\"}.");
+    return wrong_draft("The request body must be a JSON object, such as {\"wishes\": \"twelve "
+                       "clubs, Saturdays at three, from 5 September\"}.");
   draft_request out;
   for (auto& [name, value] : body.items()) {
     if (name == "wishes" && value.is_string())
@@ -72,14 +71,14 @@ tl::expected<draft_request, problem> read_draft_request(const http_request& requ
              && value <= max_draft_seconds)
       out.seconds = value.get<uint64_t>();
     else
-      return wrong_draft(
-        "A draft is made of \"wishes\", a text, and if wanted \"teams\", a list of "
-        "names, \"seed\", a whole number, and \"seconds\", 1 to "
-          + std::to_string(max_draft_seconds) + '.',
-        name);
+      return wrong_draft("A draft request needs \"wishes\" (text). It may also have \"teams\" (a "
+                         "list of names), \"seed\" (a whole number) and \"seconds\" (1 to "
+                           + std::to_string(max_draft_seconds) + ").",
+                         name);
   }
   if (out.wishes.empty())
-    return wrong_draft("There are no wishes.", "wishes");
+    return wrong_draft(phrase("route.no-scheduling-rules", "Enter at least one scheduling rule."),
+                       "wishes");
   return out;
 }
 

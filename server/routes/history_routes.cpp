@@ -1,4 +1,5 @@
 // A league's history, and the three older views of it: a division's minutes, history and changes.
+#include "messages/field_names.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include "messages/pyramid.hpp"
@@ -19,13 +20,14 @@ namespace json_schema {
 namespace {
 
 json minutes_view_schema() {
-  auto entry = object_of({{"position", number("Of the record; for `before`.")},
-                          {"time_ms", number("Milliseconds since 1970.")},
-                          {"by", text("The account; empty for those whom it does not concern.")},
-                          {"text", text()},
-                          {"reason", text()},
-                          {"match", number("Its number; 0 for none.")},
-                          {"teams", list_of(text())}});
+  auto entry = object_of(
+    {{"position", number("The record's position. Pass it as `before` to get earlier entries.")},
+     {"time_ms", number("The time, in milliseconds since the Unix epoch.")},
+     {"by", text("The account that made the change. Only administrators see it.")},
+     {"text", text()},
+     {"reason", text()},
+     {"match", number("The match number, or 0 if the entry is not about a match.")},
+     {"teams", list_of(text())}});
   return object_of(
     {{"league", text()}, {"season", text()}, {"minutes", list_of(std::move(entry))}});
 }
@@ -35,51 +37,54 @@ json history_view_schema() {
   json fixture{{"$ref", "#/components/schemas/Fixture"}};
   auto change = object_of(
     {{"before", {{"anyOf", json::array({fixture, {{"type", "null"}}})}}}, {"after", fixture}});
-  auto entry = object_of({{"position", number("Of the record.")},
-                          {"at_ms", number("Milliseconds since 1970.")},
-                          {"account", text("Who decided; empty when nobody is known.")},
-                          {"from", text("The way that it came.")},
-                          {"message", text()},
-                          {"changed", number("Matches.")},
-                          {"fixtures", list_of(std::move(change))},
-                          {"adjustment", {{"$ref", "#/components/schemas/Adjustment"}}},
-                          {"withdrawal", {{"$ref", "#/components/schemas/Withdrawal"}}},
-                          {"ended", object_of({{"how", text()}, {"reason", text()}})},
-                          {"reason", text("Why rules were changed, or a decision was undone.")},
-                          {"former_goals", list_of({{"$ref", "#/components/schemas/Goal"}})},
-                          {"rules_changed", flag("The season has other rules.")},
-                          {"duplicate", text("Key of the team that was made one with another.")},
-                          {"import", object_of({{"id", text("Of the import.")},
-                                                {"file", text("Its file's name.")},
-                                                {"undone", flag("It was taken back.")}})}},
-                         {"adjustment", "withdrawal", "ended", "reason", "rules_changed",
-                          "duplicate", "import", "former_goals"});
-  return object_of({{"entries", list_of(std::move(entry))},
-                    {"next", or_null("integer", "The parameter `before` of the next page.")}});
+  auto entry
+    = object_of({{"position", number("The record's position.")},
+                 {"at_ms", number("The time, in milliseconds since the Unix epoch.")},
+                 {"account", text("The account that made the change, or empty if unknown.")},
+                 {"from", text("Where the command was sent from.")},
+                 {"message", text()},
+                 {"changed", number("The number of matches changed.")},
+                 {"fixtures", list_of(std::move(change))},
+                 {"adjustment", {{"$ref", "#/components/schemas/Adjustment"}}},
+                 {"withdrawal", {{"$ref", "#/components/schemas/Withdrawal"}}},
+                 {"ended", object_of({{"how", text()}, {"reason", text()}})},
+                 {"reason", text("The reason for changing the rules or undoing a decision.")},
+                 {"former_goals", list_of({{"$ref", "#/components/schemas/Goal"}})},
+                 {"rules_changed", flag("Whether the season's rules were changed.")},
+                 {"duplicate", text("The key of the duplicate team that was merged into another.")},
+                 {"import", object_of({{"id", text("The ID of the import.")},
+                                       {"file", text("The name of the imported file.")},
+                                       {"undone", flag("Whether the import was undone.")}})}},
+                {"adjustment", "withdrawal", "ended", "reason", "rules_changed", "duplicate",
+                 "import", "former_goals"});
+  return object_of(
+    {{"entries", list_of(std::move(entry))},
+     {"next",
+      or_null("integer", "Pass this as `before` to get the next page. Null on the last page.")}});
 }
 
 json changes_view_schema() {
   auto change = object_of(
-    {{"id", text("Later changes have larger ones.")},
-     {"at_ms", number("Milliseconds since 1970.")},
-     {"account", text("Who changed it; empty when nobody is known.")},
-     {"from", text("The way that it came.")},
-     {"kind", text("club, rules, player, fine, transfer, sponsor, account, "
+    {{"id", text("The ID of the change. Later changes have higher IDs.")},
+     {"at_ms", number("The time, in milliseconds since the Unix epoch.")},
+     {"account", text("The account that made the change, or empty if unknown.")},
+     {"from", text("Where the command was sent from.")},
+     {"kind", text("What was changed: club, rules, player, fine, transfer, sponsor, account, "
                    "invitation, site, hidden, desk or suspension.")},
-     {"team", text("Key of the team that it is about, if any.")},
-     {"key", text("Which one of its kind.")},
-     {"before", or_null("object", "As it was; null before it was made.")},
-     {"after", or_null("object", "As it became; null when it was removed.")},
-     {"replaced",
-      or_null("object",
-              "Of a latest change: the crest before, or the player before his transfer.")},
-     {"latest", flag("Nothing has happened to it since.")}});
+     {"team", text("The key of the team concerned, if any.")},
+     {"key", text("The key of the item that was changed.")},
+     {"before", or_null("object", "The item before the change, or null if the change created it.")},
+     {"after", or_null("object", "The item after the change, or null if the change removed it.")},
+     {"replaced", or_null("object", "The previous crest, or the player before their transfer. Set "
+                                    "only on an item's latest change.")},
+     {"latest", flag("Whether this is the latest change to the item.")}});
   auto changes = list_of(std::move(change));
-  changes["description"] = "The newest first.";
+  changes["description"] = "The changes, newest first.";
   return object_of(
     {{"changes", std::move(changes)},
-     {"next", or_null("string", "The parameter `before` of the next page.")},
-     {"complete", flag("False when there are more teams or accounts than are read.")}});
+     {"next",
+      or_null("string", "Pass this as `before` to get the next page. Null on the last page.")},
+     {"complete", flag("False if there are too many teams or accounts to include them all.")}});
 }
 
 } // namespace
@@ -100,15 +105,16 @@ tl::expected<LeagueHistory, refusal> serve_league_history(nodes::league_access& 
 http_response serve_minutes_view(league_services& services, const exchange& x) {
   const auto league = x.path.field("league");
   const auto season = x.path.field("season");
-  if (x.path.malformed || check_key("The league's key", league)
-      || check_key("The season's key", season)) {
+  if (x.path.malformed || check_key(field_names::division_key, league)
+      || check_key(field_names::season_key, season)) {
     constexpr unsigned bad_request = 400;
-    return response_of(problem{bad_request, INVALID_ARGUMENT, "This is no league and season."});
+    return response_of(problem{bad_request, INVALID_ARGUMENT,
+                               "The path does not contain a valid division key and season key."});
   }
   const auto address = "fixture-manager/" + league + '/' + season;
   const auto rules = services.shown.known(std::string{pyramid_of(league)});
   if (!may_read(*x.holder, pyramid_of(league), rules.disclosure, x.config.public_reads))
-    return response_of(wrong(FORBIDDEN, "The account may not read about this league."));
+    return response_of(wrong(FORBIDDEN, private_league(*x.holder).detail));
   if (!services.is_shown(*x.holder, address))
     return response_of(removed_league());
   wait_for_records(services.base.access, address);
@@ -136,30 +142,33 @@ void add_history_routes(route_list& routes, league_services& services) {
   add_league_route<HistoryRequest, LeagueHistory>(
     routes, services, services.historian,
     {"GET", "/v1/pyramids/{pyramid}/seasons/{season}/history", "league.history",
-     "What was done in a league, the newest first, with the command that undoes each entry. "
-     "`league` selects one division, and `before` is the `next` of the previous page"},
+     "List a league's changes, newest first, with the command that undoes each one. "
+     "Set `league` to select one division, and `before` to the previous page's `next`"},
     serve_league_history);
   routes.add(
     {"GET", season_path("minutes"), "minutes.get", permission::reader,
      from_store(serve_minutes_view),
      route_description{
-       .summary = "What happened in a season: when, what and why, and to administrators who",
-       .parameters = {league_in_path,
-                      season_in_path,
-                      {"match", "query", "Only about the match with this number", "integer"},
-                      {"team", "query", "Only about this team"},
-                      {"before", "query", "Only before this position", "integer"},
-                      {"limit", "query", "How many at most, 1 to 1000", "integer"}},
+       .summary
+       = "List what happened in a season, when and why. Administrators also see who did it",
+       .parameters
+       = {league_in_path,
+          season_in_path,
+          {"match", "query", "Only entries about the match with this number", "integer"},
+          {"team", "query", "Only entries about this team"},
+          {"before", "query", "Only entries before this position", "integer"},
+          {"limit", "query", "The maximum number of entries, from 1 to 1000", "integer"}},
        .response = {"Minutes", json_schema::minutes_view_schema()}}});
   routes.add(
     {"GET", season_path("history"), "history.get", permission::signed_in,
      from_store(serve_history_view),
      route_description{
-       .summary = "Who decided what about the season, when and why, the newest first",
-       .parameters = {league_in_path,
-                      season_in_path,
-                      {"before", "query", "What the page before ended with: `next`", "integer"},
-                      {"limit", "query", "How many at most, 1 to 200", "integer"}},
+       .summary = "List a season's decisions, newest first, with who made them, when and why",
+       .parameters
+       = {league_in_path,
+          season_in_path,
+          {"before", "query", "The value of `next` from the previous page", "integer"},
+          {"limit", "query", "The maximum number of entries, from 1 to 200", "integer"}},
        .response = {"History", json_schema::history_view_schema()},
        .messages = {Fixture::descriptor(), Adjustment::descriptor(), Withdrawal::descriptor(),
                     Goal::descriptor()}}});
@@ -167,10 +176,10 @@ void add_history_routes(route_list& routes, league_services& services) {
     {"GET", season_path("changes"), "changes.get", permission::signed_in,
      from_store(serve_changes_view),
      route_description{
-       .summary = "Who changed clubs, players, money, accounts and settings, the newest first",
+       .summary = "List changes to teams, players, finances, accounts and settings, newest first",
        .parameters = {league_in_path,
                       season_in_path,
-                      {"before", "query", "What the page before ended with: `next`"}},
+                      {"before", "query", "The value of `next` from the previous page"}},
        .response = {"LeagueChanges", json_schema::changes_view_schema()}}});
 }
 

@@ -24,26 +24,27 @@ json season_schema() {
                           {"time", text()},
                           {"score", std::move(score)}},
                          {"round", "time", "score"});
-  return object_of(
-    {{"name", text("Premier League 2022/23")}, {"matches", list_of(std::move(match))}});
+  return object_of({{"name", text("The division and season, such as Premier League 2022/23.")},
+                    {"matches", list_of(std::move(match))}});
 }
 
 json import_schema() {
   auto change = object_of({{"number", number()},
-                           {"match", text("Ash – Bay")},
-                           {"before", text("What the league has.")},
-                           {"after", text("What the file has.")}});
-  auto fault = object_of({{"place", text("row 12")}, {"reason", text()}});
+                           {"match", text("The home and away teams.")},
+                           {"before", text("The value recorded before the import.")},
+                           {"after", text("The value in the file.")}});
+  auto fault = object_of(
+    {{"place", text("Where the problem is in the file, such as row 12.")}, {"reason", text()}});
   return object_of(
     {{"league", text()},
      {"season", text()},
      {"league_name", text()},
      {"teams", number()},
      {"fixtures", number()},
-     {"results_now", number("Recorded by this request, or to be recorded.")},
-     {"results_before", number("Found as they were recorded before.")},
-     {"table", text("Where the table is.")},
-     {"format", text("What the file is.")},
+     {"results_now", number("The number of results that this import records, or would record.")},
+     {"results_before", number("The number of results in the file that were already recorded.")},
+     {"table", text("The URL of the table.")},
+     {"format", text("The format of the file.")},
      {"preview", {{"type", "boolean"}}},
      {"new_teams", list_of(text())},
      {"other_names", list_of(text())},
@@ -56,27 +57,28 @@ json import_schema() {
      {"left_out", list_of(std::move(fault))},
      {"notes", list_of(text())},
      {"questions", list_of(text())},
-     {"team_questions", list_of(object_of({{"question", text("One of `questions`.")},
-                                           {"name", text("The team's name in the file.")},
-                                           {"similar", list_of(text("A team of the league."))}}))},
+     {"team_questions",
+      list_of(object_of({{"question", text("One of `questions`.")},
+                         {"name", text("The team's name in the file.")},
+                         {"similar", list_of(text("A team in the division."))}}))},
      {"seasons",
       {{"type", "array"},
        {"items", {{"type", "object"}}},
-       {"description", "The same of each, when the file has several."}}}});
+       {"description", "A report like this one for each season, if the file contains several."}}}});
 }
 
 json wishes_schema() {
   return object_of(
-    {{"wishes", text("One in a line, as docs/reference/scheduling.md explains them.")},
-     {"teams", list_of(text("A name, unless the wishes have the teams."))},
-     {"seed", number("The same seed gives the same list.")},
-     {"seconds", number("How long to search, about: 1 to 10.")}},
+    {{"wishes", text("The scheduling rules, one per line. See docs/reference/scheduling.md.")},
+     {"teams", list_of(text("A team name. Not needed if the scheduling rules name the teams."))},
+     {"seed", number("The random seed. The same seed gives the same fixture list.")},
+     {"seconds", number("Roughly how long to search, from 1 to 10 seconds.")}},
     {"teams", "seed", "seconds"});
 }
 
 json draft_schema() {
   const auto wish = [](const json& more) {
-    json fields{{"line", number("0 for a wish that is there from the start.")},
+    json fields{{"line", number("The rule's line number, or 0 for a default rule.")},
                 {"wish", text()},
                 {"must", json{{"type", "boolean"}}}};
     fields.update(more);
@@ -84,11 +86,12 @@ json draft_schema() {
   };
   return object_of(
     {{"list", json{{"$ref", "#/components/schemas/FixtureListGenerate"}}},
-     {"playable", flag("Every wish that must be is met.")},
-     {"unmet", list_of(wish({{"matches", list_of(number("Number of a fixture in the list."))},
-                             {"instead", list_of(wish(json::object()))}}))},
+     {"playable", flag("Whether all mandatory rules are met.")},
+     {"unmet",
+      list_of(wish({{"matches", list_of(number("The number of a match in the fixture list."))},
+                    {"instead", list_of(wish(json::object()))}}))},
      {"contradiction", list_of(wish(json::object()))},
-     {"report", text("The same in sentences.")}});
+     {"report", text("The same information as readable text.")}});
 }
 
 } // namespace
@@ -130,20 +133,24 @@ void serve_draft(league_services& services, const shared_exchange& x) {
 }
 
 std::vector<route_parameter> import_parameters() {
-  return {{"file", "query", "The name of the file, as 2022-23/en.1.json"},
-          {"name", "query", "The league and the season, where the file does not say them"},
-          {"rules", "query", "Whose rules apply, as standard; otherwise the file's name tells"},
-          {"into", "query", "Key of the league, if it does not follow from its name"},
-          {"season", "query", "Key of the season, if it does not follow from the file"},
-          {"preview", "query", "true to see what would change, without changing it"},
-          {"corrections", "query", "true to take results that the file has otherwise"},
-          {"points_per_game", "query", "true to decide a season that was not finished"},
-          {"meetings", "query", "How often every two teams meet, where the matches do not tell"},
-          {"points_halved", "query", "true if half of the points go on after a split"},
-          {"undo", "query", "Takes back an import of into and season: its id, or newest"},
-          {"dates", "query", "What stands first in 05/09/2026: day or month"},
-          {"team", "query", "A name of the file and the team that it is: Ash FC=ash"},
-          {"column", "query", "What a column holds and its heading: home=Club A"}};
+  return {
+    {"file", "query", "The name of the file, such as 2022-23/en.1.json"},
+    {"name", "query", "The name of the division and season, if the file does not give them"},
+    {"rules", "query",
+     "The rule set, such as standard. By default it is chosen from the file name."},
+    {"into", "query",
+     "The key of the division to import into. By default it is derived from the name."},
+    {"season", "query", "The key of the season. By default it is taken from the file."},
+    {"preview", "query", "Set to true to see what would change, without saving anything"},
+    {"corrections", "query", "Set to true to overwrite recorded results that differ from the file"},
+    {"points_per_game", "query", "Set to true to decide an unfinished season on points per game"},
+    {"meetings", "query",
+     "How many times each pair of teams meets, if this is not clear from the matches"},
+    {"points_halved", "query", "Set to true if points are halved when the division splits"},
+    {"undo", "query", "The ID of an import to undo, or `newest`. Requires `into` and `season`."},
+    {"dates", "query", "Which comes first in a date such as 05/09/2026: day or month"},
+    {"team", "query", "Maps a team name in the file to a team's key, such as Ash FC=ash"},
+    {"column", "query", "Maps a field to a column heading in the file, such as home=Club A"}};
 }
 
 } // namespace
@@ -153,7 +160,7 @@ void add_import_routes(route_list& routes, league_services& services) {
     {"POST", "/v1/imports", "season.import", permission::signed_in,
      on_worker(services.importer, std::bind_front(serve_import, std::ref(services))),
      route_description{
-       .summary = "Bring a season up to date from a file: football.json, CSV, XLSX or Football.TXT",
+       .summary = "Import or update a season from a football.json, CSV, XLSX or Football.TXT file",
        .parameters = import_parameters(),
        .request = {"Season", json_schema::season_schema()},
        .other_request_type = "text/csv",
@@ -161,12 +168,12 @@ void add_import_routes(route_list& routes, league_services& services) {
   routes.add(
     {"POST", season_path("fixtures/draft"), "fixturelist.draft", permission::signed_in,
      std::bind_front(serve_draft, std::ref(services)),
-     route_description{
-       .summary = "Make a fixture list from wishes, for the league to accept; nothing is recorded",
-       .parameters = {league_in_path, season_in_path},
-       .request = {"Wishes", json_schema::wishes_schema()},
-       .response = {"Draft", json_schema::draft_schema()},
-       .messages = {FixtureListGenerate::descriptor()}}});
+     route_description{.summary
+                       = "Draft a division's fixture list from scheduling rules, without saving it",
+                       .parameters = {league_in_path, season_in_path},
+                       .request = {"Wishes", json_schema::wishes_schema()},
+                       .response = {"Draft", json_schema::draft_schema()},
+                       .messages = {FixtureListGenerate::descriptor()}}});
 }
 
 } // namespace touchline::front

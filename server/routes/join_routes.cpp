@@ -23,6 +23,8 @@ namespace {
 
 using league_outcome = tl::expected<League, refusal>;
 
+constexpr field_name other_league_key{"route.other-league-key", "The other league's key"};
+
 std::string display_name_of(const League& league) {
   if (!league.settings().name().empty())
     return league.settings().name();
@@ -80,12 +82,13 @@ public:
       client_{services.client_for(x.sender())} {}
 
   league_outcome join(const std::string& pyramid, const JoinRequest& request) {
-    if (auto why = check_key("The key of the joining league", request.joining()))
+    if (auto why = check_key(other_league_key, request.joining()))
       return refuse(INVALID_ARGUMENT, *why);
     const std::string key{pyramid_of(request.joining())};
     if (!administers(key, request.token()))
-      return refuse(FORBIDDEN, "Only someone who administers both leagues can join them. Sign in "
-                               "as an administrator of the other league too.");
+      return refuse(FORBIDDEN, phrase("route.join-needs-both",
+                                      "Only an administrator of both leagues can join them. Sign "
+                                      "in as an administrator of the other league too."));
     auto host = read_administered(pyramid);
     auto joining = host ? read_existing(key) : host;
     if (!joining)
@@ -118,9 +121,10 @@ public:
     const auto is_leaving = [&key](const std::string& x) { return pyramid_of(x) == key; };
     for (const auto& division : host->divisions())
       if (std::ranges::any_of(division.former_keys(), is_leaving))
-        return refuse(CONFLICT, division.name()
-                                  + " can no longer be separated: its teams moved into the league "
-                                    "when the next season started.");
+        return refuse(CONFLICT, phrase("route.separate-too-late",
+                                       "{division} can no longer be separated, because its teams "
+                                       "moved into this league when the new season started.",
+                                       {{"division", division.name()}}));
     auto update = update_of(*host);
     auto& divisions = *update.mutable_divisions();
     divisions.erase(std::remove_if(divisions.begin(), divisions.end(),
@@ -136,7 +140,8 @@ public:
     if (const auto& failure = reads.failure())
       return tl::unexpected{*failure};
     if (key == host->pyramid() || (!is_listed && !is_marked))
-      return refuse(NOT_FOUND, "No such league has joined " + display_name_of(*host) + '.');
+      return refuse(NOT_FOUND, phrase("route.not-joined", "That league has not joined {league}.",
+                                      {{"league", display_name_of(*host)}}));
     auto separated = is_listed ? send(update) : host;
     if (auto unmarked = separated && is_marked ? set_joined_to(key, {}) : separated; !unmarked)
       return unmarked;
@@ -156,14 +161,15 @@ private:
   league_outcome read_existing(const std::string& pyramid) {
     auto league = nodes::read_league(services_.access, pyramid);
     if (league && league->divisions().empty())
-      return refuse(NOT_FOUND, "There is no league \"" + excerpt(pyramid) + "\".");
+      return refuse(NOT_FOUND, phrase("route.unknown-league", "There is no league \"{key}\".",
+                                      {{"key", excerpt(pyramid)}}));
     return league;
   }
 
   league_outcome read_administered(const std::string& pyramid) {
     auto league = read_existing(pyramid);
     if (league && !sees_all(caller_, league->pyramid()))
-      return refuse(FORBIDDEN, "Only the league's administrators can do this.");
+      return refuse(FORBIDDEN, administrators_only().detail);
     return league;
   }
 
@@ -183,17 +189,25 @@ private:
   std::optional<refusal> check_joinable(const League& host, const League& joining,
                                         const std::string& key) {
     if (joining.pyramid() == host.pyramid() || joining.pyramid() != key)
-      return refusal{CONFLICT, "That league is already part of " + display_name_of(joining) + '.'};
+      return refusal{CONFLICT,
+                     phrase("route.already-joined", "That league is already part of {league}.",
+                            {{"league", display_name_of(joining)}})};
     if (std::ranges::any_of(joining.divisions(),
                             [&key](const Division& x) { return pyramid_of(x.league()) != key; }))
-      return refusal{CONFLICT, "Other leagues have joined " + display_name_of(joining)
-                                 + ". Separate them first, or join this league to that one."};
+      return refusal{CONFLICT, phrase("route.join-has-members",
+                                      "Other leagues have joined {league}. Separate them first, or "
+                                      "join this league to that one instead.",
+                                      {{"league", display_name_of(joining)}})};
     const auto ours = current_seasons(host);
     const auto theirs = current_seasons(joining);
     if (!ours.empty() && !theirs.empty() && !ours.contains(*theirs.rbegin()))
-      return refusal{CONFLICT, display_name_of(joining) + " is in the season " + *theirs.rbegin()
-                                 + " and " + display_name_of(host) + " in " + *ours.rbegin()
-                                 + ". Join them when both are in the same season."};
+      return refusal{CONFLICT, phrase("route.join-seasons-differ",
+                                      "{joining} is in the {theirs} season, but {league} is in "
+                                      "{ours}. Join them when both are in the same season.",
+                                      {{"joining", display_name_of(joining)},
+                                       {"theirs", *theirs.rbegin()},
+                                       {"league", display_name_of(host)},
+                                       {"ours", *ours.rbegin()}})};
     return std::nullopt;
   }
 
@@ -214,8 +228,10 @@ private:
                                               PyramidUpdate& update) {
     for (const auto& given : request.divisions())
       if (std::ranges::count(joining.divisions(), given.league(), &Division::league) == 0)
-        return refusal{INVALID_ARGUMENT, display_name_of(joining) + " has no division \""
-                                           + excerpt(given.league()) + "\"."};
+        return refusal{
+          INVALID_ARGUMENT,
+          phrase("route.join-unknown-division", "{league} has no division \"{key}\".",
+                 {{"league", display_name_of(joining)}, {"key", excerpt(given.league())}})};
     auto& all = *update.mutable_divisions();
     const auto lowest = std::ranges::max(all, {}, &Division::tier).tier();
     for (auto division : joining.divisions()) {
@@ -314,7 +330,7 @@ private:
       return refuse(reply.code, reply.text);
     League league;
     if (!league.ParseFromString(reply.body))
-      return refuse(DAMAGED, "The league's answer cannot be read.");
+      return refuse(DAMAGED, "The server could not decode the league's reply.");
     return league;
   }
 
@@ -331,14 +347,14 @@ league_outcome run_join_request(gateway& services, const exchange& x, const Join
   if (x.request.method == "POST")
     return joiner.join(pyramid, request);
   const auto key = x.path.field("joined");
-  if (auto why = check_key("The key of the joined league", key))
+  if (auto why = check_key(other_league_key, key))
     return refuse(INVALID_ARGUMENT, *why);
   return joiner.separate(pyramid, std::string{pyramid_of(key)});
 }
 
 http_response serve_joined_leagues(league_services& services, const exchange& x) {
   if (!sees_all(*x.holder, x.path.field("pyramid")))
-    return response_of(wrong(FORBIDDEN, "Only the league's administrators can do this."));
+    return response_of(administrators_only());
   JoinRequest request;
   if (x.request.method == "POST")
     if (auto read = read_fields(path_match{}, x.request, true, request); !read)
@@ -357,18 +373,19 @@ void add_join_routes(route_list& routes, league_services& services) {
     = on_worker(services.league_reader, std::bind_front(serve_joined_leagues, std::ref(services)));
   routes.add({"POST", "/v1/pyramids/{pyramid}/joined-leagues", "league.join", permission::signed_in,
               serve,
-              route_description{.summary = "Join a separate league to this one as its divisions",
+              route_description{.summary = "Join another league to this one, adding its divisions",
                                 .parameters = {pyramid_in_path},
                                 .request = {"JoinRequest"},
                                 .response = {"League"},
                                 .messages = {JoinRequest::descriptor(), League::descriptor()}}});
-  routes.add({"DELETE", "/v1/pyramids/{pyramid}/joined-leagues/{joined}", "league.separate",
-              permission::signed_in, serve,
-              route_description{
-                .summary = "Make a joined league separate again, before the next rollover",
-                .parameters = {pyramid_in_path, {"joined", "path", "The joined league's key"}},
-                .response = {"League"},
-                .messages = {League::descriptor()}}});
+  routes.add(
+    {"DELETE", "/v1/pyramids/{pyramid}/joined-leagues/{joined}", "league.separate",
+     permission::signed_in, serve,
+     route_description{
+       .summary = "Separate a joined league again. This is possible only until the next rollover",
+       .parameters = {pyramid_in_path, {"joined", "path", "The joined league's key"}},
+       .response = {"League"},
+       .messages = {League::descriptor()}}});
 }
 
 } // namespace touchline::front

@@ -140,9 +140,11 @@ void joined_leagues::extend(Grant stored, grant_callback done) {
 void joined_leagues::admit_if_any_plays(std::vector<team_place> teams, Grant grant,
                                         grant_callback done) {
   if (teams.empty())
-    return done(tl::unexpected{wrong(
-      FORBIDDEN, "The account " + grant.account()
-                   + " has no rights: its teams have left the league. Ask an administrator.")});
+    return done(tl::unexpected{
+      wrong(FORBIDDEN, phrase("route.teams-have-left",
+                              "The account {account} no longer has access, because its teams have "
+                              "left the league. Contact a league administrator.",
+                              {{"account", grant.account()}}))});
   TeamGet question;
   question.set_league(teams.back().pyramid);
   question.set_team(teams.back().team);

@@ -18,23 +18,24 @@ namespace json_schema {
 namespace {
 
 json link_fields() {
-  return {{"link", text("To revoke it by.")},
-          {"name", text("What it is for.")},
-          {"league", text("Key of the leagues that it reads, as en.")}};
+  return {{"link", text("The link's ID, which is needed to revoke it.")},
+          {"name", text("A label that says what the link is for.")},
+          {"league", text("The key of the league that the link can read, such as en.")}};
 }
 
 json made_link_schema() {
   auto fields = link_fields();
-  fields["key"] = text("Goes into the URL, as the parameter key. It is told once.");
+  fields["key"] = text("The secret to pass as the URL parameter `key`. It is returned only once.");
   return object_of(std::move(fields));
 }
 
 json new_link_schema() {
-  return object_of({{"name", text("What it is for, to know it by.")},
-                    {"league", text("Which league it reads; otherwise the account's own.")},
-                    {"reads", text("calendars (the default), or league for everything that "
-                                   "visitors of a public league see.")}},
-                   {"league", "reads"});
+  return object_of(
+    {{"name", text("A label that says what the link is for.")},
+     {"league", text("The key of the league to read. By default, the account's own league.")},
+     {"reads", text("What the link gives access to: calendars (the default), or league for "
+                    "everything that visitors to a public league can see.")}},
+    {"league", "reads"});
 }
 
 json link_schema() {
@@ -76,9 +77,12 @@ http_response serve_account_list(gateway& services, const exchange& x) {
                          std::bind_front(show_to_colleague, std::cref(holder)));
   if (sees_all(holder, query->tenant))
     return list_accounts(*query, services.access, *services.client_for({}));
-  return response_of(
-    wrong(FORBIDDEN, "The account " + excerpt(holder.account())
-                       + " may not list accounts; an administrator lists those of his pyramid."));
+  return response_of(wrong(
+    FORBIDDEN,
+    phrase(
+      "route.cannot-list-accounts",
+      "The account {account} cannot list these accounts. Only the league's administrators can.",
+      {{"account", excerpt(holder.account())}})));
 }
 
 void serve_own_rights(bool has_cluster, const shared_exchange& x) {
@@ -94,43 +98,46 @@ void serve_own_rights(bool has_cluster, const shared_exchange& x) {
 
 void add_league_account_routes(route_list& routes, league_services& services) {
   auto& base = services.base;
-  auto list = describe_account_list(
-    "The accounts of an administrator's pyramid, or of an owner's clubs, a page of them");
+  auto list = describe_account_list("List the accounts of an administrator's league or of a club "
+                                    "official's teams, one page at a time");
   list.parameters.insert(list.parameters.begin(),
-                         route_parameter{"pyramid", "query", "Only accounts of this pyramid"});
+                         route_parameter{"pyramid", "query", "Only accounts of this league"});
   routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
               on_worker(base.account_worker, std::bind_front(serve_account_list, std::ref(base))),
               std::move(list)});
 
-  routes.add({"GET", "/v1/accounts/{account}/rights", "account.rights", permission::signed_in,
-              std::bind_front(serve_own_rights,
-                              dynamic_cast<nodes::cluster_access*>(&base.access) != nullptr),
-              route_description{.summary = "The leagues, teams and sponsors that the signed-in "
-                                           "account acts for, those of joined leagues included",
-                                .parameters = {{"account", "path", "The caller's own account"}},
-                                .response = {"Rights"},
-                                .messages = {Rights::descriptor()}}});
+  routes.add(
+    {"GET", "/v1/accounts/{account}/rights", "account.rights", permission::signed_in,
+     std::bind_front(serve_own_rights,
+                     dynamic_cast<nodes::cluster_access*>(&base.access) != nullptr),
+     route_description{.summary = "List the leagues, teams and sponsors that the signed-in account "
+                                  "can act for, including those in joined leagues",
+                       .parameters = {{"account", "path", "The caller's own account"}},
+                       .response = {"Rights"},
+                       .messages = {Rights::descriptor()}}});
 
   const auto links = on_worker(base.account_worker, [&base, &services](const exchange& x) {
     return answer_links(x.request, x.path.field("link"), *x.holder, base.key,
                         *base.client_for(x.sender()), services.published);
   });
-  routes.add(
-    {"GET", "/v1/links", "link.list", permission::signed_in, links,
-     route_description{
-       .summary = "The links that the account made",
-       .parameters = {{"league", "query", "Which league they read; otherwise the account's own"}},
-       .response = {"Links", json_schema::links_schema()}}});
-  routes.add({"POST", "/v1/links", "link.create", permission::signed_in, links,
+  routes.add({"GET", "/v1/links", "link.list", permission::signed_in, links,
               route_description{
-                .summary = "Make a link with which a calendar or a spreadsheet reads a league",
-                .request = {"NewLink", json_schema::new_link_schema()},
-                .status = "201",
-                .response = {"MadeLink", json_schema::made_link_schema()}}});
-  routes.add({"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
-              route_description{.summary = "Revoke a link: its key is no good any more",
-                                .parameters = {{"link", "path", "As link.list has it"}},
-                                .response = {"Link", json_schema::link_schema()}}});
+                .summary = "List the read-only links that this account has created",
+                .parameters = {{"league", "query",
+                                "The key of the league. By default, the account's own league."}},
+                .response = {"Links", json_schema::links_schema()}}});
+  routes.add(
+    {"POST", "/v1/links", "link.create", permission::signed_in, links,
+     route_description{
+       .summary = "Create a read-only link that lets a calendar or spreadsheet read a league",
+       .request = {"NewLink", json_schema::new_link_schema()},
+       .status = "201",
+       .response = {"MadeLink", json_schema::made_link_schema()}}});
+  routes.add(
+    {"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
+     route_description{.summary = "Revoke a link, so that its key stops working",
+                       .parameters = {{"link", "path", "The link's ID, as returned by link.list"}},
+                       .response = {"Link", json_schema::link_schema()}}});
 }
 
 } // namespace touchline::front

@@ -5,6 +5,7 @@
 #include "messages/joining.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/site.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/exports/accept_header.hpp"
@@ -85,9 +86,10 @@ std::optional<refusal> forward_hide(league_services& services, const exchange& x
 
 /// Hiding a person twice changes nothing, so the caller can try again.
 problem hidden_in_part(const refusal& why) {
-  return wrong(why.code, "The person is hidden here, but perhaps not in the seasons of joined "
-                         "leagues. "
-                           + why.text);
+  return wrong(why.code, phrase("route.hidden-in-part",
+                                "The person is now hidden in this league, but may still appear in "
+                                "the seasons of joined leagues. {problem}",
+                                {{"problem", why.text}}));
 }
 
 } // namespace
@@ -107,7 +109,8 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_league_page_routes(routes, services_);
   for (auto& x : routes.all)
     if (x.allowed == permission::reader && x.description)
-      x.description->parameters.push_back({"key", "query", "Of a link, in the place of a token"});
+      x.description->parameters.push_back(
+        {"key", "query", "The key of a read-only link, as an alternative to a token"});
 }
 
 void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
@@ -124,10 +127,11 @@ std::string league_hooks::take_url_credential(http_request& request) const {
 
 tl::expected<grant_source, problem> league_hooks::accept_url_credential(const exchange& x) {
   if (!link_applies(services_.base.key, x))
-    return tl::unexpected{wrong(UNAUTHENTICATED,
-                                "This key does not read this address. A key reads calendars; for "
-                                R"(tables, files and events, create one with "reads": "league".)",
-                                "key")};
+    return tl::unexpected{
+      wrong(UNAUTHENTICATED,
+            "This link's key gives access only to calendars. To read tables, files and events, "
+            R"(create a link with "reads": "league".)",
+            "key")};
   return grant_source{[this, link = x.url_credential](grant_callback done) {
     check_link(services_.base.client, services_.published, services_.base.key, link,
                [this, done = std::move(done)](tl::expected<Grant, problem> grant) mutable {
@@ -147,9 +151,8 @@ std::optional<problem> league_hooks::check_command(const exchange& x) const {
   // The record alone would forget the import and leave what it did.
   if (x.where.found->info->number
         == number_of<ImportRecord> && static_cast<const ImportRecord&>(*x.message).undone())
-    return wrong(
-      INVALID_ARGUMENT,
-      "An import is taken back with POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON.");
+    return wrong(INVALID_ARGUMENT,
+                 "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON.");
   return std::nullopt;
 }
 
@@ -181,7 +184,7 @@ void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
       conceal_answer(x, reply, then);
     };
     if (!services_.league_reader.post(forward))
-      x->refuse(hidden_in_part({UNAVAILABLE, "The server is busy. Try again."}));
+      x->refuse(hidden_in_part({UNAVAILABLE, server_busy()}));
     return;
   }
   if (!nodes::clash_review::applies_to(info))

@@ -3,6 +3,7 @@
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/front/client/written_records.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "server/history/known_seasons.hpp"
 
 #include <nlohmann/json.hpp>
@@ -69,7 +70,7 @@ tl::expected<std::string, problem> league_list::get(
     if (!found) {
       problem why;
       why.code = UNAVAILABLE;
-      why.detail = "The leagues cannot be read at the moment.";
+      why.detail = records_unavailable();
       return tl::unexpected{std::move(why)};
     }
     known_ = std::move(*found);

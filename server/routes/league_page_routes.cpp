@@ -1,4 +1,5 @@
 // Routes for browsers whose response depends on the league.
+#include "messages/field_names.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include "messages/runtime/text.hpp"
@@ -80,8 +81,8 @@ void serve_embedded_page(league_services& services, const shared_exchange& x) {
 void serve_crest(league_services& services, const shared_exchange& x) {
   auto get = std::make_shared<CrestGet>();
   get->set_league(x->path.field("league"));
-  if (x->path.malformed || check_key("The league's key", get->league()))
-    return x->refuse(wrong(INVALID_ARGUMENT, "This is no league."));
+  if (x->path.malformed || check_key(field_names::league_key, get->league()))
+    return x->refuse(wrong(INVALID_ARGUMENT, "The path does not contain a valid league key."));
   services.when_shown(x, nodes::league_address(get->league()), [&services, x, get] {
     services.base.client.ask(
       "front/crest.get", *catalogue_data::find(number_of<CrestGet>), get,

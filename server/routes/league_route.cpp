@@ -1,5 +1,6 @@
 #include "server/routes/league_route.hpp"
 
+#include "messages/field_names.hpp"
 #include "messages/leagues.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "nodes/front/api/json_schema.hpp"
@@ -16,7 +17,7 @@ std::optional<problem> check_administers(const Grant& who, const std::string& py
   change.set_pyramid(pyramid);
   if (!check_permission(who, *catalogue_data::find(number_of<PyramidUpdate>), change))
     return std::nullopt;
-  return wrong(FORBIDDEN, "Only the league's administrators can do this.");
+  return administrators_only();
 }
 
 /// The answer is about the whole league, so a joined tenant's key is not enough.
@@ -33,7 +34,7 @@ std::optional<problem> check_administers_joined(nodes::league_access& access, co
 const char* parameter_text(const google::protobuf::FieldDescriptor& field) {
   if (field.name() == "pyramid")
     return "The league's key";
-  return field.name() == "season" ? "The season's key, as in 2026-27" : "See the route's summary";
+  return field.name() == "season" ? "The season's key, such as 2026-27" : "See the route's summary";
 }
 
 route_description describe_league_route(const league_route& route,
@@ -68,7 +69,7 @@ void add_league_route(route_list& routes, league_services& services, worker& who
                                 x.request.method != "GET" && x.request.method != "HEAD", *asked);
         !read)
       return response_of(read.error());
-    if (auto why = check_key("The league's key", x.path.field("pyramid")))
+    if (auto why = check_key(field_names::league_key, x.path.field("pyramid")))
       return response_of(wrong(INVALID_ARGUMENT, *why));
     if (auto why = check_administers_joined(access, *x.holder, x.path.field("pyramid")))
       return response_of(*why);

@@ -28,8 +28,8 @@ public:
   std::span<const event_parameter> event_parameters() const override {
     constexpr auto mention = event_parameter::selects::mention;
     static constexpr std::array all{
-      event_parameter{"league", "Only what names the league", mention},
-      event_parameter{"team", "Only what names the team", mention}};
+      event_parameter{"league", "Only events that mention this division", mention},
+      event_parameter{"team", "Only events that mention this team", mention}};
     return all;
   }
 
@@ -46,7 +46,9 @@ public:
   void complete_document(nlohmann::json& document) const override {
     document["info"]["title"] = "Touchline";
     document["info"]["description"]
-      = "Football leagues. Field names are those of messages/catalogue.proto.";
+      = "Run football leagues: fixtures, results, tables, teams and accounts. In paths and field "
+        "names, `pyramid` is a league (such as `en`) and `league` is one of its divisions (such as "
+        "`en.1`). Field names are the same as in the .proto files in messages/.";
     // These reads answer with CSV if the Accept header prefers it.
     const route_table routes;
     for (auto number : {number_of<LeagueTableGet>, number_of<FixtureListGet>}) {

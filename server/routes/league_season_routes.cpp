@@ -11,7 +11,8 @@ tl::expected<LeagueSeason, refusal> serve_league_season(nodes::league_access& ac
                                                         const CalendarGet& asked) {
   auto season = nodes::read_league_season(access, asked.pyramid(), asked.season());
   if (season && season->divisions().empty())
-    return tl::unexpected{refusal{NOT_FOUND, "This league does not exist."}};
+    return tl::unexpected{
+      refusal{NOT_FOUND, phrase("route.league-not-found", "This league does not exist.")}};
   return season;
 }
 
@@ -21,7 +22,7 @@ void add_league_season_routes(route_list& routes, league_services& services) {
   add_league_route<CalendarGet, LeagueSeason>(
     routes, services, services.league_reader,
     {"GET", "/v1/pyramids/{pyramid}/seasons/{season}", "leagueseason.get",
-     "A season of all of a league's divisions, with grounds, referees and double bookings"},
+     "Get a season across all of a league's divisions, with grounds, referees and double bookings"},
     serve_league_season);
 }
 

@@ -5,7 +5,22 @@
 namespace touchline::front {
 
 problem removed_league() {
-  return wrong(NOT_FOUND, "This league or season does not exist.");
+  return wrong(NOT_FOUND,
+               phrase("route.league-or-season-not-found", "This league or season does not exist."));
+}
+
+problem administrators_only() {
+  return wrong(FORBIDDEN, phrase("route.administrators-only",
+                                 "Only the league's administrators can do this."));
+}
+
+problem private_league(const Grant& who) {
+  if (who.account().empty())
+    return wrong(UNAUTHENTICATED,
+                 phrase("route.private-league", "This league is private. Sign in to see it."));
+  return wrong(FORBIDDEN, phrase("route.private-league-other-account",
+                                 "This league is private, and your account does not belong to it. "
+                                 "Ask the league's administrators for access."));
 }
 
 league_services::league_services(gateway& runtime)
@@ -28,10 +43,7 @@ void league_services::when_shown(const shared_exchange& x, const std::string& ad
       return x->refuse(rules.error());
     if (may_read(*x->holder, pyramid, rules->disclosure, base.config.public_reads))
       return rules->is_removed ? x->refuse(removed_league()) : then();
-    x->refuse(wrong(x->holder->account().empty() ? UNAUTHENTICATED : FORBIDDEN,
-                    "The pyramid " + excerpt(pyramid)
-                      + " is shown to its own accounts only; its administrators may show it to all "
-                        "with league.update."));
+    x->refuse(private_league(*x->holder));
   });
 }
 

@@ -19,6 +19,11 @@ namespace touchline::front {
 /// one that never existed.
 problem removed_league();
 
+problem administrators_only();
+
+/// Asks a visitor to sign in, and tells an account of another league that it has no access.
+problem private_league(const Grant& who);
+
 /// Reads of whole leagues that may wait. One more is refused with OVERLOADED; a command is answered
 /// with a warning that double bookings were not checked.
 inline constexpr std::size_t max_waiting_league_reads = 256;

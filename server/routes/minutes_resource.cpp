@@ -4,6 +4,7 @@
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
@@ -31,7 +32,7 @@ bool read_number(const std::string& text, Number& out) {
 tl::expected<nodes::minute_filter, problem> read_filter(const http_request& request) {
   auto parameters = query_parameters(request.query);
   if (!parameters)
-    return tl::unexpected{wrong(INVALID_ARGUMENT, "The query of the URL cannot be decoded.")};
+    return tl::unexpected{wrong(INVALID_ARGUMENT, "The URL's query string cannot be decoded.")};
   nodes::minute_filter out;
   for (auto& [name, value] : *parameters) {
     auto known = true;
@@ -48,12 +49,16 @@ tl::expected<nodes::minute_filter, problem> read_filter(const http_request& requ
       known = false;
     if (!known)
       return tl::unexpected{wrong(INVALID_ARGUMENT,
-                                  "There is no parameter " + excerpt(name)
-                                    + " here; there are match, team, before and limit.",
+                                  "Unknown parameter " + excerpt(name)
+                                    + ". The parameters are match, team, before and limit.",
                                   excerpt(name))};
     if (!right)
       return tl::unexpected{
-        wrong(INVALID_ARGUMENT, "The parameter " + name + " is a number from 1.", name)};
+        wrong(INVALID_ARGUMENT,
+              name == "limit"
+                ? "The limit must be a number from 1 to " + std::to_string(nodes::max_minutes) + '.'
+                : "The parameter " + name + " must be a positive number.",
+              name)};
   }
   return out;
 }
@@ -80,13 +85,14 @@ http_response list_minutes(const http_request& request, const std::string& leagu
   const auto address = "fixture-manager/" + league + '/' + season;
   auto exists = nodes::has_season(store, address);
   if (exists && !*exists)
-    return response_of(wrong(NOT_FOUND, "The league " + excerpt(league) + " has no season "
-                                          + excerpt(season) + '.'));
+    return response_of(wrong(
+      NOT_FOUND, phrase("route.season-not-found", "{division, division} has no {season} season.",
+                        {{"division", excerpt(league)}, {"season", excerpt(season)}})));
   auto minutes
     = exists ? nodes::read_minutes(store, address, *wanted) : tl::unexpected{exists.error()};
   const bool is_filtered = !sees_all(holder, pyramid_of(league));
   if (!minutes || (is_filtered && !rules.knows_struck))
-    return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
+    return response_of(wrong(UNAVAILABLE, records_unavailable()));
   json out{{"league", league}, {"season", season}, {"minutes", json::array()}};
   for (auto& x : *minutes) {
     if (is_filtered)

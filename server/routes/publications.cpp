@@ -4,6 +4,7 @@
 #include "messages/seasons.hpp"
 #include "messages/teams.hpp"
 #include "nodes/front/client/written_records.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -49,8 +50,7 @@ void publications::find_access(
       return done(shown);
     standings_.ask(address, [rules = *shown, done](const standing& found) mutable {
       if (!found)
-        return done(tl::unexpected{
-          wrong(UNAVAILABLE, "The league's records cannot be read. Retry in a few seconds.")});
+        return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
       rules.is_removed = found->is_removed;
       done(rules);
     });

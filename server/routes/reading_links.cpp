@@ -1,10 +1,12 @@
 #include "server/routes/reading_links.hpp"
 
 #include "messages/disclosure.hpp"
+#include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/security/base64.hpp"
 #include "nodes/security/password.hpp"
@@ -29,9 +31,11 @@ constexpr size_t link_signature_bytes = 16;
 constexpr size_t drawn_bytes = 16;
 constexpr std::string_view link_part = "-link-";
 
+constexpr field_name link_name{"route.link-name", "The link's name"};
+
 constexpr std::array link_fields{
-  credential_field{"name", "string", true, "What it is for, to know it by"},
-  credential_field{"league", "string", false, "Which league it reads; otherwise the account's own"},
+  credential_field{"name", "string", true, "A label that says what the link is for"},
+  credential_field{"league", "string", false, "The key of the league to read"},
   credential_field{"reads", "string", false, "calendars (the default) or league"}};
 
 /// The scope is part of what is signed. Keys of earlier releases have that of calendars.
@@ -120,13 +124,16 @@ tl::expected<std::string, problem> pyramid_for(const std::string& league, const 
   auto own = std::string{tenant_of_account(holder.account())};
   auto asked = league.empty() ? own : std::string{pyramid_of(league)};
   if (asked.empty())
-    return tl::unexpected{
-      wrong(INVALID_ARGUMENT, "Say which league the link is to read.", "league")};
-  if (auto why = check_key("The league's key", asked))
+    return tl::unexpected{wrong(
+      INVALID_ARGUMENT,
+      phrase("route.link-needs-league", "Choose the league that the link is for."), "league")};
+  if (auto why = check_key(field_names::league_key, asked))
     return tl::unexpected{wrong(INVALID_ARGUMENT, *why, "league")};
   if (!own.empty() && !belongs_to(holder, asked))
-    return tl::unexpected{wrong(FORBIDDEN, "The account " + excerpt(holder.account())
-                                             + " makes links to its own leagues.")};
+    return tl::unexpected{
+      wrong(FORBIDDEN, phrase("route.link-other-league",
+                              "The account {account} can only have links to its own league.",
+                              {{"account", excerpt(holder.account())}}))};
   // A link of the holder's own league also reads the leagues that are joined with it.
   return own.empty() ? asked : own;
 }
@@ -169,7 +176,7 @@ http_response add_link(const http_request& request, const Grant& holder,
   if (!body)
     return response_of(body.error());
   auto name = body->at("name").get<std::string>();
-  if (auto why = check_name("The link's name", name))
+  if (auto why = check_name(link_name, name))
     return response_of(wrong(INVALID_ARGUMENT, *why, "name"));
   const auto reads = body->value("reads", std::string{"calendars"});
   if (reads != "calendars" && reads != "league")
@@ -182,8 +189,10 @@ http_response add_link(const http_request& request, const Grant& holder,
   const auto known = read_links(*pyramid, holder, client, records);
   const auto free = std::ranges::find_if(known, [](const auto& x) { return !x || x->suspended(); });
   if (free == known.end())
-    return response_of(wrong(CONFLICT, "An account has at most " + std::to_string(max_links)
-                                         + " links; revoke one of them first."));
+    return response_of(
+      wrong(CONFLICT, phrase("route.too-many-links",
+                             "An account can have at most {limit} links. Revoke one of them first.",
+                             {{"limit", max_links}})));
   const auto place = static_cast<size_t>(free - known.begin()) + 1;
   auto made = make_link(link_account(*pyramid, holder, place), name, !*free, holder, client);
   if (!made)
@@ -203,11 +212,9 @@ http_response list_links(const http_request& request, const Grant& holder, actor
     if (name == "league")
       league = value;
     else
-      return response_of(wrong(INVALID_ARGUMENT,
-                               "There is no parameter " + excerpt(name)
-                                 + " here; there is "
-                                   "league.",
-                               excerpt(name)));
+      return response_of(wrong(
+        INVALID_ARGUMENT, "Unknown parameter " + excerpt(name) + ". The only parameter is league.",
+        excerpt(name)));
   auto pyramid = pyramid_for(league, holder);
   if (!pyramid)
     return response_of(pyramid.error());
@@ -226,8 +233,9 @@ http_response revoke_link(const std::string& link, const Grant& holder, actors::
     is_own |= link == link_account(pyramid, holder, i);
   const bool is_link = link.find(link_part) != std::string::npos;
   if (!is_link || (!is_own && !sees_all(holder, pyramid)))
-    return response_of(wrong(NOT_FOUND, "The account " + excerpt(holder.account()) + " has no link "
-                                          + excerpt(link) + '.'));
+    return response_of(
+      wrong(NOT_FOUND, phrase("route.link-not-found", "The account {account} has no link {link}.",
+                              {{"account", excerpt(holder.account())}, {"link", excerpt(link)}})));
   AccountUpdate update;
   update.set_account(link);
   update.set_suspended(true);
@@ -236,7 +244,9 @@ http_response revoke_link(const std::string& link, const Grant& holder, actors::
 }
 
 problem revoked_link() {
-  return wrong(UNAUTHENTICATED, "This link was revoked; ask for a new one.", "key");
+  return wrong(UNAUTHENTICATED,
+               phrase("route.link-revoked", "This link has been revoked. Ask for a new one."),
+               "key");
 }
 
 /// Goes on with an account that has its rights, or tells `done` why not.
@@ -265,10 +275,11 @@ bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope
 void check_link(guarded_client& client, publications& records, const nodes::identity_key& key,
                 std::string_view text, grant_callback done) {
   auto refuse = [&done] {
-    done(tl::unexpected{wrong(UNAUTHENTICATED,
-                              "This link is no good any more, or not all of "
-                              "it is here; ask for a new one.",
-                              "key")});
+    done(
+      tl::unexpected{wrong(UNAUTHENTICATED,
+                           phrase("route.link-invalid",
+                                  "This link is incomplete or no longer valid. Ask for a new one."),
+                           "key")});
   };
   const auto content = signed_content(key, text, link_scope::calendars);
   if (!content)
@@ -288,8 +299,7 @@ void check_link(guarded_client& client, publications& records, const nodes::iden
     grant.set_token(link_token);
     records.find_handed_on(maker, link.account(), [done, grant](std::optional<bool> handed_on) {
       if (!handed_on)
-        return done(tl::unexpected{
-          wrong(UNAVAILABLE, "The link cannot be checked. Retry in a few seconds.")});
+        return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
       if (*handed_on)
         return done(tl::unexpected{revoked_link()});
       done(grant);

@@ -9,7 +9,7 @@ void add_rollover_routes(route_list& routes, league_services& services) {
   add_league_route<RolloverRequest, RolloverPlan>(
     routes, services, services.league_reader,
     {"POST", "/v1/pyramids/{pyramid}/seasons/{season}/rollover/preview", "rollover.preview",
-     "Who would play in which division next season"},
+     "Preview which teams would play in each division next season"},
     nodes::preview_rollover);
 }
 

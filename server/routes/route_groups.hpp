@@ -12,8 +12,10 @@ namespace touchline::front {
 inline std::string season_path(const std::string& rest) {
   return "/v1/leagues/{league}/seasons/{season}/" + rest;
 }
-inline constexpr route_parameter league_in_path{"league", "path", "Its key"};
-inline constexpr route_parameter season_in_path{"season", "path", "Its key, as in 2022-23"};
+inline constexpr route_parameter league_in_path{"league", "path",
+                                                "The division's key, such as en.1"};
+inline constexpr route_parameter season_in_path{"season", "path",
+                                                "The season's key, such as 2022-23"};
 
 /// The list of leagues, and the minutes, history and changes of a season.
 void add_season_routes(route_list& routes, league_services& services);

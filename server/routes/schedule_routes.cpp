@@ -49,17 +49,17 @@ void add_schedule_routes(route_list& routes, league_services& services) {
   add_league_route<DraftRequest, ScheduleDraft>(
     routes, services, services.planner,
     {"POST", "/v1/pyramids/{pyramid}/seasons/{season}/draft", "schedule.draft",
-     "Draft the fixtures of a league's divisions together; nothing is stored"},
+     "Draft fixture lists for a league's divisions together, without saving them"},
     serve_schedule_draft);
   add_league_route<RearrangeRequest, Rearrangement>(
     routes, services, services.planner,
     {"POST", "/v1/pyramids/{pyramid}/seasons/{season}/rearrangement", "schedule.rearrange",
-     "Find new dates for matches; nothing is stored"},
+     "Suggest new dates for matches, without saving them"},
     serve_rearrangement);
   add_league_route<CalendarGet, Calendar>(
     routes, services, services.league_reader,
     {"GET", "/v1/pyramids/{pyramid}/seasons/{season}/calendar/proposal", "calendar.propose",
-     "A season's calendar, completed from its fixtures or from the season before"},
+     "Suggest a season's calendar, based on its fixtures or on the previous season"},
     serve_calendar_proposal);
 }
 

@@ -10,11 +10,13 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/seasons.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/records/message_json.hpp"
 #include "server/history/history_reader.hpp"
+#include "server/routes/league_services.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -36,16 +38,16 @@ struct page_request {
 tl::expected<page_request, problem> read_request(const http_request& request) {
   auto parameters = query_parameters(request.query);
   if (!parameters)
-    return tl::unexpected{wrong(INVALID_ARGUMENT, "The query of the URL cannot be decoded.")};
+    return tl::unexpected{wrong(INVALID_ARGUMENT, "The URL's query string cannot be decoded.")};
   page_request out;
   for (auto& [name, value] : *parameters) {
     auto* to = name == "before" ? &out.before : name == "limit" ? &out.limit : nullptr;
     const auto* end = value.data() + value.size();
     if (!to || std::from_chars(value.data(), end, *to).ptr != end || *to == 0)
-      return tl::unexpected{wrong(INVALID_ARGUMENT,
-                                  "The parameters are `before`, a position, and `limit`, a number "
-                                  "from 1.",
-                                  excerpt(name))};
+      return tl::unexpected{
+        wrong(INVALID_ARGUMENT,
+              "The only parameters are before and limit, and both must be positive numbers.",
+              excerpt(name))};
   }
   out.limit = std::min<uint64_t>(out.limit, max_history_entries);
   return out;
@@ -151,7 +153,7 @@ http_response season_history(const http_request& request, const Grant& holder,
   if (!asked)
     return response_of(asked.error());
   if (!sees_all(holder, pyramid_of(league)))
-    return response_of(wrong(FORBIDDEN, "Who decided what is for administrators of the league."));
+    return response_of(administrators_only());
   const auto is_wanted = [&asked](const nodes::history_entry& x) {
     return decision_of(x) != 0 && (asked->before == 0 || x.position < asked->before);
   };
@@ -161,7 +163,7 @@ http_response season_history(const http_request& request, const Grant& holder,
                                                 .is_wanted = is_wanted,
                                                 .with_former_goals = true});
   if (!page)
-    return response_of(wrong(UNAVAILABLE, "The records cannot be read at the moment."));
+    return response_of(wrong(UNAVAILABLE, records_unavailable()));
   json out{{"entries", json::array()}, {"next", nullptr}};
   for (const auto& entry : page->entries)
     out["entries"].push_back(decision_json(entry));

@@ -1,5 +1,6 @@
 #include "server/routes/season_import.hpp"
 
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "server/imports/import_clashes.hpp"
@@ -21,7 +22,7 @@ using nlohmann::json;
 
 constexpr unsigned unsupported_media_type = 415;
 
-tl::unexpected<import_problem> wrong_import(std::string detail, std::string field = {},
+tl::unexpected<import_problem> wrong_import(phrase detail, std::string field = {},
                                             unsigned status = 0) {
   import_problem out;
   out.status = status;
@@ -40,7 +41,7 @@ tl::expected<std::pair<std::string, std::string>, import_problem> read_pair(
   const std::string& name, const std::string& text) {
   const auto equals = text.rfind('=');
   if (equals == 0 || equals == std::string::npos)
-    return wrong_import("The parameter " + name + " is two names with = between them, as in "
+    return wrong_import("The parameter " + name + " must be two names separated by =, such as "
                           + (name == "team" ? "team=Ash%20Town%3Dash" : "column=home%3DClub%20A")
                           + '.',
                         name);
@@ -49,7 +50,7 @@ tl::expected<std::pair<std::string, std::string>, import_problem> read_pair(
 
 tl::expected<bool, import_problem> read_truth(const std::string& name, const std::string& text) {
   if (text != "true" && text != "false")
-    return wrong_import("The parameter " + name + " is true or false.", name);
+    return wrong_import("The parameter " + name + " must be true or false.", name);
   return text == "true";
 }
 
@@ -74,14 +75,16 @@ tl::expected<void, import_problem> read_choice(const std::string& name, const st
     }
   if (name == "dates") {
     if (value != "day" && value != "month")
-      return wrong_import("The parameter dates is day or month: what stands first in 05/09/2026.",
+      return wrong_import("The parameter dates must be day or month, whichever comes first in a "
+                          "date such as 05/09/2026.",
                           name);
     choice.reading.order
       = value == "day" ? league::day_order::day_first : league::day_order::month_first;
   }
   if (name == "meetings") {
     if (value.size() != 1 || value[0] < '1' || value[0] > '4')
-      return wrong_import("The parameter meetings is 1 to 4: how often every two teams meet.",
+      return wrong_import("The parameter meetings must be from 1 to 4. It is the number of times "
+                          "that each pair of teams meets.",
                           name);
     choice.reading.meetings = static_cast<size_t>(value[0] - '0');
   }
@@ -108,11 +111,11 @@ tl::expected<posted_file, import_problem> read_parameters(const http_request& re
   auto parameters = query_parameters(request.query);
   constexpr unsigned bad_request_status = 400;
   if (!parameters)
-    return wrong_import("The query of the URL cannot be decoded.", {}, bad_request_status);
+    return wrong_import("The URL's query string cannot be decoded.", {}, bad_request_status);
   posted_file out;
   for (auto& [name, value] : *parameters) {
     if (std::ranges::count(parameter_names, name) == 0)
-      return wrong_import("There is no parameter " + excerpt(name) + " here; there are "
+      return wrong_import("Unknown parameter " + excerpt(name) + ". The parameters are "
                             + list_of_parameters() + '.',
                           excerpt(name));
     if (auto why = check_name("The parameter " + name, value))
@@ -134,8 +137,8 @@ tl::expected<posted_file, import_problem> read_undo(const http_request& request,
   if (!request.body.empty() || asked.is_preview || check_key("", choice.league)
       || check_key("", choice.season))
     return wrong_import(
-      "An import is taken back without a file or a preview, by the keys of its season: "
-      "?undo=newest&into=sunday.1&season=2026-27.",
+      "To undo an import, give the keys of its division and season, and send no file or preview "
+      "parameter. For example: ?undo=newest&into=sunday.1&season=2026-27.",
       "undo");
   asked.targets.push_back({choice.league, choice.season, {}});
   return asked;
@@ -184,12 +187,12 @@ tl::expected<posted_file, import_problem> read_import(const http_request& reques
   if (!file->undo.empty())
     return read_undo(request, std::move(*file));
   if (request.header("content-type").starts_with("multipart/"))
-    return wrong_import("The body is the file itself, not a form with a file in it.",
+    return wrong_import("Send the file itself as the request body, not as a multipart form.",
                         "Content-Type", unsupported_media_type);
   if (file->name.empty() && file->choice.reading.name.empty()
       && request.header("content-type").starts_with("text/csv"))
-    return wrong_import("CSV does not say which season it is; say it, as in "
-                        "?name=English%20Premier%20League%202022/23.",
+    return wrong_import("A CSV file does not name its division and season. Give them in the name "
+                        "parameter, such as ?name=English%20Premier%20League%202022/23.",
                         "name");
   file->choice.reading.season = file->choice.season;
   auto contents = league::read_seasons(
@@ -211,8 +214,8 @@ tl::expected<posted_file, import_problem> read_import(const http_request& reques
     auto target = nodes::target_of(season, file->choice);
     if (!target)
       return wrong_import(target.error());
-    for (auto& why : {check_key("The league's key", target->league),
-                      check_key("The season's key", target->season)})
+    for (auto& why : {check_key(field_names::division_key, target->league),
+                      check_key(field_names::season_key, target->season)})
       if (why)
         return wrong_import(*why, "into");
     file->targets.push_back(std::move(*target));
@@ -239,9 +242,10 @@ http_response run_import(nodes::league_access& league, const posted_file& file, 
     if (!update)
       return response_of(problem_of(update.error()));
     if (!update->report.questions.empty() && !file.is_preview)
-      return response_of(
-        problem_of({CONFLICT, update->report.questions.front()
-                                + " Say it with the parameter team; preview=true lists all."}));
+      return response_of(problem_of(
+        {CONFLICT,
+         update->report.questions.front()
+           + " Answer with the team parameter. Use preview=true to list all the questions."}));
     nodes::add_clash_notes(league, *update, file.is_preview);
     if (first.empty())
       first = path_of(*update);

@@ -11,18 +11,20 @@ namespace {
 
 json leagues_schema() {
   auto former_keys = list_of(text());
-  former_keys["description"] = "Keys under which its seasons as a separate league are listed.";
-  auto entry = object_of({{"league", text("The division's key.")},
-                          {"seasons", list_of(text())},
-                          {"name", text("The division's name.")},
-                          {"tier", number("1 for the highest.")},
-                          {"age_group", text("Empty for open age.")},
-                          {"former_keys", std::move(former_keys)},
-                          {"pyramid", text("The key of the league that it belongs to now.")},
-                          {"pyramid_name", text("That league's name.")}});
+  former_keys["description"] = "The keys that the division had as part of a separate league. Its "
+                               "earlier seasons are listed under them.";
+  auto entry
+    = object_of({{"league", text("The division's key.")},
+                 {"seasons", list_of(text())},
+                 {"name", text("The division's name.")},
+                 {"tier", number("The division's tier, where 1 is the highest.")},
+                 {"age_group", text("The age group, or empty for open age.")},
+                 {"former_keys", std::move(former_keys)},
+                 {"pyramid", text("The key of the league that the division now belongs to.")},
+                 {"pyramid_name", text("That league's name.")}});
   return object_of(
     {{"leagues", list_of(std::move(entry))},
-     {"truncated", flag("true when there are more leagues or seasons than the list can hold.")}},
+     {"truncated", flag("True if there are more divisions or seasons than the list can hold.")}},
     {"truncated"});
 }
 
@@ -51,7 +53,7 @@ void add_season_routes(route_list& routes, league_services& services) {
   routes.add(
     {"GET", "/v1/leagues", "league.list", permission::reader,
      on_worker(services.base.store_worker, std::bind_front(serve_league_list, std::ref(services))),
-     route_description{.summary = "The divisions that have a season, league by league",
+     route_description{.summary = "List the divisions that have a season, grouped by league",
                        .parameters = {if_none_match},
                        .response = {"Leagues", json_schema::leagues_schema()}}});
 }

@@ -54,9 +54,9 @@ void shown_leagues::fetch(const std::string& pyramid, disclosure_callback done) 
               [this, pyramid, done = std::move(done)](const answer& x, int64_t retry_after_ms) {
                 LeagueRules rules;
                 if (!is_of_old_node(x) && (!x.ok() || !rules.ParseFromString(x.body))) {
-                  auto why
-                    = problem_of({x.ok() ? DAMAGED : x.code,
-                                  x.ok() ? "The rules of the league are unreadable." : x.text});
+                  auto why = problem_of(
+                    {x.ok() ? DAMAGED : x.code,
+                     x.ok() ? "The server could not decode the league's rules." : x.text});
                   why.retry_after_ms = retry_after_ms;
                   return done(tl::unexpected{std::move(why)});
                 }

@@ -5,6 +5,7 @@
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/client/written_records.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
@@ -23,7 +24,7 @@ using nlohmann::json;
 
 constexpr std::string_view identity_prefix = "identity/";
 
-tl::unexpected<problem> wrong_listing(ErrorCode code, std::string detail, std::string field = {}) {
+tl::unexpected<problem> wrong_listing(ErrorCode code, phrase detail, std::string field = {}) {
   return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
 }
 
@@ -52,8 +53,9 @@ tl::expected<account_query, problem> read_account_query(const http_request& requ
                                                         const std::string& tenant_parameter) {
   auto parameters = query_parameters(request.query);
   if (!parameters)
-    return wrong_listing(INVALID_ARGUMENT, "The query of the URL cannot be decoded.");
-  const auto known = " here; there are " + (tenant_parameter.empty() ? "" : tenant_parameter + ", ")
+    return wrong_listing(INVALID_ARGUMENT, "The URL's query string cannot be decoded.");
+  const auto known = ". The parameters are "
+                     + (tenant_parameter.empty() ? "" : tenant_parameter + ", ")
                      + "after and limit.";
   account_query out;
   for (auto& [name, value] : *parameters) {
@@ -69,11 +71,12 @@ tl::expected<account_query, problem> read_account_query(const http_request& requ
       const auto* end = value.data() + value.size();
       auto [stop, failed] = std::from_chars(value.data(), end, out.limit);
       if (failed != std::errc{} || stop != end || out.limit == 0 || out.limit > max_listed_accounts)
-        return wrong_listing(
-          INVALID_ARGUMENT,
-          "The limit is a number from 1 to " + std::to_string(max_listed_accounts) + '.', name);
+        return wrong_listing(INVALID_ARGUMENT,
+                             "The limit must be a number from 1 to "
+                               + std::to_string(max_listed_accounts) + '.',
+                             name);
     } else {
-      return wrong_listing(INVALID_ARGUMENT, "There is no parameter " + excerpt(name).append(known),
+      return wrong_listing(INVALID_ARGUMENT, "Unknown parameter " + excerpt(name).append(known),
                            excerpt(name));
     }
   }
@@ -94,8 +97,7 @@ http_response list_accounts(const account_query& query, nodes::league_access& ac
     auto wanted = query.limit - out["accounts"].size();
     auto addresses = access.store().addresses(prefix, after, wanted);
     if (!addresses)
-      return response_of(
-        wrong_listing(UNAVAILABLE, "The accounts cannot be read at the moment.").value());
+      return response_of(wrong_listing(UNAVAILABLE, records_unavailable()).value());
     for (auto& details : details_of(*addresses, client))
       if (!show || show(details))
         out["accounts"].push_back(json::parse(answer_json(details)));
@@ -112,10 +114,12 @@ route_description describe_account_list(std::string summary) {
   using namespace json_schema;
   auto page = object_of(
     {{"accounts", list_of(reference("AccountDetails"))},
-     {"next", or_null("string", "The parameter `after` of the next page; null on the last one.")}});
+     {"next",
+      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")}});
   return {.summary = std::move(summary),
-          .parameters = {{"after", "query", "What the page before ended with: `next`"},
-                         {"limit", "query", "How many at most, 1 to 100", "integer"}},
+          .parameters
+          = {{"after", "query", "The value of `next` from the previous page"},
+             {"limit", "query", "The maximum number of accounts, from 1 to 100", "integer"}},
           .response = {"Accounts", std::move(page)},
           .messages = {AccountDetails::descriptor()}};
 }
@@ -125,7 +129,7 @@ tl::expected<bool, problem> has_active_account(const storage::store& store,
   for (std::string after;;) {
     auto addresses = store.addresses(identity_prefix, after, max_listed_accounts);
     if (!addresses)
-      return wrong_listing(UNAVAILABLE, "The accounts cannot be read at the moment.");
+      return wrong_listing(UNAVAILABLE, records_unavailable());
     if (std::ranges::any_of(details_of(*addresses, client), &AccountDetails::active))
       return true;
     if (addresses->size() < max_listed_accounts)

@@ -17,14 +17,15 @@ namespace {
 using nlohmann::json;
 
 constexpr std::array token_fields{
-  credential_field{"password", "string", true, "The account's"},
-  credential_field{"lifetime_ms", "integer", false, "How long the token is to be good for"}};
+  credential_field{"password", "string", true, "The account's password"},
+  credential_field{"lifetime_ms", "integer", false,
+                   "How long the token stays valid, in milliseconds"}};
 constexpr std::array activation_fields{
-  credential_field{"invitation", "string", true, "The code that the account's holder was given"},
-  credential_field{"password", "string", true, "The first one"}};
+  credential_field{"invitation", "string", true, "The invitation code"},
+  credential_field{"password", "string", true, "The password to set"}};
 constexpr std::array password_fields{
-  credential_field{"password", "string", true, "The present one"},
-  credential_field{"new_password", "string", true, "The next one"}};
+  credential_field{"password", "string", true, "The current password"},
+  credential_field{"new_password", "string", true, "The new password"}};
 
 http_response done(const json& body) {
   http_response out;
@@ -46,8 +47,11 @@ http_response activate(const std::string& account, const json& body, nodes::auth
   auto code = body["invitation"].get<std::string>();
   // The code begins with the account that it is for.
   if (code.substr(0, code.find(':')) != account)
-    return response_of(
-      wrong(UNAUTHENTICATED, "This is no invitation to this account.", "invitation"));
+    return response_of(wrong(
+      UNAUTHENTICATED,
+      phrase("http.wrong-invitation",
+             "This invitation is not valid for this account. Check that you copied all of it."),
+      "invitation"));
   auto activated = door.activate(code, body["password"].get<std::string>());
   return activated ? done({{"account", *activated}}) : response_of(problem_of(activated.error()));
 }
@@ -98,7 +102,7 @@ tl::expected<json, problem> read_credentials(std::span<const credential_field> f
     return tl::unexpected{type.error()};
   auto body = json::parse(request.body, nullptr, false);
   if (!body.is_object()) {
-    auto why = wrong(INVALID_ARGUMENT, "The body is no JSON object.");
+    auto why = wrong(INVALID_ARGUMENT, "The request body must be a JSON object.");
     constexpr unsigned bad_request = 400;
     why.status = bad_request;
     return tl::unexpected{std::move(why)};
@@ -107,15 +111,15 @@ tl::expected<json, problem> read_credentials(std::span<const credential_field> f
     const auto* known = std::ranges::find(fields, name, &credential_field::name).base();
     if (known == fields.data() + fields.size())
       return tl::unexpected{
-        wrong(INVALID_ARGUMENT, "There is no field " + excerpt(name) + " here.", excerpt(name))};
+        wrong(INVALID_ARGUMENT, "Unknown field " + excerpt(name) + '.', excerpt(name))};
     if (known->type == std::string_view{"string"} ? !value.is_string() : !value.is_number_integer())
-      return tl::unexpected{
-        wrong(INVALID_ARGUMENT, name + " must be of the type " + known->type + '.', name)};
+      return tl::unexpected{wrong(
+        INVALID_ARGUMENT, "The field " + name + " must be of type " + known->type + '.', name)};
   }
   for (auto& x : fields)
     if (x.required && !body.contains(x.name))
       return tl::unexpected{
-        wrong(INVALID_ARGUMENT, std::string{x.name} + " must be there.", x.name)};
+        wrong(INVALID_ARGUMENT, "The field " + std::string{x.name} + " is required.", x.name)};
   return body;
 }
 

@@ -22,10 +22,11 @@ constexpr size_t code_letters = 12;
 constexpr size_t group_letters = 4;
 
 constexpr std::array fields{
-  credential_field{"code", "string", true, "As the start of the front says it"},
-  credential_field{"account", "string", true, "What the holder signs in as"},
-  credential_field{"name", "string", true, "What the holder is called"},
-  credential_field{"password", "string", true, "The first one"}};
+  credential_field{"code", "string", true,
+                   "The set-up code that the server printed when it started"},
+  credential_field{"account", "string", true, "The account name to sign in with"},
+  credential_field{"name", "string", true, "The name of the account's holder"},
+  credential_field{"password", "string", true, "The password to set"}};
 
 /// Of this league alone: one that is begun anew in the same place has another.
 std::string code_of(const nodes::league_access& league, const nodes::identity_key& key) {
@@ -81,8 +82,11 @@ std::optional<problem> check(const std::string& account, const std::string& pass
   if (auto why = check_account(account))
     return wrong(INVALID_ARGUMENT, *why, "account");
   if (!tenant_of_account(account).empty())
-    return wrong(INVALID_ARGUMENT,
-                 "The first account is an operator. Choose a name without a slash.", "account");
+    return wrong(
+      INVALID_ARGUMENT,
+      phrase("http.first-account-slash",
+             "The name of the first account cannot contain a slash. Choose another name."),
+      "account");
   if (auto why = nodes::check_password(password))
     return wrong(INVALID_ARGUMENT, *why, "password");
   return std::nullopt;
@@ -117,11 +121,18 @@ http_response first_account::create(const http_request& request, actors::client&
   if (!open)
     return response_of(open.error());
   if (!*open)
-    return response_of(
-      wrong(CONFLICT, "The first account already exists. Ask its holder for an invitation."));
+    return response_of(wrong(
+      CONFLICT,
+      phrase(
+        "http.first-account-exists",
+        "The first account has already been created. Sign in, or ask its owner to invite you.")));
   if (!is_same(letters_of(body->at("code").get<std::string>()), letters_of(code_)))
-    return response_of(
-      wrong(UNAUTHENTICATED, "This is not the code that the start of the program says.", "code"));
+    return response_of(wrong(
+      UNAUTHENTICATED,
+      phrase(
+        "http.wrong-set-up-code",
+        "That set-up code is not correct. Use the code that the server printed when it started."),
+      "code"));
   auto account = body->at("account").get<std::string>();
   auto password = body->at("password").get<std::string>();
   if (auto why = check(account, password))

@@ -78,7 +78,7 @@ void gatekeeper::authenticate(const std::string& token, grant_callback done) {
                 }
                 auto why = problem_of(
                   {x.ok() ? DAMAGED : x.code,
-                   x.ok() ? "The answer of the identity context is unreadable." : x.text});
+                   x.ok() ? "The server could not decode the result of the token check." : x.text});
                 why.retry_after_ms = retry_after_ms;
                 done(tl::unexpected{std::move(why)});
               });

@@ -38,8 +38,9 @@ struct route_parameter {
 };
 
 /// Declares that a route answers with an ETag, and with 304.
-inline constexpr route_parameter if_none_match{"If-None-Match", "header",
-                                               "304 when it names the ETag"};
+inline constexpr route_parameter if_none_match{
+  "If-None-Match", "header",
+  "An ETag from an earlier response. The status is 304 if it still matches."};
 
 /// The schema of a JSON body, by its name in the OpenAPI document.
 struct named_schema {

@@ -16,7 +16,7 @@ bool gateway_extension::serves(const message_info&, const front_configuration&) 
 
 std::span<const event_parameter> gateway_extension::event_parameters() const {
   static constexpr std::array all{event_parameter{
-    "entity", "Only events of this kind of entity (KIND), or of this entity (KIND/KEY)",
+    "entity", "Only events from one kind of entity (KIND) or from one entity (KIND/KEY)",
     event_parameter::selects::entity}};
   return all;
 }

@@ -27,7 +27,7 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 using google::protobuf::MessageFactory;
 
-tl::unexpected<problem> wrong(unsigned status, std::string detail, std::string field = {}) {
+tl::unexpected<problem> wrong(unsigned status, phrase detail, std::string field = {}) {
   problem out;
   out.status = status;
   out.detail = std::move(detail);
@@ -156,15 +156,14 @@ tl::expected<void, problem> parse_body(const std::string& body, Message& out) {
     return {};
   constexpr unsigned bad_request = 400;
   if (!nlohmann::json::accept(body))
-    return wrong(bad_request, "The body is no JSON.");
+    return wrong(bad_request, "The request body is not valid JSON.");
   auto words = done.ToString();
   auto field = field_in(words);
-  return wrong(
-    0,
-    field.empty()
-      ? "The body is no " + out.GetDescriptor()->name() + " in Protobuf's JSON: " + excerpt(words)
-      : "The field " + excerpt(field) + " of the body is unknown, or not of " + "its type.",
-    excerpt(field));
+  return wrong(0,
+               field.empty() ? "The request body is not a valid " + out.GetDescriptor()->name()
+                                 + ": " + excerpt(words)
+                             : "The field " + excerpt(field) + " is unknown or has the wrong type.",
+               excerpt(field));
 }
 
 /// A body without one of the values that nobody may forget says what its sender never meant.
@@ -250,17 +249,18 @@ tl::expected<void, problem> take_parameter(Message& message, const std::string& 
                                            const std::string& value, const char* where) {
   const auto* field = message.GetDescriptor()->FindFieldByName(name);
   if (!field || !may_be_parameter(*field))
-    return wrong(0, "There is no parameter " + excerpt(name) + " here.", excerpt(name));
+    return wrong(0, "Unknown parameter " + excerpt(name) + '.', excerpt(name));
   const auto before = !field->is_repeated() && message.GetReflection()->HasField(message, field)
                         ? std::optional{text_of(message, *field)}
                         : std::nullopt;
   if (!set_field(message, *field, value))
-    return wrong(0, '"' + excerpt(value) + "\" is no value of " + excerpt(name) + '.',
+    return wrong(0, '"' + excerpt(value) + "\" is not a valid value for " + excerpt(name) + '.',
                  excerpt(name));
   if (before && *before != text_of(message, *field))
-    return wrong(
-      0, "The field " + excerpt(name) + " is another one in the " + where + " than in the body.",
-      excerpt(name));
+    return wrong(0,
+                 "The field " + excerpt(name) + " has different values in the " + where
+                   + " and in the body.",
+                 excerpt(name));
   return {};
 }
 
@@ -285,7 +285,7 @@ tl::expected<void, problem> check_content_type(const http_request& request) {
     return {};
   constexpr unsigned unsupported_media_type = 415;
   return wrong(unsupported_media_type,
-               "A body is JSON, with the header \"Content-Type: application/json\", not "
+               "The request body must be JSON. Send \"Content-Type: application/json\", not "
                  + excerpt(type) + '.',
                "Content-Type");
 }
@@ -296,7 +296,7 @@ tl::expected<void, problem> read_fields(const path_match& where, const http_requ
   auto parameters = query_parameters(request.query);
   constexpr unsigned bad_request = 400;
   if (where.malformed || !parameters)
-    return wrong(bad_request, "The path or the query of the URL cannot be decoded.");
+    return wrong(bad_request, "The URL's path or query string cannot be decoded.");
   if (has_body) {
     if (auto type = check_content_type(request); !type)
       return tl::unexpected{type.error()};
@@ -307,7 +307,7 @@ tl::expected<void, problem> read_fields(const path_match& where, const http_requ
     if (auto whole = check_whole(request.body, out, is_strict ? nullptr : warnings); !whole)
       return tl::unexpected{whole.error()};
     if (!parameters->empty())
-      return wrong(0, "The fields of a command belong into its body.",
+      return wrong(0, "Send the fields of a command in the request body, not in the query string.",
                    excerpt(parameters->front().first));
   }
   for (auto& [name, value] : where.fields)
@@ -347,7 +347,7 @@ tl::expected<std::string, problem> command_id(const http_request& request) {
     id = id.substr(1, id.size() - 2);
   auto is_visible = [](char c) { return c > ' ' && c <= '~'; };
   if (id.empty() || id.size() > max_command_id_bytes || !std::ranges::all_of(id, is_visible))
-    return wrong(0, "An Idempotency-Key has 1 to 128 visible characters of ASCII.",
+    return wrong(0, "Idempotency-Key must be 1 to 128 visible ASCII characters.",
                  "Idempotency-Key");
   return std::string{id};
 }

@@ -27,7 +27,8 @@ namespace {
 
 json warnings_schema() {
   auto out = list_of(text());
-  out["description"] = "Numbers that were missing from the body and were read as 0.";
+  out["description"]
+    = "Warnings about numeric fields that were missing from the request and were treated as 0.";
   return out;
 }
 
@@ -52,34 +53,34 @@ json problem_schema() {
                         {"field", text()},
                         {"phrase", phrase_schema()}},
                        {"field", "phrase"});
-  out["description"] = "RFC 9457; `code` is that of shell and logs, `field` what is wrong.";
+  out["description"] = "An error, in the format of RFC 9457.";
   return out;
 }
 
 json accepted_schema() {
   return object_of({{"id", text()},
-                    {"flow", text("Where to see what became of it.")},
+                    {"flow", text("The URL at which to check the command's progress.")},
                     {"warnings", warnings_schema()}},
                    {"warnings"});
 }
 
 json token_schema() {
   return object_of({{"account", text()},
-                    {"token", text("Goes into Authorization, behind Bearer.")},
+                    {"token", text("The token. Send it as `Authorization: Bearer TOKEN`.")},
                     {"token_type", text()},
-                    {"id", text("To revoke it by.")},
-                    {"expires_ms", number("Milliseconds since 1970.")}});
+                    {"id", text("The token's ID, which is needed to revoke it.")},
+                    {"expires_ms", number()}});
 }
 
 /// The responses of catalogue routes that are not Protobuf messages.
 json common_schemas() {
-  return {
-    {"Problem", problem_schema()},
-    {"Accepted", accepted_schema()},
-    {"Committed",
-     object_of({{"id", text("Of the command.")}, {"warnings", warnings_schema()}}, {"warnings"})},
-    {"Holder", object_of({{"account", text()}})},
-    {"Token", token_schema()}};
+  return {{"Problem", problem_schema()},
+          {"Accepted", accepted_schema()},
+          {"Committed",
+           object_of({{"id", text("The ID of the command.")}, {"warnings", warnings_schema()}},
+                     {"warnings"})},
+          {"Holder", object_of({{"account", text()}})},
+          {"Token", token_schema()}};
 }
 
 } // namespace
@@ -129,16 +130,21 @@ json parameters_of(const route& x, schema_set& schemas) {
   };
   const bool is_credential = !credential_fields(x.info->number).empty();
   if (x.info->mode == message_mode::read)
-    add_header("If-None-Match", "304 when it names the ETag.");
+    add_header("If-None-Match",
+               "An ETag from an earlier response. The status is 304 if it still matches.");
   else if (!is_credential)
-    add_header("If-Match", "The ETag that was read: 412 when somebody else has changed it since.");
+    add_header(
+      "If-Match",
+      "An ETag from an earlier response. The status is 412 if the resource has changed since.");
   if (x.info->mode != message_mode::read && !is_credential)
-    out.push_back({{"name", "Idempotency-Key"},
-                   {"in", "header"},
-                   {"required", false},
-                   {"description", "Id of the command: sent again under it, it takes effect once. "
-                                   "One is drawn and returned when it is missing."},
-                   {"schema", {{"type", "string"}, {"minLength", 1}, {"maxLength", 128}}}});
+    out.push_back(
+      {{"name", "Idempotency-Key"},
+       {"in", "header"},
+       {"required", false},
+       {"description",
+        "The ID of the command. A command that is retried with the same ID takes effect only once. "
+        "If you omit it, the server generates one and returns it."},
+       {"schema", {{"type", "string"}, {"minLength", 1}, {"maxLength", 128}}}});
   return out;
 }
 
@@ -168,7 +174,7 @@ json headers(const std::vector<std::pair<const char*, const char*>>& described) 
 }
 
 json refused() {
-  return {{"description", "Refused; the body says why."},
+  return {{"description", "The request failed. The body gives the reason."},
           {"content", content(reference("Problem"), "application/problem+json")}};
 }
 
@@ -177,7 +183,7 @@ json security(bool needs_token) {
 }
 
 json not_modified() {
-  return {{"description", "As If-None-Match says."}};
+  return {{"description", "Not modified: the ETag in If-None-Match still matches."}};
 }
 
 /// What is there in the place of the catalogue's answer, or beside it.
@@ -194,30 +200,35 @@ json answer_schema(const message_info& info, schema_set& schemas) {
     return schemas.of_message(*type);
   auto out = schemas.of_fields(*type, {});
   out["properties"]["invitation_code"]
-    = {{"type", "string"}, {"description", "For the holder, to activate the account with."}};
+    = {{"type", "string"},
+       {"description", "The code with which the account's holder activates the account."}};
   return out;
 }
 
 json read_responses(const message_info& info, schema_set& schemas) {
-  json read{{"description", "As of now."},
-            {"headers", headers({{"ETag", "For If-None-Match."},
-                                 {"Touchline-Position", "The record that it rests on."}})},
-            {"content", content(answer_schema(info, schemas))}};
+  json read{
+    {"description", "The current state."},
+    {"headers", headers({{"ETag", "Send this as If-None-Match to make a conditional request."},
+                         {"Touchline-Position",
+                          "The position of the last record that the response reflects."}})},
+    {"content", content(answer_schema(info, schemas))}};
   return {{"200", std::move(read)}, {"304", not_modified()}, {"default", refused()}};
 }
 
 json command_responses(const route& x, const route_table& routes, schema_set& schemas) {
-  json done{{"description", "Committed."}, {"content", content(answer_schema(*x.info, schemas))}};
+  json done{{"description", "The command has been committed."},
+            {"content", content(answer_schema(*x.info, schemas))}};
   if (!credential_fields(x.info->number).empty())
     return {{"200", std::move(done)}, {"default", refused()}};
   done["headers"] = headers(
-    {{"Idempotency-Key", "Of the request, or the one that was drawn."},
-     {"Idempotency-Replayed", "true when it had taken effect before."},
-     {"Touchline-Warning", "Numbers that were missing from the body and were read as 0."}});
+    {{"Idempotency-Key", "The key from the request, or the one that the server generated."},
+     {"Idempotency-Replayed", "true if the command had already taken effect."},
+     {"Touchline-Warning",
+      "Warnings about numeric fields that were missing from the request and were treated as 0."}});
   const auto* status = "200";
   if (x.info->mode == message_mode::asynchronous) {
     status = "202";
-    done["description"] = "Committed; the flow's URL tells what becomes of it.";
+    done["description"] = "The command has been committed. Check its progress at the flow's URL.";
     auto schema = reference("Accepted");
     if (x.info->reply_descriptor) {
       schema = schemas.of_fields(*x.info->reply_descriptor, {});
@@ -228,10 +239,10 @@ json command_responses(const route& x, const route_table& routes, schema_set& sc
       schema["required"] = {"id", "flow"};
     }
     done["content"] = content(std::move(schema));
-    done["headers"].update(headers({{"Location", "The flow."}}));
+    done["headers"].update(headers({{"Location", "The URL of the flow."}}));
   } else if (find_made(x, routes)) {
     status = "201";
-    done["headers"].update(headers({{"Location", "Where to read what was made."}}));
+    done["headers"].update(headers({{"Location", "The URL of the new resource."}}));
   }
   return {{status, std::move(done)}, {"default", refused()}};
 }
@@ -275,7 +286,8 @@ json operation_of(const custom_route& x) {
   if (std::ranges::any_of(about.parameters, [](const route_parameter& y) {
         return std::string_view{y.name} == if_none_match.name;
       })) {
-    responses[about.status]["headers"] = headers({{"ETag", "For If-None-Match."}});
+    responses[about.status]["headers"]
+      = headers({{"ETag", "Send this as If-None-Match to make a conditional request."}});
     responses["304"] = not_modified();
   }
   json out{

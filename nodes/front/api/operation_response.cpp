@@ -115,7 +115,7 @@ tl::expected<std::string, problem> text_of_read(const answered_operation& x) {
   if (!x.shown)
     return body ? answer_json(*body) : "{}";
   if (!body)
-    return tl::unexpected{problem_of({DAMAGED, "The answer is unreadable."})};
+    return tl::unexpected{problem_of({DAMAGED, "The server could not decode the entity's reply."})};
   return x.shown->text(*body, x.stamp_ms);
 }
 

@@ -1,6 +1,7 @@
 #include "nodes/front/client/async_client.hpp"
 
 #include "messages/runtime/trace_context.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 
 #include <caf/behavior.hpp>
 #include <caf/event_based_actor.hpp>
@@ -18,7 +19,7 @@ namespace touchline::front {
 
 namespace {
 
-answer refused(const std::string& id, ErrorCode code, std::string text) {
+answer refused(const std::string& id, ErrorCode code, phrase text) {
   return {id, code, std::move(text), {}, 0, false};
 }
 
@@ -112,8 +113,9 @@ public:
     }
     for (auto& x : all)
       finish(x, refused(x.head.id, UNAVAILABLE,
-                        "The front ends; whether it took effect is unknown, send it again under "
-                        "the same id."));
+                        phrase("http.interrupted",
+                               "The server is shutting down, so your request may or may not have "
+                               "been completed. Try again in a moment.")));
   }
 
 private:
@@ -241,10 +243,11 @@ void async_client::ask(std::string id, const message_info& info,
     return done(refused(id, to.error().code, to.error().text));
   if (to->size() > max_address_bytes)
     return done(refused(id, INVALID_ARGUMENT,
-                        "The names of " + info.name + " lead to an address of more than "
+                        "The keys in " + info.name
+                          + " are too long: the entity's address would exceed "
                           + std::to_string(max_address_bytes) + " bytes."));
   if (!desk_->reserve())
-    return done(refused(id, OVERLOADED, "Too many requests are under way; try again in a moment."));
+    return done(refused(id, OVERLOADED, server_busy()));
   desk::question question;
   auto& x = question.message;
   x.number = info.number;

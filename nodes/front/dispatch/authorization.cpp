@@ -20,8 +20,7 @@ void check_token(gateway& services, gateway_hooks& hooks, const std::string& tok
 /// Calls `then` for an admitted visitor, and tells any other to sign in.
 void receive_visitor(exchange& x, bool is_admitted, const std::function<void()>& then) {
   if (!is_admitted)
-    return x.refuse(wrong(UNAUTHENTICATED, "This needs a token; POST a password to "
-                                           "/v1/accounts/{account}/tokens to get one."));
+    return x.refuse(wrong(UNAUTHENTICATED, phrase("http.sign-in", "You need to sign in first.")));
   x.is_for_everybody = true;
   x.holder = Grant{};
   x.holder->set_role(VIEWER);

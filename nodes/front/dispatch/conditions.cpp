@@ -18,10 +18,11 @@ bool condition_holds(const http_request& request, const std::string& etag) {
 problem changed_meanwhile(const std::string& etag) {
   auto out
     = wrong(CONFLICT,
-            etag.empty() ? "Somebody else was faster, or nothing is read here; read it again."
-                         : "It has changed since it was read, or was read in another form; "
-                           "read it again. Its ETag is "
-                             + etag + " now.",
+            etag.empty()
+              ? "Another request changed the resource first, or it does not exist. Read it again."
+              : "The resource has changed since you read it, or you read it in another format. "
+                "Read it again. Its ETag is now "
+                  + etag + '.',
             "If-Match");
   constexpr unsigned precondition_failed = 412;
   out.status = precondition_failed;

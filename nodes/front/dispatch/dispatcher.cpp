@@ -29,7 +29,8 @@ http_response about_methods(const http_request& request, std::vector<std::string
   if (request.method == "OPTIONS") {
     out.status = no_content;
   } else {
-    auto why = wrong(UNSUPPORTED, "This path has no method " + excerpt(request.method) + '.');
+    auto why = wrong(UNSUPPORTED,
+                     "This path does not support the method " + excerpt(request.method) + '.');
     why.status = not_allowed;
     out = response_of(why);
   }
@@ -96,7 +97,8 @@ void dispatcher::handle_message(const shared_exchange& x) {
   if (x->request.path == "*" && x->request.method == "OPTIONS")
     return x->respond(about_methods(x->request, {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"}));
   if (where.methods.empty())
-    return x->refuse(wrong(NOT_FOUND, "Nothing is served at this path; see /openapi.json."));
+    return x->refuse(
+      wrong(NOT_FOUND, "This path does not exist. See /openapi.json for the list of routes."));
   if (!where.found)
     return x->respond(about_methods(x->request, where.methods));
   x->operation = where.found->info->name;

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/front/dispatch/response_headers.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>
@@ -43,9 +44,9 @@ void exchange::respond(http_response out) {
 void exchange::refuse(const problem& why) {
   auto shows_token = !request.header("authorization").empty();
   if (why.code == FORBIDDEN || (why.code == UNAUTHENTICATED && shows_token))
-    spdlog::info("refused {} to {} at {}: {}", operation,
-                 holder && !holder->account().empty() ? "the account " + holder->account()
-                                                      : std::string{"nobody known"},
+    spdlog::info("refused {} for {} from {}: {}", operation,
+                 holder && !holder->account().empty() ? "account " + holder->account()
+                                                      : std::string{"an unauthenticated client"},
                  excerpt(request.peer), why.detail);
   auto out = response_of(why);
   constexpr unsigned unsupported_media_type = 415;
@@ -66,7 +67,7 @@ origin exchange::sender() const {
 
 void run_on(worker& who, const shared_exchange& x, blocking_handler job) {
   if (!who.post([x, job = std::move(job)] { x->respond(job(*x)); }))
-    x->refuse(wrong(OVERLOADED, "Too much of this is under way; try again in a moment."));
+    x->refuse(wrong(OVERLOADED, server_busy()));
 }
 
 route_handler on_worker(worker& who, blocking_handler job) {

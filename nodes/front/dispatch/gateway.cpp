@@ -45,9 +45,11 @@ bool gateway::admit(exchange& x, const std::optional<std::string>& token) {
   auto wait_ms = limiter.take(caller_of(x, token), time.steady_ms());
   if (wait_ms == 0)
     return true;
-  auto why
-    = wrong(OVERLOADED, "Too many requests; at most " + std::to_string(config.rate.per_second)
-                          + " a second are answered.");
+  auto why = wrong(
+    OVERLOADED,
+    phrase("http.rate-limit",
+           "Too many requests: the limit is {limit} per second. Wait a moment and try again.",
+           {{"limit", config.rate.per_second}}));
   why.retry_after_ms = wait_ms;
   x.refuse(why);
   return false;

@@ -9,6 +9,7 @@
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/dispatch/conditions.hpp"
 #include "nodes/front/dispatch/password_messages.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/entity_tag.hpp"
 
 #include <nlohmann/json.hpp>
@@ -168,7 +169,7 @@ void message_handler::finish_with_stamp(const shared_exchange& x, const answer& 
     auto bytes = services_.access.store().read_record(address, reply.position);
     Record record;
     if (!bytes || !*bytes || !record.ParseFromString(**bytes))
-      return response_of(wrong(UNAVAILABLE, "The record cannot be read at the moment."));
+      return response_of(wrong(UNAVAILABLE, records_unavailable()));
     auto text = text_of_read({what, *y.message, reply, &*y.shown, record.handled_ms()});
     return text ? response_of_read(y, {std::move(*text), y.shown->content_type}, reply)
                 : response_of(text.error());

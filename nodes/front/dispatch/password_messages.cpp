@@ -11,7 +11,7 @@ namespace touchline::front {
 void serve_password_message(gateway& services, const shared_exchange& x) {
   const auto& info = *x->where.found->info;
   if (x->where.malformed || x->where.fields.empty()) {
-    auto why = wrong(INVALID_ARGUMENT, "The path of the URL cannot be decoded.");
+    auto why = wrong(INVALID_ARGUMENT, "The URL's path cannot be decoded.");
     constexpr unsigned bad_request = 400;
     why.status = bad_request;
     return x->refuse(why);
@@ -36,8 +36,9 @@ void serve_password_message(gateway& services, const shared_exchange& x) {
            auto out = run_credential_operation(number, account, y.request, door, services.key);
            services.tokens.forget(account);
            constexpr unsigned first_refusal = 400;
-           spdlog::info("{} for the account {} from {}: {}", y.operation, excerpt(account),
-                        excerpt(y.request.peer), out.status < first_refusal ? "done" : "refused");
+           spdlog::info("{} for account {} from {}: {}", y.operation, excerpt(account),
+                        excerpt(y.request.peer),
+                        out.status < first_refusal ? "succeeded" : "refused");
            return out;
          });
 }

@@ -1,6 +1,7 @@
 #include "nodes/front/events/event_hub.hpp"
 
 #include "actors/runtime/clock.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 
 #include <algorithm>
 #include <map>
@@ -9,17 +10,17 @@ namespace touchline::front {
 
 namespace {
 
-constexpr const char* end_of_front = "event: end\ndata: {\"reason\": \"draining\", \"detail\": "
-                                     "\"This front is about to end; connect "
-                                     "again, with Last-Event-ID.\"}\n\n";
+constexpr const char* end_of_front
+  = "event: end\ndata: {\"reason\": \"draining\", \"detail\": "
+    "\"The server is shutting down. Reconnect with Last-Event-ID.\"}\n\n";
 
-constexpr const char* end_of_slow = "event: end\ndata: {\"reason\": \"too-slow\", \"detail\": "
-                                    "\"The events were not read as fast as "
-                                    "they came; connect again, with Last-Event-ID.\"}\n\n";
+constexpr const char* end_of_slow
+  = "event: end\ndata: {\"reason\": \"too-slow\", \"detail\": "
+    "\"The client read the events too slowly. Reconnect with Last-Event-ID.\"}\n\n";
 
 constexpr const char* end_of_rights
-  = "event: end\ndata: {\"reason\": \"unauthenticated\", \"detail\": \"The token is expired or "
-    "revoked; log in again.\"}\n\n";
+  = "event: end\ndata: {\"reason\": \"unauthenticated\", \"detail\": \"The token has expired or "
+    "been revoked. Sign in again.\"}\n\n";
 
 /// Whether a client that has seen `seen` gets all of what was found from `from` to `to`.
 bool joins(const event_cursor& seen, const event_cursor& from, const event_cursor& to) {
@@ -182,15 +183,15 @@ tl::expected<http_response, problem> event_hub::open(const std::string& caller, 
     std::lock_guard guard{mutex_};
     if (ending_) {
       why.code = UNAVAILABLE;
-      why.detail = "This front is about to end.";
+      why.detail = server_stopping();
       return tl::unexpected{why};
     }
   }
   if (!seats_->take(caller)) {
     why.code = OVERLOADED;
-    why.detail = "Too many streams are open; at most " + std::to_string(options_.streams)
-                 + " of this front, and " + std::to_string(options_.streams_per_caller)
-                 + " of one caller.";
+    why.detail = "Too many event streams are open. The limit is " + std::to_string(options_.streams)
+                 + " for this server and " + std::to_string(options_.streams_per_caller)
+                 + " for each client.";
     constexpr int64_t a_moment_ms = 5'000;
     why.retry_after_ms = a_moment_ms;
     return tl::unexpected{why};

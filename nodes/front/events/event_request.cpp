@@ -13,7 +13,7 @@ namespace touchline::front {
 
 namespace {
 
-tl::unexpected<problem> wrong_events(std::string detail, std::string field) {
+tl::unexpected<problem> wrong_events(phrase detail, std::string field) {
   return tl::unexpected{wrong(INVALID_ARGUMENT, std::move(detail), std::move(field))};
 }
 
@@ -23,11 +23,12 @@ tl::expected<void, problem> take_names(std::string_view value, nodes::event_filt
     value.remove_prefix(std::min(name.size() + 1, value.size()));
     const auto* info = catalogue_data::find(name);
     if (!info)
-      return wrong_events(
-        "There is no message " + excerpt(name) + ". /openapi.json lists the messages.", "message");
+      return wrong_events("Unknown message " + excerpt(name)
+                            + ". See /openapi.json for the list of messages.",
+                          "message");
     if (out.names.size() >= max_event_names)
       return wrong_events(
-        "A filter names at most " + std::to_string(max_event_names) + " messages.", "message");
+        "A filter can name at most " + std::to_string(max_event_names) + " messages.", "message");
     out.names.insert(info->name);
   }
   return {};
@@ -36,7 +37,7 @@ tl::expected<void, problem> take_names(std::string_view value, nodes::event_filt
 tl::expected<void, problem> take_truth(const std::string& name, const std::string& value,
                                        bool& out) {
   if (value != "true" && value != "false")
-    return wrong_events("The parameter " + name + " is true or false.", name);
+    return wrong_events("The parameter " + name + " must be true or false.", name);
   out = value == "true";
   return {};
 }
@@ -47,7 +48,7 @@ tl::expected<void, problem> take_filter(const std::string& name, const std::stri
   const auto known = installed_gateway_extension().event_parameters();
   const auto at = std::ranges::find(known, name, &event_parameter::name);
   if (at == known.end()) {
-    auto detail = "There is no parameter " + excerpt(name) + " here; there are ";
+    auto detail = "Unknown parameter " + excerpt(name) + ". The parameters are ";
     for (const auto& x : known)
       detail.append(x.name).append(", ");
     return wrong_events(detail + "message and eventsource.", excerpt(name));
@@ -60,7 +61,7 @@ tl::expected<void, problem> take_filter(const std::string& name, const std::stri
   }
   if (!policy().has_live_events(kind_of(value)))
     return wrong_events('"' + excerpt(kind_of(value))
-                          + "\" is not a kind of entity with live events. Give KIND or KIND/KEY.",
+                          + "\" is not a kind of entity with live events. Use KIND or KIND/KEY.",
                         name);
   out.entity = value;
   return {};
@@ -72,7 +73,7 @@ tl::expected<event_request, problem> read_event_request(const http_request& requ
   event_request out;
   auto parameters = query_parameters(request.query);
   if (!parameters)
-    return wrong_events("The query of the URL cannot be decoded.", {});
+    return wrong_events("The URL's query string cannot be decoded.", {});
   // Of a filter that is given twice, the last value counts.
   std::map<std::string, std::string> filters;
   for (auto& [name, value] : *parameters) {
@@ -92,7 +93,9 @@ tl::expected<event_request, problem> read_event_request(const http_request& requ
   if (auto id = request.header("last-event-id"); !id.empty()) {
     out.from = event_cursor::parse(id);
     if (!out.from)
-      return wrong_events("This is no id of an event; leave it out to begin now.", "Last-Event-ID");
+      return wrong_events(
+        "Last-Event-ID is not a valid event ID. Omit it to receive only new events.",
+        "Last-Event-ID");
   }
   return out;
 }

@@ -19,7 +19,7 @@ std::optional<problem> check_host(const http::request_header<>& head) {
     return std::nullopt;
   problem out;
   out.status = bad_request;
-  out.detail = "A request names its host once, as in \"Host: example.org\".";
+  out.detail = "The request must have exactly one Host header, such as \"Host: example.org\".";
   out.field = "Host";
   return out;
 }
@@ -52,8 +52,8 @@ std::optional<problem> check_head(const request_parser& parser) {
     return check_host(head);
   problem out;
   out.status = bad_request;
-  out.detail = "A body comes with its length or in chunks: Transfer-Encoding is chunked, of "
-               "HTTP/1.1, and nothing else.";
+  out.detail = "This Transfer-Encoding is not supported. Send a Content-Length, or use \"chunked\" "
+               "with HTTP/1.1.";
   out.field = "Transfer-Encoding";
   return out;
 }
@@ -83,21 +83,23 @@ http_request to_request(http::request<http::string_body>&& read, const std::stri
 problem problem_of_bytes(const boost::system::error_code& wrong) {
   problem out;
   out.status = bad_request;
-  out.detail = "This is no request of HTTP/1.1 (" + wrong.message() + ").";
+  out.detail = "This is not a valid HTTP/1.1 request (" + wrong.message() + ").";
   if (wrong == http::error::header_limit) {
     constexpr unsigned header_too_large = 431;
     out.status = header_too_large;
     out.code = TOO_LARGE;
-    out.detail = "The headers of the request are too large.";
+    out.detail = "The request headers are too large.";
   } else if (wrong == http::error::body_limit) {
     out.status = 0;
     out.code = TOO_LARGE;
-    out.detail = "The body of the request is too large.";
+    out.detail = phrase("http.too-large", "The file or request is too large for this server.");
   } else if (wrong == beast::error::timeout) {
     constexpr unsigned request_timeout = 408;
     out.status = request_timeout;
     out.code = DEADLINE_EXCEEDED;
-    out.detail = "The request did not come to its end in time.";
+    out.detail = phrase(
+      "http.request-timeout",
+      "The request took too long to reach the server. Check your connection and try again.");
   }
   return out;
 }

@@ -800,10 +800,10 @@ private:
         if (auto tls = read_certificate()) {
           tls_ = std::move(*tls);
           shown_files_ = now;
-          spdlog::info("new connections are shown the new certificate {}",
+          spdlog::info("reloaded the certificate {} for new connections",
                        options_.certificate.string());
         } else {
-          spdlog::error("{} The front goes on with the one that it had.", tls.error().text);
+          spdlog::error("{} The previous certificate stays in use.", tls.error().text);
         }
       }
       watch_certificate();

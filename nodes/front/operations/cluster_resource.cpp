@@ -4,6 +4,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/operator_report.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/records/record_json.hpp"
 
@@ -23,13 +24,14 @@ namespace {
 constexpr std::string_view root = "/v1/cluster/";
 constexpr uint32_t usual_rows = 100;
 
-tl::unexpected<problem> wrong_question(ErrorCode code, std::string detail, std::string field = {}) {
+tl::unexpected<problem> wrong_question(ErrorCode code, phrase detail, std::string field = {}) {
   return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
 }
 
 tl::unexpected<problem> no_cluster() {
-  return wrong_question(NOT_FOUND,
-                        "This front has a node of its own; there is no cluster to look into.");
+  return wrong_question(
+    NOT_FOUND, phrase("http.no-cluster",
+                      "This server runs as a single node, so there is no cluster to inspect."));
 }
 
 /// What was stored may not be UTF-8.
@@ -51,7 +53,7 @@ tl::expected<uint32_t, problem> limit_of(const std::map<std::string, std::string
   auto end = text.data() + text.size();
   auto [stop, failed] = std::from_chars(text.data(), end, out);
   if (failed != std::errc{} || stop != end || out == 0 || out > most)
-    return wrong_question(INVALID_ARGUMENT, "The limit is a number from 1 to 1000.", "limit");
+    return wrong_question(INVALID_ARGUMENT, "The limit must be a number from 1 to 1000.", "limit");
   return out;
 }
 
@@ -103,17 +105,16 @@ http_response cluster_resource::read(const view& what, const http_request& reque
                                      const std::string& token, int64_t now_ms) {
   auto given = query_parameters(request.query);
   if (!given) {
-    auto why = wrong_question(INVALID_ARGUMENT, "The query of the URL cannot be decoded.");
+    auto why = wrong_question(INVALID_ARGUMENT, "The URL's query string cannot be decoded.");
     constexpr unsigned bad_request = 400;
     why.value().status = bad_request;
     return response_of(why.value());
   }
   for (auto& [name, value] : *given)
     if (std::ranges::find(what.parameters, name) == what.parameters.end())
-      return response_of(wrong_question(INVALID_ARGUMENT,
-                                        "There is no parameter " + excerpt(name) + " here.",
-                                        excerpt(name))
-                           .value());
+      return response_of(
+        wrong_question(INVALID_ARGUMENT, "Unknown parameter " + excerpt(name) + '.', excerpt(name))
+          .value());
   auto body = (this->*what.ask)({given->begin(), given->end()}, token, now_ms);
   if (!body)
     return response_of(body.error());
@@ -142,7 +143,8 @@ tl::expected<std::vector<cluster::NodeStatus>, problem> cluster_resource::status
     statuses_until_ms_ = now_ms + cluster_memory_ms;
   }
   if (statuses_.empty())
-    return wrong_question(UNAVAILABLE, "No node of the cluster answers.");
+    return wrong_question(
+      UNAVAILABLE, phrase("http.no-node-responds", "None of the cluster's nodes is responding."));
   return statuses_;
 }
 
@@ -199,7 +201,7 @@ cluster_resource::result cluster_resource::show_dead_letters(const parameters& h
     return tl::unexpected{limit.error()};
   auto letters = league_.store().dead_letters(value_or(how, "after"), *limit);
   if (!letters)
-    return wrong_question(UNAVAILABLE, "The dead letters cannot be read at the moment.");
+    return wrong_question(UNAVAILABLE, records_unavailable());
   json out{{"dead_letters", json::array()}, {"next", nullptr}};
   for (auto& x : *letters) {
     DeadLetter letter;
@@ -219,7 +221,7 @@ cluster_resource::result cluster_resource::show_flows(const parameters& how, con
   if (now_ms >= flows_until_ms_) {
     auto flows = nodes::read_flows(league_.store());
     if (!flows)
-      return wrong_question(UNAVAILABLE, "The records cannot be read at the moment.");
+      return wrong_question(UNAVAILABLE, records_unavailable());
     flows_ = std::move(*flows);
     flows_until_ms_ = now_ms + cluster_flows_memory_ms;
   }

@@ -1,6 +1,7 @@
 #include "nodes/front/operations/flow_resource.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/problem.hpp"
 
 #include <nlohmann/json.hpp>
@@ -84,7 +85,7 @@ http_response flow_resource::get(const std::string& id, std::chrono::steady_cloc
     auto story = nodes::read_flow(store_, id);
     if (!story) {
       why.code = UNAVAILABLE;
-      why.detail = "The records cannot be read at the moment.";
+      why.detail = records_unavailable();
       return response_of(why);
     }
     known = &known_.put(id, {std::move(*story), now_ms, begun});
@@ -92,7 +93,7 @@ http_response flow_resource::get(const std::string& id, std::chrono::steady_cloc
   auto story = shown(known->story, is_shown);
   if (story.steps.empty() && story.summary.open.empty() && story.summary.lost.empty()) {
     why.code = NOT_FOUND;
-    why.detail = "No record belongs to a flow with the id \"" + excerpt(id) + "\".";
+    why.detail = "There is no flow with the ID \"" + excerpt(id) + "\".";
     return response_of(why);
   }
   http_response out;

@@ -36,7 +36,7 @@ front_metrics::counted& front_metrics::counted_of(std::string_view operation) {
         .histogram_family<double>(
           "touchline", "front-request-duration", {"operation"},
           caf::span<const double>{actors::duration_buckets.data(), actors::duration_buckets.size()},
-          "From the last byte of a request to its response.", "seconds")
+          "Time from receiving the last byte of a request to sending the response.", "seconds")
         ->get_or_add({{"operation", name}});
   return counted_.emplace(std::move(name), counted{durations, {}}).first->second;
 }
@@ -45,7 +45,7 @@ caf::telemetry::int_counter* front_metrics::counter_of(std::string_view operatio
                                                        unsigned status) {
   return system_.metrics()
     .counter_family("touchline", "front-requests", {"operation", "status"},
-                    "Requests answered, by message and status.", "1", true)
+                    "HTTP requests answered, by operation and status code.", "1", true)
     ->get_or_add({{"operation", std::string{operation}}, {"status", std::to_string(status)}});
 }
 
@@ -93,27 +93,30 @@ std::string without_times(std::string_view text) {
 
 void front_metrics::set_gauges(const guarded_client& client, const server_statistics& server,
                                const event_statistics& events) {
-  auto* breakers = system_.metrics().gauge_family("touchline", "front-breaker-state", {"context"},
-                                                  "0 closed, 1 open, 2 half-open.");
+  auto* breakers = system_.metrics().gauge_family(
+    "touchline", "front-breaker-state", {"context"},
+    "State of each context's circuit breaker: 0 closed, 1 open, 2 half-open.");
   client.each([breakers](const std::string& context, const circuit_breaker& x) {
     breakers->get_or_add({{"context", context}})->value(static_cast<int64_t>(x.state()));
   });
-  nodes::show_gauge(system_, "front-connections", "Connections of clients.", server.open);
-  nodes::show_total(system_, "front-connections-accepted", "Connections accepted.",
+  nodes::show_gauge(system_, "front-connections", "Open client connections.", server.open);
+  nodes::show_total(system_, "front-connections-accepted", "Client connections accepted.",
                     server.accepted);
   nodes::show_total(system_, "front-connections-turned-away",
-                    "Connections refused for want of room.", server.turned_away);
-  nodes::show_total(system_, "front-connections-timed-out", "Connections ended for being slow.",
-                    server.timed_out);
-  nodes::show_total(system_, "front-malformed-requests", "Requests that could not be read.",
+                    "Client connections refused because a connection limit was reached.",
+                    server.turned_away);
+  nodes::show_total(system_, "front-connections-timed-out",
+                    "Client connections closed after a timeout.", server.timed_out);
+  nodes::show_total(system_, "front-malformed-requests", "HTTP requests that could not be parsed.",
                     server.malformed);
-  nodes::show_gauge(system_, "front-streams", "Streams of live events.", events.open);
-  nodes::show_total(system_, "front-stream-events", "Events sent to streams.", events.events);
-  nodes::show_total(system_, "front-streams-too-slow", "Streams ended because nobody read them.",
-                    events.too_slow);
-  nodes::show_total(system_, "front-streams-turned-away", "Streams refused for want of room.",
+  nodes::show_gauge(system_, "front-streams", "Open event streams.", events.open);
+  nodes::show_total(system_, "front-stream-events", "Events sent on event streams.", events.events);
+  nodes::show_total(system_, "front-streams-too-slow",
+                    "Event streams closed because the client read too slowly.", events.too_slow);
+  nodes::show_total(system_, "front-streams-turned-away",
+                    "Event streams refused because a stream limit was reached.",
                     events.turned_away);
-  nodes::show_total(system_, "front-stream-looks-failed", "Looks for new events that failed.",
+  nodes::show_total(system_, "front-stream-looks-failed", "Failed polls for new events.",
                     events.failed_looks);
 }
 

@@ -59,7 +59,7 @@ void request_trace::end(outcome how) {
   how.path.resize(std::min(how.path.size(), max_path_bytes));
   span_.name = std::move(how.name);
   if (how.status >= first_server_error)
-    span_.failure = "answered with status " + std::to_string(how.status);
+    span_.failure = "responded with status " + std::to_string(how.status);
   span_.attributes = {{"http.request.method", std::move(how.method)},
                       {"url.path", std::move(how.path)},
                       {"http.response.status_code", std::to_string(how.status)}};

@@ -24,7 +24,7 @@ json first_account_schema() {
 }
 
 json first_account_state_schema() {
-  return object_of({{"open", flag()}, {"mail", flag("true if the application sends email.")}},
+  return object_of({{"open", flag()}, {"mail", flag("True if the server can send email.")}},
                    {"mail"});
 }
 
@@ -40,7 +40,7 @@ void add_account_routes(route_list& routes, gateway& services, first_account& fi
   };
   routes.add({"GET", "/v1/accounts", "account.list", permission::operators,
               on_worker(services.account_worker, list),
-              describe_account_list("The accounts, a page at a time")});
+              describe_account_list("List accounts, one page at a time")});
 
   auto state = [&services, &first](const exchange& x) {
     auto open = first.is_open(*services.client_for(x.sender()));
@@ -54,23 +54,22 @@ void add_account_routes(route_list& routes, gateway& services, first_account& fi
   routes.add({"GET", "/v1/first-account", "first-account.get", permission::anyone,
               on_worker(services.account_worker, state),
               route_description{
-                .summary = "Whether nobody has an account yet",
+                .summary = "Check whether the first account still has to be created",
                 .response = {"FirstAccountState", json_schema::first_account_state_schema()}}});
 
   auto create = [&services, &first](const exchange& x) {
     auto out = first.create(x.request, *services.client_for(x.sender()), services.time);
     constexpr unsigned first_refusal = 400;
-    spdlog::info("the first account from {}: {}", excerpt(x.request.peer),
-                 out.status < first_refusal ? "done" : "refused");
+    spdlog::info("first-account.create from {}: {}", excerpt(x.request.peer),
+                 out.status < first_refusal ? "succeeded" : "refused");
     return out;
   };
   routes.add(
     {"POST", "/v1/first-account", "first-account.create", permission::anyone,
      on_worker(services.account_worker, create),
-     route_description{
-       .summary = "Become the first operator, with the code that the start of the program says",
-       .request = {"FirstAccount", json_schema::first_account_schema()},
-       .response = {"Token"}}});
+     route_description{.summary = "Create the first operator account, using the set-up code",
+                       .request = {"FirstAccount", json_schema::first_account_schema()},
+                       .response = {"Token"}}});
 }
 
 } // namespace touchline::front

@@ -14,7 +14,7 @@ json replica_schema() {
   return object_of({{"partition", number()},
                     {"role", text()},
                     {"term", number()},
-                    {"leader", number("Id of a node; 0 for nobody.")},
+                    {"leader", number("The ID of the leader, or 0 if there is none.")},
                     {"first_index", number()},
                     {"last_index", number()},
                     {"commit_index", number()},
@@ -39,7 +39,7 @@ json nodes_schema() {
                          {"memory_bytes", number()},
                          {"disk_bytes", number()},
                          {"connected", list_of(number())},
-                         {"unhealthy", text("Why it is.")},
+                         {"unhealthy", text("Why the node is unhealthy.")},
                          {"troubles", troubles},
                          {"counters", map_of(number())},
                          {"replicas", list_of(replica_schema())}},
@@ -52,12 +52,13 @@ json nodes_schema() {
 }
 
 json partitions_schema() {
-  auto partition = object_of({{"partition", number()},
-                              {"leader", or_null("integer", "Id of a node.")},
-                              {"lag", number("Entries.")},
-                              {"last_snapshot", number()},
-                              {"silent", list_of(number("A node that has a replica."))},
-                              {"replicas", map_of(replica_schema())}});
+  auto partition
+    = object_of({{"partition", number()},
+                 {"leader", or_null("integer", "The ID of the leader, or null if there is none.")},
+                 {"lag", number("The replication lag, in log entries.")},
+                 {"last_snapshot", number()},
+                 {"silent", list_of(number("A node ID."))},
+                 {"replicas", map_of(replica_schema())}});
   return object_of({{"partitions", list_of(std::move(partition))}});
 }
 
@@ -73,10 +74,12 @@ json actors_schema() {
                           {"restarts", number()},
                           {"position", number()},
                           {"idle_ms", number()}});
-  return object_of({{"actors", list_of(std::move(actor))},
-                    {"next", or_null("string", "For `after`; null for the last page.")},
-                    {"unreached", list_of(number())},
-                    {"missing_partitions", list_of(number())}});
+  return object_of(
+    {{"actors", list_of(std::move(actor))},
+     {"next",
+      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")},
+     {"unreached", list_of(number())},
+     {"missing_partitions", list_of(number())}});
 }
 
 json supervisors_schema() {
@@ -106,8 +109,10 @@ json dead_letters_schema() {
                            {"deadline_ms", number()},
                            {"error", text()},
                            {"attempts", number()}});
-  return object_of({{"dead_letters", list_of(std::move(letter))},
-                    {"next", or_null("string", "For `after`; null for the last page.")}});
+  return object_of(
+    {{"dead_letters", list_of(std::move(letter))},
+     {"next",
+      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")}});
 }
 
 json flows_schema() {
@@ -148,28 +153,31 @@ void add_cluster_routes(route_list& routes, gateway& services) {
     routes.add({"GET", "/v1/cluster/" + name, "cluster." + name, permission::operators, inspect,
                 std::move(description)});
   };
-  const route_parameter after{"after", "query", "What the page before ended with: `next`"};
-  const route_parameter limit{"limit", "query", "How many at most, 1 to 1000", "integer"};
-  add("nodes", {.summary = "The nodes of the cluster as they see themselves",
+  const route_parameter after{"after", "query", "The value of `next` from the previous page"};
+  const route_parameter limit{"limit", "query", "The maximum number of items, from 1 to 1000",
+                              "integer"};
+  add("nodes", {.summary = "List the cluster's nodes, with the status that each reports",
                 .response = {"ClusterNodes", json_schema::nodes_schema()}});
-  add("partitions", {.summary = "The partitions with their leaders and how far each replica is",
-                     .response = {"ClusterPartitions", json_schema::partitions_schema()}});
-  add("actors", {.summary = "Entities by address, a page of them",
-                 .parameters = {{"pattern", "query", "Only addresses like it, as in KIND/*"},
-                                {"active", "query", "true for those in memory only"},
-                                after,
-                                limit},
+  add("partitions",
+      {.summary = "List the partitions, with their leaders and each replica's progress",
+       .response = {"ClusterPartitions", json_schema::partitions_schema()}});
+  add("actors", {.summary = "List entities by address, one page at a time",
+                 .parameters
+                 = {{"pattern", "query", "Only addresses that match this pattern, such as KIND/*"},
+                    {"active", "query", "Set to true to list only the entities that are in memory"},
+                    after,
+                    limit},
                  .response = {"ClusterActors", json_schema::actors_schema()}});
-  add("supervisors", {.summary = "Restarts, and the last failures",
+  add("supervisors", {.summary = "Get restart counts and recent failures",
                       .response = {"ClusterSupervisors", json_schema::supervisors_schema()}});
-  add("dead-letters", {.summary = "Messages that were set aside, a page of them",
+  add("dead-letters", {.summary = "List dead letters, one page at a time",
                        .parameters = {after, limit},
                        .response = {"ClusterDeadLetters", json_schema::dead_letters_schema()}});
   add("flows",
-      {.summary = "Flows counted by state, and the newest of one state",
+      {.summary = "Count flows by state and list the most recent ones",
        .parameters
        = {{"state", "query",
-           "running, completed, overdue or lost; without it, all but those that completed"},
+           "One of running, completed, overdue or lost. By default, all states except completed."},
           limit},
        .response = {"ClusterFlows", json_schema::flows_schema()}});
 }

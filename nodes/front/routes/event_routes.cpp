@@ -11,7 +11,7 @@ namespace {
 
 void open_stream(gateway& services, gateway_hooks& hooks, event_hub& events, exchange& x) {
   if (x.holder->role() == ROLE_UNSPECIFIED)
-    return x.refuse(wrong(FORBIDDEN, "The account has no role."));
+    return x.refuse(wrong(FORBIDDEN, "This account has no role, so it cannot receive events."));
   auto asked = read_event_request(x.request);
   if (!asked)
     return x.refuse(asked.error());
@@ -35,9 +35,10 @@ std::vector<route_parameter> stream_parameters() {
   std::vector<route_parameter> out;
   for (const auto& x : installed_gateway_extension().event_parameters())
     out.push_back({x.name, "query", x.description});
-  out.push_back({"message", "query", "Only messages with these names, with commas between them"});
-  out.push_back({"eventsource", "query", "true for EventSource of a browser"});
-  out.push_back({"Last-Event-ID", "header", "Of the last event that was seen: goes on behind it"});
+  out.push_back({"message", "query", "Only messages with these names, separated by commas"});
+  out.push_back({"eventsource", "query", "Set to true if the client is a browser's EventSource"});
+  out.push_back(
+    {"Last-Event-ID", "header", "The ID of the last event received. The stream resumes after it."});
   return out;
 }
 
@@ -48,10 +49,11 @@ void add_event_routes(route_list& routes, gateway& services, gateway_hooks& hook
   auto follow = [&services, &hooks, &events](const shared_exchange& x) {
     open_stream(services, hooks, events, *x);
   };
-  auto& added = routes.add({"GET", "/v1/events", "events.follow", permission::reader, follow,
-                            route_description{.summary = "What is committed, as server-sent events",
-                                              .parameters = stream_parameters(),
-                                              .content_type = "text/event-stream"}});
+  auto& added
+    = routes.add({"GET", "/v1/events", "events.follow", permission::reader, follow,
+                  route_description{.summary = "Stream committed changes as server-sent events",
+                                    .parameters = stream_parameters(),
+                                    .content_type = "text/event-stream"}});
   // The rate limit and the token check must also refuse in the form that EventSource understands.
   added.prepare = [](exchange& x) {
     if (auto asked = read_event_request(x.request))

@@ -14,24 +14,25 @@ namespace json_schema {
 namespace {
 
 json flow_schema() {
-  json step{{"message", text()}, {"to", text()}, {"dead_letter", text("Empty for none.")}};
-  return object_of({{"id", text()},
-                    {"message", text("What began it.")},
-                    {"state", {{"type", "string"}, {"enum", {"completed", "running", "overdue"}}}},
-                    {"began_ms", number("Milliseconds since 1970, as the next two.")},
-                    {"ended_ms", number()},
-                    {"deadline_ms", number()},
-                    {"handled", number("Messages.")},
-                    {"parts", list_of(text("A flow that is a part of it."))},
-                    {"waits_for", list_of(object_of(step))},
-                    {"lost", list_of(object_of(step))},
-                    {"steps", list_of(object_of({{"message", text()},
-                                                 {"at", text()},
-                                                 {"from", text()},
-                                                 {"cause", number("Index of a step.")},
-                                                 {"handled_ms", number()},
-                                                 {"node", text()},
-                                                 {"dead_letter", text("Empty for none.")}}))}});
+  json step{{"message", text()}, {"to", text()}, {"dead_letter", text()}};
+  return object_of(
+    {{"id", text()},
+     {"message", text("The name of the message that started the flow.")},
+     {"state", {{"type", "string"}, {"enum", {"completed", "running", "overdue"}}}},
+     {"began_ms", number()},
+     {"ended_ms", number()},
+     {"deadline_ms", number()},
+     {"handled", number()},
+     {"parts", list_of(text("A flow ID."))},
+     {"waits_for", list_of(object_of(step))},
+     {"lost", list_of(object_of(step))},
+     {"steps", list_of(object_of({{"message", text()},
+                                  {"at", text()},
+                                  {"from", text()},
+                                  {"cause", number("The index of the step that caused this one.")},
+                                  {"handled_ms", number()},
+                                  {"node", text()},
+                                  {"dead_letter", text()}}))}});
 }
 
 } // namespace
@@ -59,7 +60,7 @@ void add_flow_routes(route_list& routes, gateway& services, gateway_hooks& hooks
     const auto id = x.path.field("id");
     if (x.path.malformed || id.size() > max_command_id_bytes) {
       constexpr unsigned bad_request = 400;
-      return response_of(problem{bad_request, INVALID_ARGUMENT, "This is not a valid flow id."});
+      return response_of(problem{bad_request, INVALID_ARGUMENT, "This is not a valid flow ID."});
     }
     // The command may be acknowledged but not yet in the store, at any entity.
     wait_for_all_records(services.access);
@@ -69,8 +70,9 @@ void add_flow_routes(route_list& routes, gateway& services, gateway_hooks& hooks
   };
   routes.add({"GET", "/v1/flows/{id}", "flow.get", permission::signed_in,
               on_worker(services.store_worker, std::move(get)),
-              route_description{.summary = "What became of a flow: its state and its steps",
-                                .parameters = {{"id", "path", "Of the command that began it"}},
+              route_description{.summary = "Get the state and steps of a flow",
+                                .parameters
+                                = {{"id", "path", "The ID of the command that started the flow"}},
                                 .response = {"Flow", json_schema::flow_schema()}}});
 }
 

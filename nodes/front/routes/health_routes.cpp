@@ -1,4 +1,5 @@
 // Routes for load balancers and Prometheus.
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
 
 namespace touchline::front {
@@ -16,9 +17,9 @@ http_response uncached_text(std::string body, const char* type = "text/plain; ch
 std::optional<std::string> why_unready(const gateway& services) {
   const auto& node = services.around;
   if (services.is_draining)
-    return "This front is about to end.";
+    return server_stopping();
   if (node.is_stalled && node.is_stalled())
-    return "Nothing moves in this node: its disk does not answer.";
+    return "This node has stalled: its disk is not responding.";
   if (auto why = node.routes ? node.routes->suspension() : ""; !why.empty())
     return why;
   if (auto why = services.access.failure())
