@@ -12,9 +12,9 @@ import {
   strong,
   summary,
   ul
+} from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
 import { phraseText } from '../components/phrases.js';
-import { loadStyle } from '../components/load_style.js';
 import { send } from '../office/outbox.js';
 import { action, problem } from './forms.js';
 import { seasonPath } from './league_season.js';
@@ -67,7 +67,7 @@ export class HistoryEntry extends Component {
       sent: outcome.ok ? undo : null,
       refused: outcome.ok ? '' : outcome.body.detail,
       warnings: outcome.body.warnings,
-      notes: outcome.body.notes
+      notes: outcome.body.notes?.map((x, i) => phraseText(outcome.body.notes_phrases?.[i], x))
     });
   }
 
