@@ -18,6 +18,8 @@
 
 namespace touchline::nodes {
 
+namespace {
+
 /// The notes of the top-level help.
 std::string general_notes() {
   return "Run `" + program_name()
