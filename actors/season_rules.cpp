@@ -18,10 +18,12 @@ namespace touchline::actors {
 
 namespace {
 
-phrase unknown_team(const std::string& team) {
-  return phrase("rules.unknown-team",
-                "The rules mention the team \"{team, team}\", which is not in this division.",
-                {{"team", excerpt(team)}});
+phrase unknown_team(const char* rule, const std::string& team) {
+  return phrase(
+    "rules.unknown-team",
+    "{rule, select, group {A group} deduction {A points deduction} expulsion {An expulsion} other "
+    "{A decider}} refers to the team \"{team, team}\", which is not in this division.",
+    {{"rule", rule}, {"team", excerpt(team)}});
 }
 
 std::string on_day(const std::string& date) {
@@ -131,7 +133,7 @@ std::optional<phrase> add_groups(const SeasonRules& rules, const team_refs& team
     for (auto& key : x.teams()) {
       auto team = index_of_team(teams, key);
       if (!team)
-        return unknown_team(key);
+        return unknown_team("group", key);
       if (!grouped.insert(*team).second)
         return phrase("rules.team-in-two-groups",
                       "{team} are in two groups. Each team must be in exactly one.",
@@ -304,7 +306,7 @@ tl::expected<league::rules, phrase> to_league_rules(const SeasonRules& rules,
   for (auto& x : rules.deductions()) {
     auto team = index_of_team(teams, x.team());
     if (!team)
-      return tl::unexpected{unknown_team(x.team())};
+      return tl::unexpected{unknown_team("deduction", x.team())};
     if (x.points() > static_cast<uint32_t>(league::max_deduction))
       return tl::unexpected{phrase("rules.deduction-too-large",
                                    "At most {most} points can be deducted from a team.",
@@ -317,7 +319,7 @@ tl::expected<league::rules, phrase> to_league_rules(const SeasonRules& rules,
   for (auto& x : rules.expelled()) {
     auto team = index_of_team(teams, x);
     if (!team)
-      return tl::unexpected{unknown_team(x)};
+      return tl::unexpected{unknown_team("expulsion", x)};
     result->expelled.push_back(*team);
   }
   for (auto& x : rules.withdrawn())
@@ -327,7 +329,7 @@ tl::expected<league::rules, phrase> to_league_rules(const SeasonRules& rules,
     auto winner = index_of_team(teams, x.winner());
     auto loser = index_of_team(teams, x.loser());
     if (!winner || !loser)
-      return tl::unexpected{unknown_team(winner ? x.loser() : x.winner())};
+      return tl::unexpected{unknown_team("decider", winner ? x.loser() : x.winner())};
     result->deciders.push_back({*winner, *loser});
   }
   for (auto& x : rules.moved())

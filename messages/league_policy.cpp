@@ -177,8 +177,7 @@ std::optional<std::string> league_policy::check_rights(const std::string& accoun
 access_policy::about_words league_policy::words_for(int about) const {
   switch (about) {
     case OWN_LEAGUE:
-      return {"own league",
-              field_name{"access.own-league", "its own league's divisions and accounts"}};
+      return {"own league", field_name{"access.own-league", "its own league"}};
     case OWN_TEAM:
       return {"own teams", field_name{"access.own-teams", "its own teams"}};
     case OWN_SPONSOR:
@@ -214,24 +213,24 @@ std::string_view league_policy::operators_accounts() const {
 std::optional<refusal> league_policy::check_consent(const Grant& who, const Message& body) const {
   const auto* sale = dynamic_cast<const TransferOut*>(&body);
   if (who.role() == TEAM_OWNER && sale && sale->to_team().empty() && sale->fee().minor_units() > 0)
-    return refusal{FORBIDDEN, phrase("access.sale-needs-approval",
-                                     "Selling a player to a club outside the league needs an "
-                                     "administrator's approval. Propose the transfer instead.")};
+    return refusal{FORBIDDEN,
+                   phrase("access.sale-needs-approval",
+                          "Selling a player to a club outside the league needs an administrator's "
+                          "approval. Propose the transfer instead (transfer.propose).")};
   const auto* purchase = dynamic_cast<const TransferIn*>(&body);
   auto other = sale ? sale->to_team() : purchase ? purchase->from_team() : std::string{};
   if (who.role() == TEAM_OWNER && !other.empty() && !acts_for(who, pyramid_named_in(body), other))
-    return refusal{
-      FORBIDDEN, phrase("access.transfer-needs-agreement",
-                        "Both clubs must agree to a transfer. Propose it to {team, team} instead.",
-                        {{"team", excerpt(other)}})};
+    return refusal{FORBIDDEN, phrase("access.transfer-needs-agreement",
+                                     "Both clubs must agree to a transfer. Propose it to {team, "
+                                     "team} instead (transfer.propose).",
+                                     {{"team", excerpt(other)}})};
   const auto* deal = dynamic_cast<const SponsorUpdate*>(&body);
   if (who.role() == SPONSOR && deal
       && (deal->has_amount_per_season() || !deal->bonuses().empty() || deal->without_bonuses()
           || deal->has_start() || deal->has_end()))
-    return refusal{
-      FORBIDDEN,
-      phrase("access.deal-needs-agreement",
-             "Both sides must agree to change a sponsorship deal. Propose the new terms instead.")};
+    return refusal{FORBIDDEN, phrase("access.deal-needs-agreement",
+                                     "Both sides must agree to change a sponsorship deal. Propose "
+                                     "the new terms instead (sponsor.propose).")};
   return std::nullopt;
 }
 
