@@ -232,24 +232,24 @@ BOOST_AUTO_TEST_CASE(a_season_has_2_to_64_teams) {
   season_context season;
   for (int teams : {0, 1, 65})
     BOOST_TEST(season.refusal_of(season_of(teams))
-               == "invalid-argument: A season has 2 to 64 teams; this one has "
+               == "invalid-argument: A division needs 2 to 64 teams, but this one has "
                     + std::to_string(teams) + ".");
 }
 
 BOOST_AUTO_TEST_CASE(a_season_whose_keys_are_no_keys_is_refused) {
   season_context season;
-  std::string predicate = " must be 1 to 64 lower case letters, digits, hyphens and points.";
+  std::string predicate = " must be 1 to 64 lower-case letters, digits, hyphens or dots.";
   for (auto& key :
        {std::string{}, std::string{"2022/23"}, std::string{"A"}, std::string(65, '1')}) {
     auto message = season_of(2);
     message.set_league(key);
-    BOOST_TEST(season.refusal_of(message) == "invalid-argument: The league's key" + predicate);
+    BOOST_TEST(season.refusal_of(message) == "invalid-argument: The division's key" + predicate);
     message = season_of(2);
     message.set_season(key);
     BOOST_TEST(season.refusal_of(message) == "invalid-argument: The season's key" + predicate);
     message = season_of(2);
     message.mutable_teams(1)->set_team(key);
-    BOOST_TEST(season.refusal_of(message) == "invalid-argument: A team's key" + predicate);
+    BOOST_TEST(season.refusal_of(message) == "invalid-argument: The team's key" + predicate);
   }
 }
 
@@ -257,16 +257,16 @@ BOOST_AUTO_TEST_CASE(a_season_whose_names_are_no_names_is_refused) {
   season_context season;
   using pair = std::pair<std::string, std::string>;
   for (auto& [name, predicate] :
-       {pair{"", " is empty; give it at least one letter."},
-        pair{std::string(101, 'x'), " has 101 characters; at most 100 are allowed."},
-        pair{std::string(10'000, 'x'), " has 10000 characters; at most 100 are allowed."},
-        pair{"\xff", " is not UTF-8."}}) {
+       {pair{"", " must not be empty."},
+        pair{std::string(101, 'x'), " has 101 characters. The limit is 100."},
+        pair{std::string(10'000, 'x'), " has 10000 characters. The limit is 100."},
+        pair{"\xff", " is not valid UTF-8."}}) {
     auto message = season_of(2);
     message.set_league_name(name);
-    BOOST_TEST(season.refusal_of(message) == "invalid-argument: The league's name" + predicate);
+    BOOST_TEST(season.refusal_of(message) == "invalid-argument: The division's name" + predicate);
     message = season_of(2);
     message.mutable_teams(0)->set_name(name);
-    BOOST_TEST(season.refusal_of(message) == "invalid-argument: A team's name" + predicate);
+    BOOST_TEST(season.refusal_of(message) == "invalid-argument: The team's name" + predicate);
   }
 }
 
@@ -274,12 +274,10 @@ BOOST_AUTO_TEST_CASE(a_team_is_in_a_season_once) {
   season_context season;
   auto message = season_of(3);
   message.mutable_teams(2)->set_team("team-1");
-  BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: The team Team 3 is in the list twice.");
+  BOOST_TEST(season.refusal_of(message) == "invalid-argument: The team Team 3 is listed twice.");
   message = season_of(3);
   message.mutable_teams(2)->set_name("Team 1");
-  BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: The team Team 1 is in the list twice.");
+  BOOST_TEST(season.refusal_of(message) == "invalid-argument: The team Team 1 is listed twice.");
 }
 
 BOOST_AUTO_TEST_CASE(a_season_with_wrong_rules_is_refused) {
@@ -287,15 +285,15 @@ BOOST_AUTO_TEST_CASE(a_season_with_wrong_rules_is_refused) {
   auto message = season_of(2);
   message.mutable_rules()->set_rule_set("scotland");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: There is no rule set 'scotland'; choose one of england, spain, "
-                "italy, germany, france or standard.");
+             == "invalid-argument: There is no rule set called 'scotland'. Choose from england, "
+                "spain, italy, germany, france and standard.");
   message = season_of(2);
   auto& deduction = *message.mutable_rules()->add_deductions();
   deduction.set_team("arsenal");
   deduction.set_points(3);
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: A deduction names the team \"arsenal\", which is not in the "
-                "season.");
+             == "invalid-argument: A points deduction refers to the team \"arsenal\", which is not "
+                "in this division.");
   deduction.set_team("team-1");
   deduction.set_points(201);
   BOOST_TEST(season.refusal_of(message)
@@ -304,8 +302,8 @@ BOOST_AUTO_TEST_CASE(a_season_with_wrong_rules_is_refused) {
   BOOST_TEST(season.refusal_of(message) == "taken");
   message.mutable_rules()->add_expelled("arsenal");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: An expulsion names the team \"arsenal\", which is not in the "
-                "season.");
+             == "invalid-argument: An expulsion refers to the team \"arsenal\", which is not in "
+                "this division.");
 }
 
 // -- dates ----------------------------------------------------------------------------------------
@@ -325,14 +323,15 @@ const std::vector<std::string>& no_dates() {
 
 BOOST_AUTO_TEST_CASE(a_season_that_starts_or_ends_on_no_date_is_refused) {
   season_context season;
-  std::string sentence = "invalid-argument: The season's start and end must be YYYY-MM-DD, not \"";
+  std::string sentence
+    = "invalid-argument: The season needs a start date and an end date, written as YYYY-MM-DD. \"";
   for (auto& date : no_dates()) {
     auto message = season_of(2);
     message.set_start(date);
-    BOOST_TEST(season.refusal_of(message) == sentence + date + "\".");
+    BOOST_TEST(season.refusal_of(message) == sentence + date + "\" is not a valid date.");
     message = season_of(2);
     message.set_end(date);
-    BOOST_TEST(season.refusal_of(message) == sentence + date + "\".");
+    BOOST_TEST(season.refusal_of(message) == sentence + date + "\" is not a valid date.");
   }
 }
 
@@ -343,8 +342,8 @@ BOOST_AUTO_TEST_CASE(a_given_fixture_on_no_date_is_refused) {
     give(message, "team-1", "team-2");
     give(message, "team-2", "team-1", date);
     BOOST_TEST(season.refusal_of(message)
-               == "invalid-argument: The date of fixture 2 must be YYYY-MM-DD, not \"" + date
-                    + "\".");
+               == "invalid-argument: The date of match 2, \"" + date
+                    + "\", is not valid. Write it as YYYY-MM-DD.");
   }
 }
 
@@ -353,12 +352,13 @@ BOOST_AUTO_TEST_CASE(a_date_with_a_sign_is_no_date) {
   auto message = season_of(2);
   give(message, "team-1", "team-2", "-022-08-06");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: The date of fixture 1 must be YYYY-MM-DD, not \"-022-08-06\".");
+             == "invalid-argument: The date of match 1, \"-022-08-06\", is not valid. Write it as "
+                "YYYY-MM-DD.");
   message = season_of(2);
   message.set_start("-022-08-06");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: The season's start and end must be YYYY-MM-DD, not "
-                "\"-022-08-06\".");
+             == "invalid-argument: The season needs a start date and an end date, written as "
+                "YYYY-MM-DD. \"-022-08-06\" is not a valid date.");
 }
 
 BOOST_AUTO_TEST_CASE(a_leap_day_is_a_date) {
@@ -376,8 +376,8 @@ BOOST_AUTO_TEST_CASE(a_season_has_at_least_as_many_days_as_rounds) {
   BOOST_TEST(season.refusal_of(message) == "taken");
   message.set_end("2022-08-10");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: A season from 2022-08-06 to 2022-08-10 is too short: 4 teams "
-                "play 6 rounds and need at least as many days.");
+             == "invalid-argument: A season from 2022-08-06 to 2022-08-10 is too short. 4 teams "
+                "play 6 rounds and need at least one day for each.");
 }
 
 BOOST_AUTO_TEST_CASE(a_season_that_ends_before_it_starts_is_refused) {
@@ -386,8 +386,8 @@ BOOST_AUTO_TEST_CASE(a_season_that_ends_before_it_starts_is_refused) {
   message.set_start("2023-05-28");
   message.set_end("2022-08-06");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: A season from 2023-05-28 to 2022-08-06 is too short: 2 teams "
-                "play 2 rounds and need at least as many days.");
+             == "invalid-argument: A season from 2023-05-28 to 2022-08-06 is too short. 2 teams "
+                "play 2 rounds and need at least one day for each.");
 }
 
 // -- a given list ---------------------------------------------------------------------------------
@@ -415,19 +415,20 @@ BOOST_AUTO_TEST_CASE(a_given_list_numbers_its_fixtures_from_1_in_their_order) {
     message.mutable_fixtures(place - 1)->set_number(number);
     return season.refusal_of(message);
   };
-  std::string sentence = "invalid-argument: Fixtures are numbered from 1 in their order; number ";
-  BOOST_TEST(refusal_of_number(1, 0) == sentence + "0 is in place 1.");
-  BOOST_TEST(refusal_of_number(2, 1) == sentence + "1 is in place 2.");
-  BOOST_TEST(refusal_of_number(3, 4) == sentence + "4 is in place 3.");
-  BOOST_TEST(refusal_of_number(6, beyond_int) == sentence + "4294967295 is in place 6.");
+  std::string sentence = "invalid-argument: Matches must be numbered in order from 1, but match ";
+  BOOST_TEST(refusal_of_number(1, 0) == sentence + "1 in the list has the number 0.");
+  BOOST_TEST(refusal_of_number(2, 1) == sentence + "2 in the list has the number 1.");
+  BOOST_TEST(refusal_of_number(3, 4) == sentence + "3 in the list has the number 4.");
+  BOOST_TEST(refusal_of_number(6, beyond_int)
+             == sentence + "6 in the list has the number 4294967295.");
 }
 
 BOOST_AUTO_TEST_CASE(a_given_fixture_of_an_unknown_team_is_refused) {
   season_context season;
   auto message = given_season();
   message.mutable_fixtures(3)->set_home("arsenal");
-  std::string sentence = "invalid-argument: Fixture 4 names the team \"arsenal\", which is not in "
-                         "the season.";
+  std::string sentence
+    = "invalid-argument: Match 4 includes the team \"arsenal\", which is not in this division.";
   BOOST_TEST(season.refusal_of(message) == sentence);
   message = given_season();
   message.mutable_fixtures(3)->set_away("arsenal");
@@ -435,7 +436,7 @@ BOOST_AUTO_TEST_CASE(a_given_fixture_of_an_unknown_team_is_refused) {
   message = given_season();
   message.mutable_fixtures(3)->set_away("");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: Fixture 4 names the team \"\", which is not in the season.");
+             == "invalid-argument: Match 4 includes the team \"\", which is not in this division.");
 }
 
 BOOST_AUTO_TEST_CASE(a_given_fixture_of_a_team_against_itself_is_refused) {
@@ -443,15 +444,14 @@ BOOST_AUTO_TEST_CASE(a_given_fixture_of_a_team_against_itself_is_refused) {
   auto message = given_season();
   message.mutable_fixtures(0)->set_away("team-1");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: Fixture 1 sets team-1 against itself.");
+             == "invalid-argument: Match 1 has Team 1 as both the home team and the away team.");
 }
 
 BOOST_AUTO_TEST_CASE(a_given_fixture_that_is_there_twice_is_refused) {
   season_context season;
   auto message = given_season();
   give(message, "team-1", "team-2", "2023-03-03");
-  BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: team-1 against team-2 is in the list twice.");
+  BOOST_TEST(season.refusal_of(message) == "invalid-argument: Team 1 v Team 2 is listed twice.");
 }
 
 BOOST_AUTO_TEST_CASE(a_given_fixture_with_a_score_is_refused) {
@@ -459,7 +459,8 @@ BOOST_AUTO_TEST_CASE(a_given_fixture_with_a_score_is_refused) {
   auto message = given_season();
   message.mutable_fixtures(1)->mutable_score()->set_home(1);
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: Fixture 2 has a score; results come with result.create.");
+             == "invalid-argument: Match 2 has a score. Leave it out, and enter the result with "
+                "result.create.");
 }
 
 // -- the same season again ------------------------------------------------------------------------
@@ -482,7 +483,7 @@ BOOST_AUTO_TEST_CASE(a_list_that_is_given_again_moves_the_matches_that_it_has_on
   message.mutable_fixtures(4)->set_number(5);
   auto changes = season.answer<Changes>(message);
   BOOST_TEST(changes.changed() == 1u);
-  BOOST_TEST(changes.text() == "1 match was moved.");
+  BOOST_TEST(changes.text() == "1 match was rearranged.");
   BOOST_TEST(list_of(season).fixtures(0).date() == "2022-12-26");
   BOOST_TEST(season.changes_nothing(message));
 }
@@ -490,9 +491,9 @@ BOOST_AUTO_TEST_CASE(a_list_that_is_given_again_moves_the_matches_that_it_has_on
 BOOST_AUTO_TEST_CASE(another_season_under_the_same_key_is_a_conflict) {
   season_context season;
   season.take(given_season());
-  std::string sentence
-    = "conflict: The season 2022-23 of Premier League exists already, with other ";
-  BOOST_TEST(season.refusal_of(season_of(4)) == sentence + "teams: it has no Team 4.");
+  std::string sentence = "conflict: Premier League already has a 2022-23 season. Its ";
+  BOOST_TEST(season.refusal_of(season_of(4))
+             == sentence + "teams are different: it does not include Team 4.");
   auto other = given_season();
   for (auto& x : *other.mutable_fixtures())
     for (auto* team : {x.mutable_home(), x.mutable_away()})
@@ -500,10 +501,11 @@ BOOST_AUTO_TEST_CASE(another_season_under_the_same_key_is_a_conflict) {
         *team = "arsenal";
   other.mutable_teams(2)->set_team("arsenal");
   other.mutable_teams(2)->set_name("Arsenal");
-  BOOST_TEST(season.refusal_of(other) == sentence + "teams: it has Team 3, but no Arsenal.");
+  BOOST_TEST(season.refusal_of(other)
+             == sentence + "teams are different: it includes Team 3 but not Arsenal.");
   auto rules = given_season();
   rules.mutable_rules()->set_relegated(1);
-  BOOST_TEST(season.refusal_of(rules).starts_with(sentence + "rules."));
+  BOOST_TEST(season.refusal_of(rules).starts_with(sentence + "rules are different"));
 }
 
 BOOST_AUTO_TEST_CASE(a_list_with_fewer_matches_or_another_order_of_teams_changes_nothing) {
@@ -521,7 +523,7 @@ BOOST_AUTO_TEST_CASE(a_season_that_is_not_there_has_no_list) {
   FixtureListGet message;
   message.set_league("en.1");
   message.set_season("2022-23");
-  BOOST_TEST(season.refusal_of(message) == "not-found: The league en.1 has no season 2022-23.");
+  BOOST_TEST(season.refusal_of(message) == "not-found: The division en.1 has no season 2022-23.");
 }
 
 // -- result.create --------------------------------------------------------------------------------
@@ -551,7 +553,7 @@ BOOST_AUTO_TEST_CASE(a_goalless_draw_is_a_result) {
 BOOST_AUTO_TEST_CASE(a_result_before_the_fixture_list_is_refused) {
   season_context season;
   std::string sentence
-    = "not-found: The league en.1 has no season 2022-23; generate its fixture list first.";
+    = "not-found: The division en.1 has no season 2022-23. Create its fixture list first.";
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 1, 0)) == sentence);
   BOOST_TEST(season.refusal_of(result_correct("team-1", "team-2", 1, 0)) == sentence);
 }
@@ -562,11 +564,11 @@ BOOST_AUTO_TEST_CASE(a_result_of_a_fixture_that_is_not_in_the_list_is_refused) {
   message.mutable_fixtures()->RemoveLast();
   season.take(message);
   BOOST_TEST(season.refusal_of(result_create("team-1", "arsenal", 1, 0))
-             == "not-found: The season 2022-23 has no fixture team-1 against arsenal.");
+             == "not-found: There is no match Team 1 v arsenal in the 2022-23 season.");
   BOOST_TEST(season.refusal_of(result_create("team-3", "team-2", 1, 0))
-             == "not-found: The season 2022-23 has no fixture team-3 against team-2.");
+             == "not-found: There is no match Team 3 v Team 2 in the 2022-23 season.");
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-1", 1, 0))
-             == "invalid-argument: A result sets team-1 against itself.");
+             == "invalid-argument: Team 1 cannot be both the home team and the away team.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_scores_0_to_36_goals) {
@@ -597,10 +599,11 @@ BOOST_AUTO_TEST_CASE(a_scorer_plays_for_one_of_the_two_teams) {
   season_context season;
   season.take(given_season());
   auto message = result_create("team-1", "team-2", 1, 0);
-  BOOST_TEST(season.refusal_of(with_goal(message, "team-3", "Saka"))
-             == "invalid-argument: A goal names the team \"team-3\", which does not play.");
+  BOOST_TEST(
+    season.refusal_of(with_goal(message, "team-3", "Saka"))
+    == "invalid-argument: A goal is credited to \"team-3\", who are not playing in this match.");
   BOOST_TEST(season.refusal_of(with_goal(message, "", "Saka"))
-             == "invalid-argument: A goal names the team \"\", which does not play.");
+             == "invalid-argument: A goal is credited to \"\", who are not playing in this match.");
 }
 
 BOOST_AUTO_TEST_CASE(a_scorer_has_a_name) {
@@ -609,11 +612,11 @@ BOOST_AUTO_TEST_CASE(a_scorer_has_a_name) {
   auto message = result_create("team-1", "team-2", 1, 0);
   BOOST_TEST(season.refusal_of(with_goal(message, "team-1", std::string(100, 'x'))) == "taken");
   BOOST_TEST(season.refusal_of(with_goal(message, "team-1", std::string(101, 'x')))
-             == "invalid-argument: A scorer's name has 101 characters; at most 100 are allowed.");
+             == "invalid-argument: The scorer's name has 101 characters. The limit is 100.");
   BOOST_TEST(season.refusal_of(with_goal(message, "team-1", ""))
-             == "invalid-argument: A scorer's name is empty; give it at least one letter.");
+             == "invalid-argument: The scorer's name must not be empty.");
   BOOST_TEST(season.refusal_of(with_goal(message, "team-1", "Sak\xc3"))
-             == "invalid-argument: A scorer's name is not UTF-8.");
+             == "invalid-argument: The scorer's name is not valid UTF-8.");
 }
 
 BOOST_AUTO_TEST_CASE(there_are_no_more_scorers_than_goals) {
@@ -623,7 +626,8 @@ BOOST_AUTO_TEST_CASE(there_are_no_more_scorers_than_goals) {
   BOOST_TEST(season.refusal_of(one) == "taken");
   BOOST_TEST(season.refusal_of(with_goal(one, "team-2", "Kane")) == "taken");
   BOOST_TEST(season.refusal_of(with_goal(one, "team-1", "Saka"))
-             == "invalid-argument: More scorers are listed than the score 1-1 has goals.");
+             == "invalid-argument: There are more scorers than goals in the score 1-1. Remove a "
+                "scorer or correct the score.");
 }
 
 BOOST_AUTO_TEST_CASE(an_own_goal_is_one_of_the_goals_of_the_side_that_it_counts_for) {
@@ -634,7 +638,8 @@ BOOST_AUTO_TEST_CASE(an_own_goal_is_one_of_the_goals_of_the_side_that_it_counts_
   BOOST_TEST(season.refusal_of(message) == "taken");
   message.mutable_goals(0)->set_team("team-1");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: More scorers are listed than the score 0-1 has goals.");
+             == "invalid-argument: There are more scorers than goals in the score 0-1. Remove a "
+                "scorer or correct the score.");
 }
 
 BOOST_AUTO_TEST_CASE(a_refusal_does_not_repeat_a_team_of_10000_characters_that_does_not_play) {
@@ -659,11 +664,11 @@ BOOST_AUTO_TEST_CASE(a_second_and_different_result_is_a_conflict) {
   season.take(given_season());
   season.take(result_create("team-1", "team-2", 3, 0));
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 0, 3))
-             == "conflict: Team 1 v Team 2 is recorded as 3-0, not 0-3; a correction is a "
-                "message of its own, result.correct.");
+             == "conflict: Team 1 v Team 2 is already recorded as 3-0, not 0-3. To change it, "
+                "correct the result.");
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 3, 0, TO_HOME))
-             == "conflict: Team 1 v Team 2 is recorded as 3-0, not 3-0 (awarded to the "
-                "hosts); a correction is a message of its own, result.correct.");
+             == "conflict: Team 1 v Team 2 is already recorded as 3-0, not 3-0 (home walkover). To "
+                "change it, correct the result.");
   BOOST_TEST(shown(list_of(season).fixtures(0).score()) == "home: 3");
 }
 
@@ -716,8 +721,8 @@ BOOST_AUTO_TEST_CASE(the_same_correction_again_changes_nothing) {
   season.take(result_correct("team-1", "team-2", 0, 3));
   BOOST_TEST(shown(list_of(season).fixtures(0).score()) == "away: 3");
   BOOST_TEST(season.refusal_of(result_create("team-1", "team-2", 1, 0))
-             == "conflict: Team 1 v Team 2 is recorded as 0-3, not 1-0; a correction is a "
-                "message of its own, result.correct.");
+             == "conflict: Team 1 v Team 2 is already recorded as 0-3, not 1-0. To change it, "
+                "correct the result.");
   BOOST_TEST(season.changes_nothing(result_correct("team-1", "team-2", 0, 3)));
 }
 
@@ -735,9 +740,9 @@ BOOST_AUTO_TEST_CASE(a_correction_of_the_scorers_alone_is_announced) {
 BOOST_AUTO_TEST_CASE(a_fixture_without_a_result_cannot_be_corrected) {
   season_context season;
   season.take(given_season());
-  BOOST_TEST(season.refusal_of(result_correct("team-1", "team-2", 1, 0))
-             == "conflict: Team 1 v Team 2 has no result to correct; record it with "
-                "result.create.");
+  BOOST_TEST(
+    season.refusal_of(result_correct("team-1", "team-2", 1, 0))
+    == "conflict: Team 1 v Team 2 has no result to correct. Enter it as a new result instead.");
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_correction_is_refused_as_a_wrong_result_is) {
@@ -745,10 +750,11 @@ BOOST_AUTO_TEST_CASE(a_wrong_correction_is_refused_as_a_wrong_result_is) {
   season.take(given_season());
   season.take(result_create("team-1", "team-2", 1, 0));
   BOOST_TEST(season.refusal_of(result_correct("team-1", "arsenal", 1, 0))
-             == "not-found: The season 2022-23 has no fixture team-1 against arsenal.");
+             == "not-found: There is no match Team 1 v arsenal in the 2022-23 season.");
   auto message = result_correct("team-1", "team-2", 0, 0);
   BOOST_TEST(season.refusal_of(with_goal(message, "team-1", "Saka"))
-             == "invalid-argument: More scorers are listed than the score 0-0 has goals.");
+             == "invalid-argument: There are more scorers than goals in the score 0-0. Remove a "
+                "scorer or correct the score.");
 }
 
 BOOST_AUTO_TEST_CASE(the_results_of_a_complete_season_stand_when_the_next_one_has_begun) {
@@ -762,7 +768,7 @@ BOOST_AUTO_TEST_CASE(the_results_of_a_complete_season_stand_when_the_next_one_ha
   next.set_next_season("2023-24");
   season.take(next);
   BOOST_TEST(season.refusal_of(result_correct("team-1", "team-2", 0, 4))
-             == "conflict: The season 2023-24 has begun; what was decided about 2022-23 stands.");
+             == "conflict: The 2023-24 season has started, so 2022-23 can no longer be changed.");
   BOOST_TEST(season.changes_nothing(result_create("team-1", "team-2", 0, 3)));
 }
 
@@ -803,8 +809,8 @@ BOOST_AUTO_TEST_CASE(a_number_that_no_fixture_has_is_refused) {
     update.set_season("2022-23");
     update.mutable_fixture()->set_number(number);
     BOOST_TEST(season.refusal_of(update)
-               == "not-found: The season 2022-23 has no fixture number " + std::to_string(number)
-                    + ".");
+               == "not-found: There is no match number " + std::to_string(number)
+                    + " in the 2022-23 season.");
   }
 }
 

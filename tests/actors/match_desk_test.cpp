@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(what_was_said_of_a_match_that_was_moved_since_is_forgotten)
   BOOST_TEST(season.state() == "");
   auto early = season.report("elm", 1, 2, 1);
   BOOST_TEST(early.code == CONFLICT);
-  BOOST_TEST(has(early.text, "ash against elm is on 2022-08-27"));
+  BOOST_TEST(has(early.text, "ash v elm is not until 2022-08-27"));
   move.clear_date();
   move.set_postponed(true);
   season.to_league(move);
@@ -168,18 +168,18 @@ BOOST_AUTO_TEST_CASE(nobody_reports_matches_of_a_club_that_has_left) {
   leave.set_team("elm");
   season.to_league(leave);
   BOOST_TEST(season.state() == "");
-  BOOST_TEST(has(season.report("ash", 1, 2, 1).text, "is not played any more"));
+  BOOST_TEST(has(season.report("ash", 1, 2, 1).text, "is void"));
   BOOST_TEST(season.report("ash", 2, 2, 1).code == OK);
 }
 
 BOOST_AUTO_TEST_CASE(a_report_names_its_match_a_club_that_plays_in_it_and_a_score) {
   season_office season;
-  BOOST_TEST(has(season.report("ash", 0, 2, 1).text, "Say by its number"));
+  BOOST_TEST(has(season.report("ash", 0, 2, 1).text, "Give the number of the match"));
   BOOST_TEST(season.report("ash", 9, 2, 1).code == NOT_FOUND);
   BOOST_TEST(season.report("oak", 1, 2, 1).code == FORBIDDEN);
   BOOST_TEST(has(season.report("ash", 1, 37, 1).text, "0 to 36"));
-  BOOST_TEST(has(season.report("ash", 1, 0, 1, {"Anna"}).text, "More scorers"));
-  BOOST_TEST(has(season.report("elm", 3, 1, 1).text, "is on 2022-08-20"));
+  BOOST_TEST(has(season.report("ash", 1, 0, 1, {"Anna"}).text, "more scorers than goals"));
+  BOOST_TEST(has(season.report("elm", 3, 1, 1).text, "is not until 2022-08-20"));
   BOOST_TEST(season.state() == "");
 }
 
@@ -200,7 +200,7 @@ BOOST_AUTO_TEST_CASE(a_season_that_is_not_there_has_no_desk) {
   season.league.Clear();
   auto refused = season.report("ash", 1, 2, 1);
   BOOST_TEST(refused.code == NOT_FOUND);
-  BOOST_TEST(refused.text == "The league sunday has no season 2022-23.");
+  BOOST_TEST(refused.text == "The division sunday has no season 2022-23.");
   BOOST_TEST(!season.desk.asked());
 }
 
@@ -216,7 +216,7 @@ BOOST_AUTO_TEST_CASE(the_other_club_has_a_word_on_a_request_until_the_league_ans
   season_office::about(word);
   word.set_request(1);
   word.set_team("oak");
-  BOOST_TEST(has(season.to_desk(word).text, "other club is asked for: elm"));
+  BOOST_TEST(has(season.to_desk(word).text, "Only the opponents, elm, can reply"));
   word.set_team("elm");
   word.set_reason("a wedding");
   BOOST_TEST(season.to_desk(word).code == OK);
@@ -232,7 +232,7 @@ BOOST_AUTO_TEST_CASE(the_other_club_has_a_word_on_a_request_until_the_league_ans
   answer.set_granted(true);
   BOOST_TEST(season.to_league(answer).code == OK);
   BOOST_TEST(season.open().consents_size() == 0);
-  BOOST_TEST(has(season.to_desk(word).text, "has answered request 1 already"));
+  BOOST_TEST(has(season.to_desk(word).text, "has already answered request 1"));
 }
 
 BOOST_AUTO_TEST_CASE(a_club_says_when_its_ground_is_closed) {
@@ -243,9 +243,9 @@ BOOST_AUTO_TEST_CASE(a_club_says_when_its_ground_is_closed) {
   auto& days = *close.add_days();
   days.set_from("2022-12-24");
   days.set_to("2022-12-23");
-  BOOST_TEST(has(season.to_desk(close).text, "to a later one"));
+  BOOST_TEST(has(season.to_desk(close).text, "is before the start date"));
   days.set_to("Christmas");
-  BOOST_TEST(has(season.to_desk(close).text, "not \"Christmas\""));
+  BOOST_TEST(has(season.to_desk(close).text, "\"Christmas\" is not a valid date"));
   days.set_to("2022-12-26");
   BOOST_TEST(season.to_desk(close).code == OK);
   BOOST_TEST(season.open("elm").closed_size() == 0);

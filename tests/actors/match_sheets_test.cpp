@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(who_was_sent_off_misses_the_next_match_and_is_named_when_li
   rules.mutable_rules()->set_refuse_barred(true);
   season.change(rules);
   BOOST_TEST(season.line_up("ash", 2, {"anna"}).text
-             == "anna may not play: red card on 2022-08-06.");
+             == "anna is not eligible to play: red card on 2022-08-06.");
   // The match is played without her.
   season.record(2, 0, 0);
   BOOST_TEST(season.open().suspensions_size() == 0);
@@ -178,7 +178,7 @@ BOOST_AUTO_TEST_CASE(yellow_cards_add_up_and_a_card_that_was_wrong_leaves_nothin
   BOOST_TEST(season.open().suspensions_size() == 0);
   season.to_desk(strict_league::cards(2, {{"anna", YELLOW}}));
   BOOST_TEST_REQUIRE(season.open().suspensions_size() == 1);
-  BOOST_TEST(season.open().suspensions(0).reason() == "2 yellow cards until 2022-08-06");
+  BOOST_TEST(season.open().suspensions(0).reason() == "reached 2 yellow cards on 2022-08-06");
   season.to_desk(strict_league::cards(1, {}));
   BOOST_TEST(season.open().suspensions_size() == 0);
 }
@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(clubs_pay_for_cards_and_get_back_what_they_paid_for_wrong_o
     amounts.push_back(x.amount().minor_units());
   BOOST_TEST(amounts == (std::vector<int64_t>{1'200, -1'200, 200}),
              boost::test_tools::per_element());
-  BOOST_TEST(season.fines[0].reason() == "cards, ash against elm, 2022-08-06");
+  BOOST_TEST(season.fines[0].reason() == "Cards in ash v elm on 2022-08-06");
   lone_context<team> ash;
   InfoTeamCreated made;
   made.set_league("sunday");
@@ -415,5 +415,5 @@ BOOST_AUTO_TEST_CASE(a_line_up_names_players_once_and_of_a_club_that_plays) {
   BOOST_TEST(has(season.line_up("ash", 1, {"anna", "anna"}).text, "is in the line-up twice"));
   BOOST_TEST(has(season.line_up("ash", 1, lines(41, "x")).text, "at most 40 players"));
   auto wrong = strict_league::cards(1, {{"anna", RED}}, "oak");
-  BOOST_TEST(has(season.to_desk(wrong).text, "which does not play"));
+  BOOST_TEST(has(season.to_desk(wrong).text, "who are not playing in this match"));
 }

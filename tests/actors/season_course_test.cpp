@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(a_match_is_moved_as_often_as_needed_and_both_teams_hear_of_
   BOOST_TEST(league.season.changes_nothing(three_teams()), "the old list moves it back");
   auto other = three_teams();
   other.mutable_fixtures(1)->set_date("2023-02-01");
-  BOOST_TEST(league.answer<Changes>(other).text() == "1 match was moved.");
+  BOOST_TEST(league.answer<Changes>(other).text() == "1 match was rearranged.");
   BOOST_TEST(league.fixture(2).date() == "2023-02-01");
 }
 
@@ -71,31 +71,32 @@ BOOST_AUTO_TEST_CASE(a_postponed_match_has_no_date_until_it_gets_one) {
   BOOST_TEST(x.date() == "");
   BOOST_TEST(x.postponed_from() == "2022-08-11");
   BOOST_TEST(x.reason() == "snow");
-  BOOST_TEST(
-    league.refusal_of(result_of(1, 1, 0))
-    == "invalid-argument: The ash v The birch is postponed and has no date; say on which it "
-       "was played, as in date=2022-12-20.");
+  BOOST_TEST(league.refusal_of(result_of(1, 1, 0))
+             == "invalid-argument: The ash v The birch was postponed and has no date. Enter the "
+                "date on which it was played.");
   auto played = result_of(1, 1, 0);
   played.set_date("2022-12-20");
   league.take(played);
   BOOST_TEST(league.fixture(1).state() == PLAYED);
   BOOST_TEST(league.fixture(1).date() == "2022-12-20");
   BOOST_TEST(league.team("ash").fixtures(0).state() == SCHEDULED);
-  BOOST_TEST(league.refusal_of(postponed(1)).starts_with("conflict: The ash v The birch has the "));
+  BOOST_TEST(
+    league.refusal_of(postponed(1)).starts_with("conflict: The ash v The birch already has the "));
 }
 
 BOOST_AUTO_TEST_CASE(what_is_no_date_time_or_fixture_is_refused) {
   played_season league;
   BOOST_TEST(league.refusal_of(update_of(7, "2022-12-20"))
-             == "not-found: The season 2022-23 has no fixture number 7.");
+             == "not-found: There is no match number 7 in the 2022-23 season.");
   BOOST_TEST(league.refusal_of(update_of(1, "20.12.2022"))
-             == "invalid-argument: A date is written YYYY-MM-DD, not \"20.12.2022\".");
+             == "invalid-argument: \"20.12.2022\" is not a valid date. Write it as YYYY-MM-DD.");
   for (auto* time : {"24:00", "7:30", "19:60", "8pm", "19:30:00"})
     BOOST_TEST(
-      league.refusal_of(update_of(1, "2022-12-20", time)).starts_with("invalid-argument: A time"));
+      league.refusal_of(update_of(1, "2022-12-20", time))
+        .starts_with(std::string{"invalid-argument: \""} + time + "\" is not a valid time"));
   FixtureUpdate nothing;
   BOOST_TEST(league.refusal_of(nothing)
-             == "invalid-argument: Say which match it is: its number, or home and away.");
+             == "invalid-argument: Give the number of the match, or its home and away teams.");
 }
 
 BOOST_AUTO_TEST_CASE(a_match_is_added_and_removed_and_its_number_is_not_given_again) {
@@ -110,10 +111,9 @@ BOOST_AUTO_TEST_CASE(a_match_is_added_and_removed_and_its_number_is_not_given_ag
   auto by_name = result_of(0, 1, 0);
   by_name.set_home("ash");
   by_name.set_away("birch");
-  BOOST_TEST(
-    league.refusal_of(by_name)
-    == "invalid-argument: ash against birch is in the list more than once; say which match "
-       "it is by its number: 1 of 2022-08-11, 7 of 2023-05-01.");
+  BOOST_TEST(league.refusal_of(by_name)
+             == "invalid-argument: The ash v The birch is in the fixture list more than once. Give "
+                "the number of the match that you mean: 1 on 2022-08-11, 7 on 2023-05-01.");
   FixtureRemove remove;
   remove.set_number(7);
   league.take(remove);
@@ -155,7 +155,7 @@ BOOST_AUTO_TEST_CASE(a_match_that_was_broken_off_stands_is_replayed_or_is_annull
   BOOST_TEST(league.fixture(3).state() == VOID);
   BOOST_TEST(league.table().fixtures() == 5u);
   BOOST_TEST(
-    league.refusal_of(result_of(3, 1, 1)).starts_with("conflict: The birch v The ash is not"));
+    league.refusal_of(result_of(3, 1, 1)).starts_with("conflict: The birch v The ash is void"));
   league.take(update_of(3, "2022-10-08"));
   BOOST_TEST(league.table().fixtures() == 6u);
 }
@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(a_result_is_taken_back_as_if_it_had_never_been) {
   BOOST_TEST(league.answer<Fixture>(withdraw).state() == SCHEDULED);
   BOOST_TEST(shown(league.table()) == before);
   BOOST_TEST(league.scorers() == 0u);
-  BOOST_TEST(league.refusal_of(withdraw) == "conflict: The ash v The birch has no result.");
+  BOOST_TEST(league.refusal_of(withdraw) == "conflict: The ash v The birch has no result to undo.");
   league.take(result_of(1, 0, 1));
   BOOST_TEST(league.table().results() == 1u);
 }
@@ -221,7 +221,7 @@ BOOST_AUTO_TEST_CASE(points_are_taken_and_given_in_the_running_season_and_the_ta
   played_season league;
   league.take(result_of(1, 2, 0));
   BOOST_TEST(league.answer<Changes>(adjustment("ash", -9)).text()
-             == "9 points were taken from The ash.");
+             == "9 points were deducted from The ash.");
   auto last = league.table().rows(2);
   BOOST_TEST(last.points() == -6);
   BOOST_TEST(last.deducted() == 9u);
@@ -230,9 +230,9 @@ BOOST_AUTO_TEST_CASE(points_are_taken_and_given_in_the_running_season_and_the_ta
   BOOST_TEST(league.table().rows(0).points() == 3);
   BOOST_TEST(league.season.changes_nothing(three_teams()), "the list is still the same");
   BOOST_TEST(league.refusal_of(adjustment("oak", -1))
-             == "not-found: The season 2022-23 has no team \"oak\".");
-  BOOST_TEST(
-    league.refusal_of(adjustment("ash", 0)).starts_with("invalid-argument: An adjustment"));
+             == "not-found: There is no team \"oak\" in this division in 2022-23.");
+  BOOST_TEST(league.refusal_of(adjustment("ash", 0))
+               .starts_with("invalid-argument: You can deduct or award 1 to"));
 }
 
 BOOST_AUTO_TEST_CASE(a_team_that_withdraws_is_struck_and_nobody_waits_for_it) {
@@ -249,7 +249,8 @@ BOOST_AUTO_TEST_CASE(a_team_that_withdraws_is_struck_and_nobody_waits_for_it) {
   BOOST_TEST(league.rows() == (lines{"1 ash 2 1 0 1 2-1 3", "2 cedar 2 1 0 1 1-2 3"}),
              per_element());
   BOOST_TEST(league.table().complete());
-  BOOST_TEST(league.table().note() == "The birch withdrew, its results do not count: no players.");
+  BOOST_TEST(league.table().note()
+             == "The birch withdrew and their results do not count: no players.");
   BOOST_TEST(league.completed.size() == 1u);
 }
 
@@ -284,7 +285,8 @@ BOOST_AUTO_TEST_CASE(
     TeamWithdraw leave;
     leave.set_team("birch");
     auto text = league.answer<Changes>(leave).text();
-    BOOST_TEST(text.find(played == 3 ? "awarded to its opponents: 1." : "called off: 2.")
+    BOOST_TEST(text.find(played == 3 ? "their 1 remaining match is awarded to their opponents."
+                                     : "their 2 remaining matches are void.")
                  != std::string::npos,
                text);
     BOOST_TEST(league.table().rows_size() == (played == 3 ? 3 : 2));
@@ -298,10 +300,9 @@ BOOST_AUTO_TEST_CASE(
   BOOST_TEST(league.fixture(3).state() == AWARDED);
   list.mutable_rules()->set_results_stand_from(101);
   lone_context<actors::fixture_manager> season;
-  BOOST_TEST(
-    season.refusal_of(list)
-    == "invalid-argument: results_stand_from is a percentage of a team's matches, 1 to 100, "
-       "not 101.");
+  BOOST_TEST(season.refusal_of(list)
+             == "invalid-argument: The share of matches after which a withdrawn team's results "
+                "stand must be 1 to 100 per cent, not 101.");
 }
 
 // The list has but the first weekends.
@@ -346,10 +347,9 @@ BOOST_AUTO_TEST_CASE(matches_without_numbers_are_numbered_in_their_order) {
   BOOST_TEST(league.fixture(6).home() == "cedar");
   BOOST_TEST(league.season.changes_nothing(list));
   list.mutable_fixtures(2)->set_number(3);
-  BOOST_TEST(
-    league.refusal_of(list)
-    == "invalid-argument: Fixtures are numbered from 1 in their order; number 0 is in place "
-       "1.");
+  BOOST_TEST(league.refusal_of(list)
+             == "invalid-argument: Matches must be numbered in order from 1, but match 1 in the "
+                "list has the number 0.");
 }
 
 BOOST_AUTO_TEST_CASE(a_list_that_calls_somebody_otherwise_is_told_who_keeps_the_name) {
@@ -357,10 +357,9 @@ BOOST_AUTO_TEST_CASE(a_list_that_calls_somebody_otherwise_is_told_who_keeps_the_
   auto list = three_teams();
   list.set_league_name("Monday League");
   list.mutable_teams(0)->set_name("Ash Town");
-  BOOST_TEST(
-    league.answer<Changes>(list).text()
-    == "Nothing was changed. Names stay as they are: Sunday League, The ash; season.update "
-       "renames the league, team.update a team.");
+  BOOST_TEST(league.answer<Changes>(list).text()
+             == "Nothing was changed. The existing names were kept: Sunday League, The ash. Rename "
+                "a division or a team separately.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_joins_that_the_first_list_had_not) {
@@ -392,7 +391,8 @@ BOOST_AUTO_TEST_CASE(teams_meet_one_to_four_times) {
   auto five = season_of(4);
   five.mutable_rules()->set_meetings(5);
   lone_context<actors::fixture_manager> season;
-  BOOST_TEST(season.refusal_of(five) == "invalid-argument: Teams meet 1 to 4 times, not 5.");
+  BOOST_TEST(season.refusal_of(five)
+             == "invalid-argument: Teams can play each other 1 to 4 times, not 5.");
 }
 
 BOOST_AUTO_TEST_CASE(a_season_ends_as_it_stands_on_points_per_game_or_without_a_result) {
@@ -412,7 +412,7 @@ BOOST_AUTO_TEST_CASE(a_season_ends_as_it_stands_on_points_per_game_or_without_a_
     BOOST_TEST(table.rows(0).team() == (how == ON_POINTS_PER_GAME ? "cedar" : "ash"));
     BOOST_TEST(league.completed.size() == (how == WITHOUT_RESULT ? 0u : 1u));
     BOOST_TEST(league.fixture(2).state() == VOID);
-    BOOST_TEST(league.refusal_of(close).starts_with("conflict: The season 2022-23 is complete"));
+    BOOST_TEST(league.refusal_of(close).starts_with("conflict: The 2022-23 season is complete"));
   }
 }
 

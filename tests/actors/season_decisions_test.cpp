@@ -158,9 +158,9 @@ BOOST_AUTO_TEST_CASE(when_the_next_season_has_begun_everything_stands) {
   next.set_next_season("2023-24");
   league.take(next);
   BOOST_TEST(league.refusal_of(adjustment("ash", -1))
-             == "conflict: The season 2023-24 has begun; what was decided about 2022-23 stands.");
+             == "conflict: The 2023-24 season has started, so 2022-23 can no longer be changed.");
   BOOST_TEST(league.refusal_of(SeasonReopen{})
-             == "conflict: The season 2023-24 has begun; 2022-23 stays as it ended.");
+             == "conflict: The 2023-24 season has started, so 2022-23 cannot be reopened.");
   next.clear_next_season();
   league.take(next);
   league.take(adjustment("ash", 1));
@@ -175,13 +175,14 @@ BOOST_AUTO_TEST_CASE(a_season_that_was_ended_is_reopened_with_its_matches) {
   league.take(close);
   BOOST_TEST(league.completed.size() == 1u);
   auto changes = league.answer<Changes>(SeasonReopen{});
-  BOOST_TEST(changes.text() == "The season goes on. Results that it waits for: 3.");
+  BOOST_TEST(changes.text() == "The season has been reopened. 3 results are still to come.");
   BOOST_TEST(changes.changed() == 3u);
   BOOST_TEST(!league.table().complete());
   BOOST_TEST(league.table().note() == "");
   BOOST_TEST(league.fixture(2).state() == SCHEDULED);
-  BOOST_TEST(league.refusal_of(SeasonReopen{})
-             == "conflict: The season 2022-23 is not complete; it goes on.");
+  BOOST_TEST(
+    league.refusal_of(SeasonReopen{})
+    == "conflict: The 2022-23 season is still in progress, so it does not need reopening.");
   play_all(league, {});
   BOOST_TEST_REQUIRE(league.completed.size() == 2u);
   BOOST_TEST(league.completed[1].correction() == 1u);
@@ -232,11 +233,11 @@ BOOST_AUTO_TEST_CASE(a_season_that_was_recorded_as_complete_too_early_is_reopene
   old.set_completed(true);
   old.set_closed(true);
   old.mutable_rules()->set_relegated(1);
-  BOOST_TEST(league.refusal_of(adjustment("ash", -1))
-             == "conflict: The season 2022-23 was recorded as complete; season.reopen goes on with "
-                "it.");
+  BOOST_TEST(
+    league.refusal_of(adjustment("ash", -1))
+    == "conflict: The 2022-23 season was recorded as complete. Reopen it to make changes.");
   BOOST_TEST(league.answer<Changes>(SeasonReopen{}).text()
-             == "The season goes on. Results that it waits for: 5.");
+             == "The season has been reopened. 5 results are still to come.");
   BOOST_TEST(other<TeamPromote>(league).size() == 1u);
   auto list = three_teams();
   list.mutable_rules()->set_relegated(1);
@@ -249,7 +250,7 @@ BOOST_AUTO_TEST_CASE(an_old_season_that_was_played_out_stays_complete_and_can_be
   auto league = finished_season();
   league.season.edit().set_decidable(false);
   BOOST_TEST(
-    league.answer<Changes>(SeasonReopen{}).text().starts_with("All matches have a result."));
+    league.answer<Changes>(SeasonReopen{}).text().starts_with("Every match has a result."));
   BOOST_TEST(league.season.now().completed());
   league.take(adjustment("ash", -10));
   BOOST_TEST(league.completed.size() == 2u);
@@ -261,12 +262,14 @@ BOOST_AUTO_TEST_CASE(what_was_decided_last_about_a_match_is_taken_back) {
   played_season league;
   league.take(update_of(2, "2022-12-20", "20:00"));
   league.take(postponed(2));
-  BOOST_TEST(league.answer<Changes>(undo_of(2)).text() == "The ash v The cedar is as before.");
+  BOOST_TEST(league.answer<Changes>(undo_of(2)).text()
+             == "The change to The ash v The cedar was undone.");
   BOOST_TEST(league.fixture(2).date() == "2022-12-20");
   BOOST_TEST(league.team("cedar").fixtures(0).date() == "2022-12-20");
   league.take(undo_of(2));
   BOOST_TEST(league.fixture(2).date() == "2022-08-12");
-  BOOST_TEST(league.refusal_of(undo_of(2)) == "conflict: The ash v The cedar has no result.");
+  BOOST_TEST(league.refusal_of(undo_of(2))
+             == "conflict: The ash v The cedar has no result to undo.");
   league.take(result_of(2, 3, 0));
   league.take(result_of<ResultCorrect>(2, 0, 3));
   league.take(undo_of(2));
@@ -302,7 +305,7 @@ BOOST_AUTO_TEST_CASE(a_team_that_was_withdrawn_by_mistake_is_back_with_its_match
     league.take(leave);
     BOOST_TEST(
       league.refusal_of(undo_of(3))
-        .starts_with("conflict: The birch v The ash was changed by a decision about The birch;"));
+        .starts_with("conflict: The birch v The ash was changed by a decision about The birch."));
     league.take(undo_of(0, "birch"));
     BOOST_TEST(league.rows() == before, per_element());
     BOOST_TEST(league.fixture(3).state() == SCHEDULED);
@@ -315,14 +318,14 @@ BOOST_AUTO_TEST_CASE(decisions_about_points_are_taken_back_in_their_order) {
   played_season league;
   league.take(adjustment("ash", -3));
   league.take(adjustment("cedar", -1));
-  BOOST_TEST(
-    league.refusal_of(undo_of(0, "ash"))
-    == "conflict: Something else was decided since about The cedar; take that back first.");
+  BOOST_TEST(league.refusal_of(undo_of(0, "ash"))
+             == "conflict: There is a later decision about The cedar. Undo that one first.");
   league.take(undo_of(0, "cedar"));
   league.take(undo_of(0, "ash"));
   BOOST_TEST(league.season.now().rules().adjustments().empty());
   BOOST_TEST(league.table().rows(0).note() == "");
-  BOOST_TEST(league.refusal_of(undo_of(0, "ash")).starts_with("not-found: Nothing was decided"));
+  BOOST_TEST(
+    league.refusal_of(undo_of(0, "ash")).starts_with("not-found: There is no decision about"));
 }
 
 BOOST_AUTO_TEST_CASE(a_match_that_was_removed_by_mistake_is_back) {
@@ -378,7 +381,7 @@ BOOST_AUTO_TEST_CASE(a_club_that_exists_twice_is_made_one) {
   merge.set_team("ash");
   merge.set_duplicate("elm");
   BOOST_TEST(league.answer<Changes>(merge).text()
-             == "The elm is The ash now. Matches that it brings: 3.");
+             == "The elm have been merged into The ash, who take over 3 matches.");
   BOOST_TEST(league.rows().front() == "1 ash 3 3 0 0 4-0 9");
   BOOST_TEST(league.table().rows_size() == 3);
   BOOST_TEST(league.list().fixtures_size() == 4);
@@ -426,7 +429,7 @@ BOOST_AUTO_TEST_CASE(two_clubs_and_two_results_are_not_made_one) {
   merge.set_team("ash");
   merge.set_duplicate("birch");
   BOOST_TEST(league.refusal_of(merge)
-             == "conflict: ash and birch play each other; they are two clubs.");
+             == "conflict: The ash and The birch play each other, so they cannot be merged.");
   auto list = season_of(4);
   give(list, "ash", "birch", "2022-08-11");
   give(list, "elm", "birch", "2022-08-11");
@@ -434,10 +437,9 @@ BOOST_AUTO_TEST_CASE(two_clubs_and_two_results_are_not_made_one) {
   twice.take(result_of(1, 1, 0));
   twice.take(result_of(2, 2, 0));
   merge.set_duplicate("elm");
-  BOOST_TEST(
-    twice.refusal_of(merge)
-    == "conflict: The ash v The birch has two results, 1-0 as number 1 and 2-0 as number 2; "
-       "correct one of them first.");
+  BOOST_TEST(twice.refusal_of(merge)
+             == "conflict: The ash v The birch would have two different results: 1-0 in match 1 "
+                "and 2-0 in match 2. Correct one of them first.");
 }
 
 // -- a season as a whole --------------------------------------------------------------------------
@@ -449,8 +451,8 @@ BOOST_AUTO_TEST_CASE(a_league_gets_another_name_time_zone_and_rules) {
   update.set_league_name("Ash Sunday League");
   update.set_time_zone("Europe/Paris");
   BOOST_TEST(league.answer<Changes>(update).text()
-             == "The league is called Ash Sunday League in this season. The season has other "
-                "rules: time zone.");
+             == "The division is now called Ash Sunday League for this season. These rules were "
+                "changed: time zone.");
   BOOST_TEST(league.table().league_name() == "Ash Sunday League");
   BOOST_TEST(league.list().rules().time_zone() == "Europe/Paris");
   SeasonUpdate rules;
@@ -463,10 +465,11 @@ BOOST_AUTO_TEST_CASE(a_league_gets_another_name_time_zone_and_rules) {
   BOOST_TEST(league.rows().front() == "1 ash 2 1 1 0 1-0 3");
   BOOST_TEST(league.season.changes_nothing(three_teams()), "the list is still the same");
   rules.mutable_rules()->mutable_points()->set_draw(3);
-  BOOST_TEST(league.refusal_of(rules).starts_with("invalid-argument: A win is worth more"));
+  BOOST_TEST(league.refusal_of(rules).starts_with("invalid-argument: A win must be worth more"));
   SeasonUpdate nonsense;
   nonsense.set_time_zone("half past nine");
-  BOOST_TEST(league.refusal_of(nonsense).starts_with("invalid-argument: A time zone is written"));
+  BOOST_TEST(league.refusal_of(nonsense).starts_with(
+    "invalid-argument: \"half past nine\" is not a valid time zone"));
 }
 
 BOOST_AUTO_TEST_CASE(the_time_zone_is_that_of_the_rules_country_unless_the_league_says_another) {
@@ -480,12 +483,12 @@ BOOST_AUTO_TEST_CASE(a_season_without_results_is_removed_and_everybody_forgets_i
   played_season league;
   league.take(result_of(1, 0, 0));
   BOOST_TEST(league.refusal_of(SeasonRemove{})
-               .starts_with("conflict: The season 2022-23 of Sunday League has 1 result."));
+               .starts_with("conflict: The 2022-23 season of Sunday League has 1 result."));
   ResultWithdraw withdraw;
   withdraw.set_number(1);
   league.take(withdraw);
   BOOST_TEST(league.answer<Changes>(SeasonRemove{}).text()
-             == "The season 2022-23 of Sunday League is gone.");
+             == "The 2022-23 season of Sunday League was removed.");
   BOOST_TEST(league.refusal_of(FixtureListGet{}).starts_with("not-found"));
   BOOST_TEST(league.team("ash").fixtures().empty());
   BOOST_TEST(league.stats.refusal_of(LeagueTableGet{}).starts_with("not-found"));
@@ -499,13 +502,12 @@ BOOST_AUTO_TEST_CASE(a_season_that_is_over_is_removed_with_its_results_when_some
   league.take(distribution_of(league.completed[0]));
   BOOST_TEST(
     league.refusal_of(SeasonRemove{})
-    == "conflict: The season 2022-23 of Sunday League has 6 results. with_results=true "
-       "removes it with them; result.withdraw takes one back, touchline season undo-import "
-       "all those of a file.");
+    == "conflict: The 2022-23 season of Sunday League has 6 results. Undo the results or their "
+       "import first, or confirm that they should be removed too (with_results=true).");
   SeasonRemove remove;
   remove.set_with_results(true);
   BOOST_TEST(league.answer<Changes>(remove).text()
-             == "The season 2022-23 of Sunday League is gone. Results that it had: 6.");
+             == "The 2022-23 season of Sunday League was removed, with its 6 results.");
   BOOST_TEST(other<TeamPromote>(league).back().team() == "cedar", "it is not relegated any more");
   // What was on its way comes late.
   BOOST_TEST(league.season.changes_nothing(distribution_of(league.completed[0])));
@@ -593,7 +595,8 @@ BOOST_AUTO_TEST_CASE(groups_have_tables_of_their_own) {
   rules.mutable_groups(1)->clear_teams();
   rules.mutable_groups(1)->add_teams("cedar");
   lone_context<actors::fixture_manager> other_season;
-  BOOST_TEST(other_season.refusal_of(list) == "invalid-argument: The team The elm is in no group.");
+  BOOST_TEST(other_season.refusal_of(list)
+             == "invalid-argument: The elm are not in a group. Each team must be in exactly one.");
 }
 
 // -- requests of clubs ----------------------------------------------------------------------------
@@ -613,7 +616,7 @@ BOOST_AUTO_TEST_CASE(a_club_asks_and_the_league_decides) {
   reply.set_granted(true);
   BOOST_TEST(league.answer<FixtureRequest>(reply).state() == GRANTED);
   BOOST_TEST(league.fixture(2).date() == "2022-12-20");
-  BOOST_TEST(league.refusal_of(reply) == "conflict: Request 1 was granted already.");
+  BOOST_TEST(league.refusal_of(reply) == "conflict: Request 1 has already been approved.");
   league.take(ask);
   reply.set_request(2);
   reply.set_granted(false);
@@ -621,8 +624,10 @@ BOOST_AUTO_TEST_CASE(a_club_asks_and_the_league_decides) {
   BOOST_TEST(league.answer<FixtureRequest>(reply).answer() == "too late");
   ask.set_number(4);
   BOOST_TEST(league.refusal_of(ask)
-             == "forbidden: Match 4 is The birch v The cedar; a club asks for its own matches.");
+             == "forbidden: Match 4 is The birch v The cedar. You can only ask to rearrange your "
+                "own team's matches.");
   ask.set_number(2);
   ask.set_date("tomorrow");
-  BOOST_TEST(league.refusal_of(ask).starts_with("invalid-argument: A date is written"));
+  BOOST_TEST(
+    league.refusal_of(ask).starts_with("invalid-argument: \"tomorrow\" is not a valid date"));
 }

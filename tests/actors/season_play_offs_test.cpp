@@ -289,8 +289,8 @@ BOOST_AUTO_TEST_CASE(the_same_play_off_result_again_changes_nothing_and_another_
   play(season, create(2, 5, 1, 1, 4, 2));
   BOOST_TEST(season.changes_nothing(create(2, 5, 1, 1, 4, 2)));
   BOOST_TEST(season.refusal_of(create(2, 5, 1, 1, 2, 4))
-             == "conflict: Team 2 v Team 5 is recorded as 1-1 (4-2 on penalties), not 1-1 "
-                "(2-4 on penalties); a correction is a message of its own, result.correct.");
+             == "conflict: Team 2 v Team 5 is already recorded as 1-1 (4-2 on penalties), not 1-1 "
+                "(2-4 on penalties). To change it, correct the result.");
 }
 
 BOOST_AUTO_TEST_CASE(a_shoot_out_decides_a_tie_that_is_level) {
@@ -308,32 +308,32 @@ BOOST_AUTO_TEST_CASE(a_tie_that_is_level_at_its_end_needs_a_shoot_out) {
   auto season = with_semi_finals();
   play(season, create(5, 2, 1, 0));
   BOOST_TEST(season.refusal_of(create(2, 5, 1, 0))
-             == "invalid-argument: Play-off semi-final, second leg: 1-0 leaves the tie level; say "
-                "who won the shoot-out.");
+             == "invalid-argument: Play-off semi-final, second leg: 1-0 leaves the tie level. "
+                "Enter the result of the penalty shoot-out.");
   BOOST_TEST(season.refusal_of(create(2, 5, 1, 0, 4, 4))
-             == "invalid-argument: A shoot-out has a winner; 4-4 is level.");
+             == "invalid-argument: A penalty shoot-out cannot end level at 4-4. Check the score.");
   auto final_match = with_final();
   BOOST_TEST(final_match.refusal_of(create(2, 3, 1, 1))
-             == "invalid-argument: Play-off final: 1-1 leaves the tie level; say who won the "
-                "shoot-out.");
+             == "invalid-argument: Play-off final: 1-1 leaves the tie level. Enter the result of "
+                "the penalty shoot-out.");
 }
 
 BOOST_AUTO_TEST_CASE(a_shoot_out_where_none_is_needed_is_refused) {
   auto season = with_semi_finals();
   BOOST_TEST(season.refusal_of(create(5, 2, 1, 1, 4, 2))
-             == "invalid-argument: Play-off semi-final, first leg: a first leg has no shoot-out; "
-                "leave it out.");
+             == "invalid-argument: Play-off semi-final, first leg: a first leg cannot have a "
+                "penalty shoot-out. Remove the shoot-out.");
   play(season, create(5, 2, 1, 0));
   BOOST_TEST(season.refusal_of(create(2, 5, 2, 0, 4, 2))
-             == "invalid-argument: Play-off semi-final, second leg: 2-0 decides the tie; leave the "
-                "shoot-out out.");
+             == "invalid-argument: Play-off semi-final, second leg: 2-0 decides the tie. Remove "
+                "the penalty shoot-out.");
 }
 
 BOOST_AUTO_TEST_CASE(a_league_match_has_no_shoot_out) {
   season_context season;
   season.take(season_of(4, 0));
   std::string sentence
-    = "invalid-argument: Team 1 v Team 2 is a league match; it has no shoot-out.";
+    = "invalid-argument: Team 1 v Team 2 is a league match, so it cannot have a penalty shoot-out.";
   BOOST_TEST(season.refusal_of(create(1, 2, 1, 1, 4, 2)) == sentence);
   BOOST_TEST(season.refusal_of(create(1, 2, 1, 1, 0, 1)) == sentence);
   season.take(create(1, 2, 1, 1));
@@ -345,7 +345,7 @@ BOOST_AUTO_TEST_CASE(a_team_scores_at_most_99_penalties) {
   BOOST_TEST(season.refusal_of(create(2, 3, 1, 1, 99, 98)) == "taken");
   for (auto& x : {create(2, 3, 1, 1, 100, 98), create(2, 3, 1, 1, 0, 4'294'967'295u)})
     BOOST_TEST(season.refusal_of(x)
-               == "invalid-argument: Each team scores 0 to 99 penalties in a shoot-out.");
+               == "invalid-argument: Enter 0 to 99 penalties for each team in the shoot-out.");
 }
 
 BOOST_AUTO_TEST_CASE(a_play_off_cannot_be_awarded) {
@@ -353,15 +353,15 @@ BOOST_AUTO_TEST_CASE(a_play_off_cannot_be_awarded) {
   auto message = create(5, 2, 0, 0);
   message.mutable_score()->set_award(TO_AWAY);
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: A play-off is decided by its goals; give a match that was "
-                "awarded the goals that decide it, as 3-0.");
+             == "invalid-argument: A play-off cannot be recorded as a walkover. Enter a score that "
+                "decides it, such as 3-0.");
 }
 
 BOOST_AUTO_TEST_CASE(a_second_leg_comes_after_the_first) {
   auto season = with_semi_finals();
-  BOOST_TEST(season.refusal_of(create(2, 5, 1, 0))
-             == "conflict: The second leg of team-2 against team-5 needs the result of the first "
-                "leg before its own.");
+  BOOST_TEST(
+    season.refusal_of(create(2, 5, 1, 0))
+    == "conflict: Team 2 v Team 5 is a second leg. Enter the result of the first leg first.");
 }
 
 BOOST_AUTO_TEST_CASE(goals_and_scorers_of_a_play_off_are_checked_as_those_of_a_league_match) {
@@ -371,8 +371,9 @@ BOOST_AUTO_TEST_CASE(goals_and_scorers_of_a_play_off_are_checked_as_those_of_a_l
   auto& goal = *message.add_goals();
   goal.set_team("team-3");
   goal.set_player("Saka");
-  BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: A goal names the team \"team-3\", which does not play.");
+  BOOST_TEST(
+    season.refusal_of(message)
+    == "invalid-argument: A goal is credited to \"team-3\", who are not playing in this match.");
 }
 
 // -- corrections ----------------------------------------------------------------------------------
@@ -387,8 +388,8 @@ BOOST_AUTO_TEST_CASE(a_play_off_is_corrected_until_the_next_round_is_known) {
   play(season, create(3, 4, 1, 0));
   BOOST_TEST(play_offs_of(season).back() == "35 Play-off final, 2023-06-12: team-3 team-5");
   BOOST_TEST(season.refusal_of(correct(2, 5, 5, 0))
-             == "conflict: The next round of the play-offs has begun; the result of Team 2 v "
-                "Team 5 stands.");
+             == "conflict: The next round of the play-offs has been drawn, so the result of Team 2 "
+                "v Team 5 can no longer be changed.");
 }
 
 BOOST_AUTO_TEST_CASE(a_correction_of_the_first_leg_is_held_against_the_second) {
@@ -396,27 +397,27 @@ BOOST_AUTO_TEST_CASE(a_correction_of_the_first_leg_is_held_against_the_second) {
   play(season, create(5, 2, 1, 0));
   play(season, create(2, 5, 2, 0));
   BOOST_TEST(season.refusal_of(correct(5, 2, 2, 0))
-             == "invalid-argument: Play-off semi-final, second leg: 2-0 leaves the tie level; say "
-                "who won the shoot-out.");
+             == "invalid-argument: Play-off semi-final, second leg: 2-0 leaves the tie level. "
+                "Enter the result of the penalty shoot-out.");
   BOOST_TEST(season.refusal_of(correct(5, 2, 3, 0)) == "taken");
   BOOST_TEST(season.refusal_of(correct(2, 5, 1, 0))
-             == "invalid-argument: Play-off semi-final, second leg: 1-0 leaves the tie level; say "
-                "who won the shoot-out.");
+             == "invalid-argument: Play-off semi-final, second leg: 1-0 leaves the tie level. "
+                "Enter the result of the penalty shoot-out.");
   BOOST_TEST(season.refusal_of(correct(2, 5, 1, 0, 1, 0)) == "taken");
 }
 
 BOOST_AUTO_TEST_CASE(a_play_off_without_a_result_cannot_be_corrected) {
   auto season = with_semi_finals();
-  BOOST_TEST(season.refusal_of(correct(5, 2, 1, 0))
-             == "conflict: Team 5 v Team 2 has no result to correct; record it with "
-                "result.create.");
+  BOOST_TEST(
+    season.refusal_of(correct(5, 2, 1, 0))
+    == "conflict: Team 5 v Team 2 has no result to correct. Enter it as a new result instead.");
 }
 
 BOOST_AUTO_TEST_CASE(the_results_of_the_league_stand_when_the_play_offs_have_begun) {
   auto season = with_semi_finals();
   BOOST_TEST(season.refusal_of(correct(1, 2, 0, 3))
-             == "conflict: The play-offs of the season 2022-23 have begun; the results of its "
-                "league matches stand.");
+             == "conflict: The 2022-23 play-offs have started, so the league matches and the table "
+                "can no longer be changed.");
   BOOST_TEST(season.changes_nothing(create(1, 2, 1, 0)));
 }
 
@@ -428,11 +429,12 @@ BOOST_AUTO_TEST_CASE(after_the_season_the_final_is_corrected_but_nobody_else_pla
   BOOST_TEST(keys_of(again[0].promoted()) == (lines{"team-1", "team-2"}), per_element());
   BOOST_TEST(again[0].correction() == 1u);
   BOOST_TEST(season.refusal_of(correct(5, 2, 9, 0))
-             == "conflict: The next round of the play-offs has begun; the result of Team 5 v "
-                "Team 2 stands.");
+             == "conflict: The next round of the play-offs has been drawn, so the result of Team 5 "
+                "v Team 2 can no longer be changed.");
   BOOST_TEST(season.refusal_of(correct(5, 6, 0, 9))
-             == "conflict: The play-offs were played by Team 2, Team 3, Team 4, Team 5; after this "
-                "they would be those of Team 2, Team 3, Team 4, Team 6.");
+             == "conflict: This change is not possible, because the play-offs have been played. It "
+                "would change the qualifiers, in table order, from Team 2, Team 3, Team 4 and Team "
+                "5 to Team 2, Team 3, Team 4 and Team 6.");
   BOOST_TEST(sent<InfoSeasonCompleted>(season.take(correct(1, 6, 0, 3))).empty());
 }
 
@@ -444,16 +446,16 @@ BOOST_AUTO_TEST_CASE(a_play_off_has_0_2_4_or_8_teams) {
     BOOST_TEST(season.refusal_of(season_of(20, play_offs)) == "taken");
   for (auto play_offs : {1u, 3u, 6u, 16u, 4'294'967'295u})
     BOOST_TEST(season.refusal_of(season_of(20, play_offs))
-               == "invalid-argument: A play-off has 0, 2, 4 or 8 teams, not "
-                    + std::to_string(play_offs) + ".");
+               == "invalid-argument: Play-offs must have 2, 4 or 8 teams, not "
+                    + std::to_string(play_offs) + ". Use 0 for no play-offs.");
 }
 
 BOOST_AUTO_TEST_CASE(those_who_go_up_play_off_and_go_down_fit_the_table) {
   season_context season;
   BOOST_TEST(season.refusal_of(season_of(6, 4)) == "taken");
   BOOST_TEST(season.refusal_of(season_of(5, 4))
-             == "invalid-argument: The final table has 5 teams, too few for 1 to go up, 4 to play "
-                "off and 1 to go down.");
+             == "invalid-argument: The final table has 5 teams, which is too few to have 1 "
+                "promoted, 4 in the play-offs and 1 relegated.");
   auto message = season_of(6, 0);
   message.mutable_rules()->set_promoted(4'294'967'295u);
   BOOST_TEST(season.refusal_of(message).starts_with("invalid-argument: The final table has 6"));
@@ -486,7 +488,8 @@ BOOST_AUTO_TEST_CASE(a_league_belongs_to_no_other_pyramid) {
   BOOST_TEST(season.refusal_of(message) == "taken");
   message.mutable_rules()->set_pyramid("fr");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: The league en.2 belongs to the pyramid en, not to \"fr\".");
+             == "invalid-argument: The division en.2 belongs to the league en, but rules.pyramid "
+                "is \"fr\".");
 }
 
 BOOST_AUTO_TEST_CASE(a_given_list_has_no_play_offs) {
@@ -499,8 +502,8 @@ BOOST_AUTO_TEST_CASE(a_given_list_has_no_play_offs) {
   fixture.set_away("team-2");
   fixture.set_play_off(true);
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: Fixture 1 is a play-off; those are added when the league "
-                "matches are over.");
+             == "invalid-argument: Match 1 is a play-off. Leave it out: play-offs are added "
+                "automatically when the league matches are over.");
 }
 
 BOOST_AUTO_TEST_CASE(play_offs_end_in_the_year_9999_at_the_latest) {
@@ -511,7 +514,7 @@ BOOST_AUTO_TEST_CASE(play_offs_end_in_the_year_9999_at_the_latest) {
   BOOST_TEST(season.refusal_of(message) == "taken");
   message.set_end("9999-12-17");
   BOOST_TEST(season.refusal_of(message)
-             == "invalid-argument: The play-offs would end after the year 9999.");
+             == "invalid-argument: The play-offs would end after the year 9999. Check the dates.");
 }
 
 // -- sponsor.distribute ---------------------------------------------------------------------------

@@ -96,11 +96,11 @@ BOOST_AUTO_TEST_CASE(an_unknown_rule_set_is_refused_with_those_that_are_known) {
   auto rules = england();
   rules.set_rule_set("scotland");
   BOOST_TEST(refusal_of(rules)
-             == "There is no rule set 'scotland'; choose one of england, spain, italy, germany, "
-                "france or standard.");
+             == "There is no rule set called 'scotland'. Choose from england, spain, italy, "
+                "germany, france and standard.");
   rules.set_rule_set("England");
-  BOOST_TEST(refusal_of(rules).starts_with("There is no rule set 'England';"));
-  BOOST_TEST(refusal_of(SeasonRules{}).starts_with("There is no rule set '';"));
+  BOOST_TEST(refusal_of(rules).starts_with("There is no rule set called 'England'."));
+  BOOST_TEST(refusal_of(SeasonRules{}).starts_with("There is no rule set called ''."));
 }
 
 BOOST_AUTO_TEST_CASE(the_sentence_about_an_unknown_rule_set_is_short_and_utf_8) {
@@ -137,7 +137,7 @@ BOOST_AUTO_TEST_CASE(a_deduction_from_a_team_that_is_not_in_the_season_is_refuse
   auto rules = england();
   deduct(rules, "yew", 3);
   BOOST_TEST(refusal_of(rules)
-             == "A deduction names the team \"yew\", which is not in the season.");
+             == "A points deduction refers to the team \"yew\", which is not in this division.");
 }
 
 BOOST_AUTO_TEST_CASE(expelled_teams_are_passed_on_and_unknown_ones_refused) {
@@ -148,7 +148,7 @@ BOOST_AUTO_TEST_CASE(expelled_teams_are_passed_on_and_unknown_ones_refused) {
   BOOST_TEST((result->expelled == std::vector<league::team_index>{1}));
   rules.add_expelled("yew");
   BOOST_TEST(refusal_of(rules)
-             == "An expulsion names the team \"yew\", which is not in the season.");
+             == "An expulsion refers to the team \"yew\", which is not in this division.");
 }
 
 BOOST_AUTO_TEST_CASE(deciders_are_passed_on_and_unknown_teams_refused) {
@@ -159,7 +159,7 @@ BOOST_AUTO_TEST_CASE(deciders_are_passed_on_and_unknown_teams_refused) {
   BOOST_TEST((result->deciders == std::vector<league::decider>{{2, 0}}));
   auto wrong = england();
   decide_between(wrong, "oak", "yew");
-  std::string sentence = "A decider names the team \"yew\", which is not in the season.";
+  std::string sentence = "A decider refers to the team \"yew\", which is not in this division.";
   BOOST_TEST(refusal_of(wrong) == sentence);
   wrong = england();
   decide_between(wrong, "yew", "oak");
@@ -186,7 +186,7 @@ BOOST_AUTO_TEST_CASE(a_refusal_does_not_repeat_a_team_of_10000_characters) {
 
 BOOST_AUTO_TEST_CASE(a_score_reads_as_in_a_newspaper) {
   BOOST_TEST(score_text(score(2, 1)) == "2-1");
-  BOOST_TEST(score_text(score(3, 0, TO_HOME)) == "3-0 (awarded to the hosts)");
+  BOOST_TEST(score_text(score(3, 0, TO_HOME)) == "3-0 (home walkover)");
   BOOST_TEST(score_text(score(0, 0, TO_AWAY)) == "0-0 (away walkover)");
   BOOST_TEST(score_text(score(0, 0, TO_NOBODY)) == "0-0 (lost by both)");
   Fixture abandoned;

@@ -157,7 +157,7 @@ BOOST_AUTO_TEST_CASE(a_season_without_results_has_every_team_in_its_table) {
 
 BOOST_AUTO_TEST_CASE(a_season_is_there_when_all_of_its_teams_are) {
   stats_context season;
-  std::string sentence = "not-found: The league en.1 has no season 2022-23.";
+  std::string sentence = "not-found: The division en.1 has no season 2022-23.";
   BOOST_TEST(season.refusal_of(table_get()) == sentence);
   BOOST_TEST(season.refusal_of(stats_get()) == sentence);
   season.take(list_of(2, england(), 6));
@@ -173,7 +173,8 @@ BOOST_AUTO_TEST_CASE(a_team_that_comes_twice_is_known_once) {
   stats_context season;
   for (uint32_t index : {0u, 0u, 0u, 1u})
     season.take(list_of(index, england(), 6));
-  BOOST_TEST(season.refusal_of(table_get()) == "not-found: The league en.1 has no season 2022-23.");
+  BOOST_TEST(season.refusal_of(table_get())
+             == "not-found: The division en.1 has no season 2022-23.");
 }
 
 BOOST_AUTO_TEST_CASE(a_read_changes_nothing) {
@@ -244,11 +245,11 @@ BOOST_AUTO_TEST_CASE(a_table_is_complete_with_the_last_result) {
 BOOST_AUTO_TEST_CASE(a_result_of_an_unknown_team_or_without_a_score_is_refused) {
   auto season = open_season();
   BOOST_TEST(season.refusal_of(counted(1, "yew", "elm", 1, 0))
-             == "not-found: The season 2022-23 has no result of yew against elm.");
+             == "not-found: There is no result for yew v The elm in the 2022-23 season.");
   BOOST_TEST(season.refusal_of(counted(1, "elm", "yew", 1, 0))
-             == "not-found: The season 2022-23 has no result of elm against yew.");
+             == "not-found: There is no result for The elm v yew in the 2022-23 season.");
   BOOST_TEST(season.refusal_of(update_stats(fixture_of(1, "ash", "elm")))
-             == "not-found: The season 2022-23 has no result of ash against elm.");
+             == "not-found: There is no result for The ash v The elm in the 2022-23 season.");
 }
 
 BOOST_AUTO_TEST_CASE(deducted_points_are_missing_from_the_table_from_the_beginning) {
@@ -294,8 +295,8 @@ BOOST_AUTO_TEST_CASE(stored_rules_that_no_version_knows_are_reported_as_damage) 
   auto season = open_season();
   season.edit().mutable_rules()->set_rule_set("scotland");
   BOOST_TEST(season.refusal_of(table_get())
-             == "damaged: There is no rule set 'scotland'; choose one of england, spain, italy, "
-                "germany, france or standard.");
+             == "damaged: There is no rule set called 'scotland'. Choose from england, spain, "
+                "italy, germany, france and standard.");
 }
 
 // -- expelled teams -------------------------------------------------------------------------------
@@ -556,7 +557,8 @@ BOOST_AUTO_TEST_CASE(a_new_name_of_an_unknown_team_is_refused) {
   LeagueTableUpdateData update;
   update.set_season("2022-23");
   update.set_team("yew");
-  BOOST_TEST(season.refusal_of(update) == "not-found: The season 2022-23 has no team \"yew\".");
+  BOOST_TEST(season.refusal_of(update)
+             == "not-found: There is no team \"yew\" in this division in 2022-23.");
 }
 
 // -- play-offs ------------------------------------------------------------------------------------

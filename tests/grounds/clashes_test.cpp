@@ -114,9 +114,9 @@ LeagueSeason season_with(const std::vector<random_match>& all) {
 
 BOOST_AUTO_TEST_CASE(two_divisions_cannot_use_one_pitch_at_one_time) {
   const auto first = match("a", "b", "time: '10:30'");
-  BOOST_TEST(found(first, match("c", "d", "time: '12:29'"))
-             == "The Rec is double-booked on 1 November 2026: a v b (One, 10:30) and c v d (Two, "
-                "12:29).");
+  BOOST_TEST(
+    found(first, match("c", "d", "time: '12:29'"))
+    == "The Rec is double-booked on 2026-11-01: a v b (One, 10:30) and c v d (Two, 12:29).");
   BOOST_TEST(found(first, match("c", "d", "time: '12:30'")) == "");
   BOOST_TEST(found(first, match("c", "d", "time: '11:30'"), "calendar { match_minutes: 60 }")
              == "");
@@ -138,18 +138,18 @@ BOOST_AUTO_TEST_CASE(a_joined_divisions_team_with_the_same_key_is_another_team) 
 
 BOOST_AUTO_TEST_CASE(closed_dates_of_the_calendar_a_ground_and_a_club_are_reported) {
   BOOST_TEST(found(match("a", "b"), {}, "calendar { closed { start: '2026-11-01' } }")
-             == "The calendar allows no matches on 1 November 2026: a v b (One).");
+             == "The calendar allows no matches on 2026-11-01: a v b (One).");
   BOOST_TEST(found(match("a", "b"), "closed { team: 'c' days { from: '2026-11-01' } }")
-             == "The Rec is closed on 1 November 2026: a v b (One).");
+             == "The Rec is closed on 2026-11-01: a v b (One).");
   BOOST_TEST(found(match("x", "y") + "closed { team: 'x' days { from: '2026-11-01' } }", {})
-             == "The ground of x is closed on 1 November 2026: x v y (One).");
+             == "The ground of x is closed on 2026-11-01: x v y (One).");
   auto season = two_divisions(match("a", "b"), {});
   auto& closed = *season.mutable_grounds(0)->add_closed();
   closed.set_start("2026-10-01");
   closed.set_end("2026-10-31");
   BOOST_TEST(texts(find_clashes(season)) == "");
   closed.set_end("2026-11-01");
-  BOOST_TEST(texts(find_clashes(season)) == "The Rec is closed on 1 November 2026: a v b (One).");
+  BOOST_TEST(texts(find_clashes(season)) == "The Rec is closed on 2026-11-01: a v b (One).");
 }
 
 BOOST_AUTO_TEST_CASE(a_long_list_of_warnings_says_how_many_are_missing) {

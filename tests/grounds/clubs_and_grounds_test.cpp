@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(officials_hear_when_their_club_gains_or_loses_a_team) {
     == "p/ann oak oak-u12");
   BOOST_TEST(told(written<ClubCreate>("pyramid: 'p' name: 'Elm' teams: 'oak'")) == "p/ann oak-u12");
   BOOST_TEST(clubs.refusal_of(update("add_officials: 'other/bob'"))
-             == R"(invalid-argument: "other/bob" is not an account of this league.)");
+             == R"(invalid-argument: The account "other/bob" does not belong to this league.)");
 }
 
 BOOST_AUTO_TEST_CASE(a_club_has_its_own_name_and_key) {
@@ -104,10 +104,11 @@ BOOST_AUTO_TEST_CASE(a_ground_with_wrong_dates_or_pitches_is_refused) {
   };
   BOOST_TEST(refusal("closed { start: '2027-02-31' }")
              == R"(invalid-argument: "2027-02-31" is not a valid date. Write it as YYYY-MM-DD.)");
-  BOOST_TEST(refusal("closed { start: '2027-02-02' end: '2027-02-01' }")
-             == "invalid-argument: The last date, 2027-02-01, is before the first, 2027-02-02.");
+  BOOST_TEST(
+    refusal("closed { start: '2027-02-02' end: '2027-02-01' }")
+    == "invalid-argument: The end date, 2027-02-01, is before the start date, 2027-02-02.");
   BOOST_TEST(refusal("pitches: ['Top', 'top']")
-             == "invalid-argument: Two pitches are called top. Give each its own name.");
+             == "invalid-argument: Two pitches are called top. Give them different names.");
   auto many = written<GroundCreate>("name: 'Marshes'");
   for (int i = 0; i < max_pitches; ++i)
     many.add_pitches(std::to_string(i));

@@ -73,7 +73,7 @@ test('a fixture list', async () => {
   assert.deepEqual(
     generated.warnings.map(x => x.text),
     [
-      'Park is double-booked on 1 November 2099: Rovers v Ash (One, 10:30) and Reserves v Bay (Two, 10:30).'
+      'Park is double-booked on 2099-11-01: Rovers v Ash (One, 10:30) and Reserves v Bay (Two, 10:30).'
     ]
   );
   assert.deepEqual((await ask('GET', season)).clashes, generated.warnings);
@@ -99,7 +99,7 @@ test('an added match, and a second pitch', async () => {
   assert.deepEqual(kinds(await ask('PATCH', two + 'fixtures/3', { pitch: 'a' })), ['PITCH_CLASH']);
   assert.deepEqual(
     (await ask('PATCH', two + 'fixtures/3', { pitch: 'C' })).warnings.map(x => x.text),
-    ['Park has no pitch called "C". Check the pitch of Reserves v Bay.']
+    ['Park has no pitch called "C". Check the pitch for Reserves v Bay.']
   );
 });
 
@@ -196,13 +196,13 @@ test('an import, its preview, and the command line', async () => {
   const { key, one } = await makeLeague();
   const csv = `Date,Time,Home,Away\n${busy},10:30,Reserves,Bay\n2099-11-22,10:30,Bay,Reserves\n`;
   const target = `/v1/imports?file=two.csv&into=${key}.2&season=2099-00`;
-  const warned = /Park is double-booked on 1 November 2099/;
+  const warned = /Park is double-booked on 2099-11-01/;
   const preview = await ask('POST', target + '&preview=true', csv, 'text/csv');
   assert.match(preview.notes.join(), warned);
   assert.deepEqual((await ask('POST', target, csv, 'text/csv')).notes, preview.notes);
   await ask('PATCH', one + 'fixtures/1', { date: '2099-11-08' });
   const undone = await ask('POST', `/v1/imports?undo=newest&into=${key}.2&season=2099-00`);
-  assert.match(undone.notes.join(), /Park is double-booked on 8 November 2099/);
+  assert.match(undone.notes.join(), /Park is double-booked on 2099-11-08/);
 
   const other = await makeLeague();
   const file = path.join(front.folder, 'two.csv');
@@ -215,7 +215,7 @@ test('an import, its preview, and the command line', async () => {
   assert.match(sent.output, warned, sent.errors);
   await ask('PATCH', other.one + 'fixtures/1', { date: '2099-11-08' });
   const back = await front.run('', 'season', 'undo-import', other.key + '.2', '2099-00');
-  assert.match(back.output, /Park is double-booked on 8 November 2099/, back.errors);
+  assert.match(back.output, /Park is double-booked on 2099-11-08/, back.errors);
 });
 
 test("the season is for the league's administrators", async () => {

@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(one_match_that_cannot_change_refuses_the_batch) {
   const auto with = [&league](const std::string& other) {
     return league.ask<FixturesChange>("matches {number: 1 postpone: true} matches {" + other + "}");
   };
-  BOOST_TEST(with("number: 2 postpone: true").is(CONFLICT, " Town has the result 1-0"));
+  BOOST_TEST(with("number: 2 postpone: true").is(CONFLICT, " Town already has the result 1-0"));
   BOOST_TEST(with("number: 3 revision: 7 postpone: true").is(CONFLICT, "by someone else"));
   BOOST_TEST(with("number: 1 reverse: true").is(INVALID_ARGUMENT, "listed twice"));
   BOOST_TEST(with("number: 99 postpone: true").code == NOT_FOUND);
@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(a_match_is_reversed_alone_or_with_its_return_match) {
   BOOST_TEST(both.body().matches_size() == 2);
   league.play(other, 0, 0);
   BOOST_TEST(league.ask<FixturesChange>("matches {number: 1 reverse: true with_return_match: true}")
-               .is(CONFLICT, "has been played"));
+               .is(CONFLICT, "has already been played"));
   BOOST_TEST(league.ask<FixturesChange>("matches {number: 1 reverse: true}").body().matches_size()
              == 1);
 }
@@ -155,7 +155,7 @@ BOOST_AUTO_TEST_CASE(a_decider_does_not_reopen_a_season_and_is_not_waited_for) {
   const std::string decider = "home: 'a' away: 'b' date: '2027-06-06' decider: true";
   league.play(1, 1, 0);
   BOOST_TEST(league.ask<FixtureAdd>(decider).body<Fixture>().round() == "Decider");
-  BOOST_TEST(league.ask<FixtureAdd>(decider).is(CONFLICT, "already has a decider"));
+  BOOST_TEST(league.ask<FixtureAdd>(decider).is(CONFLICT, "is already in the fixture list"));
   league.play(3, 2, 0);
   BOOST_TEST(!season.completed());
   league.play(2, 1, 0);

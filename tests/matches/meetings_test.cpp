@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(a_surplus_result_stops_counting_and_returns_with_more_meeti
                            + std::to_string(league.return_match_of(3)));
   const auto before = league.everything();
   const auto answer = meet(league, 1);
-  BOOST_TEST(answer.text().find("Results that no longer count: 1.") != std::string::npos);
+  BOOST_TEST(answer.text().find(" 1 result no longer counts.") != std::string::npos);
   BOOST_TEST(season.results() == 2U);
   BOOST_TEST(season.needed() == 6U);
   BOOST_TEST(std::ranges::count(league.notices, true, &InfoFixtureChanged::result_withdrawn) == 1);
@@ -120,7 +120,7 @@ BOOST_AUTO_TEST_CASE(more_meetings_bring_back_no_match_of_a_team_that_has_withdr
 }
 
 BOOST_AUTO_TEST_CASE(an_undo_is_refused_when_two_teams_would_meet_too_often) {
-  const std::string advice = "Undo the change of rules first";
+  const std::string advice = "Undo that rule change first";
   two_divisions league;
   const auto earlier = league.match(league.return_match_of(1));
   const auto number = "number: " + std::to_string(earlier.number());
@@ -153,7 +153,7 @@ BOOST_AUTO_TEST_CASE(a_withdrawal_is_not_undone_across_a_change_of_meetings) {
             .set_revision(x.revision());
       return league.to_division(restore);
     };
-    BOOST_TEST(undo().is(CONFLICT, "Undo the change of rules first"));
+    BOOST_TEST(undo().is(CONFLICT, "Undo that rule change first"));
     meet(league, first);
     BOOST_TEST(undo().code == OK);
     BOOST_TEST(season.needed() == 6 * first);
@@ -172,7 +172,7 @@ BOOST_AUTO_TEST_CASE(more_meetings_say_how_many_matches_are_missing) {
   two_divisions league;
   meet(league, 1);
   BOOST_TEST(meet(league, 2, true).text().find("missing") == std::string::npos);
-  BOOST_TEST(meet(league, 3).text().find("Matches missing from the fixture list: 6.")
+  BOOST_TEST(meet(league, 3).text().find(" 6 matches are missing from the fixture list.")
              != std::string::npos);
   league.ask<FixtureAdd>("home: 'a' away: 'b'").body<Fixture>();
   BOOST_TEST(league.ask<DecisionUndo>("").code == OK);

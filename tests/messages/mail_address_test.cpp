@@ -21,8 +21,8 @@ BOOST_AUTO_TEST_CASE(an_address_is_taken_as_people_type_and_copy_it) {
 
 BOOST_AUTO_TEST_CASE(what_no_mail_server_would_take_is_refused_with_the_reason) {
   BOOST_TEST(check_mail_address("0171 2345678").value()
-             == "\"0171 2345678\" is no address for mail: it has no @; one is written as "
-                "jane@example.org.");
+             == "\"0171 2345678\" is not a valid email address: it has no @. Enter an address such "
+                "as jane@example.org.");
   for (const std::string wrong :
        {"@example.org", "jane@", "jane@example", "jane@example..org", "jane@-example.org",
         "jane.@example.org", "ja ne@example.org", "jane@example.org\r\nBcc: all@example.org",

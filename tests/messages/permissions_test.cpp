@@ -426,17 +426,17 @@ BOOST_AUTO_TEST_CASE(what_takes_the_word_of_another_side_is_not_done_by_one_alon
   sale.set_team("mine");
   BOOST_TEST(refused(owner, sale) == "");
   sale.mutable_fee()->set_minor_units(1);
-  BOOST_TEST(has(refused(owner, sale), "takes the word of the league"));
+  BOOST_TEST(has(refused(owner, sale), "needs an administrator's approval"));
   BOOST_TEST(refused(holder(LEAGUE_ADMINISTRATOR), sale) == "");
   sale.set_to_team("theirs");
-  BOOST_TEST(has(refused(owner, sale), "takes the word of both"));
+  BOOST_TEST(has(refused(owner, sale), "Both clubs must agree"));
   TransferIn purchase;
   purchase.set_league("en.1");
   purchase.set_team("mine");
   purchase.mutable_fee()->set_minor_units(1);
   BOOST_TEST(refused(owner, purchase) == "");
   purchase.set_from_team("theirs");
-  BOOST_TEST(has(refused(owner, purchase), "takes the word of both"));
+  BOOST_TEST(has(refused(owner, purchase), "Both clubs must agree"));
   // Of another's team nothing is his to offer.
   purchase.set_team("theirs");
   BOOST_TEST(refused(owner, purchase) != "");
@@ -540,12 +540,14 @@ BOOST_AUTO_TEST_CASE(the_refusal_says_what_the_account_may_do) {
     return check_permission(holder(role), *catalogue_data::find(name), body)->text;
   };
   BOOST_TEST(text(TEAM_OWNER, update, "team.update")
-             == "The account en/me may send team.update about its own teams only.");
+             == "You do not have permission to do this. The account en/me can use team.update only "
+                "for its own teams.");
   BOOST_TEST(text(VIEWER, update, "team.update")
-             == "The account en/me is a viewer and may not send team.update.");
+             == "You do not have permission to do this. The account en/me has the role \"viewer\", "
+                "which cannot use team.update.");
   AccountGet get;
   get.set_account("es/me");
   BOOST_TEST(text(LEAGUE_ADMINISTRATOR, get, "account.get")
-             == "The account en/me may send account.get about leagues and accounts of its own "
-                "pyramid, or about itself only.");
+             == "You do not have permission to do this. The account en/me can use account.get only "
+                "for its own league and itself.");
 }

@@ -18,13 +18,12 @@ BOOST_AUTO_TEST_CASE(code_points_are_counted_and_bytes_that_are_not_utf8_are_not
 BOOST_AUTO_TEST_CASE(a_name_has_1_to_100_characters_and_no_control_characters) {
   BOOST_TEST(!check_name("The name", "Málaga CF").has_value());
   BOOST_TEST(!check_name("The name", std::string(100, 'x')).has_value());
-  BOOST_TEST(check_name("The name", "").value()
-             == "The name is empty; give it at least one letter.");
+  BOOST_TEST(check_name("The name", "").value() == "The name must not be empty.");
   BOOST_TEST(check_name("The name", "   ").has_value());
   BOOST_TEST(check_name("The name", std::string(10'000, 'x')).value()
-             == "The name has 10000 characters; at most 100 are allowed.");
+             == "The name has 10000 characters. The limit is 100.");
   BOOST_TEST(check_name("The name", "a\nb").has_value());
-  BOOST_TEST(check_name("The name", "\xff").value() == "The name is not UTF-8.");
+  BOOST_TEST(check_name("The name", "\xff").value() == "The name is not valid UTF-8.");
 }
 
 BOOST_AUTO_TEST_CASE(a_key_has_lower_case_letters_digits_hyphens_and_points) {
@@ -39,5 +38,5 @@ BOOST_AUTO_TEST_CASE(text_that_is_not_utf8_is_found_in_parts_of_a_message) {
   message.add_squad()->set_name("Bukayo Saka");
   BOOST_TEST(!check_text_fields(message).has_value());
   message.add_squad()->set_position("\xff");
-  BOOST_TEST(check_text_fields(message).value() == "The field position is not UTF-8.");
+  BOOST_TEST(check_text_fields(message).value() == "The field position is not valid UTF-8.");
 }

@@ -6,6 +6,8 @@
 #include "messages/match_desk.hpp"
 #include "messages/publication.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/tables.hpp"
+#include "touchline/phrase.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/text_format.h>
@@ -87,6 +89,22 @@ BOOST_AUTO_TEST_CASE(text_is_withheld_while_the_exceptions_are_unknown) {
   BOOST_TEST(seen_with(rules) == "Park,ill");
   rules.knows_struck = false;
   BOOST_TEST(seen_with(rules) == ",");
+}
+
+BOOST_AUTO_TEST_CASE(a_table_loses_its_phrase_when_text_is_struck_from_its_note) {
+  const auto seen_without = [](const std::string& struck) {
+    const phrase note{"test.note", "Ash withdrew: {reason}.", {{"reason", R"(Anna "Bee" is ill)"}}};
+    LeagueTable table;
+    table.set_note(note);
+    table.set_phrase(note.json());
+    PeopleRules site;
+    site.add_struck(struck);
+    conceal_text({}, "en", {.site = &site}, table);
+    return table.note() + (table.phrase().empty() ? "" : " with its phrase");
+  };
+  BOOST_TEST(seen_without("Kim") == R"(Ash withdrew: Anna "Bee" is ill. with its phrase)");
+  BOOST_TEST(seen_without(R"(Anna "Bee")") == "Ash withdrew: [\u2026] is ill.");
+  BOOST_TEST(seen_without("pattern") == R"(Ash withdrew: Anna "Bee" is ill.)");
 }
 
 BOOST_AUTO_TEST_CASE(struck_text_is_cut_out_wherever_it_occurs) {

@@ -207,9 +207,10 @@ BOOST_AUTO_TEST_CASE(impossible_points_are_refused) {
   BOOST_TEST(refusal_of([](Points& x) { x.set_shootout_win(2); }) == "taken");
   BOOST_TEST(contains(refusal_of([](Points& x) { x.set_shootout_win(4); }), "shoot-out"));
   BOOST_TEST(contains(refusal_of([](Points& x) { x.set_shootout_loss(1); }), "shoot-out"));
-  BOOST_TEST(contains(refusal_of([](Points& x) { x.add_bonuses(); }), "A bonus is for"));
+  BOOST_TEST(
+    contains(refusal_of([](Points& x) { x.add_bonuses(); }), "The kind of a bonus must be"));
   BOOST_TEST(contains(refusal_of([](Points& x) { x.add_bonuses()->set_kind(CLEAN_SHEET); }),
-                      "A bonus is worth"));
+                      "A bonus must be worth"));
 }
 
 BOOST_AUTO_TEST_CASE(a_league_match_takes_a_shoot_out_after_a_draw_if_the_rules_have_them) {
@@ -225,7 +226,8 @@ BOOST_AUTO_TEST_CASE(a_league_match_takes_a_shoot_out_after_a_draw_if_the_rules_
   points.set_shootout_loss(1);
   season.take(update);
   BOOST_TEST(contains(season.refusal_of(with_penalties(result_of(1, 2, 1), 3, 4)), "not drawn"));
-  BOOST_TEST(contains(season.refusal_of(with_penalties(result_of(1, 1, 1), 4, 4)), "is level"));
+  BOOST_TEST(
+    contains(season.refusal_of(with_penalties(result_of(1, 1, 1), 4, 4)), "cannot end level"));
   season.take(draw);
   BOOST_TEST(places(season) == "1 birch 2, 2 ash 1, 3= cedar 0, 3= elm 0");
   BOOST_TEST(season.table().rows(0).shootouts_won() == 1U);
