@@ -260,7 +260,9 @@ BOOST_AUTO_TEST_CASE(a_letter_that_was_refused_is_kept_with_its_reason_and_can_b
   MailRepeat repeat;
   repeat.set_pyramid("en");
   repeat.set_letter(7);
-  BOOST_TEST(x.send(repeat) == "not-found: No letter 7 of en has failed; mail.get lists them.");
+  BOOST_TEST(
+    x.send(repeat)
+    == "not-found: Email 7 is not among the failed emails of en. It may have been resent already.");
   repeat.set_letter(1);
   BOOST_TEST(x.send(repeat) == "ok");
   BOOST_TEST(x.mail().failed_size() == 0);

@@ -6,6 +6,10 @@ import { after, before, test } from 'node:test';
 import { RealFront } from '../page/real_front.mjs';
 import { serveArchive } from './two_divisions.mjs';
 
+// Node would read a .js file as CommonJS.
+const formatter = readFileSync(new URL('../../web/components/phrase_format.js', import.meta.url), 'utf8');
+const { formatPhrase } = await import('data:text/javascript,' + encodeURIComponent(formatter));
+
 const released = JSON.parse(readFileSync(new URL('released_views.json', import.meta.url), 'utf8'));
 const front = new RealFront('stored-history');
 let server;
@@ -20,9 +24,34 @@ function reduced(value, model) {
   return Object.fromEntries(Object.keys(model).map(x => [x, reduced(value[x], model[x])]));
 }
 
+/** The sentences of the minutes are for people, and have been reworded since. */
+const rewordings = [
+  [/ against /gu, ' v '],
+  [/ ended /gu, ' finished '],
+  [/ asks to /gu, ' asked to '],
+  [/^The request of /gu, 'The request from '],
+  [/^The fixture list has (\d+) matches of /gu, 'The fixtures were created: $1 matches for ']
+];
+
+for (const minute of Object.values(released).flatMap(x => x.minutes ?? []))
+  for (const [pattern, words] of rewordings) minute.text = minute.text.replace(pattern, words);
+
 test('minutes, history and changes answer as that release did', async () => {
   for (const [path, answer] of Object.entries(released))
     assert.deepEqual(reduced(await server.must('op', 'GET', path), answer), answer, path);
+});
+
+test('every sentence of the history has a phrase that gives the same English', async () => {
+  const path = '/v1/pyramids/u12/seasons/2024-25/history?limit=200';
+  const { entries } = await server.must('op', 'GET', path);
+  const sentences = entries.flatMap(x => [
+    [x.text, x.text_phrase],
+    [x.undo?.confirmation, x.undo?.confirmation_phrase],
+    ...x.details.map((line, i) => [line, x.detail_phrases[i]])
+  ]);
+  assert.ok(entries.some(x => x.details.length > 0));
+  for (const [text, phrase] of sentences.filter(([x]) => x))
+    assert.equal(formatPhrase(JSON.parse(phrase)), text);
 });
 
 test('each change of that league that the history offers to undo can be undone', async () => {

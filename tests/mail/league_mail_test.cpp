@@ -97,10 +97,11 @@ struct sunday_league {
     BOOST_TEST_REQUIRE(reply.ok(), reply.text);
   }
 
-  void give_address(const std::string& club) {
+  void give_address(const std::string& club, const std::string& language = {}) {
     AccountSetMail x;
     x.set_account("sunday/" + club);
     x.set_mail(club + "@league.test");
+    x.set_language(language);
     send(x);
   }
 
@@ -154,8 +155,8 @@ BOOST_AUTO_TEST_CASE(clubs_hear_of_moved_matches_missing_results_and_the_week) {
   x.send(result);
   auto letters = server.letters(3);
   auto texts = by_subject(letters);
-  const auto& change = texts["birch@league.test Changed: Birch – Cedar"];
-  BOOST_TEST(has(change, "Birch – Cedar: now Sunday 20 December 2026, 11:00 (frozen pitch)"),
+  const auto& change = texts["birch@league.test Fixture change: Birch v Cedar"];
+  BOOST_TEST(has(change, "Birch v Cedar: now on Sunday 20 December 2026, 11:00 (frozen pitch)"),
              change);
   BOOST_TEST(letters.back()["headers"]["date"].get<std::string>().ends_with("+0100"));
   // Monday morning.
@@ -165,12 +166,12 @@ BOOST_AUTO_TEST_CASE(clubs_hear_of_moved_matches_missing_results_and_the_week) {
   texts = by_subject(letters);
   BOOST_TEST(letters.size() == 7u);
   for (std::string club : {"ash", "birch"}) {
-    const auto& missing = texts[club + "@league.test How did it end? Ash – Birch"];
-    BOOST_TEST(has(missing, "Ash – Birch, Saturday 12 December 2026, 15:00"), missing);
-    const auto& week = texts[club + "@league.test The week at Touchline"];
-    BOOST_TEST(has(week, "Cedar – Elm 2:1"), week);
+    const auto& missing = texts[club + "@league.test Result needed: Ash v Birch"];
+    BOOST_TEST(has(missing, "Ash v Birch: Saturday 12 December 2026, 15:00"), missing);
+    const auto& week = texts[club + "@league.test Weekly summary from Touchline"];
+    BOOST_TEST(has(week, "Cedar v Elm: 2–1"), week);
     BOOST_TEST(has(week, "1. Cedar, 3 points from 1 match"), week);
-    BOOST_TEST(has(week, "Elm – Ash, Saturday 19 December 2026, 15:00"), week);
+    BOOST_TEST(has(week, "Elm v Ash: Saturday 19 December 2026, 15:00"), week);
   }
   const auto& headers = letters.back()["headers"];
   BOOST_TEST(headers["list-unsubscribe-post"] == "List-Unsubscribe=One-Click");
@@ -200,13 +201,13 @@ BOOST_AUTO_TEST_CASE(the_weekly_email_names_walkovers_and_postponed_matches) {
   x.time.ahead_ms = int64_t{43} * 3'600'000;
   std::string week;
   BOOST_TEST_REQUIRE(eventually([&] {
-    week = by_subject(server.letters())["ash@league.test The week at Touchline"];
+    week = by_subject(server.letters())["ash@league.test Weekly summary from Touchline"];
     return !week.empty();
   }));
-  const auto next = week.find("The next matches:");
-  BOOST_TEST(has(week.substr(0, next), "Ash – Birch 0:0 (away walkover)"), week);
-  BOOST_TEST(has(week.substr(0, next), "Cedar – Elm postponed"), week);
-  BOOST_TEST(has(week.substr(next), "Birch – Cedar postponed"), week);
+  const auto next = week.find("This week's matches:");
+  BOOST_TEST(has(week.substr(0, next), "Ash v Birch: away walkover"), week);
+  BOOST_TEST(has(week.substr(0, next), "Cedar v Elm: postponed"), week);
+  BOOST_TEST(has(week.substr(next), "Birch v Cedar: postponed"), week);
 }
 
 BOOST_AUTO_TEST_CASE(a_league_is_the_sender_of_its_emails_and_they_name_the_pitch) {
@@ -245,10 +246,40 @@ BOOST_AUTO_TEST_CASE(a_league_is_the_sender_of_its_emails_and_they_name_the_pitc
   const auto email = server.letters(2).back();
   BOOST_TEST(email["headers"]["from"] == "Fixtures Secretary <fixtures@sunday.test>");
   BOOST_TEST(!email["headers"].contains("reply-to"));
-  BOOST_TEST(has(email["text"], "Ash – Elm: home and away reversed, now Saturday 19 December 2026, "
-                                "15:00, Ash Park, Pitch 2"),
+  BOOST_TEST(has(email["text"],
+                 "Ash v Elm: home and away reversed, now on Saturday 19 December 2026, "
+                 "15:00, Ash Park, Pitch 2"),
              email["text"]);
-  BOOST_TEST(!has(email["text"], "not played"), email["text"]);
+  BOOST_TEST(!has(email["text"], "not be played"), email["text"]);
+}
+
+BOOST_AUTO_TEST_CASE(each_club_reads_of_a_change_in_its_own_language) {
+  mail_server server;
+  sunday_league x{server};
+  x.give_address("birch", "de");
+  // There is no translation for this one.
+  x.give_address("cedar", "zz");
+  server.letters(2);
+  FixtureUpdate moved;
+  moved.set_league("sunday");
+  moved.set_season("2026-27");
+  moved.set_number(3);
+  moved.set_date("2026-12-20");
+  moved.set_time("11:00");
+  x.send(moved);
+  const auto emails = server.letters(4);
+  auto texts = by_subject(emails);
+  const auto& german = texts["birch@league.test Spielplanänderung: Birch – Cedar"];
+  BOOST_TEST(has(german, "Birch – Cedar: jetzt am Sonntag, 20. Dezember 2026, 11:00 Uhr"), german);
+  BOOST_TEST(has(german, "E-Mails zu Spielplanänderungen abbestellen"), german);
+  BOOST_TEST(has(german, "maschinell übersetzt"), german);
+  const auto& english = texts["cedar@league.test Fixture change: Birch v Cedar"];
+  BOOST_TEST(has(english, "Birch v Cedar: now on Sunday 20 December 2026, 11:00"), english);
+  BOOST_TEST(!has(english, "translated"), english);
+  for (const auto& email : emails) {
+    const auto* language = email["to"] == "birch@league.test" ? "de" : "en";
+    BOOST_TEST(email["headers"]["content-language"] == language);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(a_quota_pauses_the_queue_through_a_restart_and_every_email_
   mail_server server;
   server.reply_to("DATA", "550-5.4.5 Daily limit exceeded.\n550 5.4.5 https://help.test");
   const std::string reason
-    = "The mail server says: 550 5.4.5 Daily limit exceeded. https://help.test";
+    = "The mail server replied: 550 5.4.5 Daily limit exceeded. https://help.test";
   served_cluster x{"0s", mail_lines(server)};
   x.start_all();
   const auto token = make_admin(x.cluster);

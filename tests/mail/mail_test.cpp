@@ -196,7 +196,7 @@ BOOST_AUTO_TEST_CASE(a_letter_that_is_refused_says_why_and_is_sent_again_when_so
   x.invite("ash", "refused@league.test");
   BOOST_TEST_REQUIRE(eventually([&] { return x.mail()["failed"].size() == 1; }));
   const auto failed = x.mail()["failed"][0];
-  BOOST_TEST(failed["reason"] == "The mail server says: 550 5.1.1 <…> is nobody here");
+  BOOST_TEST(failed["reason"] == "The mail server replied: 550 5.1.1 <…> is nobody here");
   const json right{{"mail", "ash@league.test"}};
   BOOST_TEST(x.ask("PATCH", "/v1/accounts/en%2Fash/mail", right).status == 200);
   server.letters(1);
@@ -251,6 +251,30 @@ BOOST_AUTO_TEST_CASE(a_password_goes_to_a_server_that_encrypts_and_no_letter_to_
   const auto letter = safe.letters(1).front();
   BOOST_TEST(letter["encrypted"] == true);
   BOOST_TEST(letter["user"] == "league");
+}
+
+BOOST_AUTO_TEST_CASE(an_invitation_and_the_unsubscribe_page_are_in_the_language_of_the_account) {
+  mail_server server;
+  office x{settings_for(server)};
+  const json account{{"account", "en/ash"},
+                     {"name", "Jürgen"},
+                     {"role", "VIEWER"},
+                     {"mail", "ash@league.test"},
+                     {"language", "de"}};
+  BOOST_TEST_REQUIRE(x.ask("POST", "/v1/accounts", account).status == 201);
+  BOOST_TEST(server.letters(1).front()["headers"]["subject"] == "Ihr Konto bei Sunday League");
+  const auto page = [&x] { return x.node.ask("GET", x.off_path(WEEKLY_SHEET)); };
+  BOOST_TEST(page().header("content-language") == "de");
+  BOOST_TEST(page().body.find("hat den Wochenüberblick abonniert") != std::string::npos);
+  const auto choose = [&x](const std::string& language) {
+    return x.ask("PATCH", "/v1/accounts/en%2Fash/mail", {{"language", language}}).status;
+  };
+  for (const auto* wrong : {"d", "DE", "de-AT", "d<"})
+    BOOST_TEST(choose(wrong) == 422, wrong);
+  BOOST_TEST(choose("") == 200);
+  BOOST_TEST(page().body.find("is subscribed to the weekly summary") != std::string::npos);
+  const auto cut_off = x.node.ask("GET", "/v1/mail/cut-off", {{"Accept-Language", "de-AT,de"}});
+  BOOST_TEST(cut_off.body.find("Dieser Link ist ungültig") != std::string::npos, cut_off.body);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -53,11 +53,11 @@ BOOST_AUTO_TEST_CASE(a_refusal_is_for_good_and_another_failure_is_not) {
   BOOST_TEST((to.send(letter_to("jane@league.test")).outcome == DELIVERED));
   const auto refused = to.send(letter_to("refused@league.test"));
   BOOST_TEST((refused.outcome == BOUNCED));
-  BOOST_TEST(refused.reason == "The mail server says: 550 5.1.1 <…> is nobody here");
+  BOOST_TEST(refused.reason == "The mail server replied: 550 5.1.1 <…> is nobody here");
   BOOST_TEST((refused.fault == smtp_fault::email));
   const auto later = to.send(letter_to("later@league.test"));
   BOOST_TEST((later.outcome == PUT_OFF));
-  BOOST_TEST(later.reason == "The mail server says: 451 4.7.1 Come again in a moment");
+  BOOST_TEST(later.reason == "The mail server replied: 451 4.7.1 Come again in a moment");
   BOOST_TEST((later.fault == smtp_fault::email));
   BOOST_TEST((to.send(letter_to("later@league.test")).outcome == DELIVERED));
   // It took the letter, and its answer was lost.
@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(the_codes_of_a_reply_say_whose_fault_it_is) {
     server.reply_to(x.command, x.reply);
     const auto sent = to.send(letter_to("jane@league.test"));
     BOOST_TEST((sent.outcome == x.outcome && sent.fault == x.fault), x.command << ' ' << x.reply);
-    BOOST_TEST(sent.reason == "The mail server says: " + x.reply);
+    BOOST_TEST(sent.reason == "The mail server replied: " + x.reply);
     server.accept(x.command);
   }
 }
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(all_lines_of_a_reply_are_kept_without_the_address) {
                           "550 5.4.5 https://help.test");
   BOOST_TEST(
     mail::smtp_connection(plain(server.port()), never).send(letter_to("jane@league.test")).reason
-    == "The mail server says: 550 5.4.5 Daily limit exceeded for …. See https://help.test");
+    == "The mail server replied: 550 5.4.5 Daily limit exceeded for …. See https://help.test");
 }
 
 BOOST_AUTO_TEST_CASE(the_login_uses_a_mechanism_that_works_with_a_password) {
@@ -132,9 +132,10 @@ BOOST_AUTO_TEST_CASE(the_login_uses_a_mechanism_that_works_with_a_password) {
   BOOST_TEST(send({"GSSAPI", "NTLM", "LOGIN"}, "pass").reason == "");
   BOOST_TEST(send({"GSSAPI", "CRAM-MD5"}, "pass").reason == "");
   const auto none = send({"GSSAPI"}, "pass");
-  BOOST_TEST(none.reason.find("offers no login with a password") != std::string::npos, none.reason);
+  BOOST_TEST(none.reason.find("does not offer password authentication") != std::string::npos,
+             none.reason);
   const auto wrong = send({"PLAIN"}, "wrong");
-  BOOST_TEST(wrong.reason.starts_with("The mail server says: 535"), wrong.reason);
+  BOOST_TEST(wrong.reason.starts_with("The mail server replied: 535"), wrong.reason);
   BOOST_TEST((wrong.outcome == PUT_OFF && wrong.fault == smtp_fault::server));
 }
 
@@ -167,6 +168,7 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_not_there_is_named) {
     = mail::smtp_connection{plain(free_port()), never}.send(letter_to("jane@league.test"));
   BOOST_TEST((outcome.outcome == PUT_OFF));
   BOOST_TEST((outcome.fault == smtp_fault::server));
-  BOOST_TEST(outcome.reason.starts_with("The mail server 127.0.0.1 has not taken it: "),
-             outcome.reason);
+  BOOST_TEST(
+    outcome.reason.starts_with("The email could not be sent to the mail server 127.0.0.1: "),
+    outcome.reason);
 }

@@ -371,7 +371,7 @@ BOOST_AUTO_TEST_CASE(money_that_no_sponsor_paid_is_found) {
   x.add("team/en/ash", event);
   BOOST_TEST(
     x.found_problems()
-    == "The sponsors paid 0 minor units of GBP; the teams booked 5, and 0 are on the way.");
+    == "The sponsors paid 0 minor units of GBP, but the teams recorded 5, and 0 are in transit.");
 }
 
 BOOST_AUTO_TEST_CASE(money_that_a_sponsor_paid_and_nobody_got_is_found) {
@@ -381,7 +381,7 @@ BOOST_AUTO_TEST_CASE(money_that_a_sponsor_paid_and_nobody_got_is_found) {
     state.mutable_details()->clear_totals();
     state.mutable_details()->clear_ledger();
   });
-  x.finds("The sponsors paid 1000003 minor units of GBP; the teams booked ");
+  x.finds("The sponsors paid 1000003 minor units of GBP, but the teams recorded ");
 }
 
 BOOST_AUTO_TEST_CASE(a_fee_that_only_one_side_booked_is_found) {
@@ -391,10 +391,9 @@ BOOST_AUTO_TEST_CASE(a_fee_that_only_one_side_booked_is_found) {
   event.mutable_transferred()->set_transfer("t1");
   *event.mutable_transferred()->mutable_fee() = pounds(-5);
   x.add("team/en/elm", event);
-  BOOST_TEST(
-    x.found_problems()
-    == "The fees of transfers do not cancel out: the teams booked -5 minor units of GBP, 0 "
-       "are under way, and 0 went outside.");
+  BOOST_TEST(x.found_problems()
+             == "Transfer fees do not balance: the teams recorded -5 minor units of GBP, 0 "
+                "are in transit, and 0 were paid outside the league.");
 }
 
 BOOST_AUTO_TEST_CASE(a_balance_that_its_ledger_does_not_explain_is_found) {
@@ -402,7 +401,7 @@ BOOST_AUTO_TEST_CASE(a_balance_that_its_ledger_does_not_explain_is_found) {
   x.replace<actors::TeamState>("team/en/ash", [](actors::TeamState& state) {
     state.mutable_details()->mutable_balances(0)->set_minor_units(1'001);
   });
-  x.finds("The ledger of ash adds up to 1000 minor units of GBP, and its balance is 1001.");
+  x.finds("The ledger of ash adds up to 1000 minor units of GBP, but its balance is 1001.");
 }
 
 BOOST_AUTO_TEST_CASE(an_entry_that_the_totals_do_not_have_is_found) {
@@ -416,8 +415,8 @@ BOOST_AUTO_TEST_CASE(an_entry_that_the_totals_do_not_have_is_found) {
 BOOST_AUTO_TEST_CASE(a_player_in_two_squads_is_found) {
   forgery x;
   x.add("team/en/elm", arrival("ann", 9));
-  x.finds("The player ann is in the squads of ash and of elm.");
-  x.finds("The squad of elm has 2 players, and the team manager counts 1.");
+  x.finds("Player ann is in the squads of both ash and elm.");
+  x.finds("The squad size of elm is 2, but the team manager counts 1.");
 }
 
 BOOST_AUTO_TEST_CASE(a_player_who_is_nowhere_is_found) {
@@ -425,14 +424,13 @@ BOOST_AUTO_TEST_CASE(a_player_who_is_nowhere_is_found) {
   actors::TeamEvent event;
   event.set_player_removed(1);
   x.add("team/en/ash", event);
-  BOOST_TEST(x.found_problems()
-             == "The squad of ash has 1 players, and the team manager counts 2.");
+  BOOST_TEST(x.found_problems() == "The squad size of ash is 1, but the team manager counts 2.");
 }
 
 BOOST_AUTO_TEST_CASE(two_players_with_one_number_are_found) {
   forgery x;
   x.add("team/en/ash", arrival("una", 1));
-  x.finds("Two players of ash wear number 1.");
+  x.finds("Two players of ash have shirt number 1.");
 }
 
 BOOST_AUTO_TEST_CASE(a_player_who_is_kept_for_no_transfer_is_found) {
@@ -443,7 +441,7 @@ BOOST_AUTO_TEST_CASE(a_player_who_is_kept_for_no_transfer_is_found) {
   event.mutable_transferred()->mutable_player()->set_player("ann");
   event.mutable_transferred()->mutable_player()->set_shirt_number(1);
   x.add("team/en/ash", event);
-  x.finds("The team ash keeps the player ann for the transfer t1, which is not under way.");
+  x.finds("Team ash still reserves player ann for transfer t1, which is not in progress.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_that_plays_elsewhere_for_itself_is_found) {
@@ -452,7 +450,8 @@ BOOST_AUTO_TEST_CASE(a_team_that_plays_elsewhere_for_itself_is_found) {
   event.mutable_moved()->set_to_league("en.2");
   x.add("team/en/ash", event);
   BOOST_TEST(x.found_problems()
-             == "The team ash plays in en.1 for the team manager, and in en.2 for itself.");
+             == "Team ash is in division en.1 according to the team manager, but in en.2 according "
+                "to its own state.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_without_a_state_is_found) {
@@ -461,7 +460,8 @@ BOOST_AUTO_TEST_CASE(a_team_without_a_state_is_found) {
   event.mutable_entered()->set_team("oak");
   event.mutable_entered()->set_league("en.1");
   x.add("team-manager/en", event);
-  BOOST_TEST(x.found_problems() == "The team oak has no state of its own.");
+  BOOST_TEST(x.found_problems()
+             == "Team oak is listed by the team manager but has no stored state.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_that_the_index_has_twice_is_found) {
@@ -470,7 +470,7 @@ BOOST_AUTO_TEST_CASE(a_team_that_the_index_has_twice_is_found) {
     *state.add_teams() = state.teams(0);
     state.mutable_teams(2)->set_league("en.2");
   });
-  x.finds("The team ash is in two leagues: en.1 and en.2.");
+  x.finds("Team ash is in two divisions: en.1 and en.2.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_in_two_leagues_of_a_pyramid_is_found) {
@@ -478,7 +478,7 @@ BOOST_AUTO_TEST_CASE(a_team_in_two_leagues_of_a_pyramid_is_found) {
   x.replace<actors::PyramidState>("pyramid/en", [](actors::PyramidState& state) {
     *state.mutable_tiers(2)->add_teams() = state.tiers(0).teams(0);
   });
-  x.finds("The team a1 is in two leagues of the pyramid: en.1 and en.3.");
+  x.finds("The league lists team a1 in two divisions: en.1 and en.3.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_of_a_pyramid_in_another_league_is_found) {
@@ -487,7 +487,8 @@ BOOST_AUTO_TEST_CASE(a_team_of_a_pyramid_in_another_league_is_found) {
   event.mutable_moved()->set_team("a1");
   event.mutable_moved()->set_to_league("en.2");
   x.add("team-manager/en", event);
-  x.finds("The team a1 plays in en.1 for the pyramid, and in en.2 for the team manager.");
+  x.finds("Team a1 is in division en.1 according to the league, but in en.2 according to the team "
+          "manager.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_that_was_lost_is_found) {
@@ -495,11 +496,12 @@ BOOST_AUTO_TEST_CASE(a_team_that_was_lost_is_found) {
   actors::TeamManagerEvent event;
   event.mutable_moved()->set_team("a1");
   x.add("team-manager/en", event);
-  x.finds("The team a1 plays in en.1 for the pyramid, and in no league for the team manager.");
+  x.finds("Team a1 is in division en.1 according to the league, but in no division according to "
+          "the team manager.");
   x.replace<actors::TeamManagerState>("team-manager/en", [](actors::TeamManagerState& state) {
     state.mutable_teams()->DeleteSubrange(0, 1);
   });
-  x.finds("The team a1 of en.1 is one that the team manager does not know.");
+  x.finds("Team a1 of division en.1 is unknown to the team manager.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_in_the_fixture_lists_of_two_leagues_is_found) {
@@ -508,7 +510,7 @@ BOOST_AUTO_TEST_CASE(a_team_in_the_fixture_lists_of_two_leagues_is_found) {
     "fixture-manager/en.2/2022-23",
     [](actors::FixtureManagerState& state) { state.mutable_teams(0)->set_team("a1"); });
   BOOST_TEST(x.found_problems()
-             == "The team a1 plays the season 2022-23 in two leagues: en.1 and en.2.");
+             == "Team a1 plays in two divisions in season 2022-23: en.1 and en.2.");
 }
 
 BOOST_AUTO_TEST_CASE(records_that_cannot_be_read_are_told_and_not_passed_over) {

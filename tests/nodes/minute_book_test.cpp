@@ -43,7 +43,7 @@ FixtureListGenerate small_list() {
   return out;
 }
 
-/// "ann: Ash against Elm ended 2-1. (fog)" for each entry.
+/// "ann: Ash v Elm finished 2-1. (fog)" for each entry.
 std::vector<std::string> lines_of(test_node& node, const nodes::minute_filter& wanted = {}) {
   std::vector<std::string> out;
   auto minutes = nodes::read_minutes(node.runtime().store(), address, wanted);
@@ -82,9 +82,9 @@ BOOST_AUTO_TEST_CASE(a_season_has_a_minute_book) {
   adjust.set_reason("accounts");
   send("adjust", adjust);
   const std::vector<std::string> all{
-    "sunday/ann: The fixture list has 2 matches of 3 teams.",
-    "sunday/ann: Ash against Elm was moved from 2026-12-13 to 2026-12-20 20:00. (pitch frozen)",
-    "sunday/bob: Ash against Elm ended 2-1.", "sunday/bob: 3 points deducted from Elm. (accounts)"};
+    "sunday/ann: The fixtures were created: 2 matches for 3 teams.",
+    "sunday/ann: Ash v Elm was moved from 2026-12-13 to 2026-12-20 20:00. (pitch frozen)",
+    "sunday/bob: Ash v Elm finished 2-1.", "sunday/bob: 3 points deducted from Elm. (accounts)"};
   BOOST_TEST(lines_of(node) == all, per_element());
   node.restart();
   BOOST_TEST(lines_of(node) == all, per_element());
