@@ -53,9 +53,9 @@ struct known_season {
 /// One thing that an import does, or does not do, to a match.
 struct match_change {
   uint32_t number = 0;
-  phrase before;      ///< what the league has; empty for nothing
-  phrase after;       ///< what the file has
-  std::string after;  ///< what the file has
+  std::string match; ///< "Ash v Bay"
+  phrase before;     ///< what the league has; empty for nothing
+  phrase after;      ///< what the file has
 };
 
 /// What an import does, in people's words.
