@@ -88,8 +88,6 @@ constexpr std::array state_words
                                {"nichtantrittheim", match_status::awarded, award::away},
                                {"awardedtothehosts", match_status::awarded, award::home},
                                {"awardedtothevisitors", match_status::awarded, award::away},
-                               {"awardedtothehometeam", match_status::awarded, award::home},
-                               {"awardedtotheawayteam", match_status::awarded, award::away},
                                {"lostbyboth", match_status::awarded, award::nobody},
                                {"played", none},
                                {"uitgespeeld", none},

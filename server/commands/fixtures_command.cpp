@@ -209,7 +209,7 @@ int generate(const generation& what) {
     return solve_instance(what, *text);
   auto decoded = touchline::read_text(*text);
   if (!decoded)
-    return fail(what.file + ' ' + decoded.error() + '.');
+    return fail(what.file + ": " + decoded.error());
   return timetable::looks_like_robinx(decoded->text) ? solve_instance(what, decoded->text)
                                                      : meet_wishes(what, std::move(decoded->text));
 }

@@ -16,14 +16,9 @@ phrase score_with_award(const Score& score) {
     return goals;
   if (score.award() == TO_NOBODY)
     return phrase("import.score-both-lost", "{score} (lost by both)", {{"score", goals}});
-  const auto* winner = score.award() == TO_HOME ? "home" : "away";
-  if (score.home() == 0 && score.away() == 0)
-    return phrase("import.score-walkover",
-                  "{score} ({winner, select, home {home walkover} other {away walkover}})",
-                  {{"score", goals}, {"winner", winner}});
-  return phrase("import.score-awarded",
-                "{score} (awarded to the {winner, select, home {home team} other {away team}})",
-                {{"score", goals}, {"winner", winner}});
+  if (score.award() == TO_HOME)
+    return phrase("import.score-home-walkover", "{score} (home walkover)", {{"score", goals}});
+  return phrase("import.score-away-walkover", "{score} (away walkover)", {{"score", goals}});
 }
 
 } // namespace
