@@ -29,12 +29,22 @@ json season_schema() {
 }
 
 json import_schema() {
+  const auto translatable
+    = text("The text as a translatable phrase: JSON with `code`, `pattern` and `parameters`.");
+  auto phrases = list_of(translatable);
+  phrases["description"] = "The phrase for each text in the corresponding list, in the same order.";
   auto change = object_of({{"number", number()},
                            {"match", text("The home and away teams.")},
                            {"before", text("The value recorded before the import.")},
-                           {"after", text("The value in the file.")}});
-  auto fault = object_of(
-    {{"place", text("Where the problem is in the file, such as row 12.")}, {"reason", text()}});
+                           {"before_phrase", translatable},
+                           {"after", text("The value in the file.")},
+                           {"after_phrase", translatable}},
+                          {"before_phrase", "after_phrase"});
+  auto fault = object_of({{"place", text("Where the problem is in the file, such as row 12.")},
+                          {"place_phrase", translatable},
+                          {"reason", text()},
+                          {"reason_phrase", translatable}},
+                         {"place_phrase", "reason_phrase"});
   return object_of(
     {{"league", text()},
      {"season", text()},
@@ -48,6 +58,7 @@ json import_schema() {
      {"preview", {{"type", "boolean"}}},
      {"new_teams", list_of(text())},
      {"other_names", list_of(text())},
+     {"other_names_phrases", phrases},
      {"new_matches", list_of(change)},
      {"moved", list_of(change)},
      {"called_off", list_of(change)},
@@ -56,7 +67,9 @@ json import_schema() {
      {"kept", list_of(change)},
      {"left_out", list_of(std::move(fault))},
      {"notes", list_of(text())},
+     {"notes_phrases", phrases},
      {"questions", list_of(text())},
+     {"questions_phrases", phrases},
      {"team_questions",
       list_of(object_of({{"question", text("One of `questions`.")},
                          {"name", text("The team's name in the file.")},
