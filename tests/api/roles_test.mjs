@@ -10,7 +10,7 @@ import { operationsOf } from './document.mjs';
 
 const words = {
   all: 'all',
-  pyramid: 'own pyramid',
+  pyramid: 'own league',
   teams: 'own teams',
   sponsors: 'own sponsors',
   account: 'own account',

@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(an_export_has_every_result_and_makes_the_official_table_alo
   BOOST_TEST(exported.status == 0, exported.err);
   auto events = lines_of(read_file(file));
   BOOST_TEST(of_message(events, "result.create").size() == 380u);
-  BOOST_TEST(exported.err.find(std::to_string(events.size()) + " events are in ")
+  BOOST_TEST(exported.err.find("Exported " + std::to_string(events.size()) + " events to ")
              != std::string::npos);
   std::vector<counts> rows;
   for (auto& [team, row] : table_of(events))
@@ -178,9 +178,9 @@ BOOST_AUTO_TEST_CASE(what_is_not_there_is_refused_and_leaves_no_file) {
     BOOST_TEST(played.files().size() == before);
   };
   // Standard output and error of the runs are files there as well.
-  refused({"--league", "es.1"}, "There is no league es.1.");
+  refused({"--league", "es.1"}, "There is no division or league es.1.");
   refused({"--team", "real"}, "There is no team real.");
-  refused({"--message", "result.crate"}, "There is no message result.crate");
+  refused({"--message", "result.crate"}, "There is no message called result.crate");
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_there_is_replaced_only_when_told) {

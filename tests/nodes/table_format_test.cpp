@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(a_table_shares_places_has_groups_and_says_what_told_teams_a
   BOOST_TEST(text.find("\n  1  Málaga") != std::string::npos, text);
   table.mutable_rows(1)->set_decided_by("wins");
   BOOST_TEST(format_tables({table}, output_format::text)
-               .ends_with("  Deportivo Alavés, \"SAD\" before Málaga: wins\n"));
+               .ends_with("  Deportivo Alavés, \"SAD\" above Málaga: wins\n"));
   table.mutable_rows(1)->set_group("West");
   BOOST_TEST(format_tables({table}, output_format::text).find("\nWest\n  1  Málaga")
              != std::string::npos);
