@@ -141,8 +141,9 @@ BOOST_AUTO_TEST_CASE(a_key_that_may_not_delete_blocks_neither_backups_nor_restor
   wait_for_backup(cluster, 7);
   const auto events = cluster.ask({"export", "-"}).out;
   BOOST_TEST(eventually([&] { return restored_events() == events; }));
-  BOOST_TEST(times_logged(cluster, "there is no new backup") == 0u, cluster.log(1));
-  BOOST_TEST(times_logged(cluster, "replaced backups stay in " + place) == 1u, cluster.log(1));
+  BOOST_TEST(times_logged(cluster, "the scheduled backup to") == 0u, cluster.log(1));
+  BOOST_TEST(times_logged(cluster, "could not delete the merged backups in " + place) == 1u,
+             cluster.log(1));
   // Some stores treat overwriting as deleting.
   words written;
   for (const auto& x : store.requests())
@@ -171,7 +172,7 @@ BOOST_AUTO_TEST_CASE(a_merged_backup_that_was_stored_damaged_replaces_nothing) {
   BOOST_TEST(
     std::ranges::count_if(store.requests(), [](const json& x) { return x["method"] == "DELETE"; })
     == 0);
-  BOOST_TEST(cluster.has_said(1, "the backups that it replaces are still there"), cluster.log(1));
+  BOOST_TEST(cluster.has_said(1, "the backups that it replaces still exist"), cluster.log(1));
   for (const auto& object : store.objects())
     if (object.filename().string().find("merged") != std::string::npos)
       fs::remove(object);
@@ -229,8 +230,8 @@ BOOST_AUTO_TEST_CASE(a_silent_bucket_does_not_keep_a_node_or_a_command_from_stop
   cluster.start_all();
   BOOST_TEST_REQUIRE(eventually(is_uploading));
   BOOST_TEST(cluster.stop(1) == 0);
-  BOOST_TEST(cluster.has_said(1, "hands over what it leads"));
-  BOOST_TEST(times_logged(cluster, "there is no new backup") == 0u, cluster.log(1));
+  BOOST_TEST(cluster.has_said(1, "transferring leadership"));
+  BOOST_TEST(times_logged(cluster, "the scheduled backup to") == 0u, cluster.log(1));
 }
 
 BOOST_AUTO_TEST_CASE(an_endpoint_without_a_scheme_is_reached_by_https_with_the_given_authorities) {
@@ -295,7 +296,7 @@ BOOST_AUTO_TEST_CASE(an_archived_damaged_or_missing_object_is_named_and_earlier_
   BOOST_TEST(restored_events({"--at", moment}) == first);
   write_file(objects[1], whole);
   fs::remove(objects[0]);
-  refuses({"backup", "verify", place}, {"Backup 1 is missing in " + place});
+  refuses({"backup", "verify", place}, {"Backup 1 is missing from " + place});
 }
 
 BOOST_AUTO_TEST_CASE(a_stored_backup_costs_one_request_and_a_schedule_asks_only_once) {

@@ -55,11 +55,11 @@ void check_office_backups(const unpacked& office, const std::string& backups, co
                           size_t count) {
   const auto data = office / "data";
   const auto verified = out({"backup", "verify", backups}, key);
-  BOOST_TEST(has(verified, "All 686 records of 92 entities"), verified);
+  BOOST_TEST(has(verified, "Verified 686 records of 92 entities"), verified);
   BOOST_TEST((restored_events(backups, key) == events_in(data)));
   out({"send", "team.create", "league=u14", "name=Further", "--id", "further", "--data-dir", data});
   const auto said = out({"backup", backups, "--data-dir", data}, key);
-  BOOST_TEST(said.starts_with("Backup " + std::to_string(count + 1) + " has"), said);
+  BOOST_TEST(said.starts_with("Backup " + std::to_string(count + 1) + " covers"), said);
   out({"backup", "verify", backups}, key);
   const auto events = restored_events(backups, key);
   BOOST_TEST(has(events, "Further"));

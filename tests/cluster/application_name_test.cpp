@@ -22,7 +22,7 @@ std::string belongs_to(const std::string& owner) {
 
 /// What a node logs when a peer of `caller` connects.
 std::string called_by(const std::string& caller) {
-  return "belongs to the application \"" + caller + "\" and this node to \""
+  return "belongs to the application \"" + caller + "\", but this node belongs to \""
          + (caller == "bank" ? "touchline" : "bank") + '"';
 }
 
@@ -98,10 +98,9 @@ BOOST_FIXTURE_TEST_CASE(nodes_and_programs_are_rejected_and_both_sides_say_why, 
   cluster.start(2, {}, bank);
   BOOST_TEST(eventually([&] {
                return cluster.has_said(2, belongs_to("touchline"))
-                      && cluster.has_said(1, "node 2 was turned away: it " + called_by("bank"))
+                      && cluster.has_said(1, "node 2 was rejected: it " + called_by("bank"))
                       && cluster.has_said(3, belongs_to("bank"))
-                      && cluster.has_said(2,
-                                          "node 3 was turned away: it " + called_by("touchline"));
+                      && cluster.has_said(2, "node 3 was rejected: it " + called_by("touchline"));
              }),
              last_words(cluster, 3));
   check_rejected({program, "nodes", "--connect", cluster.address(2)}, "bank");

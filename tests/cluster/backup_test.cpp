@@ -67,10 +67,10 @@ BOOST_AUTO_TEST_CASE(a_restored_league_has_the_same_events_and_goes_on) {
   backed_up league;
   league.play("5");
   auto said = league.back_up();
-  BOOST_TEST(said.starts_with("Backup 1 has everything up to "), said);
+  BOOST_TEST(said.starts_with("Backup 1 covers everything up to "), said);
   auto copy = league.folder / "copy";
   said = league.out({"restore", league.backups, "--data-dir", copy});
-  BOOST_TEST(said.find("Everything adds up.") != std::string::npos, said);
+  BOOST_TEST(said.find("The consistency check passed.") != std::string::npos, said);
   BOOST_TEST(league.events(copy) == league.events(league.data));
   BOOST_TEST(league.out({"audit", "--data-dir", copy}).ends_with("Everything adds up.\n"));
   // The next season is played in both as if nothing had happened.
@@ -99,7 +99,7 @@ BOOST_AUTO_TEST_CASE(a_backup_has_only_what_is_new_and_every_moment_can_be_resto
   BOOST_TEST(all[2]["records"] == 0);
   BOOST_TEST(all[2]["bytes"].get<int>() < 1'000);
   auto verified = league.out({"backup", "verify", league.backups});
-  BOOST_TEST(verified.find("in 3 backups can be restored") != std::string::npos, verified);
+  BOOST_TEST(verified.find("in 3 backups. You can restore") != std::string::npos, verified);
 
   auto earlier = league.folder / "earlier";
   league.out({"restore", league.backups, "--at", moment, "--data-dir", earlier});
@@ -149,7 +149,7 @@ BOOST_AUTO_TEST_CASE(one_league_is_restored_without_the_others) {
   BOOST_TEST(league.events(copy).size() < league.events(league.data).size());
   league.refuses(
     {"restore", league.backups, "--league", "atlantis", "--data-dir", league.folder / "nothing"},
-    "nothing of the league atlantis");
+    "no records for the league atlantis");
   BOOST_TEST(!std::filesystem::exists(league.folder / "nothing"));
 }
 
@@ -173,7 +173,7 @@ BOOST_AUTO_TEST_CASE(one_league_comes_back_beside_the_others) {
   auto mended = league.folder / "mended";
   auto said = league.out({"restore", league.backups, "--league", premier, "--beside", league.data,
                           "--data-dir", mended});
-  BOOST_TEST(said.find("Everything adds up.") != std::string::npos, said);
+  BOOST_TEST(said.find("The consistency check passed.") != std::string::npos, said);
   BOOST_TEST((events(mended, premier) == before));
   BOOST_TEST(league.events(mended).size() > other.size());
   // Who has heard of the mistake hears of what comes now.
@@ -200,9 +200,9 @@ BOOST_AUTO_TEST_CASE(a_copy_of_files_in_use_is_good_or_says_how_to_make_one) {
   season.wait();
   for (int i = 0; i < copies; ++i) {
     auto audit = league.ask({"audit", "--data-dir", league.folder / ("copy-" + std::to_string(i))});
-    BOOST_TEST((audit.status == 0
-                  ? audit.out.ends_with("Everything adds up.\n")
-                  : audit.err.find("`touchline backup` makes a good one") != std::string::npos),
+    BOOST_TEST((audit.status == 0 ? audit.out.ends_with("Everything adds up.\n")
+                                  : audit.err.find("Use `touchline backup` to copy a running node")
+                                      != std::string::npos),
                audit.out << audit.err);
   }
 }
@@ -244,7 +244,7 @@ BOOST_AUTO_TEST_CASE(nothing_that_exists_is_replaced) {
   league.play("5");
   league.back_up();
   auto before = league.events(league.data);
-  league.refuses({"restore", league.backups, "--data-dir", league.data}, "stays as it is");
+  league.refuses({"restore", league.backups, "--data-dir", league.data}, "it has not been changed");
   BOOST_TEST(league.events(league.data) == before);
   // Backups of another league, and of this one when it has less than they do.
   backed_up other;
@@ -255,7 +255,7 @@ BOOST_AUTO_TEST_CASE(nothing_that_exists_is_replaced) {
   league.out({"season", "replay", bundled, "--data-dir", league.data});
   league.back_up();
   league.refuses({"backup", league.backups, "--data-dir", league.folder / "old"},
-                 "does not have what the backups in the folder have");
+                 "no longer matches the backups in this folder");
   BOOST_TEST(league.list().size() == 2u);
 }
 
@@ -294,7 +294,7 @@ BOOST_AUTO_TEST_CASE(an_encrypted_backup_is_read_with_its_key_alone) {
   for (int i = 0; i < 2; ++i)
     league.out({"backup", league.backups, "--data-dir", league.data, "--key", key});
   league.refuses({"backup", "list", league.backups}, "is encrypted");
-  league.refuses({"backup", "verify", league.backups, "--key", key + "2"}, "another key");
+  league.refuses({"backup", "verify", league.backups, "--key", key + "2"}, "a different key");
   league.out({"backup", "verify", league.backups, "--key", key});
   for (auto& entry : std::filesystem::directory_iterator{league.backups})
     BOOST_TEST(read_file(entry.path()).find("team-manager/") == std::string::npos);
@@ -332,7 +332,7 @@ BOOST_AUTO_TEST_CASE(whoever_recovers_is_told_what_others_were_known_to_have) {
   BOOST_TEST(asked.out.find(". Node 2 had entry 1000000 of term 90: 99") != std::string::npos,
              asked.out);
   BOOST_TEST(asked.out.find("\nEntries that may be missing: 99") != std::string::npos, asked.out);
-  BOOST_TEST(asked.err.find("Nothing was made") != std::string::npos, asked.err);
+  BOOST_TEST(asked.err.find("Nothing was changed") != std::string::npos, asked.err);
 }
 
 BOOST_AUTO_TEST_CASE(what_cannot_be_restored_is_said_in_one_sentence) {
@@ -347,10 +347,10 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_restored_is_said_in_one_sentence) {
     league.refuses({"restore", league.backups, "--data-dir", copy, "--at", moment}, expected);
     BOOST_TEST(!std::filesystem::exists(copy));
   };
-  at("yesterday", "--at takes a moment");
-  at("2026-02-30 12:00", "--at takes a moment");
-  at("9999-01-01 12:00", "is later");
-  at("2001-01-01T12:00Z", "nothing that is as old as 2001-01-01 12:00:00.000 UTC");
+  at("yesterday", "--at needs a UTC time");
+  at("2026-02-30 12:00", "--at needs a UTC time");
+  at("9999-01-01 12:00", "cannot be restored to 9999-01-01 12:00");
+  at("2001-01-01T12:00Z", "no records at or before 2001-01-01 12:00:00.000 UTC");
   league.refuses({"recover", copy, "--into", league.folder / "new", "--yes"},
                  "There is no data in ");
 }

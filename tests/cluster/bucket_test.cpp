@@ -99,9 +99,9 @@ BOOST_AUTO_TEST_CASE(backups_in_a_bucket_are_added_to_listed_checked_and_restore
   out({"backup", place, "--data-dir", data});
   play("2");
   auto said = out({"backup", place, "--data-dir", data});
-  BOOST_TEST(said.starts_with("Backup 2 has everything"), said);
+  BOOST_TEST(said.starts_with("Backup 2 covers everything"), said);
   BOOST_TEST(said.find(" in " + place + "/0002-") != std::string::npos, said);
-  BOOST_TEST(out({"backup", "verify", place}).find("in 2 backups can be restored")
+  BOOST_TEST(out({"backup", "verify", place}).find("in 2 backups. You can restore")
              != std::string::npos);
   out({"restore", place, "--data-dir", folder / "copy"});
   BOOST_TEST((out({"export", "-", "--data-dir", folder / "copy"})
@@ -110,5 +110,6 @@ BOOST_AUTO_TEST_CASE(backups_in_a_bucket_are_added_to_listed_checked_and_restore
   ::setenv("AWS_SECRET_ACCESS_KEY", "guess", 1);
   auto refused = run(folder, {"backup", "list", place});
   BOOST_TEST(refused.status == 1);
-  BOOST_TEST(refused.err.find("refuses with status 403") != std::string::npos, refused.err);
+  BOOST_TEST(refused.err.find("refused the request with status 403") != std::string::npos,
+             refused.err);
 }

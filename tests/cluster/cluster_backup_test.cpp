@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_that_lost_everything_under_load_is_as_it_was_when
   BOOST_TEST(found >= before);
 
   auto said = offline({"restore", backups, "--at", moment, "--config", cluster.config_file()});
-  BOOST_TEST(said.find("Everything adds up.") != std::string::npos, said);
+  BOOST_TEST(said.find("The consistency check passed.") != std::string::npos, said);
   start_again(cluster);
   BOOST_TEST((done(cluster.ask({"export", "-"})) == then), "other events");
   BOOST_TEST(done(cluster.ask({"audit"})).ends_with("Everything adds up.\n"));
@@ -124,14 +124,15 @@ BOOST_AUTO_TEST_CASE(the_last_node_of_three_becomes_a_new_cluster_that_the_old_o
   const words recover{"recover", last.string(), "--into", made};
   auto asked = run(work_folder{}, words{recover}, "");
   BOOST_TEST(asked.status == 1);
-  BOOST_TEST(asked.out.find("What is left of the cluster trial, up to ") == 0u, asked.out);
+  BOOST_TEST(asked.out.find("Surviving data of the cluster trial, up to ") == 0u, asked.out);
   BOOST_TEST(asked.out.find("Partition 3; node 3: entry ") != std::string::npos, asked.out);
   BOOST_TEST(!std::filesystem::exists(made));
   auto agreed = recover;
   agreed.emplace_back("--yes");
   const auto before = read_file(last / "data.mdb");
   auto said = offline(agreed);
-  BOOST_TEST(said.find("The old nodes cannot join it") != std::string::npos, said);
+  BOOST_TEST(said.find("The old nodes cannot join with their existing data") != std::string::npos,
+             said);
   BOOST_TEST((read_file(last / "data.mdb") == before), "the old directory was changed");
 
   cluster.wipe(3);
@@ -144,9 +145,9 @@ BOOST_AUTO_TEST_CASE(the_last_node_of_three_becomes_a_new_cluster_that_the_old_o
   std::filesystem::rename(old, cluster.data_directory(1));
   cluster.start(1);
   BOOST_TEST(eventually([&] {
-    return cluster.has_said(1, "another cluster of the same name")
-           || cluster.has_said(3, "another cluster of the same name")
-           || cluster.has_said(2, "another cluster of the same name");
+    return cluster.has_said(1, "a different cluster with the same name")
+           || cluster.has_said(3, "a different cluster with the same name")
+           || cluster.has_said(2, "a different cluster with the same name");
   }));
   cluster.kill(1);
   cluster.wipe(1);

@@ -116,7 +116,7 @@ BOOST_FIXTURE_TEST_CASE(commands_that_the_majority_lost_stop_their_partitions_an
   BOOST_TEST(eventually([&] { return cluster.shows("that nodes 1 and 2 lack"); }));
   BOOST_TEST(cluster.has_said(1, "is stopped because its replicas disagree"));
   BOOST_TEST(cluster.leader(partition_of(*before_cut)) == 0u);
-  check_refused(cluster.ask({"audit"}), "while a conflict is open");
+  check_refused(cluster.ask({"audit"}), "until this conflict is resolved");
   // The majority remembers the conflict without the node that showed it.
   for (uint32_t node : {3U, 2U, 1U})
     cluster.stop(node);
@@ -132,7 +132,7 @@ BOOST_FIXTURE_TEST_CASE(commands_that_the_majority_lost_stop_their_partitions_an
   const auto one = cluster.data_directory(1).string();
   const auto three = cluster.data_directory(3).string();
   const auto made = cluster.folder() / "made";
-  check_refused(run(folder, {"audit", "--data-dir", one}), "while a conflict is open");
+  check_refused(run(folder, {"audit", "--data-dir", one}), "until this conflict is resolved");
   check_refused(run(folder, {"recover", one, three, "--into", made, "--yes"}),
                 "Nodes 1 and 3 disagree");
   const auto recovered = run(folder, {"recover", three, "--into", made, "--yes"});
@@ -180,9 +180,9 @@ BOOST_FIXTURE_TEST_CASE(an_old_image_of_a_disk_votes_for_nobody_and_gets_everyth
   cluster.start(1);
   cluster.start(2);
   BOOST_TEST(
-    eventually([&] { return cluster.has_said(2, "the data directory is older than it was"); }),
+    eventually([&] { return cluster.has_said(2, "the data directory has been rolled back"); }),
     last_words(cluster, 3));
-  BOOST_TEST(trouble_of(cluster, 2).find("older than it was") != std::string::npos);
+  BOOST_TEST(trouble_of(cluster, 2).find("has been rolled back") != std::string::npos);
   for (uint32_t partition = 0; partition < 4; ++partition)
     BOOST_TEST(cluster.leader(partition) == 0u);
   cluster.start(3);
@@ -204,7 +204,7 @@ BOOST_FIXTURE_TEST_CASE(an_image_of_a_node_at_work_is_recognised_as_well, used_c
   old.restore();
   cluster.start(2);
   BOOST_TEST(
-    eventually([&] { return cluster.has_said(2, "the data directory is older than it was"); }),
+    eventually([&] { return cluster.has_said(2, "the data directory has been rolled back"); }),
     last_words(cluster, 3));
   cluster.require_applied();
   BOOST_TEST(fs::exists(cluster.data_directory(2) / "aside" / "data.mdb"));
@@ -247,8 +247,8 @@ BOOST_FIXTURE_TEST_CASE(nobody_votes_for_images_of_different_ages_until_an_opera
   for (uint32_t node : {1U, 2U, 3U})
     cluster.start(node);
   BOOST_TEST(eventually([&] {
-               return cluster.has_said(1, "older than it was")
-                      && cluster.has_said(2, "older than it was");
+               return cluster.has_said(1, "has been rolled back")
+                      && cluster.has_said(2, "has been rolled back");
              }),
              last_words(cluster, 3));
   for (const auto* way_on : {"touchline recover", "--accept-loss"}) {
@@ -277,7 +277,7 @@ BOOST_FIXTURE_TEST_CASE(a_journal_of_another_moment_or_a_damaged_file_is_replace
   old.restore({"journal"});
   cluster.start(2);
   cluster.require_healthy();
-  BOOST_TEST(cluster.has_said(2, "is older than the data.mdb beside it"), last_words(cluster, 3));
+  BOOST_TEST(cluster.has_said(2, "is older than its data.mdb"), last_words(cluster, 3));
   cluster.kill(3);
   std::ofstream{cluster.data_directory(3) / "data.mdb"} << "not a data file";
   cluster.start(3);
@@ -303,7 +303,7 @@ BOOST_FIXTURE_TEST_CASE(a_replica_that_holds_something_else_than_the_majority_ge
     BOOST_TEST_REQUIRE((*store)->commit({&batch, 1}).has_value());
   }
   cluster.start(2);
-  BOOST_TEST(eventually([&] { return cluster.has_said(2, "holds something else than node"); }),
+  BOOST_TEST(eventually([&] { return cluster.has_said(2, "data differs from that of node"); }),
              last_words(cluster, 3));
   BOOST_TEST(eventually([&] { return fs::exists(cluster.data_directory(2) / "aside"); }),
              last_words(cluster, 3));
@@ -331,12 +331,12 @@ BOOST_FIXTURE_TEST_CASE(of_two_that_claim_to_be_the_same_node_one_is_turned_away
     return (read_file(folder / "stdout") + read_file(folder / "stderr")).find(text)
            != std::string::npos;
   };
-  BOOST_TEST(
-    eventually([&] { return cluster.has_said(3, "another process claims to be this node"); }),
-    last_words(cluster, 3));
-  BOOST_TEST(eventually([&] { return twin_says("turned this node away"); }),
+  BOOST_TEST(eventually([&] { return cluster.has_said(3, "a duplicate of this node is running"); }),
+             last_words(cluster, 3));
+  BOOST_TEST(eventually([&] { return twin_says("rejected this node"); }),
              read_file(folder / "stderr"));
-  BOOST_TEST(eventually([&] { return cluster.shows("twin: two processes run as node 3"); }));
+  BOOST_TEST(
+    eventually([&] { return cluster.shows("twin: two processes are running as node 3"); }));
   BOOST_TEST_REQUIRE(writer.gets(some_commands), last_words(cluster, 3));
   writer.ends_sound(2 * some_commands);
 }

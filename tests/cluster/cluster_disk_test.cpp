@@ -84,8 +84,9 @@ struct cluster_with_a_small_disk {
 
   void runs_out_of_room() {
     disk.fill();
-    BOOST_TEST_REQUIRE(eventually([&] { return cluster.has_said(full, "until there is room"); }),
-                       last_words(cluster, 3));
+    BOOST_TEST_REQUIRE(
+      eventually([&] { return cluster.has_said(full, "until the disk has free space"); }),
+      last_words(cluster, 3));
   }
 };
 
@@ -131,7 +132,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_is_started_on_a_full_disk_waits_for_room,
   const auto logged = x.cluster.log(x.full).size();
   x.cluster.start(x.full);
   BOOST_TEST_REQUIRE(eventually([&] {
-                       return x.cluster.log(x.full).find("until there is room", logged)
+                       return x.cluster.log(x.full).find("until the disk has free space", logged)
                               != std::string::npos;
                      }),
                      last_words(x.cluster, 3));
@@ -160,7 +161,7 @@ BOOST_AUTO_TEST_CASE(a_node_whose_disk_fails_takes_no_part_and_says_so) {
   BOOST_TEST((why.find("File too large") != std::string::npos
               || why.find("Input/output error") != std::string::npos),
              why);
-  BOOST_TEST(cluster.has_said(broken, "takes no part any more"), last_words(cluster, 3));
+  BOOST_TEST(cluster.has_said(broken, "the replica has stopped: "), last_words(cluster, 3));
   BOOST_TEST(writer.gets(some_commands), last_words(cluster, 3));
   for (uint32_t partition = 0; partition < 4; ++partition)
     BOOST_TEST(eventually([&] {

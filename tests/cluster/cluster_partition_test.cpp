@@ -116,7 +116,7 @@ BOOST_AUTO_TEST_CASE(a_leader_that_is_cut_off_refuses_in_time_while_the_others_g
   x.goes_on();
   auto refused = minority.get();
   BOOST_TEST(!refused.ok());
-  BOOST_TEST(refused.text.find("no majority") != std::string::npos, refused.text);
+  BOOST_TEST(refused.text.find("lost its quorum") != std::string::npos, refused.text);
   x.network.rejoin(alone);
   x.ends_sound();
 }
@@ -154,7 +154,7 @@ BOOST_AUTO_TEST_CASE(two_nodes_that_do_not_reach_each_other_stop_nobody,
   x.network.cut(other, one);
   // The connection between them has ended, and it goes on.
   BOOST_TEST(eventually([&] {
-               auto gone = "node " + std::to_string(other) + " is not connected any more";
+               auto gone = "lost the connection to node " + std::to_string(other);
                return x.cluster.has_said(one, gone);
              }),
              last_words(x.cluster, 3));

@@ -63,7 +63,7 @@ private:
 
 /// How often a node has begun to copy the content of a partition.
 size_t copies(const real_cluster& cluster, uint32_t node) {
-  const std::string said = "fetches the content";
+  const std::string said = "fetching a snapshot";
   auto log = cluster.log(node);
   size_t out = 0;
   for (auto at = log.find(said); at != std::string::npos; at = log.find(said, at + 1))
@@ -119,5 +119,5 @@ BOOST_AUTO_TEST_CASE(members_are_replaced_one_after_another_under_full_load) {
   cluster.require_applied();
   writer.ends_sound(some_commands);
   for (uint32_t node = 1; node <= cluster.nodes(); ++node)
-    BOOST_TEST(!cluster.has_said(node, "holds something else"), last_words(cluster, 3));
+    BOOST_TEST(!cluster.has_said(node, "data differs from"), last_words(cluster, 3));
 }

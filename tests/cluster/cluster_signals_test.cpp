@@ -29,11 +29,11 @@ BOOST_AUTO_TEST_CASE(a_node_that_is_told_to_opens_its_log_anew_and_goes_on) {
   std::filesystem::rename(logs / "log-2", logs / "rotated");
   cluster.send(2, SIGHUP);
   BOOST_TEST(eventually(
-    [&] { return read_file(logs / "log-2").find("opened its log") != std::string::npos; }));
-  BOOST_TEST(read_file(logs / "rotated").find("listens on") != std::string::npos);
+    [&] { return read_file(logs / "log-2").find("reopened the log file") != std::string::npos; }));
+  BOOST_TEST(read_file(logs / "rotated").find("is listening on") != std::string::npos);
   cluster.require_healthy();
   BOOST_TEST(cluster.stop(2) == 0);
-  BOOST_TEST(read_file(logs / "log-2").find("hands over what it leads") != std::string::npos);
+  BOOST_TEST(read_file(logs / "log-2").find("transferring leadership") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(nodes_that_end_together_do_not_wait_for_one_another) {
@@ -43,7 +43,7 @@ BOOST_AUTO_TEST_CASE(nodes_that_end_together_do_not_wait_for_one_another) {
     cluster.send(node, SIGTERM);
   for (uint32_t node = 1; node <= 3; ++node) {
     BOOST_TEST(cluster.ended(node).value_or(-1) == 0);
-    BOOST_TEST(!cluster.has_said(node, "nobody else took over"), cluster.log(node));
+    BOOST_TEST(!cluster.has_said(node, "no other node took over"), cluster.log(node));
   }
   cluster.start_all();
 }
@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(a_node_whose_terminal_is_closed_ends_in_order) {
   pseudo_terminal terminal{{"node", "--config", cluster.config_file(), "--id", "3"}};
   cluster.require_healthy({1, 2, 3});
   BOOST_TEST(terminal.close() == 0);
-  BOOST_TEST(read_file(logs / "log-3").find("hands over what it leads and ends")
+  BOOST_TEST(read_file(logs / "log-3").find("transferring leadership and shutting down")
              != std::string::npos);
 }
 

@@ -186,7 +186,7 @@ BOOST_AUTO_TEST_CASE(nodes_with_certificates_serve_a_client_with_one) {
 
 BOOST_FIXTURE_TEST_CASE(a_peer_without_a_certificate_is_turned_away, listening_node) {
   call_without_certificate(cluster.address(1));
-  says("was turned away by TLS: ");
+  says("was rejected during the TLS handshake: ");
   says("(peer did not return a certificate)");
 }
 
@@ -241,7 +241,7 @@ BOOST_AUTO_TEST_CASE(nodes_with_certificates_of_a_company_are_known_by_their_hos
   hello.cluster = "trial";
   hello.node = 3;
   auto welcome = welcome_of(cluster, 1, hello, files("league-2"));
-  BOOST_TEST(welcome.refused.find("or one for its host, 127.0.0.3") != std::string::npos,
+  BOOST_TEST(welcome.refused.find("or one issued for its host, 127.0.0.3") != std::string::npos,
              welcome.refused);
 }
 
@@ -251,10 +251,11 @@ BOOST_AUTO_TEST_CASE(a_node_of_another_cluster_is_turned_away) {
   real_cluster strange{{.nodes = 2, .replicas = 1, .name = "other"}};
   strange.start(2, {"--join", cluster.address(1)});
   BOOST_TEST(eventually([&] {
-               return cluster.has_said(1, "it belongs to the cluster other and this node to trial");
+               return cluster.has_said(
+                 1, "it belongs to the cluster other, but this node belongs to trial");
              }),
              last_words(cluster, 1) << last_words(strange, 2));
-  BOOST_TEST(eventually([&] { return strange.has_said(2, "turned this process away"); }));
+  BOOST_TEST(eventually([&] { return strange.has_said(2, "rejected this process"); }));
   cluster.require_healthy();
 }
 
@@ -268,7 +269,7 @@ BOOST_AUTO_TEST_CASE(a_node_of_a_cluster_of_the_same_name_founded_elsewhere_is_t
   // No cluster is so old.
   hello.birth = 1;
   auto welcome = welcome_of(cluster, 1, hello);
-  BOOST_TEST(welcome.refused.find("founded at another time") != std::string::npos, welcome.refused);
+  BOOST_TEST(welcome.refused.find("created at another time") != std::string::npos, welcome.refused);
   BOOST_TEST(welcome.birth > 1u);
   BOOST_TEST(eventually([&] { return cluster.has_said(1, welcome.refused); }));
 }
@@ -276,13 +277,14 @@ BOOST_AUTO_TEST_CASE(a_node_of_a_cluster_of_the_same_name_founded_elsewhere_is_t
 BOOST_AUTO_TEST_CASE(an_older_protocol_is_turned_away_and_a_newer_one_is_let_in) {
   real_cluster cluster;
   cluster.start(1);
-  BOOST_TEST_REQUIRE(eventually([&] { return cluster.has_said(1, "listens on"); }));
+  BOOST_TEST_REQUIRE(eventually([&] { return cluster.has_said(1, "is listening on"); }));
   cluster::wire_hello hello;
   hello.protocol = cluster::protocol_version + 1;
   BOOST_TEST(welcome_of(cluster, 1, hello).refused.empty());
   hello.protocol = cluster::protocol_version - 1;
   auto welcome = welcome_of(cluster, 1, hello);
-  BOOST_TEST(welcome.refused.find("of the protocol") != std::string::npos, welcome.refused);
+  BOOST_TEST(welcome.refused.find("it uses protocol version") != std::string::npos,
+             welcome.refused);
   BOOST_TEST(!welcome.connection);
   BOOST_TEST(eventually([&] { return cluster.has_said(1, welcome.refused); }));
 }
@@ -302,7 +304,7 @@ BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_wants_certificates) {
   cluster.start(1);
   BOOST_TEST(cluster.ended(1).value_or(0) == 2);
   BOOST_TEST(cluster.has_said(1, "unsafe-plain-text-beyond-loopback"), cluster.log(1));
-  BOOST_TEST(!cluster.has_said(1, "listens on"), cluster.log(1));
+  BOOST_TEST(!cluster.has_said(1, "is listening on"), cluster.log(1));
 }
 
 BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_listens_without_certificates_when_told_so,
@@ -311,7 +313,8 @@ BOOST_AUTO_TEST_CASE(beyond_loopback_a_node_listens_without_certificates_when_to
   const auto host = address_beyond_loopback();
   real_cluster cluster{{.host_of = [](uint32_t) { return address_beyond_loopback(); }}};
   cluster.start(1, {"--unsafe-plain-text-beyond-loopback"});
-  BOOST_TEST(eventually([&] { return cluster.has_said(1, "listens on " + host); }), cluster.log(1));
+  BOOST_TEST(eventually([&] { return cluster.has_said(1, "is listening on " + host); }),
+             cluster.log(1));
 }
 
 BOOST_AUTO_TEST_CASE(a_certificate_that_will_expire_is_said_until_it_is_replaced) {
@@ -328,5 +331,5 @@ BOOST_AUTO_TEST_CASE(a_certificate_that_will_expire_is_said_until_it_is_replaced
   BOOST_TEST(cluster.has_said(2, trouble));
   fs::rename(ours.file("new.pem"), ours.file("node-2.pem"));
   cluster.send(2, SIGHUP);
-  BOOST_TEST(eventually([&] { return cluster.has_said(2, "this is over: " + trouble); }));
+  BOOST_TEST(eventually([&] { return cluster.has_said(2, "resolved: " + trouble); }));
 }

@@ -43,14 +43,14 @@ BOOST_AUTO_TEST_CASE(a_majority_that_is_missing_is_said_with_its_cause_and_until
   cluster.kill(2);
   cluster.kill(3);
   const std::string cause
-    = "no leader: a majority of its replicas is missing, because nodes 2 and 3 are not connected";
+    = "no leader: there is no quorum, because nodes 2 and 3 are not connected";
   BOOST_TEST(eventually([&] { return cluster.has_said(1, cause); }), cluster.log(1));
   BOOST_TEST(eventually([&] { return troubles(cluster, 1).contains("no-leader"); }));
-  BOOST_TEST(!cluster.has_said(1, "this is over"));
+  BOOST_TEST(!cluster.has_said(1, "resolved: "));
   cluster.start(2);
   cluster.start(3);
   cluster.require_healthy();
-  BOOST_TEST(eventually([&] { return cluster.has_said(1, "this is over: partition"); }),
+  BOOST_TEST(eventually([&] { return cluster.has_said(1, "resolved: partition"); }),
              cluster.log(1));
   BOOST_TEST(eventually([&] { return troubles(cluster, 1).empty(); }));
 }
@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(clocks_that_differ_are_said) {
     BOOST_TEST(eventually([&] {
                  return cluster.has_said(node, "the clock of node 3 is ")
                         && cluster.has_said(node,
-                                            "s ahead of that of node " + std::to_string(node));
+                                            "s ahead of the clock of node " + std::to_string(node));
                }),
                cluster.log(node));
   BOOST_TEST(eventually([&] { return troubles(cluster, 3).contains("clocks-differ"); }));
@@ -84,9 +84,8 @@ BOOST_AUTO_TEST_CASE(a_slow_disk_hands_leadership_away_and_is_said) {
   }));
   write_file(slow, "");
   BOOST_TEST(writer.gets(some_commands), last_words(cluster, 3));
-  BOOST_TEST(
-    eventually([&] { return cluster.has_said(3, "a write on the disk of node 3 takes "); }),
-    last_words(cluster, 3));
+  BOOST_TEST(eventually([&] { return cluster.has_said(3, "a disk write on node 3 takes "); }),
+             last_words(cluster, 3));
   BOOST_TEST(eventually([&] { return cluster.is_led_without(3); }), last_words(cluster, 3));
   BOOST_TEST(eventually([&] { return troubles(cluster, 3).contains("slow-disk"); }));
   writer.ends_sound(some_commands);

@@ -348,7 +348,7 @@ BOOST_AUTO_TEST_CASE(an_entity_is_restarted_goes_on_and_its_supervisors_say_so) 
     for (auto& x : node.failure())
       named
         = named
-          || (x.address() == address && x.text() == "an operator restarts it" && x.time_ms() > 0);
+          || (x.address() == address && x.text() == "restarted by an operator" && x.time_ms() > 0);
   }
   BOOST_TEST(partitions.size() == 4u);
   BOOST_TEST(restarts == 1u);
@@ -470,7 +470,7 @@ BOOST_AUTO_TEST_CASE(anybody_is_an_operator_until_there_is_one) {
   auto before = who.questions().who_am_i();
   BOOST_TEST_REQUIRE(before.has_value());
   BOOST_TEST(before->authority.may_act());
-  BOOST_TEST(before->authority.note().find("Anybody") != std::string::npos);
+  BOOST_TEST(before->authority.note().find("Everyone has operator rights") != std::string::npos);
   BOOST_TEST(who.questions().set_log_level(1, "info").has_value());
   who.create_account("en/fan", VIEWER, "another horse battery");
   who.create_account("chief", OPERATOR, "correct horse battery");
@@ -609,7 +609,8 @@ BOOST_AUTO_TEST_CASE(roles_bind_whatever_a_program_sends_and_reads) {
   auto made = chief.client().ask("team/c", team);
   BOOST_TEST(made.ok(), made.text);
   BOOST_TEST(chief.access().store().last_position("identity/chief").has_value());
-  BOOST_TEST(cluster.ask({"history", "team/rights/after"}).err.find("log in") != std::string::npos);
+  BOOST_TEST(cluster.ask({"history", "team/rights/after"}).err.find("sign in")
+             != std::string::npos);
   token_in_environment as_chief{token_of(cluster, "chief", "correct horse battery")};
   BOOST_TEST(cluster.history("team/rights/after").size() == 1);
   // Who is suspended is nobody at once.

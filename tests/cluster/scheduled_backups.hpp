@@ -34,7 +34,7 @@ inline void wait_for_backup(const real_cluster& cluster, int number) {
 }
 
 inline void check_no_failure_was_logged(const real_cluster& cluster) {
-  for (const auto* failure : {"there is no new backup", "stay as they are"})
+  for (const auto* failure : {"the scheduled backup to", "could not merge the old backups"})
     BOOST_TEST(times_logged(cluster, failure) == 0u, last_words(cluster, cluster.nodes()));
 }
 

@@ -232,8 +232,8 @@ BOOST_AUTO_TEST_CASE(a_cluster_in_two_continents_works_and_gets_a_lost_member_ba
   cluster.require_healthy();
   writer.ends_sound(5);
   // Nobody has lost anybody but the one that was killed.
-  BOOST_TEST(!cluster.has_said(1, "node 2 is not connected any more"), cluster.log(1));
-  BOOST_TEST(!cluster.has_said(2, "node 1 is not connected any more"), cluster.log(2));
+  BOOST_TEST(!cluster.has_said(1, "lost the connection to node 2"), cluster.log(1));
+  BOOST_TEST(!cluster.has_said(2, "lost the connection to node 1"), cluster.log(2));
 }
 
 /// A socket whose queue is full takes part in no handshake of TCP: whoever calls it waits for

@@ -193,10 +193,13 @@ BOOST_AUTO_TEST_CASE(a_signature_is_for_one_purpose_and_one_content) {
 BOOST_AUTO_TEST_CASE(a_password_has_8_to_1024_bytes_of_utf8) {
   for (size_t size : {8u, 1024u})
     BOOST_TEST(!check_password(std::string(size, 'x')).has_value());
-  for (size_t size : {0u, 7u, 1025u})
-    BOOST_TEST(check_password(std::string(size, 'x')).value() == "A password has 8 to 1024 bytes.");
+  for (size_t size : {0u, 7u})
+    BOOST_TEST(check_password(std::string(size, 'x')).value()
+               == "The password is too short. Use at least 8 characters.");
+  BOOST_TEST(check_password(std::string(1025, 'x')).value()
+             == "The password is too long. The limit is 1024 bytes.");
   BOOST_TEST(!check_password("пароль").has_value());
-  BOOST_TEST(check_password("not utf8 \xff").value() == "The password is not UTF-8.");
+  BOOST_TEST(check_password("not utf8 \xff").value() == "The password is not valid UTF-8.");
 }
 
 // The expected bytes are those of the reference implementation:

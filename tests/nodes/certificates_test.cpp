@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(an_authority_that_is_there_signs_for_more_nodes) {
              == "cup");
   auto third = request_for(folder, {3});
   third.cluster = "league";
-  refuses(third, "is the authority of the cluster \"cup\", not of \"league\"");
+  refuses(third, "is the certificate authority of the cluster \"cup\", not of \"league\"");
   BOOST_TEST(!std::filesystem::exists(folder / "node-3.pem"));
 }
 
@@ -148,7 +148,7 @@ BOOST_AUTO_TEST_CASE(files_that_are_there_stay_unless_they_are_to_be_replaced) {
   auto before = read_file(folder / "node-1.pem");
   auto authority = read_file(folder / "ca.pem");
   auto again = request_for(folder, {2, 1});
-  refuses(again, (folder / "node-1.pem") + " is there already; --force replaces it");
+  refuses(again, (folder / "node-1.pem") + " already exists. Use --force to replace it");
   BOOST_TEST(!std::filesystem::exists(folder / "node-2.pem"));
   again.force = true;
   make(again);
@@ -164,11 +164,11 @@ BOOST_AUTO_TEST_CASE(an_authority_that_cannot_sign_is_refused) {
   make(request_for(folder, {1}));
   std::filesystem::copy_file(folder / "node-1.key", folder / "ca.key",
                              std::filesystem::copy_options::overwrite_existing);
-  refuses(request_for(folder, {2}), "is not the key of");
+  refuses(request_for(folder, {2}), "is not the key for");
   std::filesystem::remove(folder / "ca.key");
-  refuses(request_for(folder, {2}), "nothing can be signed");
+  refuses(request_for(folder, {2}), "No certificates can be signed");
   write_file(folder / "ca.pem", "nonsense");
-  refuses(request_for(folder, {2}), "is no certificate in PEM");
+  refuses(request_for(folder, {2}), "is not a PEM certificate");
 }
 
 BOOST_AUTO_TEST_CASE(a_certificate_of_a_company_is_good_for_the_host_that_it_names) {
@@ -185,11 +185,12 @@ BOOST_AUTO_TEST_CASE(a_certificate_of_a_company_is_good_for_the_host_that_it_nam
     for (auto* host : {"alpha.example.org", "Alpha.Example.org", "10.0.0.1"})
       BOOST_TEST(check(ca, "alpha", host) == "");
   for (auto* host : {"beta.example.org", "10.0.0.2", ""})
-    BOOST_TEST(check(company.root(), "alpha", host).find("not of \"node-1\"") != std::string::npos);
+    BOOST_TEST(check(company.root(), "alpha", host).find("not for \"node-1\"")
+               != std::string::npos);
   // Whoever has this one could be any node.
   BOOST_TEST(check(company.root(), "any", "alpha.example.org") != "");
   company_authority other;
-  BOOST_TEST(check(other.root(), "alpha", "alpha.example.org").find("is not accepted by")
+  BOOST_TEST(check(other.root(), "alpha", "alpha.example.org").find("cannot be verified against")
              != std::string::npos);
 }
 
@@ -218,14 +219,14 @@ BOOST_AUTO_TEST_CASE(what_makes_no_sense_is_refused_and_nothing_is_written) {
     change(request);
     return request;
   };
-  refuses(request_for(folder, {}), "Name nodes or clients");
+  refuses(request_for(folder, {}), "Specify the nodes or clients");
   refuses(request_for(folder, {0}), "from 1 to 65535, not 0");
   refuses(request_for(folder, {65'536}), "from 1 to 65535, not 65536");
-  refuses(request_for(folder, {3, 3}), "node-3 is named twice");
+  refuses(request_for(folder, {3, 3}), "node-3 is listed twice");
   refuses(request_for(folder, std::vector<uint32_t>(257, 1)), "At most 256");
   refuses(changed([](auto& x) { x.cluster = "The Cup"; }), "The cluster's name");
   refuses(changed([](auto& x) { x.clients = {"../ann"}; }), "The client's name");
-  refuses(changed([](auto& x) { x.hosts = {"alpha,DNS:beta"}; }), "neither a host's name");
+  refuses(changed([](auto& x) { x.hosts = {"alpha,DNS:beta"}; }), "is not a valid host name");
   refuses(changed([](auto& x) { x.days = 0; }), "1 to 3650 days");
   BOOST_TEST(std::filesystem::is_empty(folder.path()));
   write_file(folder / "plain", "a file");
@@ -245,7 +246,7 @@ BOOST_AUTO_TEST_CASE(the_command_makes_them_and_names_the_files) {
   BOOST_TEST(names_host(out + "/node-2.pem", "alpha"));
   auto again = run(folder, {"certs", "--out", out, "--nodes", "2"});
   BOOST_TEST(again.status == 1);
-  BOOST_TEST(again.err.find("is there already") != std::string::npos, again.err);
+  BOOST_TEST(again.err.find("already exists") != std::string::npos, again.err);
   BOOST_TEST(run(folder, {"certs", "--out", out, "--nodes", "2", "--force"}).status == 0);
   BOOST_TEST(run(folder, {"certs", "--out", out, "--nodes", "two"}).status == 2);
 }

@@ -137,7 +137,7 @@ BOOST_AUTO_TEST_CASE(a_node_may_listen_elsewhere_than_where_others_find_it) {
   };
   BOOST_TEST(refusal("somewhere").find("must be an address of this machine with a port")
              != std::string::npos);
-  BOOST_TEST(refusal("0.0.0.0:7401").find("is beyond loopback and there is no cluster.tls")
+  BOOST_TEST(refusal("0.0.0.0:7401").find("is not a loopback address, and cluster.tls is not set")
              != std::string::npos);
 }
 
@@ -148,16 +148,15 @@ BOOST_AUTO_TEST_CASE(plain_text_beyond_loopback_is_refused_unless_it_is_asked_fo
   BOOST_TEST(!refused.usable());
   auto sentences = said(refused);
   BOOST_TEST_REQUIRE(sentences.size() == 3);
-  BOOST_TEST(
-    sentences[1].starts_with("11: cluster.nodes[2].host is beyond loopback and there is no "
-                             "cluster.tls;"),
-    sentences[1]);
+  BOOST_TEST(sentences[1].starts_with("11: cluster.nodes[2].host is not a loopback address, and "
+                                      "cluster.tls is not set;"),
+             sentences[1]);
   auto unsafe
     = check_text(changed(text, "  # settings\n", "  unsafe-plain-text-beyond-loopback = true\n"));
   BOOST_TEST(unsafe.usable());
   BOOST_TEST(said(unsafe).back()
-             == "W20: cluster.unsafe-plain-text-beyond-loopback is true: everybody on the network "
-                "can read and change everything.");
+             == "W20: cluster.unsafe-plain-text-beyond-loopback is true, so anyone on the network "
+                "can read and change all data.");
   work_folder folder;
   write_file(folder / "cluster.conf", text);
   auto file = nodes::settings_file::read(folder / "cluster.conf");

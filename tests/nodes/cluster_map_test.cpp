@@ -104,7 +104,8 @@ BOOST_AUTO_TEST_CASE(a_node_that_takes_part_is_removed_only_when_it_is_gone) {
   auto wish = wish_of(3, ChangeNode::REMOVE);
   auto refused = with_wish(map_of(4), wish, everybody_is_there);
   BOOST_TEST_REQUIRE(!refused.has_value());
-  BOOST_TEST(refused.error().text == "Node 3 is there and takes part; drain it first, or stop it.");
+  BOOST_TEST(refused.error().text
+             == "Node 3 is still connected and active. Drain it or stop it first.");
   BOOST_TEST(with_wish(map_of(4), wish, nobody_is_there).has_value());
   auto drained = with_wish(map_of(4), wish_of(3, ChangeNode::DRAIN), everybody_is_there);
   BOOST_TEST(with_wish(*drained, wish, everybody_is_there).has_value());
@@ -117,8 +118,8 @@ BOOST_AUTO_TEST_CASE(a_node_that_was_removed_comes_back_only_without_what_it_had
   auto same = with_node(map, node_of(3), false);
   BOOST_TEST_REQUIRE(!same.has_value());
   BOOST_TEST(same.error().text
-             == "Node 3 was removed from the cluster; empty its data directory to let it join as "
-                "a new one.");
+             == "Node 3 was removed from the cluster. Empty its data directory to let it join as "
+                "a new node.");
   BOOST_TEST(with_node(map, node_of(3, 2), false).has_value());
 }
 

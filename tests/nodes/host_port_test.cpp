@@ -35,17 +35,17 @@ BOOST_AUTO_TEST_CASE(names_and_addresses_are_read_and_written_alike) {
 }
 
 BOOST_AUTO_TEST_CASE(what_is_no_address_is_refused_in_one_sentence_that_quotes_it) {
-  is_refused("", "\"\" is not HOST:PORT: it has no port.");
-  is_refused("localhost", "\"localhost\" is not HOST:PORT: it has no port.");
-  is_refused("[::1]", "it has no port");
-  is_refused(":7401", "it has no host");
-  is_refused("[]:7401", "it has no host");
-  is_refused("::1:7401", "an IPv6 address stands in brackets");
-  is_refused("[::1:7401", "an IPv6 address stands in brackets");
-  is_refused("[league]:7401", "there is no IPv6 address in the brackets");
-  is_refused("[::1%]:7401", "there is no IPv6 address in the brackets");
-  is_refused("[fe80::1%eth/0]:80", "there is no IPv6 address in the brackets");
-  is_refused("local host:7401", "letters, digits, hyphens and points only");
+  is_refused("", "\"\" is not a valid HOST:PORT address: the port is missing.");
+  is_refused("localhost", "\"localhost\" is not a valid HOST:PORT address: the port is missing.");
+  is_refused("[::1]", "the port is missing");
+  is_refused(":7401", "the host is missing");
+  is_refused("[]:7401", "the host is missing");
+  is_refused("::1:7401", "an IPv6 address must be in brackets");
+  is_refused("[::1:7401", "an IPv6 address must be in brackets");
+  is_refused("[league]:7401", "the brackets do not contain an IPv6 address");
+  is_refused("[::1%]:7401", "the brackets do not contain an IPv6 address");
+  is_refused("[fe80::1%eth/0]:80", "the brackets do not contain an IPv6 address");
+  is_refused("local host:7401", "only letters, digits, hyphens and dots");
   is_refused("http://localhost:7401", "brackets");
   is_refused(std::string(300, 'a') + ":7401", "at most 253 bytes");
 }
@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(what_is_no_address_is_refused_in_one_sentence_that_quotes_i
 BOOST_AUTO_TEST_CASE(a_port_is_a_whole_number_from_1_to_65535) {
   for (auto* port :
        {"", "0", "65536", "-1", "+1", " 1", "1 ", "x", "7401x", "99999999999999999999"})
-    is_refused(std::string{"localhost:"} + port, "a port is a whole number from 1 to 65535");
+    is_refused(std::string{"localhost:"} + port, "the port must be a whole number from 1 to 65535");
 }
 
 BOOST_AUTO_TEST_CASE(a_list_is_separated_by_commas_and_names_each_node_once) {

@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(a_log_that_cannot_be_written_is_one_sentence) {
   log_settings how;
   how.file = "/proc/no/such/folder/log";
   auto wrong = use_log(how, "node-1");
-  BOOST_TEST(wrong.starts_with("The log /proc/no/such/folder/log cannot be written: "), wrong);
+  BOOST_TEST(wrong.starts_with("The log file /proc/no/such/folder/log cannot be written: "), wrong);
 }
 
 BOOST_AUTO_TEST_CASE(a_node_logs_where_its_configuration_says) {
@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(a_node_logs_where_its_configuration_says) {
                 {program, "front", "--config", folder / "node.conf", "--listen",
                  "127.0.0.1:" + std::to_string(free_port())}};
   auto logged = [&] { return read_file(folder / "node.log"); };
-  for (int i = 0; i < 600 && logged().find("serves http") == std::string::npos; ++i)
+  for (int i = 0; i < 600 && logged().find("serving http") == std::string::npos; ++i)
     ::usleep(100'000);
   front.send(SIGTERM);
   auto ended = front.wait();

@@ -390,11 +390,11 @@ BOOST_AUTO_TEST_CASE(challenges_are_those_of_one_node_and_end) {
   nodes::identity_key key{{}};
   auto why
     = [&](operator_gate& at, int64_t now_ms) { return at.open(proof, key, now_ms).error().text; };
-  BOOST_TEST(why(gate, 1'000).find("not one of this node") != std::string::npos);
+  BOOST_TEST(why(gate, 1'000).find("not issued by this node") != std::string::npos);
   proof.set_challenge(challenge);
-  BOOST_TEST(why(other, 1'000).find("not one of this node") != std::string::npos);
-  BOOST_TEST(why(gate, 1'001 + challenge_ms).find("too old") != std::string::npos);
-  BOOST_TEST(why(gate, 1'000).find("no TLS") != std::string::npos);
+  BOOST_TEST(why(other, 1'000).find("not issued by this node") != std::string::npos);
+  BOOST_TEST(why(gate, 1'001 + challenge_ms).find("has expired") != std::string::npos);
+  BOOST_TEST(why(gate, 1'000).find("does not use TLS") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(sessions_are_believed_by_whoever_has_the_key_and_end) {
@@ -409,7 +409,7 @@ BOOST_AUTO_TEST_CASE(sessions_are_believed_by_whoever_has_the_key_and_end) {
   BOOST_TEST_REQUIRE(holder.has_value());
   BOOST_TEST(holder->name == "client-ada");
   BOOST_TEST(holder->role == OPERATOR);
-  BOOST_TEST(read_session(key, session.token(), 5'000).error().text.find("is over")
+  BOOST_TEST(read_session(key, session.token(), 5'000).error().text.find("has expired")
              != std::string::npos);
   BOOST_TEST(read_session(other, session.token(), 0).error().code == UNAUTHENTICATED);
   for (std::string wrong : {"session.abc", "session.", "session..", ""})

@@ -57,9 +57,9 @@ BOOST_AUTO_TEST_CASE(every_record_of_every_entity_is_read_to_the_first_that_is_n
   auto found = check(store);
   BOOST_TEST(found.unreadable == 3u);
   const std::vector<std::string> problems{
-    "referee/en/jo is of a kind that this program does not have",
-    "record 2 of team-manager/en has an event that this program does not know",
-    "record 2 of team/en/arsenal-fc is no record"};
+    "referee/en/jo has an entity type that this program does not support",
+    "record 2 of team-manager/en has an event that this program does not recognise",
+    "record 2 of team/en/arsenal-fc cannot be parsed"};
   BOOST_TEST(found.problems == problems, boost::test_tools::per_element());
 }
 
@@ -73,5 +73,5 @@ BOOST_AUTO_TEST_CASE(a_snapshot_of_a_newer_program_is_not_understood) {
   batch.put_snapshot(manager, 1, snapshot.SerializeAsString());
   write(store, std::move(batch));
   BOOST_TEST(check(store).problems.front()
-             == "the snapshot of team-manager/en has parts that this program does not know");
+             == "the snapshot of team-manager/en has fields that this program does not recognise");
 }

@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(a_trouble_is_told_when_it_begins_and_when_it_ends) {
   auto ended = book.update({});
   BOOST_TEST_REQUIRE(ended.size() == 1u);
   BOOST_TEST(!ended[0].begins);
-  BOOST_TEST(ended[0].text == "this is over: " + behind.text());
+  BOOST_TEST(ended[0].text == "resolved: " + behind.text());
 }
 
 BOOST_AUTO_TEST_CASE(partitions_with_the_same_reason_share_a_sentence) {
@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(the_memory_that_a_service_is_given_is_found_and_too_little_
   put("sys/fs/cgroup/system.slice/memory.max", "134217728");
   const nodes::process_limits limits{100, nodes::memory_of_groups(root.path()), 1U << 29};
   const auto warnings = nodes::warnings_of(limits);
-  BOOST_TEST(warnings.at(0).starts_with("this node has 128 MiB of memory and needs 256 MiB"));
-  BOOST_TEST(warnings.at(1).starts_with("this node may open 100 files and needs 512"));
-  BOOST_TEST(nodes::refusal_of(limits).ends_with("raise the limit (ulimit -v)."));
+  BOOST_TEST(warnings.at(0).starts_with("this node has 128 MiB of memory but needs 256 MiB"));
+  BOOST_TEST(warnings.at(1).starts_with("this node is limited to 100 open files but needs 512"));
+  BOOST_TEST(nodes::refusal_of(limits).ends_with("Raise the limit (ulimit -v)."));
 }

@@ -70,17 +70,17 @@ BOOST_AUTO_TEST_CASE(a_node_of_the_first_release_gets_nothing_that_it_would_misr
   update.set_suspended(true);
   BOOST_TEST(why(update).empty());
   BOOST_TEST(why(AccountInvite{}).empty());
-  BOOST_TEST(why(AccountUnlock{}) == "does not know account.unlock");
+  BOOST_TEST(why(AccountUnlock{}) == "does not support account.unlock");
   ResultCreate result;
   result.mutable_score()->set_award(TO_AWAY);
   BOOST_TEST(why(result).empty());
   result.mutable_score()->set_award(TO_NOBODY);
-  BOOST_TEST(why(result) == "does not know the value TO_NOBODY of result.create");
+  BOOST_TEST(why(result) == "does not support the value TO_NOBODY of result.create");
   FixtureListGenerate list;
   list.add_fixtures()->set_date("2026-09-05");
   BOOST_TEST(why(list).empty());
   list.add_fixtures()->set_state(POSTPONED);
-  BOOST_TEST(why(list) == "does not know the field state of fixturelist.generate");
+  BOOST_TEST(why(list) == "does not support the field state of fixturelist.generate");
 }
 
 BOOST_AUTO_TEST_CASE(a_node_of_the_second_release_gets_nothing_that_it_would_misread) {
@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(a_node_of_the_second_release_gets_nothing_that_it_would_mis
   FixtureListGenerate list;
   list.set_create_only(true);
   BOOST_TEST(unfit_for_revision(2, list, true)
-             == "does not know the field create_only of fixturelist.generate");
+             == "does not support the field create_only of fixturelist.generate");
   BOOST_TEST(unfit_for_revision(3, list, true).empty());
 }
 

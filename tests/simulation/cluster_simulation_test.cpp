@@ -350,7 +350,8 @@ BOOST_AUTO_TEST_CASE(the_image_of_a_running_node_loses_commands_unless_histories
   int conflicts = 0;
   for (uint64_t seed = 1; seed <= 10; ++seed) {
     const auto unprotected = run_seed(seed, 3, false).problems;
-    if (!unprotected.empty() && unprotected.front().find("is gone") != std::string::npos) {
+    if (!unprotected.empty()
+        && unprotected.front().find("was silently lost") != std::string::npos) {
       BOOST_TEST_MESSAGE("seed " << seed << ": " << unprotected.front());
       ++losses;
     }

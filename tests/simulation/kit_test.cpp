@@ -161,7 +161,7 @@ BOOST_AUTO_TEST_CASE(a_deferred_answer_is_waited_for) {
     const auto start_ms = cluster.now_ms();
     BOOST_TEST(cluster.ask<kit::Wait>("key: 'x' after_ms: 86400000").error().text == "Time is up.");
     BOOST_TEST(cluster.now_ms() >= start_ms + 86'400'000);
-    check_contains(cluster.ask<kit::Wait>("key: 'x'").error().text, "has deferred its answer");
+    check_contains(cluster.ask<kit::Wait>("key: 'x'").error().text, "deferred its answer");
   });
 }
 
@@ -174,7 +174,7 @@ BOOST_AUTO_TEST_CASE(a_later_answer_of_the_wrong_type_is_not_given) {
 BOOST_AUTO_TEST_CASE(a_message_from_outside_needs_the_key_of_its_first_receiver) {
   simulation cluster{kit::application(), 1, no_faults};
   check_contains(cluster.ask<kit::Wait>("second: 'x' after_ms: 10").error().text,
-                 "needs the fields that name its receiver: {key}");
+                 "identifies its receiver. Fill in every field of {key}");
 }
 
 BOOST_AUTO_TEST_CASE(a_short_test_has_faults) {

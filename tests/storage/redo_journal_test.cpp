@@ -209,7 +209,8 @@ BOOST_AUTO_TEST_CASE(damage_before_the_last_record_is_refused) {
     flip_byte(after.path() / "journal", offset);
     const auto error = refusal_to_open(after.path());
     BOOST_TEST((error.code == error_code::damaged), error.text);
-    BOOST_TEST(error.text.find("lacks a record before record") != std::string::npos, error.text);
+    BOOST_TEST(error.text.find("is missing a record before record") != std::string::npos,
+               error.text);
   }
 }
 
@@ -222,11 +223,11 @@ BOOST_AUTO_TEST_CASE(a_journal_that_is_missing_or_of_another_store_is_refused) {
                 fs::copy_options::overwrite_existing);
   auto error = refusal_to_open(folder.path());
   BOOST_TEST((error.code == error_code::damaged));
-  BOOST_TEST(error.text.find("is not that of this store") != std::string::npos, error.text);
+  BOOST_TEST(error.text.find("does not belong to this store") != std::string::npos, error.text);
   fs::remove(folder.path() / "journal");
   error = refusal_to_open(folder.path());
   BOOST_TEST((error.code == error_code::damaged));
-  BOOST_TEST(error.text.find("is missing") != std::string::npos, error.text);
+  BOOST_TEST(error.text.find("is missing, so") != std::string::npos, error.text);
 }
 
 BOOST_AUTO_TEST_CASE(a_journal_that_was_cut_short_is_refused) {
@@ -280,7 +281,7 @@ BOOST_AUTO_TEST_CASE(a_journal_that_begins_behind_the_data_file_is_refused) {
                 fs::copy_options::overwrite_existing);
   const auto error = refusal_to_open(folder.path());
   BOOST_TEST((error.code == error_code::damaged));
-  BOOST_TEST(error.text.find("begins with record 2 and data.mdb ends with record 0")
+  BOOST_TEST(error.text.find("begins with record 2 but data.mdb ends with record 0")
                != std::string::npos,
              error.text);
 }
@@ -328,7 +329,7 @@ BOOST_AUTO_TEST_CASE(a_journal_that_is_older_than_the_data_file_is_refused) {
   write_rounds(folder.path(), 3);
   fs::copy_file(earlier.path() / "journal", folder.path() / "journal",
                 fs::copy_options::overwrite_existing);
-  check_accepted(folder.path(), 8 + 9, "is older than the data.mdb beside it");
+  check_accepted(folder.path(), 8 + 9, "is older than its data.mdb");
 }
 
 BOOST_AUTO_TEST_CASE(records_that_became_zeros_are_missed) {
@@ -339,7 +340,7 @@ BOOST_AUTO_TEST_CASE(records_that_became_zeros_are_missed) {
     std::fstream bytes{folder.path() / "journal", std::ios::in | std::ios::out | std::ios::binary};
     bytes.seekp(static_cast<std::streamoff>((1 + 2 * (2 - lost)) * redo_journal::block_bytes));
     bytes << std::string(2 * lost * redo_journal::block_bytes, '\0') << std::flush;
-    check_accepted(folder.path(), 8 - lost, "has zeros where records were");
+    check_accepted(folder.path(), 8 - lost, "contains zeros in place of records");
   }
 }
 
@@ -350,7 +351,7 @@ BOOST_AUTO_TEST_CASE(a_journal_without_its_data_file_is_refused) {
     fs::remove(folder.path() / "data.mdb");
     if (is_empty)
       std::ofstream{folder.path() / "data.mdb"};
-    check_accepted(folder.path(), 0, "is missing or empty, although its journal is there");
+    check_accepted(folder.path(), 0, "is missing or empty although its journal exists");
   }
 }
 

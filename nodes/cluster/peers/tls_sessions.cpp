@@ -197,11 +197,9 @@ void note(const SSL* ssl, int where, int value) {
     note_alert(ssl, (where & SSL_CB_WRITE) != 0, value);
   else if (where == SSL_CB_ACCEPT_EXIT && value <= 0 && ERR_peek_last_error() != 0)
     // Bytes that are no TLS are answered with none.
-    explain(
-      ssl,
-      std::string{
-        "was rejected: it does not use TLS, or uses a version that this node does not support ("}
-        + newest_error() + ')');
+    explain(ssl, std::string{"was rejected: it connected without TLS, or with a version that this "
+                             "node does not support ("}
+                   + newest_error() + ')');
 }
 
 /// With the end of a connection.
