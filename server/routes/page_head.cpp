@@ -75,13 +75,12 @@ public:
     return at == names_.end() ? team : at->second;
   }
 
-  /// "Ash Rovers 2–1 Elm Town", "Ash Rovers – Elm Town (postponed)".
+  /// "Ash Rovers 2–1 Elm Town", "Ash Rovers v Elm Town (postponed)".
   std::string pair(const Fixture& x) const {
     const auto outcome = actors::outcome_text(x, rules_, dash);
     if (x.has_score())
       return name(x.home()) + ' ' + outcome + ' ' + name(x.away());
-    return name(x.home()) + ' ' + dash + ' ' + name(x.away())
-           + (outcome.empty() ? "" : " (" + outcome + ')');
+    return name(x.home()) + " v " + name(x.away()) + (outcome.empty() ? "" : " (" + outcome + ')');
   }
 
   /// With the day of a match that is to come.

@@ -191,6 +191,6 @@ BOOST_FIXTURE_TEST_CASE(names_that_make_no_address_are_refused_at_once, fixture)
   BOOST_TEST_REQUIRE((refused.wait_for(std::chrono::seconds{20}) == std::future_status::ready));
   auto why = refused.get();
   BOOST_TEST(why.code == INVALID_ARGUMENT);
-  BOOST_TEST(why.text.find("address of more than 200 bytes") != std::string::npos, why.text);
+  BOOST_TEST(why.text.find("address would exceed 200 bytes") != std::string::npos, why.text);
   BOOST_TEST(!partition->has_next_message());
 }

@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(a_context_that_does_not_answer_fails_at_once_and_slows_no_o
   BOOST_TEST(refused.status == 503);
   BOOST_TEST(json::parse(refused.body)["code"] == "unavailable", refused.body);
   BOOST_TEST(!refused.header("retry-after").empty());
-  BOOST_TEST(refused.body.find("sponsor-manager does not answer") != std::string::npos,
+  BOOST_TEST(refused.body.find("(sponsor-manager) is not responding") != std::string::npos,
              refused.body);
   BOOST_TEST(node.ask("GET", teams, {admin}).status == 200);
   BOOST_TEST(metric(node, R"(touchline_front_breaker_state{context="team-manager"})") == 0);

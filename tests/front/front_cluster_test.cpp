@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_CASE(idle_clients_do_not_take_the_files_that_nodes_need) {
                      ::setrlimit(RLIMIT_NOFILE, &limit);
                    }};
   x.start_all();
-  BOOST_TEST(x.cluster.has_said(1, "this process may open 300 files"), x.cluster.log(1));
+  BOOST_TEST(x.cluster.has_said(1, "the open file limit is 300,"), x.cluster.log(1));
   std::vector<std::unique_ptr<http_client>> idle;
   for (int i = 0; i < clients; ++i)
     idle.push_back(std::make_unique<http_client>(x.port(1)));
@@ -214,7 +214,7 @@ BOOST_AUTO_TEST_CASE(fronts_serve_a_cluster_that_has_operators_and_lets_no_other
   BOOST_TEST(eventually([&] {
     auto refused = x.cluster.ask(
       {"send", "--id", "nobodys", "team.create", "league=en.1", "team=nobodys", "name=Nobody's"});
-    return refused.status != 0 && refused.err.find("has operators") != std::string::npos;
+    return refused.status != 0 && refused.err.find("requires authentication") != std::string::npos;
   }));
   for (uint32_t node : {1U, 2U, 3U}) {
     auto made = ask(x.port(node), "POST", teams, shown,
@@ -249,7 +249,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_is_served_by_its_nodes_alone) {
   work_folder folder;
   auto ended = run(folder, {"front", "--connect", "127.0.0.1:1"});
   BOOST_TEST(ended.status != 0);
-  BOOST_TEST(ended.err.find("give the file a section front") != std::string::npos, ended.err);
+  BOOST_TEST(ended.err.find("Add a front section") != std::string::npos, ended.err);
 }
 
 BOOST_AUTO_TEST_CASE(a_front_that_would_show_passwords_to_the_network_is_refused) {

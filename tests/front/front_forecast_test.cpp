@@ -123,12 +123,13 @@ BOOST_FIXTURE_TEST_CASE(a_forecast_is_made_once_for_all_and_anew_when_the_season
 
 BOOST_FIXTURE_TEST_CASE(a_question_is_refused_in_a_sentence_when_it_is_wrong_or_one_of_too_many,
                         league_in_march) {
-  for (const auto& [query, said] : {std::pair{"runs=0", "runs is a number from 1 to 10000."},
-                                    std::pair{"runs=10001", "runs is a number from 1 to 10000."},
-                                    std::pair{"days=401", "days is a number from 1 to 400."},
-                                    std::pair{"after=soon", "\"after takes a round"},
-                                    std::pair{"if=Bochum%3D1-0", "\"if takes a match to come"},
-                                    std::pair{"colour=red", "There is no parameter colour"}}) {
+  for (const auto& [query, said] :
+       {std::pair{"runs=0", "`runs` must be a number from 1 to 10000."},
+        std::pair{"runs=10001", "`runs` must be a number from 1 to 10000."},
+        std::pair{"days=401", "`days` must be a number from 1 to 400."},
+        std::pair{"after=soon", "is not a valid value for after. Give a round"},
+        std::pair{"if=Bochum%3D1-0", "is not a valid value for if. It does not name two teams"},
+        std::pair{"colour=red", "Unknown parameter colour"}}) {
     const auto reply = get(1, std::string{"/forecast?"} + query);
     BOOST_TEST(reply.status == 422, query);
     BOOST_TEST(reply.body.find(said) != std::string::npos, reply.body);
@@ -153,7 +154,7 @@ BOOST_FIXTURE_TEST_CASE(a_question_is_refused_in_a_sentence_when_it_is_wrong_or_
   auto refused = 0;
   for (auto& asker : askers) {
     const auto reply = asker->receive();
-    if (reply.body.find("Too many answers") == std::string::npos)
+    if (reply.body.find("Too many long-running reads") == std::string::npos)
       continue;
     ++refused;
     BOOST_TEST(reply.header("retry-after") == "1");

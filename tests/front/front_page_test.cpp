@@ -172,10 +172,10 @@ BOOST_AUTO_TEST_CASE(an_address_says_what_it_is_about_in_the_words_of_the_league
   };
   BOOST_TEST(about("match/1") == "ash FC 2–1 elm FC | Sunday League 2022-23 · Matchday 1");
   BOOST_TEST(about("match/2")
-             == "elm FC – ash FC | Sunday League 2022-23 · Matchday 2 · 2022-09-03 15:00 · "
+             == "elm FC v ash FC | Sunday League 2022-23 · Matchday 2 · 2022-09-03 15:00 · "
                 "Recreation Ground");
   BOOST_TEST(about("team/ash/squad")
-             == "ash FC · Sunday League 2022-23 | ash FC 2–1 elm FC · 2022-09-03 15:00 elm FC – "
+             == "ash FC · Sunday League 2022-23 | ash FC 2–1 elm FC · 2022-09-03 15:00 elm FC v "
                 "ash FC");
   BOOST_TEST(about("fixtures/Matchday%201")
              == "Sunday League 2022-23 · Matchday 1 | ash FC 2–1 elm FC");
@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(an_address_says_what_it_is_about_in_the_words_of_the_league
   first.mutable_score()->set_award(TO_HOME);
   BOOST_TEST(about("match/1").starts_with("ash FC 0–0 (home walkover) elm FC |"), about("match/1"));
   next.set_state(POSTPONED);
-  BOOST_TEST(about("match/2").starts_with("elm FC – ash FC (postponed) |"), about("match/2"));
+  BOOST_TEST(about("match/2").starts_with("elm FC v ash FC (postponed) |"), about("match/2"));
 }
 
 BOOST_AUTO_TEST_CASE(what_a_league_says_of_itself_stays_text) {

@@ -618,7 +618,7 @@ BOOST_AUTO_TEST_CASE(every_operation_of_the_document_is_served) {
       BOOST_TEST(reply.status >= 200, method << ' ' << target);
       BOOST_TEST(reply.status < 500, method << ' ' << target << ' ' << reply.body);
       BOOST_TEST(reply.status != 405, method << ' ' << target);
-      BOOST_TEST(reply.body.find("Nothing is served") == std::string::npos, target);
+      BOOST_TEST(reply.body.find("This path does not exist") == std::string::npos, target);
       auto has_token = !operation["security"].empty();
       if (has_token)
         BOOST_TEST(league.node.ask(method, target, {}, body).status == 401,

@@ -497,7 +497,7 @@ BOOST_AUTO_TEST_CASE(a_text_in_the_url_that_is_not_utf8_is_refused_before_anythi
   request.path = "/v1/leagues/%FF/seasons/2022-23/table";
   auto read = read_message(routes.match(request.method, request.path), request);
   BOOST_TEST_REQUIRE(!read);
-  BOOST_TEST(read.error().detail == "The field league is not UTF-8.");
+  BOOST_TEST(read.error().detail == "The field league is not valid UTF-8.");
 }
 
 BOOST_AUTO_TEST_CASE(only_two_messages_need_no_token) {

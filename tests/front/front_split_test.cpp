@@ -38,7 +38,7 @@ bool is_unready_because(uint16_t port, const std::string& reason) {
 
 BOOST_AUTO_TEST_CASE(a_first_server_that_lost_its_data_waits_for_its_peers_and_rejoins) {
   real_cluster cluster;
-  start_first_server(cluster, "listens on");
+  start_first_server(cluster, "is listening on");
   cluster.start(2);
   cluster.start(3);
   cluster.require_healthy();
@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(a_first_server_that_lost_its_data_waits_for_its_peers_and_r
     cluster.stop(node);
 
   cluster.wipe(1);
-  start_first_server(cluster, "this node has had peers");
+  start_first_server(cluster, "this node used to have peers");
   BOOST_TEST(cluster.has_said(1, cluster.folder() / "peers/node-1"), cluster.log(1));
   cluster.start(2);
   cluster.start(3);
@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(a_node_restored_beside_its_old_peers_is_not_ready_and_says_
     BOOST_TEST_REQUIRE(done.status == 0, done.err);
     cluster.start(restored);
     BOOST_TEST_REQUIRE(
-      eventually([&] { return is_unready_because(served.port(restored), "another cluster"); }),
+      eventually([&] { return is_unready_because(served.port(restored), "a different cluster"); }),
       last_words(cluster, 3));
 
     for (const uint32_t node : {restored, 2U})
@@ -96,7 +96,7 @@ BOOST_AUTO_TEST_CASE(a_node_restored_beside_its_old_peers_is_not_ready_and_says_
       = cluster.ask_at(restored, {"send", "team.create", "league=x.1", "name=Lost", "--id", "lost",
                                   "--config", folder / "short.conf"});
     BOOST_TEST(refused.status == 1);
-    BOOST_TEST(refused.err.find("another cluster") != std::string::npos, refused.err);
+    BOOST_TEST(refused.err.find("a different cluster") != std::string::npos, refused.err);
     served.require_ready(2);
     BOOST_TEST(create_team(cluster, 2, "Kept" + std::to_string(restored)).status == 0);
 
@@ -130,7 +130,7 @@ BOOST_AUTO_TEST_CASE(a_second_process_under_one_id_is_not_ready) {
   write_file(folder / "copy.conf", config);
   const process duplicate{folder, {program, "node", "--config", folder / "copy.conf", "--id", "3"}};
   const auto port = static_cast<uint16_t>(prefix * 10 + 3);
-  BOOST_TEST(eventually([&] { return is_unready_because(port, "already runs under its id"); }),
+  BOOST_TEST(eventually([&] { return is_unready_because(port, "is already running with its id"); }),
              duplicate.error_so_far());
   served.require_ready(3);
 }

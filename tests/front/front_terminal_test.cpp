@@ -37,7 +37,8 @@ struct own_node {
   }
 
   std::string where() const {
-    return "The page is at http://127.0.0.1:" + std::to_string(port) + "/; Ctrl-C ends.";
+    return "Open http://127.0.0.1:" + std::to_string(port)
+           + "/ in a browser. Press Ctrl-C to stop.";
   }
 
   http_reply get(const std::string& path) const { return http_client{port}.ask("GET", path); }
@@ -103,11 +104,11 @@ BOOST_AUTO_TEST_CASE(a_season_that_takes_its_time_is_seen_and_goes_on_where_ctrl
     terminal.wait_for("3/380");
     BOOST_TEST(node.get(table).status == 200);
     terminal.type(ctrl_c);
-    terminal.wait_for("the same command goes on where it was.");
+    terminal.wait_for("Run the same command again to resume.");
     BOOST_TEST(terminal.wait_for_end() == 130);
   }
   pseudo_terminal terminal{node.command()};
-  terminal.wait_for("of 380 results are recorded already");
+  terminal.wait_for("of 380 results are already recorded");
   terminal.wait_for(node.where());
   terminal.type(ctrl_c);
   BOOST_TEST(terminal.wait_for_end() == 0);
@@ -117,9 +118,9 @@ BOOST_AUTO_TEST_CASE(a_port_that_somebody_else_has_costs_the_page_and_not_the_se
   own_node node;
   other_listener other{node.port};
   pseudo_terminal terminal{node.command()};
-  auto why = terminal.wait_for("to have one.");
-  BOOST_TEST(why.find("There is no page: The address 127.0.0.1:" + std::to_string(node.port)
-                      + " cannot be used: Address already in use.")
+  auto why = terminal.wait_for("Set front.listen to an address other than");
+  BOOST_TEST(why.find("Cannot serve the web page. The address 127.0.0.1:"
+                      + std::to_string(node.port) + " cannot be used: Address already in use.")
                != std::string::npos,
              why);
   terminal.wait_for("Manchester City FC");
@@ -131,7 +132,7 @@ BOOST_AUTO_TEST_CASE(without_a_terminal_it_ends_with_the_season) {
   auto played = run(node.folder, node.command(), "");
   BOOST_TEST(played.status == 0, played.err);
   BOOST_TEST(played.out.find("Manchester City FC") != std::string::npos);
-  BOOST_TEST(played.err.find("The page") == std::string::npos, played.err);
+  BOOST_TEST(played.err.find("Open http") == std::string::npos, played.err);
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_section_front_is_said_before_the_season) {
