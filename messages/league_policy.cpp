@@ -145,7 +145,7 @@ std::string league_policy::tenant_of(std::string_view address) const {
   return pyramid_of_address(address);
 }
 
-std::optional<std::string> league_policy::check_tenant(std::string_view tenant) const {
+std::optional<phrase> league_policy::check_tenant(std::string_view tenant) const {
   static constexpr field_name account_league{"access.account-league",
                                              "The league's key in the account name"};
   if (auto wrong = check_key(account_league, tenant))
@@ -158,9 +158,9 @@ std::optional<std::string> league_policy::check_tenant(std::string_view tenant) 
   return std::nullopt;
 }
 
-std::optional<std::string> league_policy::check_rights(const std::string& account, Role role,
-                                                       const key_list& teams,
-                                                       const key_list& sponsors) const {
+std::optional<phrase> league_policy::check_rights(const std::string& account, Role role,
+                                                  const key_list& teams,
+                                                  const key_list& sponsors) const {
   if ((role == TEAM_OWNER || role == SPONSOR) && tenant_of_account(account).empty())
     return phrase("access.account-needs-league",
                   "A club official's or sponsor's account must belong to a league. Write its name "

@@ -20,10 +20,9 @@ public:
   std::optional<std::string_view> key_part(std::string_view function,
                                            std::string_view value) const override;
   std::string tenant_of(std::string_view address) const override;
-  std::optional<std::string> check_tenant(std::string_view tenant) const override;
-  std::optional<std::string> check_rights(const std::string& account, Role role,
-                                          const key_list& teams,
-                                          const key_list& sponsors) const override;
+  std::optional<phrase> check_tenant(std::string_view tenant) const override;
+  std::optional<phrase> check_rights(const std::string& account, Role role, const key_list& teams,
+                                     const key_list& sponsors) const override;
 
   about_words words_for(int about) const override;
   bool is_about(const Grant& who, int about, const message& body) const override;

@@ -60,13 +60,12 @@ std::string access_policy::tenant_of(std::string_view) const {
   return {};
 }
 
-std::optional<std::string> access_policy::check_tenant(std::string_view) const {
+std::optional<phrase> access_policy::check_tenant(std::string_view) const {
   return "An account's name cannot contain a slash.";
 }
 
-std::optional<std::string> access_policy::check_rights(const std::string&, Role,
-                                                       const key_list& teams,
-                                                       const key_list& sponsors) const {
+std::optional<phrase> access_policy::check_rights(const std::string&, Role, const key_list& teams,
+                                                  const key_list& sponsors) const {
   if (teams.empty() && sponsors.empty())
     return std::nullopt;
   return "This application does not use the fields `teams` and `sponsors`. Leave them out.";

@@ -60,12 +60,11 @@ public:
   virtual std::string tenant_of(std::string_view address) const;
 
   /// What is wrong with the part of an account's name before the slash, if anything.
-  virtual std::optional<std::string> check_tenant(std::string_view tenant) const;
+  virtual std::optional<phrase> check_tenant(std::string_view tenant) const;
 
   /// What is wrong with the teams and sponsors of an account in a role, if anything.
-  virtual std::optional<std::string> check_rights(const std::string& account, Role role,
-                                                  const key_list& teams,
-                                                  const key_list& sponsors) const;
+  virtual std::optional<phrase> check_rights(const std::string& account, Role role,
+                                             const key_list& teams, const key_list& sponsors) const;
 
   // -- sending; see check_permission --------------------------------------------------------------
 

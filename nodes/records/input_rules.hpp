@@ -2,6 +2,8 @@
 // FIELD=VALUE.
 #pragma once
 
+#include "touchline/phrase.hpp"
+
 #include <nlohmann/json_fwd.hpp>
 
 #include <optional>
@@ -23,7 +25,7 @@ struct field_mistake {
   /// Where it is: "fee.minor_units".
   std::string path;
   /// One sentence.
-  std::string text;
+  phrase text;
 };
 
 /// The fields of a type that must be written even when they are 0 or false.

@@ -3,6 +3,7 @@
 #include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/help_layout.hpp"
+#include "server/commands/demo_command.hpp"
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
@@ -25,6 +26,8 @@ public:
   std::shared_ptr<void> add(CLI::App& app, chosen_command& chosen) const override {
     auto args = std::make_shared<league_arguments>();
     // A command joins the group that `app` has when the command is added.
+    app.group(help_groups::try_it);
+    add_demo_command(app, chosen);
     app.group("Run a league");
     add_season_commands(app, *args, chosen);
     app.get_subcommand("run")->group(help_groups::try_it);
