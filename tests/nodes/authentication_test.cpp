@@ -419,7 +419,7 @@ BOOST_AUTO_TEST_CASE(no_password_and_no_token_is_in_the_data_file) {
   guard.restart();
   auto bytes = read_file(guard.node.data_file());
   BOOST_TEST(bytes.find("en/jane") != std::string::npos);
-  for (auto& secret : {password, wrong_password, token, token.substr(0, token.find('.')),
+  for (auto& hidden : {password, wrong_password, token, token.substr(0, token.find('.')),
                        token.substr(token.find('.') + 1)})
-    BOOST_TEST(bytes.find(secret) == std::string::npos);
+    BOOST_TEST(bytes.find(hidden) == std::string::npos);
 }
