@@ -18,20 +18,20 @@ phrase not_in_league(const std::string& team) {
 
 phrase squad_full(const TeamDetails& team) {
   return phrase("squad.full",
-                "The {team} squad is full: it has {players, plural, one {# player} other {# "
+                "{team} already have a full squad of {players, plural, one {# player} other {# "
                 "players}}, including any pending transfers. Release a player first.",
                 {{"team", team.name()}, {"players", taken_places(team)}});
 }
 
 phrase squad_at_minimum(const TeamDetails& team) {
   return phrase("squad.at-minimum",
-                "The {team} squad has only {players, plural, one {# player} other {# players}} and "
-                "would fall below the league's minimum. Register another player first.",
+                "{team} have only {players, plural, one {# player} other {# players}} and would "
+                "fall below the league's minimum squad size. Register another player first.",
                 {{"team", team.name()}, {"players", settled_players(team)}});
 }
 
 phrase unknown_shirt(const TeamDetails& team, uint32_t shirt_number) {
-  return phrase("squad.unknown-shirt", "No {team} player wears number {number}.",
+  return phrase("squad.unknown-shirt", "No player wears number {number} for {team}.",
                 {{"team", team.name()}, {"number", shirt_number}});
 }
 

@@ -73,7 +73,7 @@ template <class Message>
 std::optional<refusal> check_squad_revision(const TeamDetails& team, const Message& message) {
   if (!is_out_of_date(message, squad_revision(team)))
     return std::nullopt;
-  return changed_since_seen(phrase("squad.subject", "The {team} squad", {{"team", team.name()}}));
+  return changed_since_seen(phrase("squad.subject", "{team}'s squad", {{"team", team.name()}}));
 }
 
 /// Whether the team let this player go, by key and name: he comes back as the same player.
