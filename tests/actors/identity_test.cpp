@@ -36,10 +36,11 @@ constexpr int64_t noon = 1'700'000'000'000;
 const std::string proof(actors::proof_bytes, 'p');
 const std::string wrong_proof(actors::proof_bytes, 'w');
 const std::string new_proof(actors::proof_bytes, 'n');
-const std::string wrong_password = "unauthenticated: The account or its password is wrong.";
-const std::string used_invitation
-  = "conflict: This invitation is used or void; ask an administrator for a new one.";
-const std::string bad_token = "unauthenticated: The token is expired or revoked; log in again.";
+const std::string wrong_password = "unauthenticated: The account name or password is incorrect.";
+const std::string used_invitation = "conflict: This invitation has already been used or is no "
+                                    "longer valid. Ask an administrator for a new one.";
+const std::string bad_token
+  = "unauthenticated: Your sign-in token has expired or been revoked. Sign in again.";
 
 /// An account on its own, with a clock. When it is left, what its events say again must be its
 /// state: nothing depends on anything else.
@@ -245,8 +246,9 @@ BOOST_AUTO_TEST_CASE(a_new_account_has_an_invitation_and_no_password) {
 BOOST_AUTO_TEST_CASE(an_account_is_created_once) {
   account_context account;
   account.send(create(VIEWER));
-  BOOST_TEST(account.send(create(TEAM_OWNER))
-             == "already-exists: There is an account en/arsenal already.");
+  BOOST_TEST(
+    account.send(create(TEAM_OWNER))
+    == "already-exists: An account called en/arsenal already exists. Choose another name.");
 }
 
 BOOST_AUTO_TEST_CASE(an_account_whose_name_or_rights_make_no_sense_is_refused) {
@@ -257,22 +259,22 @@ BOOST_AUTO_TEST_CASE(an_account_whose_name_or_rights_make_no_sense_is_refused) {
     BOOST_TEST(said.find(expected) != std::string::npos, said);
   };
   for (auto* name : {"", "En", "en/", "/en", "en/a/b", "a b"})
-    refused(create(VIEWER, name), "1 to 64 lower case letters");
+    refused(create(VIEWER, name), "1 to 64 lower-case letters");
   refused(create(VIEWER, "en.1/jane"), "en instead of en.1");
   refused(create(VIEWER, "en/" + std::string(65, 'a')), "1 to 64");
-  refused(create(ROLE_UNSPECIFIED), "one of the roles");
-  refused(create(static_cast<Role>(9)), "one of the roles");
-  refused(create(TEAM_OWNER, "jane"), "belongs to a pyramid");
-  refused(create(SPONSOR, "jane"), "belongs to a pyramid");
-  refused(create(OPERATOR), "belongs to no pyramid");
+  refused(create(ROLE_UNSPECIFIED), "one of these roles");
+  refused(create(static_cast<Role>(9)), "one of these roles");
+  refused(create(TEAM_OWNER, "jane"), "must belong to a league");
+  refused(create(SPONSOR, "jane"), "must belong to a league");
+  refused(create(OPERATOR), "cannot belong to a league");
   auto nameless = create(VIEWER);
   nameless.clear_name();
-  refused(nameless, "is empty");
+  refused(nameless, "must not be empty");
   auto owner = create(TEAM_OWNER);
   owner.add_teams("arsenal");
-  refused(owner, "the team arsenal twice");
+  refused(owner, "The team arsenal is listed twice");
   owner.set_teams(1, "Leeds");
-  refused(owner, "The key of a team");
+  refused(owner, "The team's key");
   owner.clear_teams();
   refused(owner, "at least one team");
   for (int i = 0; i <= max_account_subjects; ++i)
@@ -280,10 +282,10 @@ BOOST_AUTO_TEST_CASE(an_account_whose_name_or_rights_make_no_sense_is_refused) {
   refused(owner, "at most 64 teams");
   auto viewer = create(VIEWER);
   viewer.add_teams("arsenal");
-  refused(viewer, "Only the account of a team");
+  refused(viewer, "Only a club official's account");
   auto sponsor = create(SPONSOR);
   sponsor.add_teams("arsenal");
-  refused(sponsor, "Only the account of a team");
+  refused(sponsor, "Only a club official's account");
   sponsor.clear_teams();
   sponsor.clear_sponsors();
   refused(sponsor, "at least one sponsor");
@@ -329,7 +331,7 @@ BOOST_AUTO_TEST_CASE(how_to_reach_somebody_stays_until_it_is_changed) {
   update.set_contact("");
   BOOST_TEST(account.read<AccountDetails>(update).contact() == "");
   update.set_contact("\n");
-  BOOST_TEST(account.send(update).find("How to reach the account holder") != std::string::npos);
+  BOOST_TEST(account.send(update).find("The contact information") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(an_account_with_an_address_gets_its_invitation_by_mail) {
@@ -363,7 +365,8 @@ BOOST_AUTO_TEST_CASE(an_account_with_an_address_gets_its_invitation_by_mail) {
   BOOST_TEST(account.told == std::vector<std::string>{"mail.write"},
              boost::test_tools::per_element());
   wish.set_mail("0171 2345678");
-  BOOST_TEST(account.send(wish).starts_with("invalid-argument: \"0171 2345678\" is no address"));
+  BOOST_TEST(account.send(wish).starts_with(
+    "invalid-argument: \"0171 2345678\" is not a valid email address"));
   account.send(suspend(true));
   BOOST_TEST(account.told == std::vector<std::string>{"mail.subscribe"},
              boost::test_tools::per_element());
@@ -436,7 +439,7 @@ BOOST_AUTO_TEST_CASE(a_suspended_account_stays_so_whatever_else_of_it_changes) {
 
 BOOST_AUTO_TEST_CASE(an_account_that_is_not_there_cannot_be_read_or_changed) {
   account_context account;
-  std::string expected = "not-found: There is no account en/arsenal.";
+  std::string expected = "not-found: There is no account called en/arsenal.";
   BOOST_TEST(account.send(about<AccountGet>(arsenal)) == expected);
   BOOST_TEST(account.send(about<AccountUpdate>(arsenal)) == expected);
   BOOST_TEST(account.send(about<AccountInvite>(arsenal)) == expected);
@@ -450,7 +453,7 @@ BOOST_AUTO_TEST_CASE(a_suspended_account_has_no_rights_until_it_is_taken_back) {
   BOOST_TEST(account.send(suspend(true)) == "ok");
   BOOST_TEST(account.send(check(1)) == bad_token);
   BOOST_TEST(account.send(issue(2))
-             == "forbidden: The account en/arsenal is suspended; ask an administrator.");
+             == "forbidden: The account en/arsenal is suspended. Contact an administrator.");
   BOOST_TEST(account.send(set_password(proof)).starts_with("forbidden: "));
   BOOST_TEST(account.send(issue(2, wrong_proof)) == wrong_password);
   account.send(suspend(false));
@@ -606,7 +609,8 @@ BOOST_AUTO_TEST_CASE(a_token_lives_for_an_hour_at_most_and_has_an_id_of_its_own)
   for (auto lifetime : {int64_t{-1}, max_token_lifetime_ms + 1}) {
     auto request = issue(1);
     request.set_lifetime_ms(lifetime);
-    BOOST_TEST(account.send(request) == "invalid-argument: A token is good for at most 30 days.");
+    BOOST_TEST(account.send(request)
+               == "invalid-argument: The token's lifetime must be between 0 and 30 days.");
   }
   auto request = issue(1);
   request.set_lifetime_ms(max_token_lifetime_ms);
@@ -640,8 +644,8 @@ BOOST_AUTO_TEST_CASE(a_revoked_token_is_good_for_nothing) {
   BOOST_TEST(account.send(check(1)) == "ok");
   BOOST_TEST(account.send(check(2)) == bad_token);
   BOOST_TEST(account.send(revoke(2))
-             == "not-found: The account en/arsenal has no open token " + token_id(2)
-                  + "; it expired or is revoked.");
+             == "not-found: The account en/arsenal has no active token " + token_id(2)
+                  + ". It may have expired or been revoked.");
   BOOST_TEST(account.send(about<TokenRevoke>(arsenal)) == "ok");
   BOOST_TEST(account.send(check(1)) == bad_token);
   BOOST_TEST(account.send(check(3)) == bad_token);
@@ -688,8 +692,8 @@ BOOST_AUTO_TEST_CASE(wrong_passwords_make_the_place_wait_that_they_came_from_and
   account_context account;
   make_active(account);
   guess_until_slowed(account);
-  const std::string slowed = "too-many-attempts: Too many wrong passwords for this account came "
-                             "from where you are; try again in 1 s.";
+  const std::string slowed = "too-many-attempts: Too many incorrect passwords have been entered "
+                             "for this account from your IP address. Try again in 1 second.";
   BOOST_TEST(account.send(issue(1)) == slowed);
   BOOST_TEST(account.send(set_password(proof)) == slowed);
   account.from = "http 192.0.2.2";
@@ -829,10 +833,11 @@ BOOST_AUTO_TEST_CASE(an_owner_whose_team_left_the_pyramid_has_no_rights_until_it
   account.send(activate(1));
   account.send(issue(1));
   account.send(moved<InfoTeamRelegated>(""));
-  BOOST_TEST(details(account).find("league") == std::string::npos);
+  BOOST_TEST(details(account).find("league:") == std::string::npos);
   BOOST_TEST(account.send(check(1)) == bad_token);
   BOOST_TEST(account.send(issue(2))
-             == "forbidden: The account en/arsenal has no rights: its team left the pyramid.");
+             == "forbidden: The account en/arsenal can no longer be used, because its team has "
+                "left the league.");
   BOOST_TEST(account.send(issue(2, wrong_proof)) == wrong_password);
   account.send(team_message<InfoTeamCreated>("en.4", "Arsenal 1886"));
   BOOST_TEST(account.send(check(1)) == bad_token);
@@ -860,8 +865,8 @@ BOOST_AUTO_TEST_CASE(an_account_that_an_administrator_made_under_a_teams_name_st
   account.send(team_message<InfoTeamCreated>());
   BOOST_TEST(details(account)
              == "account: \"en/arsenal\" name: \"Jane\" role: SPONSOR sponsors: \"paper\" active: "
-                "true notices: \"en.1: the team Arsenal FC was created; this account has its name "
-                "but does not own it.\"");
+                "true notices: \"en.1: the team Arsenal FC was created. This account has the same "
+                "name but does not own the team.\"");
   account.send(team_message<InfoTeamUpdated>("en.1", "Arsenal"));
   account.send(moved<InfoTeamRelegated>(""));
   account.send(moved<InfoTeamPromoted>("en.1"));

@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(what_is_given_up_says_why) {
   auto late = x.after(1);
   BOOST_TEST_REQUIRE(late.size() == 1);
   BOOST_TEST(actors::late_answer(late[0]).text
-             == "team.get to team/en/ash was not answered within 500 ms. The last refusal was: Not "
+             == "team.get to team/en/ash was not answered within 500 ms. The last error was: Not "
                 "now.");
   x.routes.set(0, nullptr);
   x.send();

@@ -216,7 +216,7 @@ BOOST_AUTO_TEST_CASE(the_same_pyramid_again_changes_nothing_and_another_is_a_con
   auto other = small_pyramid();
   other.set_seed(8);
   std::string sentence
-    = "conflict: The pyramid en exists already, with other leagues, teams or rules.";
+    = "conflict: The league \"en\" already exists with different divisions, teams or rules.";
   BOOST_TEST(pyramid.refusal_of(other) == sentence);
   complete_all(pyramid);
   BOOST_TEST(pyramid.changes_nothing(small_pyramid()));
@@ -244,15 +244,14 @@ BOOST_AUTO_TEST_CASE(a_pyramid_whose_key_or_name_is_none_is_refused) {
   auto message = small_pyramid();
   message.set_pyramid("EN");
   BOOST_TEST(refusal_of(message)
-             == "invalid-argument: The pyramid's key must be 1 to 64 lower case letters, digits, "
-                "hyphens and points.");
+             == "invalid-argument: The league's key must be 1 to 64 lower-case letters, digits, "
+                "hyphens or dots.");
   message = small_pyramid();
   message.set_name("");
-  BOOST_TEST(refusal_of(message)
-             == "invalid-argument: The pyramid's name is empty; give it at least one letter.");
+  BOOST_TEST(refusal_of(message) == "invalid-argument: The league's name must not be empty.");
   message = small_pyramid();
   message.mutable_tiers(1)->set_name("\xff");
-  BOOST_TEST(refusal_of(message) == "invalid-argument: The league's name is not UTF-8.");
+  BOOST_TEST(refusal_of(message) == "invalid-argument: The division's name is not valid UTF-8.");
 }
 
 BOOST_AUTO_TEST_CASE(a_pyramid_has_1_to_12_tiers) {
@@ -262,7 +261,7 @@ BOOST_AUTO_TEST_CASE(a_pyramid_has_1_to_12_tiers) {
     for (int i = 1; i <= tiers; ++i)
       add_tier(message, "t" + std::to_string(i) + "-", 2, 0, 0);
     BOOST_TEST(refusal_of(message)
-               == "invalid-argument: A pyramid has 1 to 12 tiers; this one has "
+               == "invalid-argument: A league must have 1 to 12 tiers, but this one has "
                     + std::to_string(tiers) + ".");
     if (tiers > 0) {
       message.mutable_tiers()->RemoveLast();
@@ -283,7 +282,8 @@ BOOST_AUTO_TEST_CASE(the_key_of_a_league_is_the_pyramids_with_its_tier) {
   message.set_pyramid(std::string(63, 'x'));
   for (int i = 0; i < 3; ++i)
     message.mutable_tiers(i)->set_league(message.pyramid() + '.' + std::to_string(i + 1));
-  BOOST_TEST(refusal_of(message).starts_with("invalid-argument: The league's key must be 1 to 64"));
+  BOOST_TEST(
+    refusal_of(message).starts_with("invalid-argument: The division's key must be 1 to 64"));
 }
 
 BOOST_AUTO_TEST_CASE(a_tier_has_2_to_64_teams) {
@@ -291,7 +291,7 @@ BOOST_AUTO_TEST_CASE(a_tier_has_2_to_64_teams) {
     auto message = small_pyramid();
     add_tier(message, "d", teams, 0, 0);
     BOOST_TEST(refusal_of(message)
-               == "invalid-argument: Tier 4 must have 2 to 64 teams; it has "
+               == "invalid-argument: Tier 4 must have 2 to 64 teams, but it has "
                     + std::to_string(teams) + ".");
   }
   for (int teams : {2, 64}) {
@@ -304,16 +304,20 @@ BOOST_AUTO_TEST_CASE(a_tier_has_2_to_64_teams) {
 BOOST_AUTO_TEST_CASE(a_team_is_in_a_pyramid_once) {
   auto message = small_pyramid();
   message.mutable_tiers(2)->mutable_teams(0)->set_team("a1");
-  BOOST_TEST(refusal_of(message) == "invalid-argument: The team The c1 is in the pyramid twice.");
+  BOOST_TEST(refusal_of(message)
+             == "invalid-argument: The team The c1 is listed twice. Give each team a different "
+                "name and key.");
   message = small_pyramid();
   message.mutable_tiers(2)->mutable_teams(0)->set_name("The b6");
-  BOOST_TEST(refusal_of(message) == "invalid-argument: The team The b6 is in the pyramid twice.");
+  BOOST_TEST(refusal_of(message)
+             == "invalid-argument: The team The b6 is listed twice. Give each team a different "
+                "name and key.");
   message = small_pyramid();
   message.mutable_tiers(0)->mutable_teams(0)->set_team("A 1");
-  BOOST_TEST(refusal_of(message).starts_with("invalid-argument: A team's key must be"));
+  BOOST_TEST(refusal_of(message).starts_with("invalid-argument: The team's key must be"));
   message = small_pyramid();
   message.mutable_tiers(0)->mutable_teams(0)->set_name(std::string(101, 'x'));
-  BOOST_TEST(refusal_of(message).starts_with("invalid-argument: A team's name has 101"));
+  BOOST_TEST(refusal_of(message).starts_with("invalid-argument: The team's name has 101"));
 }
 
 BOOST_AUTO_TEST_CASE(play_offs_of_a_tier_have_0_2_4_or_8_teams) {
@@ -321,7 +325,7 @@ BOOST_AUTO_TEST_CASE(play_offs_of_a_tier_have_0_2_4_or_8_teams) {
     auto message = small_pyramid();
     message.mutable_tiers(1)->set_play_offs(play_offs);
     BOOST_TEST(refusal_of(message)
-               == "invalid-argument: The play-offs of tier 2 must have 0, 2, 4 or 8 teams, not "
+               == "invalid-argument: The play-offs in tier 2 must have 0, 2, 4 or 8 teams, not "
                     + std::to_string(play_offs) + ".");
   }
 }
@@ -329,7 +333,8 @@ BOOST_AUTO_TEST_CASE(play_offs_of_a_tier_have_0_2_4_or_8_teams) {
 BOOST_AUTO_TEST_CASE(nobody_goes_up_from_the_highest_tier) {
   auto message = small_pyramid();
   message.mutable_tiers(0)->set_promoted(1);
-  std::string sentence = "invalid-argument: Nobody goes up from tier 1, which is the highest.";
+  std::string sentence
+    = "invalid-argument: Tier 1 is the highest, so it cannot have promotion places or play-offs.";
   BOOST_TEST(refusal_of(message) == sentence);
   message = small_pyramid();
   message.mutable_tiers(0)->set_play_offs(2);
@@ -342,14 +347,14 @@ BOOST_AUTO_TEST_CASE(those_who_go_up_play_off_and_go_down_fit_their_tier) {
   BOOST_TEST(refusal_of(message) == "taken");
   message.mutable_tiers(1)->set_promoted(4);
   BOOST_TEST(refusal_of(message)
-             == "invalid-argument: Tier 1 has 4 teams, too few for 0 to go up, 0 to play off and 5 "
-                "to go down.");
+             == "invalid-argument: Tier 1 has 4 teams, which is too few for 0 to be promoted, 0 to "
+                "enter the play-offs and 5 to be relegated.");
   message = small_pyramid();
   message.mutable_tiers(1)->set_promoted(2);
   message.mutable_tiers(2)->set_promoted(3);
   BOOST_TEST(refusal_of(message)
-             == "invalid-argument: Tier 2 has 6 teams, too few for 2 to go up, 2 to play off and 3 "
-                "to go down.");
+             == "invalid-argument: Tier 2 has 6 teams, which is too few for 2 to be promoted, 2 to "
+                "enter the play-offs and 3 to be relegated.");
   message = small_pyramid();
   message.mutable_tiers(1)->set_promoted(4'294'967'295u);
   BOOST_TEST(refusal_of(message).starts_with("invalid-argument: Tier "));
@@ -359,15 +364,15 @@ BOOST_AUTO_TEST_CASE(an_unknown_rule_set_is_refused) {
   auto message = small_pyramid();
   message.set_rule_set("scotland");
   BOOST_TEST(refusal_of(message)
-             == "invalid-argument: There is no rule set 'scotland'; choose one of england, spain, "
-                "italy, germany, france or standard.");
+             == "invalid-argument: There is no rule set called 'scotland'. Choose from england, "
+                "spain, italy, germany, france and standard.");
 }
 
 BOOST_AUTO_TEST_CASE(a_season_starts_and_ends_on_days_of_every_year) {
   for (auto day : {"", "02-29", "02-30", "13-01", "8-6", "2022-08-06", "aug-6", "08/06"}) {
-    auto sentence = "invalid-argument: The first and last day of a season must be MM-DD and in "
-                    "every year, not \""
-                    + std::string{day} + "\".";
+    auto sentence = "invalid-argument: \"" + std::string{day}
+                    + "\" is not a valid start or end date for a season. Use the format MM-DD, and "
+                      "not 29 February.";
     auto message = small_pyramid();
     message.set_start(day);
     BOOST_TEST(refusal_of(message) == sentence);
@@ -387,7 +392,7 @@ BOOST_AUTO_TEST_CASE(a_season_has_as_many_days_as_rounds_in_every_year) {
   message.set_end("03-04");
   BOOST_TEST(refusal_of(message)
              == "invalid-argument: A season from 02-24 to 03-04 is too short: 6 teams play 10 "
-                "rounds and need at least as many days.");
+                "rounds and need at least that many days.");
 }
 
 BOOST_AUTO_TEST_CASE(the_first_season_lies_in_the_years_1_to_9999) {
@@ -395,9 +400,8 @@ BOOST_AUTO_TEST_CASE(the_first_season_lies_in_the_years_1_to_9999) {
     auto message = small_pyramid();
     message.set_first_year(year);
     BOOST_TEST(refusal_of(message)
-               == "invalid-argument: The first season must lie in the years 1 to 9999; it starts "
-                  "in "
-                    + std::to_string(year) + ".");
+               == "invalid-argument: The first season starts in " + std::to_string(year)
+                    + ", but it must fall within the years 1 to 9999.");
   }
   auto message = small_pyramid();
   message.set_first_year(9'999);
@@ -405,14 +409,14 @@ BOOST_AUTO_TEST_CASE(the_first_season_lies_in_the_years_1_to_9999) {
   message.set_end("12-23");
   BOOST_TEST(refusal_of(message) == "taken");
   message.set_end("12-24");
-  BOOST_TEST(refusal_of(message).starts_with("invalid-argument: The first season must lie"));
+  BOOST_TEST(refusal_of(message).starts_with("invalid-argument: The first season starts in"));
 }
 
 // -- pyramid.get ----------------------------------------------------------------------------------
 
 BOOST_AUTO_TEST_CASE(a_pyramid_that_is_not_there_has_no_details) {
   pyramid_context pyramid;
-  BOOST_TEST(pyramid.refusal_of(pyramid_get()) == "not-found: There is no pyramid \"en\".");
+  BOOST_TEST(pyramid.refusal_of(pyramid_get()) == "not-found: There is no league \"en\".");
 }
 
 BOOST_AUTO_TEST_CASE(a_new_pyramid_shows_its_leagues_and_who_plays_in_them) {
@@ -466,9 +470,8 @@ BOOST_AUTO_TEST_CASE(leagues_and_seasons_that_are_not_being_played_change_nothin
 
 BOOST_AUTO_TEST_CASE(a_table_of_other_teams_is_refused) {
   auto pyramid = created();
-  std::string sentence
-    = "conflict: The final table of en.1 in 2022-23 is not one of the teams that "
-      "the pyramid has in it.";
+  std::string sentence = "conflict: The 2022-23 final table of en.1 does not list the teams that "
+                         "the league has in that division.";
   BOOST_TEST(pyramid.refusal_of(completed(1, {"a1", "a2", "a3"}, {}, {"a2", "a3"})) == sentence);
   BOOST_TEST(pyramid.refusal_of(completed(1, {"a1", "a2", "a3", "b1"}, {}, {"a2", "a3"}))
              == sentence);
@@ -481,8 +484,8 @@ BOOST_AUTO_TEST_CASE(a_table_of_other_teams_is_refused) {
 BOOST_AUTO_TEST_CASE(moves_that_are_not_those_of_the_rules_are_refused) {
   auto pyramid = created();
   lines order{"b1", "b2", "b3", "b4", "b5", "b6"};
-  std::string sentence = "conflict: The season 2022-23 of en.2 must end with 2 promoted and 1 "
-                         "relegated teams of its own, none of them twice.";
+  std::string sentence = "conflict: The 2022-23 season of en.2 must end with 2 of its teams "
+                         "promoted and 1 relegated, with no team listed twice.";
   for (auto& promoted : {lines{}, lines{"b1"}, lines{"b1", "b2", "b3"}, lines{"b1", "b1"},
                          lines{"b1", "a1"}, lines{"b1", "b6"}})
     BOOST_TEST(pyramid.refusal_of(completed(2, order, promoted, {"b6"})) == sentence);

@@ -125,7 +125,7 @@ BOOST_AUTO_TEST_CASE(a_refused_command_leaves_no_trace) {
   test_node node;
   auto refused = node.ask("1", team_create(std::string(10'000, 'x')));
   BOOST_TEST(refused.code == INVALID_ARGUMENT);
-  BOOST_TEST(refused.text == "The team's name has 10000 characters; at most 100 are allowed.");
+  BOOST_TEST(refused.text == "The team's name has 10000 characters. The limit is 100.");
   BOOST_TEST(node.ask("2", team_create("\xff\xfe")).code == INVALID_ARGUMENT);
   BOOST_TEST(node.ask("3", team_create("")).code == INVALID_ARGUMENT);
   node.settle();
@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(a_message_that_comes_from_inside_only_is_refused_from_outsi
   message.set_team("arsenal");
   auto x = node.ask("1", message);
   BOOST_TEST(x.code == UNSUPPORTED);
-  BOOST_TEST(x.text == "team.relegate is sent by fixture-manager only, not from outside.");
+  BOOST_TEST(x.text == "team.relegate is an internal message that only fixture-manager can send.");
 }
 
 BOOST_AUTO_TEST_CASE(messages_of_contexts_that_are_not_there_are_refused_with_a_clear_error) {
@@ -155,12 +155,12 @@ BOOST_AUTO_TEST_CASE(messages_of_contexts_that_are_not_there_are_refused_with_a_
   player.set_league("en.1");
   auto x = client.ask("1", player);
   BOOST_TEST(x.code == UNSUPPORTED);
-  BOOST_TEST(x.text == "player.add is not supported by team-manager yet.");
+  BOOST_TEST(x.text == "player.add is not supported by team-manager.");
   TransferIn transfer;
   transfer.set_league("en.1");
   x = client.ask("2", transfer);
   BOOST_TEST(x.code == UNSUPPORTED);
-  BOOST_TEST(x.text == "The context transfer-manager is not part of this version yet.");
+  BOOST_TEST(x.text == "The context transfer-manager is not available in this version.");
 }
 
 BOOST_AUTO_TEST_CASE(a_command_needs_an_id_and_an_address) {
@@ -291,7 +291,7 @@ BOOST_AUTO_TEST_CASE(past_the_intensity_of_its_partitions_the_node_fails) {
     std::this_thread::sleep_for(std::chrono::milliseconds{10});
   }
   BOOST_TEST_REQUIRE(node.runtime().failure().has_value());
-  BOOST_TEST(node.runtime().failure()->text == "Partition 0 was made to fail.");
+  BOOST_TEST(node.runtime().failure()->text == "Partition 0 failed because a fault was injected.");
 }
 
 BOOST_AUTO_TEST_CASE(entities_that_are_killed_while_a_season_is_played_change_nothing) {
@@ -414,7 +414,7 @@ BOOST_AUTO_TEST_CASE(a_data_directory_keeps_its_number_of_partitions) {
   auto refused = nodes::cluster_node::start(setup);
   BOOST_TEST_REQUIRE(!refused.has_value());
   BOOST_TEST(refused.error().text
-             == "The data directory was created with 2 partitions and the configuration says 3; "
-                "set touchline.partitions to 2.");
+             == "The data directory was created with 2 partitions, but the configuration specifies "
+                "3. Set touchline.partitions to 2.");
   node.start();
 }

@@ -73,7 +73,9 @@ BOOST_AUTO_TEST_CASE(a_change_leaves_what_it_does_not_name) {
 BOOST_AUTO_TEST_CASE(what_is_no_colour_is_refused) {
   const lone_context<actors::site> x;
   for (auto* text : {"green", "#12345", "#0b3d2g", "#", "rgb(0,0,0)", "url(x)"})
-    BOOST_TEST(x.refusal_of(with_colour(text)).starts_with("invalid-argument: A colour is written"),
+    BOOST_TEST(x.refusal_of(with_colour(text))
+                 .starts_with(std::string{"invalid-argument: \""}.append(text).append(
+                   "\" is not a valid colour")),
                text);
 }
 
@@ -88,7 +90,7 @@ BOOST_AUTO_TEST_CASE(a_crest_is_a_small_picture_whatever_it_is_called) {
   BOOST_TEST(check_crest(png(1'025, 1)).value_or("").find("1025 by 1") != std::string::npos);
   BOOST_TEST(check_crest(jpeg(9, 4'000)).value_or("").find("9 by 4000") != std::string::npos);
   BOOST_TEST(check_crest(png(9, 9) + std::string(max_crest_bytes, 'x')).value_or("")
-             == "A crest has at most 64 KiB; this picture has 65.");
+             == "This image is 65 KiB, but a crest can be at most 64 KiB. Choose a smaller image.");
 }
 
 BOOST_AUTO_TEST_CASE(each_crest_has_a_number_and_none_has_none) {

@@ -204,8 +204,8 @@ BOOST_AUTO_TEST_CASE(a_sponsor_pays_from_one_unit_to_the_largest_amount) {
   for (auto amount : {int64_t{0}, int64_t{-1}, max_sponsor_amount + 1,
                       std::numeric_limits<int64_t>::min(), std::numeric_limits<int64_t>::max()})
     BOOST_TEST(league.refusal_of(sponsor_create("paper", amount))
-               == "invalid-argument: The amount per season must be 1 to 1000000000000000 minor "
-                  "units.");
+               == "invalid-argument: The amount per season must be more than 0 and at most "
+                  "10000000000000.00 GBP.");
 }
 
 BOOST_AUTO_TEST_CASE(a_currency_is_three_capital_letters) {
@@ -214,8 +214,8 @@ BOOST_AUTO_TEST_CASE(a_currency_is_three_capital_letters) {
     auto message = sponsor_create("paper", 100);
     *message.mutable_amount_per_season() = pounds(100, currency);
     BOOST_TEST(league.refusal_of(message)
-               == "invalid-argument: The currency must be three capital letters of ISO 4217, as in "
-                  "GBP.");
+               == "invalid-argument: The currency must be a code of three capital letters (ISO "
+                  "4217), such as GBP.");
   }
   auto message = sponsor_create("paper", 100);
   message.clear_amount_per_season();
@@ -230,20 +230,18 @@ BOOST_AUTO_TEST_CASE(a_sponsor_whose_name_is_no_name_is_refused) {
     return league.refusal_of(message);
   };
   BOOST_TEST(refusal_of_name(std::string(100, 'x')) == "taken");
-  BOOST_TEST(
-    refusal_of_name(std::string(101, 'x'))
-    == "invalid-argument: The sponsor's name has 101 characters; at most 100 are allowed.");
-  BOOST_TEST(refusal_of_name("")
-             == "invalid-argument: The sponsor's name is empty; give it at least one letter.");
-  BOOST_TEST(refusal_of_name("\xff") == "invalid-argument: The sponsor's name is not UTF-8.");
+  BOOST_TEST(refusal_of_name(std::string(101, 'x'))
+             == "invalid-argument: The sponsor's name has 101 characters. The limit is 100.");
+  BOOST_TEST(refusal_of_name("") == "invalid-argument: The sponsor's name must not be empty.");
+  BOOST_TEST(refusal_of_name("\xff") == "invalid-argument: The sponsor's name is not valid UTF-8.");
 }
 
 BOOST_AUTO_TEST_CASE(a_sponsor_whose_key_is_no_key_is_refused) {
   sponsors_context league;
   for (auto& key : {std::string{}, std::string{"Paper"}, std::string{"a b"}, std::string(65, 'x')})
     BOOST_TEST(league.refusal_of(sponsor_create(key, 100))
-               == "invalid-argument: The sponsor's key must be 1 to 64 lower case letters, digits, "
-                  "hyphens and points.");
+               == "invalid-argument: The sponsor's key must be 1 to 64 lower-case letters, digits, "
+                  "hyphens or dots.");
 }
 
 BOOST_AUTO_TEST_CASE(a_sponsor_of_a_league_whose_key_is_no_key_is_refused) {
@@ -252,8 +250,8 @@ BOOST_AUTO_TEST_CASE(a_sponsor_of_a_league_whose_key_is_no_key_is_refused) {
     auto message = sponsor_create("paper", 100);
     message.set_league(key);
     BOOST_TEST(league.refusal_of(message)
-               == "invalid-argument: The league's key must be 1 to 64 lower case letters, digits, "
-                  "hyphens and points.");
+               == "invalid-argument: The league's key must be 1 to 64 lower-case letters, digits, "
+                  "hyphens or dots.");
   }
 }
 
@@ -261,7 +259,7 @@ BOOST_AUTO_TEST_CASE(a_sponsors_key_that_is_taken_is_refused) {
   sponsors_context league;
   league.take(sponsor_create("paper", 100));
   BOOST_TEST(league.refusal_of(sponsor_create("paper", 200))
-             == "already-exists: The pyramid en has a sponsor \"paper\" already.");
+             == "already-exists: The league already has a sponsor with the key \"paper\".");
 }
 
 BOOST_AUTO_TEST_CASE(a_201st_sponsor_is_refused) {
@@ -269,7 +267,7 @@ BOOST_AUTO_TEST_CASE(a_201st_sponsor_is_refused) {
   for (int i = 1; i <= 200; ++i)
     league.take(sponsor_create("sponsor-" + std::to_string(i), 100));
   BOOST_TEST(league.refusal_of(sponsor_create("paper", 100))
-             == "invalid-argument: The pyramid en has 200 sponsors, the most.");
+             == "invalid-argument: A league can have at most 200 sponsors.");
 }
 
 BOOST_AUTO_TEST_CASE(a_deal_has_a_team_bonuses_and_a_term) {
@@ -289,8 +287,8 @@ BOOST_AUTO_TEST_CASE(a_deal_with_a_team_whose_key_is_no_key_is_refused) {
   auto message = sponsor_create("paper", 100);
   message.set_team("Arsenal FC");
   BOOST_TEST(league.refusal_of(message)
-             == "invalid-argument: The team's key must be 1 to 64 lower case letters, digits, "
-                "hyphens and points.");
+             == "invalid-argument: The team's key must be 1 to 64 lower-case letters, digits, "
+                "hyphens or dots.");
 }
 
 BOOST_AUTO_TEST_CASE(a_bonus_is_for_positions_from_1_to_64) {
@@ -302,9 +300,9 @@ BOOST_AUTO_TEST_CASE(a_bonus_is_for_positions_from_1_to_64) {
   for (auto [from, to] : {range{0, 1}, range{0, 0}, range{2, 1}, range{64, 65}, range{65, 65},
                           range{1, 4'294'967'295u}})
     BOOST_TEST(league.refusal_of(with_bonus(deal, from, to, 1))
-               == "invalid-argument: A bonus is for positions from 1 to 64, the better one first; "
-                  "not "
-                    + std::to_string(from) + " to " + std::to_string(to) + ".");
+               == "invalid-argument: A bonus cannot be for positions " + std::to_string(from)
+                    + " to " + std::to_string(to)
+                    + ". Use positions between 1 and 64, with the smaller number first.");
 }
 
 BOOST_AUTO_TEST_CASE(a_position_has_at_most_one_bonus) {
@@ -312,9 +310,9 @@ BOOST_AUTO_TEST_CASE(a_position_has_at_most_one_bonus) {
   auto deal = with_bonus(sponsor_create("paper", 100), 2, 4, 10);
   BOOST_TEST(league.refusal_of(with_bonus(with_bonus(deal, 1, 1, 10), 5, 9, 10)) == "taken");
   BOOST_TEST(league.refusal_of(with_bonus(deal, 4, 6, 10))
-             == "invalid-argument: Position 4 has two bonuses; give each position at most one.");
+             == "invalid-argument: Position 4 has two bonuses. Give each position at most one.");
   BOOST_TEST(league.refusal_of(with_bonus(deal, 1, 64, 10))
-             == "invalid-argument: Position 2 has two bonuses; give each position at most one.");
+             == "invalid-argument: Position 2 has two bonuses. Give each position at most one.");
 }
 
 BOOST_AUTO_TEST_CASE(there_is_a_bonus_for_each_of_64_positions_and_no_room_for_a_65th) {
@@ -324,20 +322,20 @@ BOOST_AUTO_TEST_CASE(there_is_a_bonus_for_each_of_64_positions_and_no_room_for_a
     deal = with_bonus(deal, position, position, 1);
   BOOST_TEST(league.refusal_of(deal) == "taken");
   BOOST_TEST(league.refusal_of(with_bonus(deal, 1, 1, 1))
-             == "invalid-argument: Position 1 has two bonuses; give each position at most one.");
+             == "invalid-argument: Position 1 has two bonuses. Give each position at most one.");
 }
 
 BOOST_AUTO_TEST_CASE(a_bonus_is_an_amount_and_all_of_them_stay_within_the_largest_amount) {
   sponsors_context league;
   for (auto units : {int64_t{0}, int64_t{-1}, max_sponsor_amount + 1})
     BOOST_TEST(league.refusal_of(with_bonus(sponsor_create("paper", 100), 1, 2, units))
-               == "invalid-argument: The bonus for positions 1 to 2 must be 1 to 1000000000000000 "
-                  "minor units.");
+               == "invalid-argument: The bonus for positions 1 to 2 must be more than 0 and at "
+                  "most 10000000000000.00 GBP.");
   auto deal = sponsor_create("paper", max_sponsor_amount - 20);
   BOOST_TEST(league.refusal_of(with_bonus(deal, 1, 2, 10)) == "taken");
   BOOST_TEST(league.refusal_of(with_bonus(deal, 1, 2, 11))
-             == "invalid-argument: The amount per season and all bonuses together must be at most "
-                "1000000000000000 minor units.");
+             == "invalid-argument: The amount per season and all bonuses must not add up to more "
+                "than 10000000000000.00 GBP.");
 }
 
 BOOST_AUTO_TEST_CASE(a_deal_starts_and_ends_on_dates_and_starts_first) {
@@ -346,13 +344,14 @@ BOOST_AUTO_TEST_CASE(a_deal_starts_and_ends_on_dates_and_starts_first) {
   BOOST_TEST(league.refusal_of(with_term(deal, "2022-07-01", "2022-07-01")) == "taken");
   BOOST_TEST(league.refusal_of(with_term(deal, "", "2022-07-01")) == "taken");
   for (auto date : {"2022-02-29", "July", "2022-7-1", "2022-07-01T00:00"}) {
-    auto sentence = "invalid-argument: The start and end of a deal must be YYYY-MM-DD, not \""
-                    + std::string{date} + "\".";
+    auto sentence = "invalid-argument: \"" + std::string{date}
+                    + "\" is not a valid start or end date for a deal. Use the format YYYY-MM-DD.";
     BOOST_TEST(league.refusal_of(with_term(deal, date, "")) == sentence);
     BOOST_TEST(league.refusal_of(with_term(deal, "", date)) == sentence);
   }
   BOOST_TEST(league.refusal_of(with_term(deal, "2022-07-02", "2022-07-01"))
-             == "invalid-argument: The deal ends on 2022-07-01, before it starts on 2022-07-02.");
+             == "invalid-argument: The deal cannot end on 2022-07-01, because it does not start "
+                "until 2022-07-02.");
 }
 
 BOOST_AUTO_TEST_CASE(a_key_is_taken_in_all_leagues_of_the_pyramid) {
@@ -361,7 +360,7 @@ BOOST_AUTO_TEST_CASE(a_key_is_taken_in_all_leagues_of_the_pyramid) {
   auto message = sponsor_create("paper", 100);
   message.set_league("en.2");
   BOOST_TEST(pyramid.refusal_of(message)
-             == "already-exists: The pyramid en has a sponsor \"paper\" already.");
+             == "already-exists: The league already has a sponsor with the key \"paper\".");
 }
 
 // -- sponsor.update -------------------------------------------------------------------------------
@@ -407,8 +406,9 @@ BOOST_AUTO_TEST_CASE(an_update_takes_away_bonuses_and_bounds) {
              == "sponsor: \"paper\" name: \"The paper\" "
                 "amount_per_season { minor_units: 100 currency: \"GBP\" } team: \"team-1\" "
                 "start: \"2022-07-01\"");
-  BOOST_TEST(league.refusal_of(with_bonus(update, 1, 3, 7)).find("either names bonuses")
-             != std::string::npos);
+  BOOST_TEST(
+    league.refusal_of(with_bonus(update, 1, 3, 7)).find("cannot set bonuses and remove them all")
+    != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(terms_that_a_sponsor_offers_hold_when_the_other_side_has_agreed) {
@@ -447,18 +447,19 @@ BOOST_AUTO_TEST_CASE(an_update_to_wrong_bonuses_or_a_wrong_term_is_refused) {
   sponsors_context league;
   league.take(with_term(sponsor_create("paper", 100), "2022-07-01", "2023-06-30"));
   BOOST_TEST(league.refusal_of(with_bonus(with_bonus(sponsor_update("paper"), 1, 3, 7), 3, 4, 7))
-             == "invalid-argument: Position 3 has two bonuses; give each position at most one.");
+             == "invalid-argument: Position 3 has two bonuses. Give each position at most one.");
   BOOST_TEST(league.refusal_of(with_term(sponsor_update("paper"), "2023-07-01", ""))
-             == "invalid-argument: The deal ends on 2023-06-30, before it starts on 2023-07-01.");
+             == "invalid-argument: The deal cannot end on 2023-06-30, because it does not start "
+                "until 2023-07-01.");
   BOOST_TEST(league.refusal_of(with_bonus(sponsor_update("paper"), 1, 1, max_sponsor_amount))
-             == "invalid-argument: The amount per season and all bonuses together must be at most "
-                "1000000000000000 minor units.");
+             == "invalid-argument: The amount per season and all bonuses must not add up to more "
+                "than 10000000000000.00 GBP.");
 }
 
 BOOST_AUTO_TEST_CASE(an_update_of_an_unknown_sponsor_is_refused) {
   sponsors_context league;
   BOOST_TEST(league.refusal_of(sponsor_update("paper"))
-             == "not-found: The pyramid en has no sponsor \"paper\".");
+             == "not-found: The league has no sponsor \"paper\".");
 }
 
 BOOST_AUTO_TEST_CASE(an_update_to_a_wrong_name_or_amount_is_refused) {
@@ -466,22 +467,21 @@ BOOST_AUTO_TEST_CASE(an_update_to_a_wrong_name_or_amount_is_refused) {
   league.take(sponsor_create("paper", 100));
   auto name = sponsor_update("paper");
   name.set_name(std::string(101, 'x'));
-  BOOST_TEST(
-    league.refusal_of(name)
-    == "invalid-argument: The sponsor's name has 101 characters; at most 100 are allowed.");
+  BOOST_TEST(league.refusal_of(name)
+             == "invalid-argument: The sponsor's name has 101 characters. The limit is 100.");
   name.set_name("Pap\xc3");
-  BOOST_TEST(league.refusal_of(name) == "invalid-argument: The sponsor's name is not UTF-8.");
+  BOOST_TEST(league.refusal_of(name) == "invalid-argument: The sponsor's name is not valid UTF-8.");
   auto amount = sponsor_update("paper");
   for (auto units : {int64_t{0}, int64_t{-5}, max_sponsor_amount + 1}) {
     *amount.mutable_amount_per_season() = pounds(units);
     BOOST_TEST(league.refusal_of(amount)
-               == "invalid-argument: The amount per season must be 1 to 1000000000000000 minor "
-                  "units.");
+               == "invalid-argument: The amount per season must be more than 0 and at most "
+                  "10000000000000.00 GBP.");
   }
   *amount.mutable_amount_per_season() = pounds(100, "");
   BOOST_TEST(league.refusal_of(amount)
-             == "invalid-argument: The currency must be three capital letters of ISO 4217, as in "
-                "GBP.");
+             == "invalid-argument: The currency must be a code of three capital letters (ISO "
+                "4217), such as GBP.");
 }
 
 BOOST_AUTO_TEST_CASE(a_sponsor_that_has_paid_keeps_its_currency) {
@@ -490,10 +490,9 @@ BOOST_AUTO_TEST_CASE(a_sponsor_that_has_paid_keeps_its_currency) {
   league.take(distribute("2022-23", 2));
   auto message = sponsor_update("paper");
   *message.mutable_amount_per_season() = pounds(100, "EUR");
-  BOOST_TEST(
-    league.refusal_of(message)
-    == "conflict: The sponsor \"paper\" has paid in another currency already; create a new "
-       "one.");
+  BOOST_TEST(league.refusal_of(message)
+             == "conflict: The paper has already paid in another currency. To change the currency, "
+                "add a new deal.");
   *message.mutable_amount_per_season() = pounds(200);
   BOOST_TEST(league.refusal_of(message) == "taken");
 }
@@ -779,9 +778,9 @@ BOOST_AUTO_TEST_CASE(a_season_before_the_256_paid_ones_that_are_remembered_is_no
   BOOST_TEST(league.changes_nothing(distribute(season_key(45), 1)));
   for (int i : {44, 1, 0})
     BOOST_TEST(league.refusal_of(distribute(season_key(i), 1))
-               == "conflict: The season " + season_key(i)
-                    + " of en.1 comes before the 256 paid seasons that are remembered; it is not "
-                      "paid, because it may have been paid before.");
+               == "conflict: Sponsorship for the " + season_key(i)
+                    + " season of en.1 was not paid, because it may have been paid before. Only "
+                      "the last 256 paid seasons are on record, and this one is older.");
   BOOST_TEST(league.refusal_of(distribute(season_key(1), 1, "en.2")) == "taken");
   BOOST_TEST(list_of(league).sponsors(0).paid_seasons() == 300u);
 }
@@ -800,8 +799,8 @@ BOOST_AUTO_TEST_CASE(a_65th_league_of_a_pyramid_is_not_paid) {
   for (int i = 1; i <= 64; ++i)
     pyramid.take(distribute("2022-23", 1, "en." + std::to_string(i)));
   BOOST_TEST(pyramid.refusal_of(distribute("2022-23", 1, "en.65"))
-             == "invalid-argument: The pyramid en pays for 64 leagues, the most; en.65 is one "
-                "more.");
+             == "invalid-argument: Sponsorship for en.65 was not paid. A league's sponsors can pay "
+                "for at most 64 divisions.");
   BOOST_TEST(pyramid.refusal_of(distribute("2023-24", 1, "en.64")) == "taken");
 }
 

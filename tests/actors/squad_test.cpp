@@ -291,11 +291,13 @@ BOOST_AUTO_TEST_CASE(an_update_of_the_rules_changes_those_that_it_names) {
   update.set_without_windows(true);
   BOOST_TEST(league.changes_nothing(update));
   update.add_windows();
-  BOOST_TEST(league.refusal_of(update).find("either names windows") != std::string::npos);
+  BOOST_TEST(league.refusal_of(update).find("cannot set transfer windows and remove them all")
+             != std::string::npos);
   update.Clear();
   update.set_league("en.1");
   update.mutable_disclosure()->add_opened(NOT_CONFIDENTIAL);
-  BOOST_TEST(league.refusal_of(update).starts_with("invalid-argument: A league opens WAGES"));
+  BOOST_TEST(league.refusal_of(update).starts_with(
+    "invalid-argument: In `disclosure`, `opened` may list WAGES"));
 }
 
 BOOST_AUTO_TEST_CASE(rules_are_numbered_and_the_same_ones_again_change_nothing) {
@@ -807,10 +809,10 @@ BOOST_AUTO_TEST_CASE(a_key_is_given_once_even_when_its_player_has_left) {
   for (auto* key : {"arsenal.2", "arsenal.youth-7"}) {
     auto answer = refused_by<SquadChanged>(team, squad_add(player_called("Again", 2, key)));
     BOOST_TEST(answer.code() == static_cast<uint32_t>(ALREADY_EXISTS));
-    BOOST_TEST(
-      answer.text()
-      == std::string{"The key \""} + key
-           + "\" was given to a player of Arsenal before; leave it empty to have one made.");
+    BOOST_TEST(answer.text()
+               == std::string{"The key \""} + key
+                    + "\" has already been used for a player at Arsenal. Leave it empty to have "
+                      "one assigned automatically.");
   }
 }
 
@@ -818,19 +820,18 @@ BOOST_AUTO_TEST_CASE(a_key_of_another_teams_players_is_refused) {
   auto team = team_of(3);
   auto answer
     = refused_by<SquadChanged>(team, squad_add(player_called("Borrowed", 50, "chelsea.1")));
-  BOOST_TEST(
-    answer.text()
-    == "The key \"chelsea.1\" does not begin with \"arsenal.\", as those of the team's own "
-       "players do; leave it empty to have one made.");
+  BOOST_TEST(answer.text()
+             == "The player's key \"chelsea.1\" must begin with \"arsenal.\". Leave it empty to "
+                "have one assigned automatically.");
 }
 
 BOOST_AUTO_TEST_CASE(the_key_of_a_team_has_no_point) {
   lone_context<actors::team_manager> league;
   auto message = team_create("Arsenal");
   message.set_team("arsenal.2");
-  BOOST_TEST(league.refusal_of(message)
-             == "invalid-argument: The team's key must be 1 to 64 lower case letters, digits and "
-                "hyphens.");
+  BOOST_TEST(
+    league.refusal_of(message)
+    == "invalid-argument: The team's key must be 1 to 64 lower-case letters, digits or hyphens.");
 }
 
 // -- one team: squad.update -----------------------------------------------------------------------

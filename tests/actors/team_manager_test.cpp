@@ -101,17 +101,18 @@ struct wrong_name {
 
 const std::vector<wrong_name>& wrong_names() {
   static const std::vector<wrong_name> result{
-    {"  ", " is empty; give it at least one letter."},
-    {std::string(101, 'x'), " has 101 characters; at most 100 are allowed."},
-    {repeated("\xc3\xa9", 101), " has 101 characters; at most 100 are allowed."},
-    {std::string(10'000, 'x'), " has 10000 characters; at most 100 are allowed."},
-    {"\xff\xfe", " is not UTF-8."},
-    {"Ars\xc3", " is not UTF-8."},
-    {"\xc0\xaf", " is not UTF-8."},
-    {"\xed\xa0\x80", " is not UTF-8."},
-    {"Ars\nenal", " has control characters in it; use letters, digits, spaces and punctuation."},
+    {"  ", " must not be empty."},
+    {std::string(101, 'x'), " has 101 characters. The limit is 100."},
+    {repeated("\xc3\xa9", 101), " has 101 characters. The limit is 100."},
+    {std::string(10'000, 'x'), " has 10000 characters. The limit is 100."},
+    {"\xff\xfe", " is not valid UTF-8."},
+    {"Ars\xc3", " is not valid UTF-8."},
+    {"\xc0\xaf", " is not valid UTF-8."},
+    {"\xed\xa0\x80", " is not valid UTF-8."},
+    {"Ars\nenal",
+     " contains control characters. Use only letters, digits, spaces and punctuation."},
     {std::string{"Ars\0enal", 8},
-     " has control characters in it; use letters, digits, spaces and punctuation."},
+     " contains control characters. Use only letters, digits, spaces and punctuation."},
   };
   return result;
 }
@@ -188,7 +189,7 @@ BOOST_AUTO_TEST_CASE(a_name_has_up_to_a_hundred_characters_of_any_script) {
 BOOST_AUTO_TEST_CASE(a_team_without_a_name_is_refused) {
   league_context league;
   BOOST_TEST(league.refusal_of(team_create("", "arsenal"))
-             == "invalid-argument: The team's name is empty; give it at least one letter.");
+             == "invalid-argument: The team's name must not be empty.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_whose_names_are_no_names_is_refused) {
@@ -203,9 +204,9 @@ BOOST_AUTO_TEST_CASE(a_team_whose_names_are_no_names_is_refused) {
     message = team_create("Arsenal");
     message.set_stadium(wrong.name);
     BOOST_TEST(league.refusal_of(message)
-               == "invalid-argument: The name of the team's stadium" + wrong.predicate);
+               == "invalid-argument: The ground's name" + wrong.predicate);
     BOOST_TEST(league.refusal_of(with_player(wrong.name, "GK", 1))
-               == "invalid-argument: A player's name" + wrong.predicate);
+               == "invalid-argument: The player's name" + wrong.predicate);
   }
 }
 
@@ -214,8 +215,8 @@ BOOST_AUTO_TEST_CASE(a_team_whose_key_is_no_key_is_refused) {
   for (auto& key : {std::string{"Arsenal"}, std::string{"arsenal fc"}, std::string{"a/b"},
                     std::string{"k\xc3\xb6ln"}, std::string{"a_b"}, std::string(65, 'x')})
     BOOST_TEST(league.refusal_of(team_create("Arsenal", key))
-               == "invalid-argument: The team's key must be 1 to 64 lower case letters, digits, "
-                  "hyphens and points.");
+               == "invalid-argument: The team's key must be 1 to 64 lower-case letters, digits, "
+                  "hyphens or dots.");
   BOOST_TEST(league.refusal_of(team_create("Arsenal", std::string(64, 'x'))) == "taken");
 }
 
@@ -226,8 +227,8 @@ BOOST_AUTO_TEST_CASE(a_team_of_a_league_whose_key_is_no_key_is_refused) {
     auto message = team_create("Arsenal");
     message.set_league(key);
     BOOST_TEST(league.refusal_of(message)
-               == "invalid-argument: The league's key must be 1 to 64 lower case letters, digits, "
-                  "hyphens and points.");
+               == "invalid-argument: The division's key must be 1 to 64 lower-case letters, "
+                  "digits, hyphens or dots.");
   }
 }
 
@@ -239,7 +240,7 @@ BOOST_AUTO_TEST_CASE(a_squad_has_at_most_64_players) {
   BOOST_TEST(league.refusal_of(message) == "taken");
   add_player(message, "Player 65", "MF", 65);
   BOOST_TEST(league.refusal_of(message)
-             == "invalid-argument: A squad has at most 64 players; this one has 65.");
+             == "invalid-argument: A squad can have at most 64 players, but this one has 65.");
 }
 
 BOOST_AUTO_TEST_CASE(a_position_and_a_shirt_number_are_checked_if_they_are_given) {
@@ -248,10 +249,10 @@ BOOST_AUTO_TEST_CASE(a_position_and_a_shirt_number_are_checked_if_they_are_given
     BOOST_TEST(league.refusal_of(with_player("Bukayo Saka", position, 99)) == "taken");
   for (auto position : {"gk", "ST", "FWD"})
     BOOST_TEST(league.refusal_of(with_player("Bukayo Saka", position, 7))
-               == "invalid-argument: The position of Bukayo Saka must be GK, DF, MF or FW.");
+               == "invalid-argument: Bukayo Saka's position must be GK, DF, MF or FW.");
   for (auto shirt : {100u, 4'294'967'295u})
     BOOST_TEST(league.refusal_of(with_player("Bukayo Saka", "FW", shirt))
-               == "invalid-argument: The shirt number of Bukayo Saka must be 1 to 99.");
+               == "invalid-argument: Bukayo Saka's shirt number must be between 1 and 99.");
 }
 
 BOOST_AUTO_TEST_CASE(two_players_of_a_squad_never_wear_the_same_number) {
@@ -264,13 +265,14 @@ BOOST_AUTO_TEST_CASE(two_players_of_a_squad_never_wear_the_same_number) {
              "degaard",
              "MF", 8);
   BOOST_TEST(league.refusal_of(message)
-             == "invalid-argument: Two players of the squad wear number 8.");
+             == "invalid-argument: Two players in the squad have shirt number 8.");
 }
 
 BOOST_AUTO_TEST_CASE(a_key_that_is_taken_is_refused) {
   league_context league;
   league.take(team_create("Arsenal"));
-  std::string sentence = "already-exists: The league en.1 has a team \"arsenal\" already: Arsenal.";
+  std::string sentence = "already-exists: Arsenal in en.1 already have the key \"arsenal\". Choose "
+                         "a different name or key.";
   BOOST_TEST(league.refusal_of(team_create("Arsenal")) == sentence);
   BOOST_TEST(league.refusal_of(team_create("Woolwich", "arsenal")) == sentence);
 }
@@ -278,7 +280,8 @@ BOOST_AUTO_TEST_CASE(a_key_that_is_taken_is_refused) {
 BOOST_AUTO_TEST_CASE(a_name_that_is_taken_is_refused_under_another_key) {
   league_context league;
   league.take(team_create("Arsenal"));
-  std::string sentence = "already-exists: The league en.1 has a team called \"Arsenal\" already.";
+  std::string sentence = "already-exists: There is already a team called \"Arsenal\" in en.1. "
+                         "Choose a different name.";
   BOOST_TEST(league.refusal_of(team_create("Arsenal", "woolwich")) == sentence);
   league.take(team_relegate("arsenal"));
   BOOST_TEST(league.refusal_of(team_create("Arsenal", "woolwich")) == sentence);
@@ -288,12 +291,13 @@ BOOST_AUTO_TEST_CASE(a_65th_team_is_refused_until_one_has_left) {
   league_context league;
   fill(league, 64);
   BOOST_TEST(league.refusal_of(team_create("Arsenal"))
-             == "invalid-argument: The league en.1 is full: it has 64 teams, or its pyramid "
-                "remembers 4096.");
+             == "invalid-argument: No more teams can be added to en.1. The limit is 64 teams per "
+                "division, and 4096 per league including former teams.");
   league.take(team_relegate("team-64"));
   BOOST_TEST(league.refusal_of(team_create("Arsenal")) == "taken");
   league.take(team_create("Arsenal"));
-  BOOST_TEST(league.refusal_of(team_create("Team 64")).starts_with("invalid-argument: The league"));
+  BOOST_TEST(
+    league.refusal_of(team_create("Team 64")).starts_with("invalid-argument: No more teams"));
 }
 
 BOOST_AUTO_TEST_CASE(a_league_that_remembers_4096_teams_takes_no_new_one) {
@@ -305,8 +309,8 @@ BOOST_AUTO_TEST_CASE(a_league_that_remembers_4096_teams_takes_no_new_one) {
     former.set_relegated(true);
   }
   BOOST_TEST(league.refusal_of(team_create("Arsenal"))
-             == "invalid-argument: The league en.1 is full: it has 64 teams, or its pyramid "
-                "remembers 4096.");
+             == "invalid-argument: No more teams can be added to en.1. The limit is 64 teams per "
+                "division, and 4096 per league including former teams.");
 }
 
 BOOST_AUTO_TEST_CASE(a_former_team_comes_back_to_a_league_that_remembers_4096_teams) {
@@ -399,14 +403,15 @@ BOOST_AUTO_TEST_CASE(a_team_may_be_given_the_name_that_it_has) {
 BOOST_AUTO_TEST_CASE(an_update_of_an_unknown_team_is_refused) {
   league_context league;
   BOOST_TEST(league.refusal_of(team_update("arsenal", "Arsenal"))
-             == "not-found: The league en.1 has no team \"arsenal\".");
+             == "not-found: There is no team \"arsenal\" in en.1.");
 }
 
 BOOST_AUTO_TEST_CASE(an_update_to_a_name_that_is_taken_is_refused) {
   league_context league;
   fill(league, 2);
   BOOST_TEST(league.refusal_of(team_update("team-1", "Team 2"))
-             == "already-exists: The league en.1 has a team called \"Team 2\" already.");
+             == "already-exists: There is already a team called \"Team 2\" in en.1. Choose a "
+                "different name.");
 }
 
 BOOST_AUTO_TEST_CASE(an_update_to_what_is_no_name_is_refused) {
@@ -422,7 +427,7 @@ BOOST_AUTO_TEST_CASE(an_update_to_what_is_no_name_is_refused) {
     message = team_update("arsenal");
     message.set_stadium(wrong.name);
     BOOST_TEST(league.refusal_of(message)
-               == "invalid-argument: The name of the team's stadium" + wrong.predicate);
+               == "invalid-argument: The ground's name" + wrong.predicate);
   }
 }
 
@@ -450,10 +455,9 @@ BOOST_AUTO_TEST_CASE(a_team_that_is_not_in_the_league_cannot_be_relegated) {
   league_context league;
   fill(league, 2);
   BOOST_TEST(league.refusal_of(team_relegate("arsenal"))
-             == "not-found: The league en.1 has no team \"arsenal\".");
+             == "not-found: There is no team \"arsenal\" in en.1.");
   league.take(team_relegate("team-2"));
-  BOOST_TEST(league.refusal_of(team_relegate("team-2"))
-             == "not-found: The team \"team-2\" has left the league en.1.");
+  BOOST_TEST(league.refusal_of(team_relegate("team-2")) == "not-found: Team 2 have left en.1.");
 }
 
 // -- team.list, info.fixturelistgenerated ---------------------------------------------------------
@@ -474,7 +478,7 @@ BOOST_AUTO_TEST_CASE(the_list_of_teams_keeps_the_order_in_which_they_came) {
 
 BOOST_AUTO_TEST_CASE(a_league_without_any_team_is_not_there) {
   league_context league;
-  BOOST_TEST(league.refusal_of(team_list()) == "not-found: There is no league \"en.1\".");
+  BOOST_TEST(league.refusal_of(team_list()) == "not-found: There is no division \"en.1\".");
 }
 
 BOOST_AUTO_TEST_CASE(a_season_opens_with_the_list_of_its_first_team) {
@@ -590,7 +594,7 @@ BOOST_AUTO_TEST_CASE(a_team_knows_what_it_was_created_with) {
 
 BOOST_AUTO_TEST_CASE(a_team_that_was_never_created_is_not_there) {
   team_context team;
-  std::string sentence = "not-found: The league en.1 has no team \"arsenal\".";
+  std::string sentence = "not-found: There is no team \"arsenal\" in en.1.";
   BOOST_TEST(team.refusal_of(team_get()) == sentence);
   team.take(fixtures_of_arsenal("2022-23"));
   BOOST_TEST(team.refusal_of(team_get()) == sentence);

@@ -482,19 +482,21 @@ BOOST_AUTO_TEST_CASE(a_refusal_without_a_sentence_or_with_an_unknown_code_gets_o
   message.clear_text();
   message.set_code(9'999);
   BOOST_TEST(late_answers(league.take(message))
-               == names{"t1 conflict: The team \"elm\" refuses the step RESERVE of the transfer."},
+               == names{"t1 conflict: The transfer was cancelled, because elm could not complete "
+                        "the RESERVE step."},
              per_element());
 }
 
 BOOST_AUTO_TEST_CASE(paying_and_undoing_cannot_be_refused) {
   auto paying = move_before(PAY);
-  BOOST_TEST(paying.refusal_of(refused("ash", PAY))
-             == "conflict: The step PAY of a transfer cannot be refused, as the team \"ash\" does: "
-                "The team ash will not.");
+  BOOST_TEST(
+    paying.refusal_of(refused("ash", PAY))
+    == "conflict: The team \"ash\" refused the PAY step of a transfer, which cannot be refused: "
+       "The team ash will not.");
   auto cancelling = move_before(RELEASE);
   cancelling.take(refused("ash", RELEASE));
-  BOOST_TEST(
-    cancelling.refusal_of(refused("elm", CANCEL)).starts_with("conflict: The step CANCEL"));
+  BOOST_TEST(cancelling.refusal_of(refused("elm", CANCEL))
+               .starts_with("conflict: The team \"elm\" refused the CANCEL step"));
 }
 
 // -- deadlines ------------------------------------------------------------------------------------
@@ -505,8 +507,8 @@ BOOST_AUTO_TEST_CASE(a_buyer_who_is_silent_is_asked_to_undo) {
   auto decision = league.take(deadline(start_ms + 5'000));
   BOOST_TEST(sent_to(decision) == names{"transfer.cancel elm"}, per_element());
   BOOST_TEST(late_answers(decision)
-               == names{"t1 deadline-exceeded: The team \"elm\" did not confirm the step RESERVE "
-                        "before the deadline."},
+               == names{"t1 deadline-exceeded: The transfer timed out while reserving the fee and "
+                        "a squad place at elm, so it was cancelled. Try again."},
              per_element());
   BOOST_TEST(transfer_manager::deadline_ms(league.now()) == 0);
 }
@@ -517,8 +519,8 @@ BOOST_AUTO_TEST_CASE(when_the_seller_is_silent_both_are_asked_to_undo_the_seller
   BOOST_TEST(sent_to(decision) == (names{"transfer.cancel ash", "transfer.cancel elm"}),
              per_element());
   BOOST_TEST(late_answers(decision)
-               == names{"t1 deadline-exceeded: The team \"ash\" did not confirm the step RELEASE "
-                        "before the deadline."},
+               == names{"t1 deadline-exceeded: The transfer timed out while releasing the player "
+                        "from ash, so it was cancelled. Try again."},
              per_element());
   league.take(confirm("elm", CANCEL));
   BOOST_TEST(state_of(league) == CANCELLING);
@@ -531,8 +533,8 @@ BOOST_AUTO_TEST_CASE(when_the_buyer_does_not_sign_he_is_undone_before_the_seller
   auto decision = league.take(deadline(start_ms + 5'000));
   BOOST_TEST(sent_to(decision) == names{"transfer.cancel elm"}, per_element());
   BOOST_TEST(late_answers(decision)
-               == names{"t1 deadline-exceeded: The team \"elm\" did not confirm the step SIGN "
-                        "before the deadline."},
+               == names{"t1 deadline-exceeded: The transfer timed out while registering the player "
+                        "with elm, so it was cancelled. Try again."},
              per_element());
   decision = league.take(confirm("elm", CANCEL));
   BOOST_TEST(sent_to(decision) == names{"transfer.cancel ash"}, per_element());
@@ -575,9 +577,9 @@ BOOST_AUTO_TEST_CASE(a_deadline_passes_once) {
 BOOST_AUTO_TEST_CASE(a_command_that_comes_after_its_deadline_is_refused) {
   auto league = open_league();
   league.take(deadline(start_ms + 5'000));
-  BOOST_TEST(league.refusal_of(move(), command_head("t1"))
-             == "deadline-exceeded: The deadline of the transfer \"t1\" has passed; send the "
-                "command again.");
+  BOOST_TEST(
+    league.refusal_of(move(), command_head("t1"))
+    == "deadline-exceeded: The transfer timed out before it could start (ID t1). Try again.");
   auto head = command_head("t1");
   ++head.deadline_ms;
   BOOST_TEST(league.refusal_of(move(), head) == "taken");
@@ -653,8 +655,8 @@ BOOST_AUTO_TEST_CASE(a_confirmation_of_another_step_or_by_another_team_is_ignore
 
 BOOST_AUTO_TEST_CASE(without_windows_nobody_moves) {
   transfers_context league;
-  auto expected
-    = "conflict: The league en.1 has no transfer windows; set them with league.configure.";
+  auto expected = "conflict: This league has no transfer windows. An administrator must add one "
+                  "before players can be transferred.";
   BOOST_TEST(league.refusal_of(move(), command_head("t1")) == expected);
   BOOST_TEST(league.refusal_of(move_out(), command_head("t1")) == expected);
   league.take(configured(summer_and_winter()));
@@ -683,7 +685,7 @@ BOOST_AUTO_TEST_CASE(a_day_outside_of_the_windows_is_refused_with_the_windows) {
   auto message = move_out();
   message.set_date("2022-10-01");
   BOOST_TEST(league.refusal_of(message, command_head("t1"))
-             == "conflict: The day 2022-10-01 is in no transfer window of the league en.1: "
+             == "conflict: 2022-10-01 is outside the league's transfer windows: "
                 "summer (06-10 to 09-01), winter (12-28 to 02-01).");
 }
 
@@ -696,8 +698,7 @@ BOOST_AUTO_TEST_CASE(the_day_of_the_command_counts_when_none_is_given) {
   };
   constexpr int64_t begin_of_june_10th = 1'654'819'200'000;
   BOOST_TEST(refusal_at(begin_of_june_10th) == "taken");
-  BOOST_TEST(
-    refusal_at(begin_of_june_10th - 1).starts_with("conflict: The day 2022-06-09 is in no"));
+  BOOST_TEST(refusal_at(begin_of_june_10th - 1).starts_with("conflict: 2022-06-09 is outside"));
 }
 
 BOOST_AUTO_TEST_CASE(a_date_is_a_day_of_the_calendar) {
@@ -707,8 +708,8 @@ BOOST_AUTO_TEST_CASE(a_date_is_a_day_of_the_calendar) {
     auto message = move();
     message.set_date(date);
     BOOST_TEST(league.refusal_of(message, command_head("t1"))
-               == std::string{"invalid-argument: The date of a transfer must be YYYY-MM-DD, not \""}
-                    + date + "\".");
+               == std::string{"invalid-argument: \""} + date
+                    + "\" is not a valid transfer date. Use the format YYYY-MM-DD.");
   }
 }
 
@@ -763,7 +764,7 @@ std::string refusal_of_out(TransferOut message, const Change& change) {
 
 std::string bad_key(const std::string& what) {
   return "invalid-argument: " + what
-         + " must be 1 to 64 lower case letters, digits, hyphens and points.";
+         + " must be 1 to 64 lower-case letters, digits, hyphens or dots.";
 }
 
 } // namespace
@@ -771,25 +772,26 @@ std::string bad_key(const std::string& what) {
 BOOST_AUTO_TEST_CASE(keys_that_are_none_are_refused) {
   for (auto key : {"EN 1", "en/1"}) {
     BOOST_TEST(refusal_of_in(move(), [key](auto& x) { x.set_league(key); })
-               == bad_key("The league's key"));
+               == bad_key("The division's key"));
     BOOST_TEST(refusal_of_in(move(), [key](auto& x) { x.set_team(key); })
                == bad_key("The team's key"));
     BOOST_TEST(refusal_of_in(move(), [key](auto& x) { x.set_from_team(key); })
-               == bad_key("The key of the team that he comes from"));
+               == bad_key("The other team's key"));
     BOOST_TEST(refusal_of_in(move(), [key](auto& x) { x.mutable_player()->set_player(key); })
                == bad_key("The player's key"));
     BOOST_TEST(refusal_of_out(move_out(), [key](auto& x) { x.set_league(key); })
-               == bad_key("The league's key"));
+               == bad_key("The division's key"));
     BOOST_TEST(refusal_of_out(move_out(), [key](auto& x) { x.set_team(key); })
                == bad_key("The team's key"));
     BOOST_TEST(refusal_of_out(move_out(), [key](auto& x) { x.set_to_team(key); })
-               == bad_key("The key of the team that he goes to"));
+               == bad_key("The other team's key"));
   }
   BOOST_TEST(refusal_of_in(move(), [](auto& x) { x.clear_team(); }) == bad_key("The team's key"));
 }
 
 BOOST_AUTO_TEST_CASE(a_team_does_not_trade_with_itself) {
-  auto expected = "invalid-argument: The team \"ash\" cannot move a player to itself.";
+  auto expected = "invalid-argument: A player cannot be transferred from ash to the same team. "
+                  "Choose another team.";
   BOOST_TEST(refusal_of_in(move(), [](auto& x) { x.set_team("ash"); }) == expected);
   BOOST_TEST(refusal_of_out(move_out(), [](auto& x) { x.set_to_team("ash"); }) == expected);
 }
@@ -805,16 +807,16 @@ BOOST_AUTO_TEST_CASE(a_fee_is_from_nothing_to_the_largest_one) {
   BOOST_TEST(refusal_of_fee(pounds(actors::max_transfer_fee)) == "taken");
   for (auto units : {int64_t{-1}, actors::max_transfer_fee + 1, INT64_MIN, INT64_MAX})
     BOOST_TEST(refusal_of_fee(pounds(units))
-               == "invalid-argument: The fee must be 0 to 1000000000000 minor units.");
+               == "invalid-argument: The fee must be between 0 and 10000000000.00 GBP.");
   for (auto currency : {"", "GB", "gbp", "GBPX", "G1P"})
     BOOST_TEST(refusal_of_fee(pounds(1, currency))
-               == "invalid-argument: The fee must be in a currency of three capital letters of ISO "
-                  "4217, as in GBP.");
+               == "invalid-argument: The currency must be a code of three capital letters (ISO "
+                  "4217), such as GBP.");
 }
 
 BOOST_AUTO_TEST_CASE(a_player_who_moves_is_named) {
   BOOST_TEST(refusal_of_in(move(), [](auto& x) { x.clear_player(); })
-             == "invalid-argument: The player's name is empty; give it at least one letter.");
+             == "invalid-argument: The player's name must not be empty.");
 }
 
 BOOST_AUTO_TEST_CASE(shirt_numbers_are_0_to_99_and_the_sellers_1_to_99) {
@@ -838,10 +840,14 @@ BOOST_AUTO_TEST_CASE(shirt_numbers_are_0_to_99_and_the_sellers_1_to_99) {
   for (auto& refusal : {of_in(0), of_newcomer(0), of_buyer(0)})
     BOOST_TEST(refusal == "taken");
   for (auto& refusal : {of_in(100), of_newcomer(100)})
-    BOOST_TEST(refusal == "invalid-argument: The shirt number must be 0 to 99, 0 for any.");
-  BOOST_TEST(of_buyer(100) == "invalid-argument: The new shirt number must be 0 to 99, 0 for any.");
+    BOOST_TEST(refusal
+               == "invalid-argument: The new shirt number must be between 1 and 99, or 0 for any "
+                  "free number.");
+  BOOST_TEST(of_buyer(100)
+             == "invalid-argument: The new shirt number must be between 1 and 99, or 0 for any "
+                "free number.");
   for (auto number : {0u, 100u})
-    BOOST_TEST(of_seller(number) == "invalid-argument: The shirt number must be 1 to 99.");
+    BOOST_TEST(of_seller(number) == "invalid-argument: The shirt number must be between 1 and 99.");
 }
 
 BOOST_AUTO_TEST_CASE(a_player_from_outside_is_somebody) {
@@ -849,24 +855,23 @@ BOOST_AUTO_TEST_CASE(a_player_from_outside_is_somebody) {
     return refusal_of_in(move_in(), [&change](auto& x) { change(*x.mutable_player()); });
   };
   BOOST_TEST(refusal_of_player([](Player& x) { x.clear_name(); })
-             == "invalid-argument: A player's name is empty; give it at least one letter.");
+             == "invalid-argument: The player's name must not be empty.");
   BOOST_TEST(refusal_of_player([](Player& x) { x.set_position("CB"); })
-             == "invalid-argument: The position of Nell New must be GK, DF, MF or FW.");
+             == "invalid-argument: Nell New's position must be GK, DF, MF or FW.");
   BOOST_TEST(refusal_of_player([](Player& x) { x.set_date_of_birth("2001-02-29"); })
-             == "invalid-argument: The date of birth of Nell New must be a day YYYY-MM-DD, not "
-                "\"2001-02-29\".");
+             == "invalid-argument: \"2001-02-29\" is not a valid date of birth for Nell New. Use "
+                "the format YYYY-MM-DD.");
   BOOST_TEST(refusal_of_player([](Player& x) { x.set_wage_minor_units(-1); })
-             == "invalid-argument: The wage of Nell New must be 0 to 1000000000 minor units a "
-                "week.");
+             == "invalid-argument: Nell New's weekly wage must be between 0 and 10000000.");
   BOOST_TEST(refusal_of_player([](Player& x) { x.set_player("nell"); })
-             == "invalid-argument: A player from outside the league gets his key from his team; "
-                "leave it empty.");
+             == "invalid-argument: Leave the player's key empty. A player from outside the league "
+                "is given one automatically.");
 }
 
 BOOST_AUTO_TEST_CASE(an_id_is_used_once_while_the_transfer_is_open_and_after_it_has_ended) {
   auto league = move_before(RESERVE);
-  auto expected = "already-exists: There is a transfer \"t1\" already; every transfer needs an id "
-                  "of its own.";
+  auto expected = "already-exists: A transfer with the ID \"t1\" already exists. Use a new ID for "
+                  "each transfer.";
   BOOST_TEST(league.refusal_of(move(), command_head("t1")) == expected);
   BOOST_TEST(league.refusal_of(move_out(), command_head("t1")) == expected);
   league.take(refused("elm", RESERVE));
@@ -879,8 +884,8 @@ BOOST_AUTO_TEST_CASE(a_4097th_transfer_under_way_is_refused) {
   for (int i = 1; i <= 4'096; ++i)
     league.edit().add_open()->mutable_details()->set_transfer("old-" + std::to_string(i));
   BOOST_TEST(league.refusal_of(move(), command_head("t1"))
-             == "overloaded: The league en.1 has 4096 transfers under way, the most; try again "
-                "later.");
+             == "overloaded: The league already has 4096 transfers in progress, which is the "
+                "limit. Try again later.");
   league.edit().mutable_open()->RemoveLast();
   BOOST_TEST(league.refusal_of(move(), command_head("t1")) == "taken");
 }
@@ -900,9 +905,9 @@ BOOST_AUTO_TEST_CASE(a_transfer_that_another_entity_asks_for_has_the_id_of_its_m
 
 BOOST_AUTO_TEST_CASE(an_unknown_transfer_cannot_be_read) {
   auto league = open_league();
-  BOOST_TEST(
-    league.refusal_of(get("t9"))
-    == "not-found: The league en.1 has no transfer \"t9\" under way or among the last 256.");
+  BOOST_TEST(league.refusal_of(get("t9"))
+             == "not-found: There is no transfer \"t9\" in progress or among the league's last 256 "
+                "transfers.");
 }
 
 BOOST_AUTO_TEST_CASE(a_league_without_transfers_has_an_empty_list) {
@@ -975,7 +980,7 @@ BOOST_AUTO_TEST_CASE(a_transfer_that_is_offered_begins_with_the_word_of_the_othe
   BOOST_TEST(offered.messages.empty());
   BOOST_TEST(waiting(league) == 1);
   BOOST_TEST(league.refusal_of(word<TransferAccept>("ash"), from(TEAM_OWNER))
-               .starts_with("forbidden: The transfer \"offer\" waits for the word of the team"));
+               .starts_with("forbidden: Only elm can accept this offer"));
   BOOST_TEST(
     league.refusal_of(word<TransferAccept>("oak"), from(TEAM_OWNER)).starts_with("not-found: "));
   auto begun = league.take(word<TransferAccept>("elm"), from(TEAM_OWNER));

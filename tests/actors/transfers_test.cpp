@@ -150,8 +150,7 @@ BOOST_AUTO_TEST_CASE(a_buyer_without_the_money_refuses_and_nothing_has_changed) 
   *message.mutable_fee() = pounds(1'001);
   auto x = node.ask("t1", message);
   BOOST_TEST(x.code == CONFLICT);
-  BOOST_TEST(x.text.find("has less to spend than the 10.01 GBP of the fee") != std::string::npos,
-             x.text);
+  BOOST_TEST(x.text.find("cannot afford the fee of 10.01 GBP") != std::string::npos, x.text);
   node.settle();
   BOOST_TEST(squads_of(node) == before);
   BOOST_TEST(money_of(node) == "1000 | 1000");
@@ -198,7 +197,9 @@ BOOST_AUTO_TEST_CASE(before_the_windows_are_known_nobody_moves) {
   test_node node;
   auto x = node.ask("t1", buy("elm", "ash", "ann"));
   BOOST_TEST(x.code == CONFLICT);
-  BOOST_TEST(x.text == "The league en.1 has no transfer windows; set them with league.configure.");
+  BOOST_TEST(x.text
+             == "This league has no transfer windows. An administrator must add one before players "
+                "can be transferred.");
 }
 
 // -- the same command again -----------------------------------------------------------------------
@@ -287,7 +288,7 @@ BOOST_AUTO_TEST_CASE(a_deadline_that_passes_while_the_node_is_down_is_kept) {
       node.start();
       auto x = node.ask("t1", buy("elm", "ash", "ann"));
       BOOST_TEST(x.code == DEADLINE_EXCEEDED);
-      BOOST_TEST(x.text.find("did not confirm the step") != std::string::npos, x.text);
+      BOOST_TEST(x.text.find("The transfer timed out while") != std::string::npos, x.text);
       block.remove();
       node.settle();
       BOOST_TEST(squads_of(node) == before);
@@ -317,9 +318,10 @@ BOOST_AUTO_TEST_CASE(a_transfer_that_is_being_paid_is_completed_after_its_deadli
 
 BOOST_AUTO_TEST_CASE(a_team_that_stays_dead_is_given_up_at_the_deadline) {
   const std::vector<std::pair<uint32_t, std::string>> steps{
-    {number_of<TransferReserve>, "The team \"elm\" did not confirm the step RESERVE"},
-    {number_of<TransferRelease>, "The team \"ash\" did not confirm the step RELEASE"},
-    {number_of<TransferSign>, "The team \"elm\" did not confirm the step SIGN"}};
+    {number_of<TransferReserve>,
+     "The transfer timed out while reserving the fee and a squad place at elm"},
+    {number_of<TransferRelease>, "The transfer timed out while releasing the player from ash"},
+    {number_of<TransferSign>, "The transfer timed out while registering the player with elm"}};
   for (auto& [number, sentence] : steps) {
     BOOST_TEST_CONTEXT(catalogue_data::find(number)->name) {
       stumbling_block block;
@@ -329,7 +331,7 @@ BOOST_AUTO_TEST_CASE(a_team_that_stays_dead_is_given_up_at_the_deadline) {
       block.put(number);
       auto x = ask_past_the_deadline(node, buy("elm", "ash", "ann"), block, time);
       BOOST_TEST(x.code == DEADLINE_EXCEEDED);
-      BOOST_TEST(x.text == sentence + " before the deadline.");
+      BOOST_TEST(x.text == sentence + ", so it was cancelled. Try again.");
       node.settle();
       BOOST_TEST(squads_of(node) == before);
       BOOST_TEST(money_of(node) == "1000 | 1000");

@@ -34,7 +34,7 @@ BOOST_AUTO_TEST_CASE(seasons_take_their_name_zone_and_places_from_the_league) {
 BOOST_AUTO_TEST_CASE(neither_a_season_nor_an_undo_changes_what_the_league_sets) {
   auto world = sunday_league();
   BOOST_TEST(world.refusal_of<SeasonUpdate>(in_season("sun.1") + "rules {} mask: 'relegated'")
-             == "conflict: Promotion and relegation of Premier are part of the league's settings. "
+             == "conflict: Promotion and relegation for Premier are part of the league's settings. "
                 "Change them there.");
   world.run<TableAdjust>(in_season("sun.1") + "team: 'ash' points: -3");
   auto update = from_text<PyramidUpdate>(two_divisions);
@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(a_league_that_cannot_be_is_refused) {
   says("name: 'A'", "Two divisions are called A");
   says("name: 'B' league: 'sun.1'", "List each division once");
   says("name: ''", "name");
-  says("name: 'B' tier: 100", "from 1 to 99");
+  says("name: 'B' tier: 100", "between 1 and 99");
   says("name: 'B' tier: 3 promotion { league: 'sun.7' up: 1 }", "not one of the league's");
   says("name: 'B' tier: 2 promotion { league: 'sun.1' up: 1 }", "must lead to a higher tier");
   says("name: 'B' league: 'sun.2' promotion { league: 'sun.2' up: 1 }", "higher tier");
@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(a_league_that_is_separated_again_has_its_own_name_and_rules
   BOOST_TEST(world.refusal_of<PyramidJoin>("pyramid: 'mon' joined_to: 'tue'") != "");
   BOOST_TEST(world.refusal_of<PyramidJoin>("pyramid: 'sun' joined_to: 'tue'") != "");
   BOOST_TEST(world.refusal_of<RolloverConfirm>("pyramid: 'mon' season: '2026-27'")
-             == "conflict: This league has joined the league \"sun\". Make the change there.");
+             == "conflict: This league is now part of sun. Make the change there.");
   world.run<PyramidUpdate>(two_divisions);
   world.run<PyramidJoin>("pyramid: 'mon'");
   BOOST_TEST(world.table("mon").league_name() == "Old mon");
@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_CASE(a_joined_league_is_dropped_as_a_whole_and_is_then_separate)
   world.run<PyramidUpdate>(two_divisions + both);
   world.run<PyramidJoin>("pyramid: 'mon' joined_to: 'sun'");
   BOOST_TEST(world.refusal_of<PyramidUpdate>(two_divisions + monday)
-               .starts_with("conflict: Three belongs to a joined league"));
+               .starts_with("conflict: Three cannot be removed on its own"));
   world.ask<League>(from_text<PyramidUpdate>(two_divisions));
   BOOST_TEST(world.league("mon").joined_to() == "");
   world.settle();

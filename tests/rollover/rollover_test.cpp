@@ -83,7 +83,7 @@ BOOST_AUTO_TEST_CASE(teams_change_divisions_with_their_money_and_suspensions) {
   const auto reply = world.ask<Changes>(
     from_text<RolloverConfirm>(this_season + "fingerprint: '" + plan.fingerprint() + "'"));
   BOOST_TEST(reply.text()
-             == "The season 2027-28 has begun: Premier with 4 teams, One with 4 teams.");
+             == "The 2027-28 season has started: Premier with 4 teams, One with 4 teams.");
   BOOST_TEST(reply.season() == "2027-28");
   BOOST_TEST(world.table("sun.1", "2027-28").rows_size() == 4);
   BOOST_TEST(world.registered("sun.1") == "ash bay cob elm");
@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(teams_change_divisions_with_their_money_and_suspensions) {
   BOOST_TEST(desk.suspensions(0).team() == "elm");
   BOOST_TEST(world.refusal_of<TableAdjust>(in_season("sun.1") + "team: 'ash' points: -1") != "");
   BOOST_TEST(world.refusal_of<RolloverConfirm>(this_season)
-             == "already-exists: The season 2027-28 of Premier has already started.");
+             == "already-exists: The 2027-28 season has already started in Premier.");
 }
 
 BOOST_AUTO_TEST_CASE(a_refused_rollover_starts_nothing_and_leaves_the_tables_correctable) {
@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(a_refused_rollover_starts_nothing_and_leaves_the_tables_cor
   world.play("sun.1");
   BOOST_TEST(issues_of(plan_of(world)) == "SEASON_NOT_OVER!");
   BOOST_TEST(world.refusal_of<RolloverConfirm>(this_season)
-               .starts_with("conflict: The season 2026-27 of One is not over: 6 results"));
+               .starts_with("conflict: The 2026-27 season is not over in One: 6 results"));
   world.play("sun.2");
   const auto seen = "fingerprint: '" + plan_of(world).fingerprint() + "'";
   world.run<TableAdjust>(in_season("sun.1") + "team: 'ash' points: -20");
@@ -261,7 +261,7 @@ BOOST_AUTO_TEST_CASE(a_joined_league_gets_a_new_key_and_its_teams_are_carried) {
   BOOST_TEST(world.team("sun.2", "ash-2").squad_size() == 1);
   BOOST_TEST(world.ask<Clubs>(from_text<ClubList>("pyramid: 'sun'")).clubs(0).teams(0) == "ash-2");
   BOOST_TEST(world.refusal_of<TableAdjust>(in_season("mon", "2026") + "team: 'oak' points: 1")
-               .starts_with("conflict: The season 2027-28 has begun"));
+               .starts_with("conflict: The 2027-28 season has started"));
 }
 
 BOOST_AUTO_TEST_CASE(a_joined_team_that_missed_a_season_is_carried_when_it_is_added_by_name) {
@@ -321,15 +321,15 @@ BOOST_AUTO_TEST_CASE(season_next_gives_the_same_seasons_during_and_after_an_upgr
     world.run<TableAdjust>(in_season("sun.1") + "team: 'bay' points: -1");
     world.play("sun.1");
     const auto next = in_season("sun.1") + "lower: 'sun.2' ";
-    BOOST_TEST(
-      world.refusal_of<SeasonNext>(next).starts_with("conflict: The season 2026-27 of Old sun.2"));
+    BOOST_TEST(world.refusal_of<SeasonNext>(next).starts_with(
+      "conflict: The 2026-27 season is not over in Old sun.2"));
     world.play("sun.2");
     BOOST_TEST(world.refusal_of<SeasonNext>(next + "leave: 'oak'")
-               == "not-found: No team \"oak\" plays in these leagues.");
+               == "not-found: There is no team \"oak\" in these divisions.");
     BOOST_TEST(world.refusal_of<SeasonNext>(next + "leave: 'elm'")
                  .starts_with("invalid-argument: Old sun.2"));
-    BOOST_TEST(
-      world.refusal_of<SeasonNext>(next + "lower: 'mon'").starts_with("invalid-argument: Teams"));
+    BOOST_TEST(world.refusal_of<SeasonNext>(next + "lower: 'mon'")
+                 .starts_with("invalid-argument: mon and sun.1 belong to different leagues"));
     BOOST_TEST(world.refusal_of<SeasonNext>(next + "lower: 'sun.3'").starts_with("not-found"));
     const auto reply
       = world.ask<Changes>(from_text<SeasonNext>(next + "join { team: 'gum' name: 'Gum' }"));

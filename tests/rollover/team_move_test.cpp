@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(a_team_leaves_one_table_and_gets_undated_matches_in_the_oth
     = world.ask<Changes>(from_text<TeamMove>(moving("ash", "sun.2") + "preview: true"));
   BOOST_TEST(preview.text()
              == "ASH would leave Premier: 2 matches void, 1 result removed from the table. ASH "
-                "would enter One: 4 new matches to be given dates.");
+                "would join One: 4 new matches to be given dates.");
   world.settle();
   BOOST_TEST(standing_of(world, "sun.1") + standing_of(world, "sun.2") == before);
   BOOST_TEST(world.ask<Changes>(from_text<TeamMove>(moving("ash", "sun.2"))).changed()
