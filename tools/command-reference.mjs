@@ -26,7 +26,7 @@ const optionPattern = new RegExp(
     /^(?<name>\S+)/,
     /(?: (?<type>TEXT|U?INT|FLOAT)(?::(?:\{(?<choices>.*?)\}|\w+ in \[(?<range>.*?)\]|\w*))?)?/,
     /(?: \.\.\.)?(?<required> REQUIRED)?/,
-    /(?: Needs:(?<needs>(?: --\S+)+))?(?: Excludes:(?<excludes>(?: --\S+)+))?/,
+    /(?: Needs:(?<needs>(?: --\S+)*))?(?: Excludes:(?<excludes>(?: --\S+)*))?/,
     / (?<text>.*)$/
   ]
     .map(x => x.source)
@@ -41,7 +41,7 @@ const oneLine = text => text.trim().replace(/\s+/g, ' ');
  * @param {string} text
  */
 const markdown = text =>
-  text.replace(/`[^`]*`|--[a-z][a-z-]*|[|*<]/g, found => {
+  text.replace(/`[^`]*`|--format json|--[a-z][a-z-]*|[|*<]/g, found => {
     if (found.startsWith('`')) return found;
     return found.startsWith('--') ? `\`${found}\`` : `\\${found}`;
   });

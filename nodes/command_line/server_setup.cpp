@@ -174,7 +174,8 @@ std::optional<std::string> check_address(const std::string& host) {
   if (is_host(host) && host != "0.0.0.0" && host != "::")
     return std::nullopt;
   return "\"" + excerpt(host)
-         + "\" is not a valid address. Give the host name or IP address that others use to reach "
+         + "\" is not a valid address. Use --address with the host name or IP address that others "
+           "use to reach "
            "this server, without a port.";
 }
 

@@ -61,8 +61,8 @@ public:
     for (auto& step : story_.summary.open)
       // A dead letter is a step already.
       if (step.dead_letter.empty())
-        out
-          += row("", "", arrow(step.from, step.to, waiting), step.message + red("  waits", style_));
+        out += row("", "", arrow(step.from, step.to, waiting),
+                   step.message + red("  waiting", style_));
     return out;
   }
 

@@ -162,7 +162,8 @@ int play_simulation(league_arguments& args) {
 void add_simulate(CLI::App& season, league_arguments& args, chosen_command& chosen) {
   auto* simulate = season.add_subcommand("simulate", "Simulate seasons with random results");
   simulate->footer(
-    "Run the command again to continue an interrupted simulation.\n"
+    "Use either --teams or --pyramid. Run the command again to continue an interrupted "
+    "simulation.\n"
     "With --format json, seasons have the same form as in `touchline season replay`. With "
     "--pyramid, the output is a list of objects with season and leagues, and each entry in leagues "
     "also has promoted, play_off_winner and relegated.");
