@@ -60,5 +60,5 @@ test('the commands of the guide lead from an empty folder to a restored cluster'
   const read = ['send', 'counter.get', 'name=visits', '--config', 'counter.conf'];
   assert.equal(JSON.parse(succeed('build/counter', read, options)).value, '42');
   const misspelt = read.map(word => word.replace('counter.get', 'counter.gte'));
-  assert.match(attempt('build/counter', misspelt, options).text, /did you mean counter\.get\?/);
+  assert.match(attempt('build/counter', misspelt, options).text, /Did you mean counter\.get\?/);
 });

@@ -21,7 +21,7 @@ const inProto = [
   ['no mode', 'mode: READ', '', /Get has no `mode`/],
   ['no receiver', /receiver.*/, '', /Add has no receiver/],
   ['a GET that changes state', 'mode: READ', 'mode: SYNCHRONOUS', /Get has a GET route but changes state/],
-  ['OWN_ACCOUNT without an account', 'MEMBER about: ANYONE', 'MEMBER about: OWN_ACCOUNT', /no field `account`/]
+  ['OWN_ACCOUNT without an account', 'MEMBER about: ANYONE', 'MEMBER about: OWN_ACCOUNT', /no `account` field/]
 ];
 
 const inSource = [
@@ -125,7 +125,7 @@ describe('the counter, built against the installed package', { skip }, () => {
     assert.ok(![...readdirSync(cwd), ...readdirSync(counter.folder)].includes('counter-data'));
     mkdirSync(path.join(cwd, 'counter-data/node-1'), { recursive: true });
     writeFileSync(path.join(cwd, 'counter-data/node-1/data.mdb'), '');
-    assert.match(create(), /counter-data holds the data of a cluster/);
+    assert.match(create(), /counter-data holds a cluster's data/);
     assert.deepEqual(readdirSync(path.join(cwd, 'counter-data')), ['node-1']);
   });
 

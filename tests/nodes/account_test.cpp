@@ -206,22 +206,21 @@ BOOST_AUTO_TEST_CASE(a_token_sends_as_its_account_and_the_local_operator_as_nobo
   };
   BOOST_TEST(program(as(create("en.1", "Arsenal"), boss)).status == 0);
   BOOST_TEST(contains(program.refusal(as(create("es.1", "Sevilla"), boss)),
-                      "The account en/boss may send team.create about leagues and accounts of its "
-                      "own pyramid only."));
+                      "The account en/boss can use team.create only for its own league."));
   BOOST_TEST(program(create("es.1", "Sevilla")).status == 0);
   BOOST_TEST(program(create("en.1", "Leeds")).status == 0);
   auto code = program.line({"account", "invite", "en/arsenal", "--token-file", boss});
   BOOST_TEST(contains(program.refusal({"account", "invite", "es/sevilla", "--token-file", boss}),
-                      "own pyramid"));
+                      "only for its own league"));
   BOOST_TEST(program({"account", "activate", code}, password + '\n').status == 0);
   auto owner = program.log_in("en/arsenal");
   std::vector<std::string> update{
     "send", "team.update", "league=en.1", "team=arsenal", "name=Arsenal FC", "--id", "update"};
   BOOST_TEST(program(as(update, owner)).status == 0);
   update[3] = "team=leeds";
-  BOOST_TEST(contains(program.refusal(as(update, owner)), "about its own teams only"));
+  BOOST_TEST(contains(program.refusal(as(update, owner)), "only for its own teams"));
   BOOST_TEST(contains(program.refusal(as(create("en.1", "Chelsea"), owner)),
-                      "is a team owner and may not send team.create"));
+                      "has the role \"team-owner\", which cannot use team.create"));
   BOOST_TEST(program(as({"send", "team.list", "league=es.1"}, owner)).status == 0);
   auto shown = json::parse(program({"account", "show", "en/arsenal", "--token-file", owner}).out);
   BOOST_TEST(shown["name"] == "Arsenal FC");
@@ -238,8 +237,8 @@ BOOST_AUTO_TEST_CASE(a_token_may_be_in_the_environment_and_a_bad_one_is_never_th
   auto forged = program(show);
   unsetenv("TOUCHLINE_TOKEN");
   BOOST_TEST(own.status == 0, own.err);
-  BOOST_TEST(contains(other.err, "about itself only"));
-  BOOST_TEST(contains(forged.err, "not a token"));
+  BOOST_TEST(contains(other.err, "only for itself"));
+  BOOST_TEST(contains(forged.err, "token is incomplete or was not issued"));
   BOOST_TEST(!contains(forged.err, "forged"));
   show.insert(show.end(), {"--token-file", program.folder / "token"});
   BOOST_TEST(contains(program.refusal(show), "cannot be read"));
@@ -260,11 +259,11 @@ BOOST_AUTO_TEST_CASE(a_token_file_is_for_its_owner_alone_and_ends_with_its_revoc
   std::vector<std::string> show{"account", "show", "en/jane", "--token-file", file};
   BOOST_TEST(json::parse(program(show).out)["name"] == "Jane Doe");
   BOOST_TEST(program({"account", "revoke", "en/jane"}).status == 0);
-  BOOST_TEST(contains(program.refusal(show), "log in again"));
+  BOOST_TEST(contains(program.refusal(show), "Sign in again"));
   program.log_in("en/jane");
   BOOST_TEST(program(show).status == 0);
   BOOST_TEST(program({"account", "update", "en/jane", "--suspend"}).status == 0);
-  BOOST_TEST(contains(program.refusal(show), "log in again"));
+  BOOST_TEST(contains(program.refusal(show), "Sign in again"));
   auto renamed = program({"account", "update", "en/jane", "--name", "Jane"});
   BOOST_TEST(json::parse(renamed.out)["suspended"] == true);
   BOOST_TEST(
@@ -279,7 +278,7 @@ BOOST_AUTO_TEST_CASE(wrong_passwords_are_counted_whatever_process_they_were_give
   program.make("en/jane", {"--role", "viewer"});
   for (int i = 0; i < 3; ++i)
     BOOST_TEST(program.refusal({"account", "login", "en/jane"}, wrong_password + '\n')
-               == "touchline: The account or its password is wrong.\n");
+               == "touchline: The account name or password is incorrect.\n");
   auto shown = program({"account", "show", "en/jane"});
   BOOST_TEST(contains(shown.out, "\"from\": \"command line\""), shown.out);
   BOOST_TEST(contains(shown.out, "\"failures\": 3"), shown.out);
@@ -293,18 +292,18 @@ BOOST_AUTO_TEST_CASE(secrets_are_not_taken_from_arguments_nor_repeated) {
   for (auto* message : {"token.issue", "account.activate", "account.setpassword"}) {
     auto said = program.refusal(
       {"send", message, "account=en/jane", "proof=c2VjcmV0", "secret=hunter22", "--id", "1"});
-    BOOST_TEST(contains(said, "use `touchline account`"), said);
+    BOOST_TEST(contains(said, "Use `touchline account`"), said);
     BOOST_TEST(!contains(said, "hunter22"));
     BOOST_TEST(!contains(said, "c2VjcmV0"));
   }
   BOOST_TEST(!std::filesystem::exists(program.folder / "data"));
   BOOST_TEST(program({"account", "login", "en/jane", password}).status == 2);
   BOOST_TEST(
-    contains(program.refusal({"account", "login", "en/jane"}, ""), "There is no password"));
+    contains(program.refusal({"account", "login", "en/jane"}, ""), "No password was provided"));
   auto said = program.refusal({"account", "login", "en/jane"}, "short\n");
-  BOOST_TEST(contains(said, "8 to 1024 bytes"));
+  BOOST_TEST(contains(said, "at least 8 characters"));
   BOOST_TEST(contains(program.refusal({"account", "login", "en/jane"}, std::string(2'000, 'x')),
-                      "at most 1024 bytes"));
+                      "The limit is 1024 bytes"));
 }
 
 BOOST_AUTO_TEST_CASE(an_invitation_code_is_good_once_and_not_in_another_league) {
@@ -315,11 +314,12 @@ BOOST_AUTO_TEST_CASE(an_invitation_code_is_good_once_and_not_in_another_league) 
   league other;
   other.line({"account", "create", "en/jane", "--role", "viewer"});
   BOOST_TEST(contains(other.refusal({"account", "activate", code}, password),
-                      "not an invitation code of this cluster"));
+                      "invitation code is incomplete or was not issued by this server"));
   BOOST_TEST(program({"account", "activate", code}, password).status == 0);
-  BOOST_TEST(contains(program.refusal({"account", "activate", code}, password), "used or void"));
+  BOOST_TEST(contains(program.refusal({"account", "activate", code}, password),
+                      "already been used or is no longer valid"));
   BOOST_TEST(contains(program.refusal({"account", "create", "en/jane", "--role", "viewer"}),
-                      "There is an account en/jane already."));
+                      "An account called en/jane already exists."));
 }
 
 BOOST_AUTO_TEST_CASE(a_key_file_that_others_can_read_stops_the_command) {
@@ -327,7 +327,7 @@ BOOST_AUTO_TEST_CASE(a_key_file_that_others_can_read_stops_the_command) {
   program.make("en/jane", {"--role", "viewer"});
   chmod((program.folder / "data/identity.key").c_str(), 0644);
   BOOST_TEST(contains(program.refusal({"account", "login", "en/jane"}, password + '\n'),
-                      "may be read or written by others"));
+                      "can be read or written by other users"));
 }
 
 BOOST_AUTO_TEST_CASE(a_password_that_is_typed_is_not_shown) {
@@ -339,23 +339,23 @@ BOOST_AUTO_TEST_CASE(a_password_that_is_typed_is_not_shown) {
     BOOST_TEST_REQUIRE(typed.shows("New password: "), typed.screen);
     BOOST_TEST(!typed.echoes());
     typed.type(password + '\n');
-    BOOST_TEST_REQUIRE(typed.shows("The same again: "), typed.screen);
+    BOOST_TEST_REQUIRE(typed.shows("Confirm password: "), typed.screen);
     typed.type(wrong_password + '\n');
     BOOST_TEST(typed.wait() == 1);
-    BOOST_TEST(contains(typed.screen, "are not the same"));
+    BOOST_TEST(contains(typed.screen, "do not match"));
     BOOST_TEST(!contains(typed.screen, "horse"));
   }
   {
     terminal typed{{"account", "activate", code, "--data-dir", data}};
     BOOST_TEST_REQUIRE(typed.shows("New password: "), typed.screen);
     typed.type(password + '\n');
-    BOOST_TEST_REQUIRE(typed.shows("The same again: "), typed.screen);
+    BOOST_TEST_REQUIRE(typed.shows("Confirm password: "), typed.screen);
     typed.type(password + '\n');
     BOOST_TEST(typed.wait() == 0);
     BOOST_TEST(!contains(typed.screen, "horse"));
   }
   terminal typed{{"account", "login", "en/jane", "--data-dir", data}};
-  BOOST_TEST_REQUIRE(typed.shows("Password of en/jane: "), typed.screen);
+  BOOST_TEST_REQUIRE(typed.shows("Password for en/jane: "), typed.screen);
   typed.type(password + '\n');
   BOOST_TEST(typed.wait() == 0);
   BOOST_TEST(contains(typed.screen, "."));
@@ -365,7 +365,7 @@ BOOST_AUTO_TEST_CASE(a_password_that_is_typed_is_not_shown) {
 BOOST_AUTO_TEST_CASE(an_interrupted_password_leaves_the_terminal_as_it_was) {
   work_folder folder;
   terminal typed{{"account", "login", "en/jane", "--data-dir", folder / "data"}};
-  BOOST_TEST_REQUIRE(typed.shows("Password of en/jane: "), typed.screen);
+  BOOST_TEST_REQUIRE(typed.shows("Password for en/jane: "), typed.screen);
   typed.type("corr\x03");
   BOOST_TEST(typed.wait() == 128 + SIGINT);
   BOOST_TEST(typed.echoes());

@@ -57,7 +57,8 @@ struct cluster_with_certificates {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(all_mistakes_of_a_file_are_explained_at_once) {
-  says(R"(touchline {
+  says(
+    R"(touchline {
   partition = 4
   idle-timeout = "long"
   limits {
@@ -90,30 +91,31 @@ cluster {
 pyramids {
 }
 )",
-       {"2: touchline.partition is no setting; the nearest that is one is partitions.",
-        "3: touchline.idle-timeout must be a time from 1ms to 86400s, in milliseconds or with a "
-        "unit, as in 30s.",
-        "5: touchline.limits.outbox-messages must be a whole number from 1 to 10000000.",
-        "9: cluster.name must be 1 to 64 lower case letters, digits, hyphens and points.",
-        "10: cluster.replicas must be a whole number from 1 to 7.",
-        "11: cluster.heartbeet is no setting; the nearest that is one is heartbeat.",
-        "12: cluster.heartbeat is 300ms; it must be at most a fifth of election-timeout, which is "
-        "400ms.",
-        "17: cluster.nodes[1].port must be a whole number from 1 to 65535.",
-        "18: cluster.nodes[1].roles has \"leage\", which is no role; the nearest that is one is "
-        "\"league\".",
-        "21: cluster.nodes[2].id must be a whole number from 1 to 65535.",
-        "22: cluster.nodes[2].host must be a host's name or its IP address without port and "
-        "brackets, not \"http://alpha\".",
-        "23: cluster.nodes[2].port must be a whole number from 1 to 65535.",
-        "25: cluster.nodes[3].id is missing; it must be a whole number from 1 to 65535.",
-        "26: cluster.nodes[3].host must be the address at which other nodes reach this one, not "
-        "0.0.0.0; that can stand in listen.",
-        "31: pyramids is no section; the nearest that is one is pyramid."});
+    {"2: touchline.partition is not a known setting; the closest match is partitions.",
+     "3: touchline.idle-timeout must be a duration from 1ms to 86400s, in milliseconds or with a "
+     "unit, such as 30s.",
+     "5: touchline.limits.outbox-messages must be a whole number from 1 to 10000000.",
+     "9: cluster.name must be 1 to 64 lower-case letters, digits, hyphens or dots.",
+     "10: cluster.replicas must be a whole number from 1 to 7.",
+     "11: cluster.heartbeet is not a known setting; the closest match is heartbeat.",
+     "12: cluster.heartbeat is 300ms; it must be at most a fifth of election-timeout, which is "
+     "400ms.",
+     "17: cluster.nodes[1].port must be a whole number from 1 to 65535.",
+     "18: cluster.nodes[1].roles contains the unknown role \"leage\"; the closest match is "
+     "\"league\".",
+     "21: cluster.nodes[2].id must be a whole number from 1 to 65535.",
+     "22: cluster.nodes[2].host must be a host name or an IP address, without a port or brackets, "
+     "not \"http://alpha\".",
+     "23: cluster.nodes[2].port must be a whole number from 1 to 65535.",
+     "25: cluster.nodes[3].id is missing; it must be a whole number from 1 to 65535.",
+     "26: cluster.nodes[3].host must be the address at which other nodes reach this one, not "
+     "0.0.0.0; to bind to all addresses, use listen.",
+     "31: pyramids is not a known section; the closest match is pyramid."});
 }
 
 BOOST_AUTO_TEST_CASE(nodes_that_are_in_one_anothers_way_are_found) {
-  says(R"(cluster {
+  says(
+    R"(cluster {
   name = "trial"
   nodes = [
     {
@@ -149,11 +151,13 @@ BOOST_AUTO_TEST_CASE(nodes_that_are_in_one_anothers_way_are_found) {
   ]
 }
 )",
-       {"11: cluster.nodes[2].id is 1, which cluster.nodes[1] has already.",
-        "13: cluster.nodes[2].port is 7401 at 127.0.0.1, which cluster.nodes[1] has already.",
-        "14: cluster.nodes[2].data-directory is /data/one, which cluster.nodes[1] has already.",
-        "20: cluster.nodes[3].data-directory is within that of cluster.nodes[1], /data/one.",
-        "26: cluster.nodes[4].data-directory holds that of cluster.nodes[1], /data/one."});
+    {"11: cluster.nodes[2].id is 1, which is already used by cluster.nodes[1].",
+     "13: cluster.nodes[2].port is 7401 at 127.0.0.1, which is already used by cluster.nodes[1].",
+     "14: cluster.nodes[2].data-directory is /data/one, which is already used by cluster.nodes[1].",
+     "20: cluster.nodes[3].data-directory is inside the data directory of cluster.nodes[1], "
+     "/data/one.",
+     "26: cluster.nodes[4].data-directory contains the data directory of cluster.nodes[1], "
+     "/data/one."});
 }
 
 BOOST_AUTO_TEST_CASE(a_data_directory_may_be_the_same_on_different_machines) {
@@ -166,9 +170,9 @@ BOOST_AUTO_TEST_CASE(a_data_directory_may_be_the_same_on_different_machines) {
 
 BOOST_AUTO_TEST_CASE(replicas_must_have_nodes_and_should_be_odd) {
   says(with_settings("  replicas = 5\n"),
-       {"20: cluster.replicas is 5, and there are only 3 nodes with the role \"league\"."});
+       {"20: cluster.replicas is 5, but the cluster has only 3 nodes with the role \"league\"."});
   says(with_settings("  replicas = 2\n"),
-       {"W20: cluster.replicas is 2, an even number, which bears the loss of no more nodes than "
+       {"W20: cluster.replicas is 2, an even number, which tolerates no more node failures than "
         "1."});
   says("cluster {\n  name = \"trial\"\n}\n",
        {"1: cluster.nodes must be a list of at least one node."});
@@ -181,54 +185,57 @@ BOOST_AUTO_TEST_CASE(times_and_bounds_must_fit_each_other) {
      "500ms."});
   says(with_settings("  reconnect-min = 3s\n  request-deadline = 1s\n  election-timeout = 1s\n"),
        {"20: cluster.reconnect-min must not be more than reconnect-max.",
-        "W21: cluster.request-deadline is less than two times election-timeout, so that requests "
-        "end before a new leader can be elected."});
+        "W21: cluster.request-deadline is less than twice election-timeout, so requests may time "
+        "out before a new leader is elected."});
   says(with_settings("  limits {\n    window-bytes = 1000000\n    kept-entries = 1\n  }\n"),
        {"20: cluster.limits.append-bytes is 2097152; it must not be more than window-bytes, "
         "1000000.",
         "20: cluster.limits.chunk-bytes is 1048576; it must not be more than window-bytes, "
         "1000000.",
         "22: cluster.limits.kept-entries must be a whole number from 16 to 100000000."});
-  says(with_settings("  election-timeout = 1h\n  unsafe-plain-text-beyond-loopback = \"no\"\n"),
-       {"20: cluster.election-timeout must be a time from 50ms to 60s, in milliseconds or with a "
-        "unit, as in 30s.",
-        "21: cluster.unsafe-plain-text-beyond-loopback must be true or false."});
+  says(
+    with_settings("  election-timeout = 1h\n  unsafe-plain-text-beyond-loopback = \"no\"\n"),
+    {"20: cluster.election-timeout must be a duration from 50ms to 60s, in milliseconds or with a "
+     "unit, such as 30s.",
+     "21: cluster.unsafe-plain-text-beyond-loopback must be true or false."});
 }
 
 BOOST_AUTO_TEST_CASE(what_follows_from_a_mistake_is_not_said) {
-  says("cluster = 5\n", {"1: cluster must be a section, cluster { ... }."});
+  says("cluster = 5\n", {"1: cluster must be a section, written as cluster { ... }."});
   says("touchline {\n  limits = 3\n  supervision {\n    entities = 4\n  }\n}\n",
-       {"2: touchline.limits must be a section, limits { ... }.",
-        "4: touchline.supervision.entities must be a section, entities { ... }."});
+       {"2: touchline.limits must be a section, written as limits { ... }.",
+        "4: touchline.supervision.entities must be a section, written as entities { ... }."});
 }
 
 // -- the syntax -----------------------------------------------------------------------------------
 
 BOOST_AUTO_TEST_CASE(a_file_that_cannot_be_parsed_is_explained_with_the_line) {
-  const std::string not_syntax = "The configuration is not in CAF's syntax, one entry per line: ";
+  const std::string not_syntax
+    = "Syntax error (the file must be in CAF format, with one entry per line): ";
   says("touchline {\n  partitions == 4\n}\n",
-       {"2: " + not_syntax + "there is an unexpected character at column 15."});
+       {"2: " + not_syntax + "unexpected character at column 15."});
   says("touchline {\n  node = \"one\n}\n",
-       {"2: " + not_syntax + "something is missing at the end of the line."});
+       {"2: " + not_syntax + "incomplete entry at the end of the line."});
   says("touchline {\n  partitions = 99999999999999999999\n}\n",
-       {"2: " + not_syntax + "a number is out of all bounds at column 34."});
+       {"2: " + not_syntax + "number out of range at column 34."});
 }
 
 BOOST_AUTO_TEST_CASE(what_the_parser_would_forget_in_silence_is_refused) {
-  says("touchline {\n  partitions = 4\n",
-       {"1: The configuration is not in CAF's syntax, one entry per line: the section or list that "
-        "begins here is never closed."});
-  says("touchline.partitions = 4\n", {"1: A key has a point in it; write the part before it as a "
-                                      "section, NAME { ... }."});
+  says("touchline {\n  partitions = 4\n", {"1: Syntax error (the file must be in CAF format, with "
+                                           "one entry per line): the section or list that "
+                                           "begins here is never closed."});
+  says(
+    "touchline.partitions = 4\n",
+    {"1: A key cannot contain a dot. Write the part before the dot as a section: NAME { ... }."});
   says("touchline {\n  partitions = 4\n  season = \"x\"\n  partitions = 5\n}\n",
-       {"4: touchline.partitions is set twice; line 2 has it already."});
+       {"4: touchline.partitions is set twice; it was first set on line 2."});
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_too_large_or_too_deep_is_refused) {
   says(std::string(nodes::max_configuration_bytes + 1, '\n'),
-       {"0: The configuration has more than 1048576 bytes."});
+       {"0: The configuration file is larger than 1048576 bytes."});
   says("a = " + std::string(100'000, '[') + std::string(100'000, ']') + '\n',
-       {"1: Lists and sections are nested deeper than 32 levels."});
+       {"1: Lists and sections are nested more than 32 levels deep."});
 }
 
 BOOST_AUTO_TEST_CASE(keys_are_found_whatever_is_around_them) {
@@ -280,7 +287,8 @@ std::string with_front(const std::string& settings) {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
-  says(with_front(R"(  listen = "127.0.0.1"
+  says(
+    with_front(R"(  listen = "127.0.0.1"
   token-memory = 61s
   unready = -1
   drain = "long"
@@ -319,71 +327,76 @@ BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
   }
   port = 80
 )"),
-       {
-         "23: front.listen must be HOST:PORT, as in 127.0.0.1:808{id}; {id} stands for a node's "
-         "id.",
-         "24: front.token-memory must be a time from 0s to 60s, in milliseconds or with a unit, as "
-         "in 30s.",
-         "25: front.unready must be a time from 0s to 3600s, in milliseconds or with a unit, as in "
-         "30s.",
-         "26: front.drain must be a time from 0s to 3600s, in milliseconds or with a unit, as in "
-         "30s.",
-         "27: front.trusted-proxies must be at most 64 addresses and networks of proxies, as in "
-         "127.0.0.1 or 10.0.0.0/8, not \"everybody\".",
-         "28: front.unsafe-plain-http-beyond-loopback must be true or false.",
-         "30: front.limits.connections must be a whole number from 1 to 100000.",
-         "31: front.limits.header-bytes must be a whole number from 1024 to 1048576.",
-         "32: front.limits.body-bytes must be a whole number from 1024 to 67108864.",
-         "33: front.limits.idle must be a time from 100ms to 3600s, in milliseconds or with a "
-         "unit, as in 30s.",
-         "34: front.limits.request must be a time from 100ms to 3600s, in milliseconds or with a "
-         "unit, as in 30s.",
-         "35: front.limits.response must be a time from 100ms to 3600s, in milliseconds or with a "
-         "unit, as in 30s.",
-         "36: front.limits.under-way must be a whole number from 1 to 65536.",
-         "37: front.limits.answer must be a time from 100ms to 3600s, in milliseconds or with a "
-         "unit, as in 30s.",
-         "38: front.limits.requests-per-second must be a whole number from 1 to 1000000.",
-         "39: front.limits.burst must be a whole number from 1 to 1000000.",
-         "40: front.limits.streams must be a whole number from 0 to 100000.",
-         "41: front.limits.streams-per-caller must be a whole number from 1 to 100000.",
-         "42: front.limits.stream-bytes must be a whole number from 4096 to 67108864.",
-         "43: front.limits.steams is no setting; the nearest that is one is streams.",
-         "46: front.events.poll must be a time from 10ms to 60s, in milliseconds or with a unit, "
-         "as in 30s.",
-         "47: front.events.heartbeat must be a time from 100ms to 3600s, in milliseconds or with a "
-         "unit, as in 30s.",
-         "48: front.events.slow must be a time from 100ms to 3600s, in milliseconds or with a "
-         "unit, as in 30s.",
-         "49: front.events.heart is no setting; the settings of front.events are heartbeat, poll, "
-         "slow.",
-         "52: front.breaker.failures must be a whole number from 1 to 1000.",
-         "53: front.breaker.open must be a time from 10ms to 3600s, in milliseconds or with a "
-         "unit, as in 30s.",
-         "54: front.breaker.close is no setting; the settings of front.breaker are failures, open.",
-         "56: front.tls.key is missing; it must be a path in quotes.",
-         "58: front.tls.name is no setting; the settings of front.tls are certificate, hsts, key.",
-         "60: front.port is no setting; the settings of front are breaker, drain, events, limits, "
-         "listen, public-reads, tls, token-memory, trusted-proxies, unready, "
-         "unsafe-plain-http-beyond-loopback.",
-       });
+    {
+      "23: front.listen must be HOST:PORT, such as 127.0.0.1:808{id}, where {id} is replaced by "
+      "the node ID.",
+      "24: front.token-memory must be a duration from 0s to 60s, in milliseconds or with a unit, "
+      "such as 30s.",
+      "25: front.unready must be a duration from 0s to 3600s, in milliseconds or with a unit, such "
+      "as 30s.",
+      "26: front.drain must be a duration from 0s to 3600s, in milliseconds or with a unit, such "
+      "as 30s.",
+      "27: front.trusted-proxies must list at most 64 IP addresses or networks, such as "
+      "127.0.0.1 or 10.0.0.0/8, not \"everybody\".",
+      "28: front.unsafe-plain-http-beyond-loopback must be true or false.",
+      "30: front.limits.connections must be a whole number from 1 to 100000.",
+      "31: front.limits.header-bytes must be a whole number from 1024 to 1048576.",
+      "32: front.limits.body-bytes must be a whole number from 1024 to 67108864.",
+      "33: front.limits.idle must be a duration from 100ms to 3600s, in milliseconds or with a "
+      "unit, such as 30s.",
+      "34: front.limits.request must be a duration from 100ms to 3600s, in milliseconds or with a "
+      "unit, such as 30s.",
+      "35: front.limits.response must be a duration from 100ms to 3600s, in milliseconds or with a "
+      "unit, such as 30s.",
+      "36: front.limits.under-way must be a whole number from 1 to 65536.",
+      "37: front.limits.answer must be a duration from 100ms to 3600s, in milliseconds or with a "
+      "unit, such as 30s.",
+      "38: front.limits.requests-per-second must be a whole number from 1 to 1000000.",
+      "39: front.limits.burst must be a whole number from 1 to 1000000.",
+      "40: front.limits.streams must be a whole number from 0 to 100000.",
+      "41: front.limits.streams-per-caller must be a whole number from 1 to 100000.",
+      "42: front.limits.stream-bytes must be a whole number from 4096 to 67108864.",
+      "43: front.limits.steams is not a known setting; the closest match is streams.",
+      "46: front.events.poll must be a duration from 10ms to 60s, in milliseconds or with a unit, "
+      "such as 30s.",
+      "47: front.events.heartbeat must be a duration from 100ms to 3600s, in milliseconds or with "
+      "a "
+      "unit, such as 30s.",
+      "48: front.events.slow must be a duration from 100ms to 3600s, in milliseconds or with a "
+      "unit, such as 30s.",
+      "49: front.events.heart is not a known setting; the settings of front.events are heartbeat, "
+      "poll, "
+      "slow.",
+      "52: front.breaker.failures must be a whole number from 1 to 1000.",
+      "53: front.breaker.open must be a duration from 10ms to 3600s, in milliseconds or with a "
+      "unit, such as 30s.",
+      "54: front.breaker.close is not a known setting; the settings of front.breaker are failures, "
+      "open.",
+      "56: front.tls.key is missing; it must be a quoted path.",
+      "58: front.tls.name is not a known setting; the settings of front.tls are certificate, hsts, "
+      "key.",
+      "60: front.port is not a known setting; the settings of front are breaker, drain, events, "
+      "limits, "
+      "listen, public-reads, tls, token-memory, trusted-proxies, unready, "
+      "unsafe-plain-http-beyond-loopback.",
+    });
 }
 
 BOOST_AUTO_TEST_CASE(fronts_that_cannot_run_together_or_would_show_passwords_are_found) {
   says(with_front("  listen = \"127.0.0.1:808{id}\"\n"), {});
   says(with_front("  listen = \"127.0.0.1:8080\"\n"),
-       {"23: front.listen is 127.0.0.1:8080 for the nodes 1 and 2, which are on one host, where "
-        "only one can have it; put {id} into it."});
+       {"23: front.listen is 127.0.0.1:8080 for both node 1 and node 2, which run on the same "
+        "host. Include {id} in the port to give each node its own."});
   says(with_front("  listen = \"192.0.2.1:808{id}\"\n"),
-       {"23: 192.0.2.1 is beyond loopback and there is no certificate: passwords and tokens could "
-        "be read by everybody on the network; give a certificate and its key, or the option "
-        "unsafe-plain-http-beyond-loopback where something else encrypts."});
+       {"23: 192.0.2.1 is not a loopback address and no certificate is set, so anyone on the "
+        "network could read passwords and tokens. Set a certificate and its key, or use "
+        "unsafe-plain-http-beyond-loopback if something else encrypts the traffic."});
   says(with_front("  listen = \"127.0.0.1:808{id}\"\n  tls {\n    certificate = \"/no/f.pem\"\n   "
                   " key = \"/no/f.key\"\n  }\n"),
        {"25: There is no file /no/f.pem.", "26: There is no file /no/f.key."});
   says(with_front("  listen = \"127.0.0.1:808{id}\"\n  unready = 5s\n  drain = 30s\n"),
-       {"W25: front.unready and front.drain are together more than half of "
-        "cluster.drain-timeout: the node may be ended before it has handed over what it leads."});
+       {"W25: front.unready and front.drain add up to more than half of cluster.drain-timeout, so "
+        "the node may be stopped before it has transferred leadership of its partitions."});
 }
 
 // -- certificates ---------------------------------------------------------------------------------
@@ -407,28 +420,27 @@ BOOST_AUTO_TEST_CASE(certificates_of_others_are_found) {
   std::filesystem::permissions(x.in("node-3.key"), std::filesystem::perms{0644});
   make_certificates(x.folder / "other", "cup", {3});
   std::filesystem::rename(x.folder / "other/node-3.pem", x.in("node-3.pem"));
-  x.says(
-    {"22: " + x.in("node-2.pem") + " is the certificate of \"node-1\", not of \"node-2\".",
-     "22: " + x.in("node-3.pem") + " is the certificate of the cluster \"cup\", not of \"trial\".",
-     "22: " + x.in("node-3.pem") + " is not accepted by the authority " + x.in("ca.pem")
-       + ": unable to get local issuer certificate.",
-     "23: " + x.in("node-2.key") + " is not the key of " + x.in("node-2.pem") + '.',
-     "23: " + x.in("node-3.key")
-       + " may be read or written by others; take their rights away with chmod 600.",
-     "23: " + x.in("node-3.key") + " is not the key of " + x.in("node-3.pem") + '.'});
+  x.says({"22: " + x.in("node-2.pem") + " was issued for \"node-1\", not for \"node-2\".",
+          "22: " + x.in("node-3.pem") + " was issued for the cluster \"cup\", not for \"trial\".",
+          "22: " + x.in("node-3.pem") + " cannot be verified against the certificate authority "
+            + x.in("ca.pem") + ": unable to get local issuer certificate.",
+          "23: " + x.in("node-2.key") + " is not the key for " + x.in("node-2.pem") + '.',
+          "23: " + x.in("node-3.key")
+            + " can be read or written by other users; restrict it with chmod 600.",
+          "23: " + x.in("node-3.key") + " is not the key for " + x.in("node-3.pem") + '.'});
 }
 
 BOOST_AUTO_TEST_CASE(an_authority_that_is_none_is_said_once) {
   cluster_with_certificates x;
   write_file(x.in("ca.pem"), "nonsense");
-  x.says({"21: " + x.in("ca.pem") + " is no certificate in PEM."});
+  x.says({"21: " + x.in("ca.pem") + " is not a PEM certificate."});
 }
 
 BOOST_AUTO_TEST_CASE(one_certificate_for_all_nodes_is_refused) {
   says(with_settings("  tls {\n    ca = \"ca.pem\"\n    certificate = \"node.pem\"\n  }\n"),
-       {"20: cluster.tls.key is missing; it must be a path in quotes.",
-        "22: cluster.tls.certificate must have {id} in the place of a node's id, as every node has "
-        "a certificate of its own."});
+       {"20: cluster.tls.key is missing; it must be a quoted path.",
+        "22: cluster.tls.certificate must contain {id}, which stands for the node's id, because "
+        "each node has its own certificate."});
 }
 
 // -- the command ----------------------------------------------------------------------------------
@@ -442,11 +454,11 @@ BOOST_AUTO_TEST_CASE(the_command_lists_mistakes_and_fails) {
   BOOST_TEST(x.err.empty(), x.err);
   BOOST_TEST(x.out
              == file + ":12: cluster.nodes[2].port must be a whole number from 1 to 65535.\n" + file
-                  + ":20: Warning: cluster.replicas is 2, an even number, which bears the loss of "
-                    "no more nodes than 1.\n"
+                  + ":20: Warning: cluster.replicas is 2, an even number, which tolerates no more "
+                    "node failures than 1.\n"
                   + file
                   + ":21: cluster.heartbeat is 1000ms; it must be at most a fifth of "
-                    "election-timeout, which is 400ms.\n2 mistakes.\n");
+                    "election-timeout, which is 400ms.\n2 errors.\n");
   auto json = nlohmann::json::parse(run(folder, {"config", "check", file, "--format", "json"}).out);
   BOOST_TEST(json["usable"] == false);
   BOOST_TEST_REQUIRE(json["mistakes"].size() == 3U);
@@ -461,30 +473,31 @@ BOOST_AUTO_TEST_CASE(the_command_says_what_a_file_without_mistakes_describes) {
   auto file = project_file("config/cluster-3.conf");
   auto x = run(folder, {"config", "check", file});
   BOOST_TEST(x.status == 0, x.out << x.err);
-  BOOST_TEST(x.out.starts_with("Cluster trial: 3 nodes, 6 partitions, 3 replicas of each, plain "
-                               "text on loopback.\n  node-1  127.0.0.1:7401  front, league  "),
+  BOOST_TEST(x.out.starts_with("Cluster trial: 3 nodes, 6 partitions, 3 replicas of each, no TLS "
+                               "(loopback only).\n  node-1  127.0.0.1:7401  front, league  "),
              x.out);
   auto json = nlohmann::json::parse(run(folder, {"config", "check", file, "--format", "json"}).out);
   BOOST_TEST(json["usable"] == true);
   BOOST_TEST(json["cluster"]["nodes"][2]["port"] == 7403);
   auto england = run(folder, {"config", "check", project_file("config/england.conf")});
   BOOST_TEST(england.status == 0, england.out);
-  BOOST_TEST(england.out.find("Pyramid england: 4 tiers, 92 teams.\n") != std::string::npos,
+  BOOST_TEST(england.out.find("League england: 4 divisions, 92 teams.\n") != std::string::npos,
              england.out);
   auto missing = run(folder, {"config", "check", "/nowhere.conf"});
   BOOST_TEST(missing.status == 1);
-  BOOST_TEST(missing.out
-             == "/nowhere.conf: The configuration cannot be read; name one that exists.\n"
-                "1 mistake.\n");
+  BOOST_TEST(
+    missing.out
+    == "/nowhere.conf: The configuration file cannot be read. Check the path and its permissions.\n"
+       "1 error.\n");
 }
 
 BOOST_AUTO_TEST_CASE(a_cluster_or_a_node_does_not_start_from_a_file_with_mistakes) {
   work_folder folder;
   auto file = folder / "cluster.conf";
   write_file(file, with_settings("  replicas = 5\n"));
-  auto refused = "touchline: In the configuration " + file
-                 + ":20: cluster.replicas is 5, and there "
-                   "are only 3 nodes with the role \"league\".\n";
+  auto refused
+    = "touchline: In the configuration " + file
+      + ":20: cluster.replicas is 5, but the cluster has only 3 nodes with the role \"league\".\n";
   auto cluster = run(folder, {"cluster", "--config", file});
   BOOST_TEST(cluster.status == 1);
   BOOST_TEST(cluster.err == refused);
@@ -499,8 +512,9 @@ BOOST_AUTO_TEST_CASE(a_cluster_or_a_node_does_not_start_from_a_file_with_mistake
              node.err);
   write_file(file, "touchline {\n}\n");
   node = run(folder, {"node", "--config", file, "--id", "1"});
-  BOOST_TEST(node.err.find("There is no section cluster { ... }") != std::string::npos, node.err);
+  BOOST_TEST(node.err.find("The file has no cluster { ... } section") != std::string::npos,
+             node.err);
   node = run(folder, {"node", "--config", file, "--id", "1", "--join", "alpha"});
   BOOST_TEST(node.status == 2);
-  BOOST_TEST(node.err.find("an address is HOST:PORT") != std::string::npos, node.err);
+  BOOST_TEST(node.err.find("expected HOST:PORT") != std::string::npos, node.err);
 }

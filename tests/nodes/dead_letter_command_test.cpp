@@ -86,7 +86,7 @@ void fails(const finished& x, int status, const std::string& sentence) {
   BOOST_TEST(x.err.find(sentence) != std::string::npos, x.err);
 }
 
-constexpr const char* refusal_text = "The league en.1 has no team \"elm\".";
+constexpr const char* refusal_text = "There is no team \"elm\" in en.1.";
 
 } // namespace
 
@@ -130,11 +130,12 @@ BOOST_AUTO_TEST_CASE(a_letter_is_the_step_that_its_flow_waits_for) {
   BOOST_TEST(flow["waits_for"][0]["message"] == "team.relegate");
   BOOST_TEST(flow["waits_for"][0]["dead_letter"] == unknown_teams::letter);
   auto text = x.run({"flow", "r2"}).out;
-  BOOST_TEST(text.find("            set aside as dead letter team-manager/en@4; it waits to be "
-                       "retried or dropped\n")
-               != std::string::npos,
-             text);
-  BOOST_TEST(text.ends_with("waits for team.relegate to team-manager/en, dead letter "
+  BOOST_TEST(
+    text.find(
+      "            set aside as dead letter team-manager/en@4; waiting to be retried or dropped\n")
+      != std::string::npos,
+    text);
+  BOOST_TEST(text.ends_with("waiting for team.relegate to team-manager/en, dead letter "
                             "team-manager/en@4\n"),
              text);
 }
@@ -168,7 +169,7 @@ BOOST_AUTO_TEST_CASE(a_letter_that_is_retried_when_its_reason_is_gone_completes_
   auto teams = x.run({"send", "team.list", "league=en.1"});
   BOOST_TEST(json::parse(teams.out)["former"][0]["team"] == "elm");
   fails(x.run({"dead-letters", "retry", unknown_teams::letter}), 1,
-        "There is no dead letter \"team-manager/en@4\"; touchline dead-letters lists them.");
+        "There is no dead letter \"team-manager/en@4\". List them with `touchline dead-letters`.");
 }
 
 BOOST_AUTO_TEST_CASE(a_letter_that_is_dropped_is_gone_and_its_flow_has_lost_a_step) {
@@ -266,7 +267,7 @@ BOOST_AUTO_TEST_CASE(a_letter_of_an_account_shows_no_secret_and_cannot_be_retrie
   for (auto& text : {listed.out, listed.err, shown.out, shown.err})
     BOOST_TEST(text.find(secret) == std::string::npos);
   fails(command("retry", id), 1,
-        "held secrets, which are not kept; its sender has to send the message again.");
+        "contained secrets, which are not stored. Its sender must send the message again.");
   BOOST_TEST(command("drop", id).status == 0);
   BOOST_TEST(run(folder, {"dead-letters", "--data-dir", data}).out == "");
 }

@@ -144,7 +144,7 @@ BOOST_AUTO_TEST_CASE(flows_lists_what_is_not_completed_with_the_step_that_it_wai
   BOOST_TEST_REQUIRE(std::distance(at, lines.end()) == 4);
   BOOST_TEST(at[1] == "state      began (UTC)              flow                       id");
   BOOST_TEST(at[2] == "running    DATE TIME  Player transferred in      hanging");
-  BOOST_TEST(at[3] == "           waits for transfer.release to team/en/elm");
+  BOOST_TEST(at[3] == "           waiting for transfer.release to team/en/elm");
   auto listed = json_on(data, {"flows"})["flows"];
   BOOST_TEST_REQUIRE(listed.size() == 1u);
   auto& hanging = listed[0];
@@ -191,7 +191,7 @@ BOOST_AUTO_TEST_CASE(flows_lists_what_is_overdue) {
   BOOST_TEST(listed["flows"][0]["waits_for"][0]["message"] == "info.teamupdated");
   BOOST_TEST(listed["counts"]["Team Updated"]["overdue"] == 1);
   auto text = on(data, {"flows"}).out;
-  BOOST_TEST(text.find("waits for info.teamupdated to team/en/ash\n") != std::string::npos, text);
+  BOOST_TEST(text.find("waiting for info.teamupdated to team/en/ash\n") != std::string::npos, text);
 }
 
 // -- flow -----------------------------------------------------------------------------------------
@@ -206,9 +206,9 @@ BOOST_AUTO_TEST_CASE(flow_prints_a_sequence_with_causes_times_nodes_messages_and
   BOOST_TEST(without_times(x.out)
              == "eve\n"
                 "Player transferred out: completed\n"
-                "began DATE TIME UTC, last step after SOME ms, deadline DATE TIME\n"
+                "started DATE TIME UTC, last step after SOME ms, deadline DATE TIME\n"
                 "\n"
-                "step    by  time          node    message                    handled by\n"
+                "step  from  time          node    message                    handled by\n"
                 "            DATE\n"
                 "   1        TIME  node-1  transfer.out               transfer-manager/en\n"
                 "   2     1  TIME  node-1  transfer.release           team/en/elm\n"
@@ -245,7 +245,7 @@ BOOST_AUTO_TEST_CASE(flow_is_the_same_in_json_with_steps_that_name_their_causes)
   BOOST_TEST(x["waits_for"][0]["message"] == "transfer.release");
   BOOST_TEST(x["waits_for"][0]["causation"] == x["steps"][2]["id"]);
   auto text = on(data, {"flow", "hanging"}).out;
-  BOOST_TEST(text.ends_with("\n3 messages handled\nwaits for transfer.release to team/en/elm\n"),
+  BOOST_TEST(text.ends_with("\n3 messages handled\nwaiting for transfer.release to team/en/elm\n"),
              text);
 }
 
@@ -278,10 +278,10 @@ BOOST_AUTO_TEST_CASE(audit_says_what_there_is_and_that_it_adds_up) {
   BOOST_TEST(x.out
              == "en\n"
                 "  en.1: 2 teams\n"
-                "  players: 2 in squads, 0 in transfer\n"
-                "  GBP, minor units: 2700 with the teams, 0 in transfers, -700 outside; 2000 of "
-                "capital, 0 paid by sponsors, 0 of it on the way\n"
-                "Messages on their way: 1, dead letters: 0\n"
+                "  players: 2 in squads, 0 being transferred\n"
+                "  GBP in minor units: 2700 held by teams, 0 in open transfers, -700 paid outside "
+                "the league; 2000 starting capital, 0 paid by sponsors (0 still in transit)\n"
+                "Messages in transit: 1, dead letters: 0\n"
                 "Everything adds up.\n");
   auto document = json_on(data, {"audit"});
   BOOST_TEST(document["adds_up"] == true);
@@ -309,10 +309,12 @@ BOOST_AUTO_TEST_CASE(audit_ends_with_an_error_when_it_does_not_add_up) {
   }
   auto x = on(data, {"audit"});
   BOOST_TEST(x.status == 1);
-  BOOST_TEST(x.err.find("What is stored does not add up; the audit says where.")
+  BOOST_TEST(x.err.find("The audit found inconsistent data. See its report for details.")
              != std::string::npos);
-  BOOST_TEST(x.out.find("  The team ash has no state of its own.\n") != std::string::npos, x.out);
-  BOOST_TEST(x.out.ends_with("It does not add up.\n"), x.out);
+  BOOST_TEST(x.out.find("  Team ash is listed by the team manager but has no stored state.\n")
+               != std::string::npos,
+             x.out);
+  BOOST_TEST(x.out.ends_with("The data is inconsistent.\n"), x.out);
   auto document = on(data, {"audit", "--format", "json"});
   BOOST_TEST(document.status == 1);
   BOOST_TEST(json::parse(document.out)["adds_up"] == false);
@@ -326,7 +328,7 @@ BOOST_AUTO_TEST_CASE(without_a_data_directory_nothing_is_made_and_one_sentence_s
   for (auto& arguments : std::vector<std::vector<std::string>>{
          {"flows"}, {"flow", "x"}, {"audit"}, {"flows", "--format", "json"}}) {
     fails(on(nowhere, arguments), 1,
-          "There is no data in " + nowhere + "; name a data directory with --data-dir.");
+          "There is no data in " + nowhere + ". Specify a data directory with --data-dir.");
     BOOST_TEST(!std::filesystem::exists(nowhere));
   }
   // A folder that is no data directory stays empty.
@@ -339,7 +341,7 @@ BOOST_AUTO_TEST_CASE(an_unknown_flow_is_said_to_be_unknown) {
   trading_league league;
   auto data = data_of(league.node);
   fails(on(data, {"flow", "nothing"}), 1,
-        "There is no flow \"nothing\"; touchline flows lists them.");
+        "There is no flow \"nothing\". List flows with `touchline flows`.");
   fails(on(data, {"flow", "firs"}), 1, "There is no flow \"firs\"");
   fails(on(data, {"flow", ""}), 1, "There is no flow \"\"");
   fails(on(data, {"flow"}), 2, "ID is required");

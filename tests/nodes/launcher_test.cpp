@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(every_line_is_marked_with_its_node_and_nothing_is_lost) {
   BOOST_TEST(x.wait() == 0);
   for (auto* line :
        {"node-1  | one\n", "node-1  | two\n", "node-1  | no end\n", "node-2  | three\n",
-        "cluster | node-1 has ended.\n", "cluster | node-2 has ended.\n"})
+        "cluster | node-1 has stopped.\n", "cluster | node-2 has stopped.\n"})
     BOOST_TEST(x.count(line) == 1, line << "is not in\n" << x.output());
 }
 
@@ -124,28 +124,28 @@ BOOST_AUTO_TEST_CASE(a_line_without_an_end_is_cut_into_pieces) {
 BOOST_AUTO_TEST_CASE(a_node_that_dies_is_started_again_with_a_growing_delay) {
   launched x{{"echo here >>starts; [ $(wc -l <starts) -ge 5 ] || exit 3"}};
   BOOST_TEST(x.wait() == 0);
-  BOOST_TEST(x.count("node-1 ended with status 3; it is started again in 5 ms.") == 1);
-  BOOST_TEST(x.count("node-1 ended with status 3; it is started again in 10 ms.") == 1);
-  BOOST_TEST(x.count("node-1 ended with status 3; it is started again in 20 ms.") == 2);
+  BOOST_TEST(x.count("node-1 exited with status 3. Restarting it in 5 ms.") == 1);
+  BOOST_TEST(x.count("node-1 exited with status 3. Restarting it in 10 ms.") == 1);
+  BOOST_TEST(x.count("node-1 exited with status 3. Restarting it in 20 ms.") == 2);
 }
 
 BOOST_AUTO_TEST_CASE(the_delay_begins_anew_after_a_long_life) {
   launched x{{"echo here >>starts; [ $(wc -l <starts) -ge 5 ] || kill -9 $$"},
              [](auto& options) { options.stable_ms = 0; }};
   BOOST_TEST(x.wait() == 0);
-  BOOST_TEST(x.count("node-1 was killed by signal 9 (Killed); it is started again in 5 ms.") == 4);
+  BOOST_TEST(x.count("node-1 was killed by signal 9 (Killed). Restarting it in 5 ms.") == 4);
 }
 
 BOOST_AUTO_TEST_CASE(a_node_that_refuses_its_configuration_is_not_started_again) {
   launched x{{"exit 2", "exit 0"}};
   BOOST_TEST(x.wait() == 1);
-  BOOST_TEST(x.count("node-1 refuses its configuration and is not started again.") == 1);
-  BOOST_TEST(x.count("node-1 is process") == 1);
+  BOOST_TEST(x.count("node-1 rejected its configuration or data and will not be restarted.") == 1);
+  BOOST_TEST(x.count("node-1 started as process") == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_program_that_cannot_be_started_is_tried_again) {
   launched x{{""}, [](auto& options) { options.nodes[0].command = {"/nowhere/touchline"}; }};
-  BOOST_TEST(x.says("node-1 could not be started; it is started again in 20 ms."));
+  BOOST_TEST(x.says("node-1 could not be started. Restarting it in 20 ms."));
   x.send(SIGTERM);
   BOOST_TEST(x.wait() == 0);
 }
@@ -160,11 +160,11 @@ BOOST_AUTO_TEST_CASE(a_signal_stops_all_nodes_in_order) {
                }};
     BOOST_TEST(x.says("node-1  | ready"));
     BOOST_TEST(x.says("node-2  | ready"));
-    BOOST_TEST(x.says("started again in 3600000 ms"));
+    BOOST_TEST(x.says("Restarting it in 3600000 ms"));
     x.send(signal);
     BOOST_TEST(x.wait() == 0);
     BOOST_TEST(x.count("| handing over\n") == 2);
-    BOOST_TEST(x.count("has ended.") == 2);
+    BOOST_TEST(x.count("has stopped.") == 2);
   }
 }
 
@@ -189,7 +189,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_does_not_stop_is_killed_after_the_drain_limit) 
   auto pid = pid_in(x, "pid");
   x.send(SIGTERM);
   BOOST_TEST(x.wait() == 1);
-  BOOST_TEST(x.count("node-1 has not ended in time and is killed.") == 1);
+  BOOST_TEST(x.count("node-1 did not stop in time. Killing it.") == 1);
   BOOST_TEST(eventually([&] { return is_gone(pid); }));
 }
 
@@ -208,7 +208,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_fails_while_it_stops_is_reported) {
   BOOST_TEST(x.says("| ready"));
   x.send(SIGTERM);
   BOOST_TEST(x.wait() == 1);
-  BOOST_TEST(x.count("node-1 ended with status 7.") == 1);
+  BOOST_TEST(x.count("node-1 exited with status 7.") == 1);
 }
 
 BOOST_AUTO_TEST_CASE(no_node_outlives_a_launcher_that_is_killed) {

@@ -79,6 +79,14 @@ BOOST_AUTO_TEST_CASE(no_help_mentions_the_league) {
   BOOST_TEST(commands > 30u);
 }
 
+BOOST_AUTO_TEST_CASE(help_has_only_the_groups_that_have_commands) {
+  const auto help = bank({"--help"}).out;
+  BOOST_TEST(contains(help, "Subcommands:\n\nRun a server or cluster:\n  setup "), help);
+  BOOST_TEST(contains(help, "\nInspect and troubleshoot:\n  shell "), help);
+  BOOST_TEST(contains(help, "\nBack up and upgrade:\n  backup "), help);
+  BOOST_TEST(!contains(help, "Try it:"), help);
+}
+
 BOOST_AUTO_TEST_CASE(errors_begin_with_the_name_of_the_program) {
   const auto usage = bank({"season", "simulate"});
   BOOST_TEST(usage.status == 2);
@@ -95,9 +103,10 @@ BOOST_AUTO_TEST_CASE(the_settings_of_the_league_are_unknown) {
                                       "partition = 3\n}\npyramid {\n}\nmail {\n}\n");
   BOOST_TEST(checked.status == 1);
   for (const auto* expected :
-       {"touchline.season is no setting", "touchline.league-rules is no setting",
-        "the nearest that is one is partitions", "mail is no section",
-        "pyramid is no section; the sections are touchline, cluster, front, backup and caf."})
+       {"touchline.season is not a known setting", "touchline.league-rules is not a known setting",
+        "the closest match is partitions", "mail is not a known section",
+        "pyramid is not a known section; the sections are touchline, cluster, front, backup and "
+        "caf."})
     BOOST_TEST(contains(checked.out, expected), checked.out);
 }
 

@@ -90,10 +90,10 @@ BOOST_AUTO_TEST_CASE(a_file_that_is_none_is_refused) {
   BOOST_TEST_REQUIRE(!directory.has_value());
   auto nonsense = read("pyramid { {");
   BOOST_TEST_REQUIRE(!nonsense.has_value());
-  BOOST_TEST(nonsense.error().find("syntax") != std::string::npos, nonsense.error());
+  BOOST_TEST(nonsense.error().find("Syntax error") != std::string::npos, nonsense.error());
   auto none = read("touchline {\n  partitions = 2\n}\n");
   BOOST_TEST_REQUIRE(!none.has_value());
-  BOOST_TEST(none.error().find("no section pyramid") != std::string::npos, none.error());
+  BOOST_TEST(none.error().find("no pyramid { ... } section") != std::string::npos, none.error());
 }
 
 BOOST_AUTO_TEST_CASE(missing_and_unknown_keys_are_refused) {
@@ -106,69 +106,75 @@ BOOST_AUTO_TEST_CASE(missing_and_unknown_keys_are_refused) {
   refuses("    currency = \"GBP\"\n  }\n", "  }\n", "pyramid.capital.currency is missing");
   refuses("    max = 40\n", "", "pyramid.squad.max is missing");
   refuses("      to = \"09-01\"\n", "", "pyramid.windows[1].to is missing");
-  refuses("  squad {", "  colour = \"blue\"\n  squad {", "pyramid.colour is no setting");
-  refuses("    min = 11", "    min = 11\n    most = 3", "pyramid.squad.most is no setting");
+  refuses("  squad {", "  colour = \"blue\"\n  squad {", "pyramid.colour is not a known setting");
+  refuses("    min = 11", "    min = 11\n    most = 3",
+          "pyramid.squad.most is not a known setting");
   refuses("      name = \"summer\",", "      name = \"summer\",\n      day = 3,",
-          "pyramid.windows[1].day is no setting");
+          "pyramid.windows[1].day is not a known setting");
   refuses("      promoted = 1,", "      promotion = 1,",
-          "pyramid.tiers[2].promotion is no setting");
+          "pyramid.tiers[2].promotion is not a known setting");
   refuses("          amount = 5000", "          amount = 5000,\n          each = 1",
-          "pyramid.sponsors[1].bonuses[1].each is no setting");
+          "pyramid.sponsors[1].bonuses[1].each is not a known setting");
 }
 
 BOOST_AUTO_TEST_CASE(values_of_the_wrong_kind_or_out_of_bounds_are_refused) {
-  refuses("\"isles\"", "5", "pyramid.key must be a text in quotes");
-  refuses("\"isles\"", "\"The Isles\"", "pyramid.key is no key");
-  refuses("\"Football of the Isles\"", "\"\"", "pyramid.name must be a text");
+  refuses("\"isles\"", "5", "pyramid.key must be a quoted string");
+  refuses("\"isles\"", "\"The Isles\"", "pyramid.key is not valid");
+  refuses("\"Football of the Isles\"", "\"\"", "pyramid.name must be a quoted string");
   refuses("\"england\"", "\"atlantis\"", "atlantis");
   refuses("2030", "\"soon\"", "pyramid.first-year must be a whole number from 1888");
   refuses("2030", "9000", "pyramid.first-year must be a whole number");
-  refuses("\"08-10\"", "\"10 August\"", "pyramid.start must be a day of every year");
-  refuses("\"05-20\"", "\"02-29\"", "pyramid.end must be a day of every year");
+  refuses("\"08-10\"", "\"10 August\"", "pyramid.start must be a date that occurs every year");
+  refuses("\"05-20\"", "\"02-29\"", "pyramid.end must be a date that occurs every year");
   refuses("\"05-20\"", "\"08-12\"", "too short");
   refuses("5000000000", "-1", "pyramid.capital.amount must be a whole number from 0");
-  refuses("\"GBP\"", "\"pounds\"", "pyramid.capital.currency must be three capital letters");
+  refuses("\"GBP\"", "\"pounds\"", "pyramid.capital.currency must be a three-letter ISO 4217 code");
   refuses("min = 11", "min = 12", "pyramid.squad.min must be a whole number from 0 to 11");
   refuses("max = 40", "max = 31", "pyramid.squad.max must be a whole number from 32 to 64");
   refuses("max = 40", "max = 65", "pyramid.squad.max must be a whole number from 32 to 64");
-  refuses("\"06-10\"", "\"31 June\"", "pyramid.windows[1].from must be a day of every year");
-  refuses("\"02-01\"", "\"02-30\"", "pyramid.windows[2].to must be a day of every year");
+  refuses("\"06-10\"", "\"31 June\"",
+          "pyramid.windows[1].from must be a date that occurs every year");
+  refuses("\"02-01\"", "\"02-30\"", "pyramid.windows[2].to must be a date that occurs every year");
   refuses("  capital {", "  capital = 5\n  was {", "pyramid.capital must be a section");
 }
 
 BOOST_AUTO_TEST_CASE(tiers_and_teams_that_do_not_fit_are_refused) {
-  refuses("\"Cowes\"", "\"Portree\"", "Portree is in the pyramid twice");
-  refuses("\"Cowes\"", "\"Castlebay\"", "Castlebay is in the pyramid twice");
-  refuses("\"Cowes\"", "\"\"", "pyramid.tiers[2].teams has a name that is none");
-  refuses("\"Cowes\"", "\"" + std::string(101, 'x') + '"', "pyramid.tiers[2].teams has a name");
+  refuses("\"Cowes\"", "\"Portree\"", "Portree is listed twice");
+  refuses("\"Cowes\"", "\"Castlebay\"", "Castlebay is listed twice");
+  refuses("\"Cowes\"", "\"\"", "pyramid.tiers[2].teams contains an invalid name");
+  refuses("\"Cowes\"", "\"" + std::string(101, 'x') + '"',
+          "pyramid.tiers[2].teams contains an invalid name");
   refuses("\"Cowes\"", "\"" + std::string(60, 'x') + '"', "too long for a simulated team");
-  refuses("\"Cowes\"", "7", "pyramid.tiers[2].teams must be a list of texts");
+  refuses("\"Cowes\"", "7", "pyramid.tiers[2].teams must be a list of quoted strings");
   refuses("play-offs = 2", "play-offs = 3", "0, 2, 4 or 8 teams, not 3");
   refuses("      promoted = 1,\n      play-offs = 2", "      promoted = 3,\n      play-offs = 2",
-          "Tier 2 has 6 teams, too few");
+          "Tier 2 has 6 teams, which is too few");
   refuses("promoted = 1", "promoted = -1", "pyramid.tiers[2].promoted must be a whole number");
   refuses("      name = \"First Division\",",
-          "      name = \"First Division\",\n      promoted = 1,", "Nobody goes up from tier 1");
+          "      name = \"First Division\",\n      promoted = 1,",
+          "Tier 1 is the highest, so it cannot have promotion places");
   auto no_tiers = small_pyramid.substr(0, small_pyramid.find("  tiers = [")) + "}\n";
   auto x = read(no_tiers);
   BOOST_TEST_REQUIRE(!x.has_value());
-  BOOST_TEST(x.error().find("pyramid.tiers must be a list") != std::string::npos, x.error());
+  BOOST_TEST(x.error().find("pyramid.tiers must list at least one division") != std::string::npos,
+             x.error());
 }
 
 BOOST_AUTO_TEST_CASE(deals_that_a_sponsor_manager_would_refuse_are_refused) {
-  refuses("\"isles.1\"", "\"isles.4\"", "pyramid.sponsors[1].league must be a league");
-  refuses("\"Unst Rovers\"", "\"Unst City\"", "pyramid.sponsors[2].team must be a team");
-  refuses("      team = \"Unst Rovers\",\n", "", "pyramid.sponsors[2].league or team must say");
+  refuses("\"isles.1\"", "\"isles.4\"", "pyramid.sponsors[1].league must be one of the divisions");
+  refuses("\"Unst Rovers\"", "\"Unst City\"", "pyramid.sponsors[2].team must be one of the teams");
+  refuses("      team = \"Unst Rovers\",\n", "",
+          "pyramid.sponsors[2].league or team must be set, but not both");
   refuses("      team = \"Unst Rovers\",",
           "      team = \"Unst Rovers\",\n      league = \"isles.1\",",
-          "pyramid.sponsors[2].league or team must say");
+          "pyramid.sponsors[2].league or team must be set, but not both");
   refuses("amount = 100000001", "amount = 0", "pyramid.sponsors[1].amount must be a whole number");
   refuses("amount = 100000001", "amount = 2000000000000000", "The amount per season must be");
   refuses("\"ferry-line\"", "\"Ferry Line!\"", "The sponsor's key");
-  refuses("\"smokehouse\"", "\"ferry-line\"", "has a sponsor \"ferry-line\" already");
-  refuses("\"2031-08-01\"", "\"2036-08-01\"", "before it starts");
+  refuses("\"smokehouse\"", "\"ferry-line\"", "already has a sponsor with the key \"ferry-line\"");
+  refuses("\"2031-08-01\"", "\"2036-08-01\"", "because it does not start until");
   refuses("\"2031-08-01\"", "\"1 August\"", "YYYY-MM-DD");
-  refuses("          from = 1", "          from = 3", "the better one first");
+  refuses("          from = 1", "          from = 3", "with the smaller number first");
   refuses("          from = 1", "          from = 65", "bonuses[1].from must be a whole number");
 }
 

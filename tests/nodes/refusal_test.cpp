@@ -52,7 +52,7 @@ void fails(std::vector<std::string> arguments, int status, const std::string& ex
 BOOST_AUTO_TEST_CASE(a_file_that_is_not_json_is_refused) {
   refuses("once upon a time", "JSON");
   refuses("", "JSON");
-  refuses(std::string(100'000, '['), "nested deeper than 16 levels");
+  refuses(std::string(100'000, '['), "nested more than 16 levels deep");
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_lacks_a_field_is_refused) {
@@ -64,11 +64,16 @@ BOOST_AUTO_TEST_CASE(a_file_that_lacks_a_field_is_refused) {
 BOOST_AUTO_TEST_CASE(an_absurd_score_is_refused) {
   refuses([](json& x) { x["matches"][6]["score"]["ft"] = {-1, 2}; }, "-1");
   refuses([](json& x) { x["matches"][6]["score"]["ft"] = {1000, 2}; }, "1000");
-  refuses([](json& x) { x["matches"][6]["score"]["ft"] = {"two", 2}; }, "goals are a whole number");
+  refuses(
+    [](json& x) {
+      x["matches"][6]["score"]["ft"] = {"two", 2};
+    },
+    "Goals must be a whole number");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_against_itself_and_a_fixture_that_comes_twice_are_refused) {
-  refuses([](json& x) { x["matches"][6]["team2"] = x["matches"][6]["team1"]; }, "itself");
+  refuses([](json& x) { x["matches"][6]["team2"] = x["matches"][6]["team1"]; },
+          "both the home team and the away team");
   refuses([](json& x) { x["matches"].push_back(x["matches"][6]); }, "match 381");
 }
 
@@ -90,8 +95,9 @@ BOOST_AUTO_TEST_CASE(a_file_of_a_gigabyte_is_refused_unread) {
 }
 
 BOOST_AUTO_TEST_CASE(a_file_that_is_missing_or_a_folder_is_refused) {
-  fails({"season", "replay", "/nowhere/en.1.json"}, 1, "There is no file /nowhere/en.1.json.");
-  fails({"season", "replay", "/"}, 1, "is not a file");
+  fails({"season", "replay", "/nowhere/en.1.json"}, 1,
+        "The file /nowhere/en.1.json does not exist.");
+  fails({"season", "replay", "/"}, 1, "is not a regular file");
 }
 
 BOOST_AUTO_TEST_CASE(wrong_usage_is_said_in_one_sentence) {
@@ -101,7 +107,8 @@ BOOST_AUTO_TEST_CASE(wrong_usage_is_said_in_one_sentence) {
   fails({"season", "replay", file, "--format", "xml"}, 2, "format");
   fails({"season", "simulate", "--teams", "65"}, 2, "65");
   fails({"season", "simulate", "--teams", "many"}, 2, "many");
-  fails({"season", "simulate", "--teams", "4", "--seed", "-1"}, 2, "a seed is a whole number");
+  fails({"season", "simulate", "--teams", "4", "--seed", "-1"}, 2,
+        "the seed must be a whole number");
   fails({"season", "replay", file, "--pace", "0"}, 2, "pace");
   fails({"season", "replay", file, "--rules", "wales"}, 1, "wales");
   fails({"season", "replay", file, "--deduct", "Arsenal FC"}, 1, "TEAM=POINTS");
@@ -112,9 +119,10 @@ BOOST_AUTO_TEST_CASE(wrong_usage_is_said_in_one_sentence) {
 
 BOOST_AUTO_TEST_CASE(a_cluster_is_named_by_addresses_and_has_no_data_directory_here) {
   auto file = project_file("data/2022-23/en.1.json");
-  fails({"season", "replay", file, "--connect", "localhost"}, 2, "it has no port");
-  fails({"flows", "--connect", "localhost:0"}, 2, "a port is a whole number from 1 to 65535");
-  fails({"flows", "--connect", "::1:7401"}, 2, "an IPv6 address stands in brackets");
+  fails({"season", "replay", file, "--connect", "localhost"}, 2, "the port is missing");
+  fails({"flows", "--connect", "localhost:0"}, 2,
+        "the port must be a whole number from 1 to 65535");
+  fails({"flows", "--connect", "::1:7401"}, 2, "an IPv6 address must be in brackets");
   fails({"audit", "--connect", "localhost:7401", "--data-dir", "data"}, 2, "--data-dir");
   fails({"run", "--connect", "localhost:7401", "--fresh"}, 2, "--fresh");
   fails({"flows", "--tls-ca", file}, 2, "--connect");
@@ -132,12 +140,12 @@ BOOST_AUTO_TEST_CASE(a_configuration_with_an_unknown_or_a_wrong_setting_is_refus
     write_file(folder / "node.conf", text);
     fails({"season", "replay", file, "--config", folder / "node.conf"}, 1, expected);
   };
-  with("touchline {\n  partition = 4\n}\n", "touchline.partition is no setting");
+  with("touchline {\n  partition = 4\n}\n", "touchline.partition is not a known setting");
   with("touchline {\n  partitions = 0\n}\n",
        "touchline.partitions must be a whole number from 1 to 256");
-  with("touchline {\n  idle-timeout = \"long\"\n}\n", "touchline.idle-timeout must be a time");
-  with("touchlines {\n}\n", "touchlines is no section");
-  with("touchline {\n  partitions == 4\n}\n", "is not in CAF's syntax");
+  with("touchline {\n  idle-timeout = \"long\"\n}\n", "touchline.idle-timeout must be a duration");
+  with("touchlines {\n}\n", "touchlines is not a known section");
+  with("touchline {\n  partitions == 4\n}\n", "Syntax error");
 }
 
 BOOST_AUTO_TEST_CASE(another_result_for_a_played_fixture_is_refused_and_changes_nothing) {
@@ -154,7 +162,7 @@ BOOST_AUTO_TEST_CASE(another_result_for_a_played_fixture_is_refused_and_changes_
   auto x = run(folder, spoiled);
   BOOST_TEST(x.status == 1);
   BOOST_TEST(x.out.empty());
-  BOOST_TEST(x.err.find("is recorded as 0-2, not 5-5") != std::string::npos, x.err);
+  BOOST_TEST(x.err.find("is already recorded as 0-2, not 5-5") != std::string::npos, x.err);
   BOOST_TEST(run(folder, replay).out == before.out);
 }
 
@@ -198,7 +206,7 @@ BOOST_AUTO_TEST_CASE(a_full_disk_is_said_and_the_season_goes_on_when_there_is_ro
   auto after = run(folder, replay);
   BOOST_TEST(full.status == 1);
   BOOST_TEST(full.out.empty());
-  BOOST_TEST(full.err.find("No space left on device; what was not acknowledged is not recorded")
+  BOOST_TEST(full.err.find("No space left on device. Unacknowledged commands were not recorded")
                != std::string::npos,
              full.err);
   BOOST_TEST(after.status == 0, after.err);

@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(a_node_says_when_it_is_ready_that_it_is_well_and_when_it_en
   process node{folder, {program, "node", "--config", folder / "node.conf"}};
   BOOST_TEST(manager.next() == "READY=1");
   // It is ready when its front is.
-  BOOST_TEST(node.error_so_far().find("serves http://127.0.0.1:" + front) != std::string::npos);
+  BOOST_TEST(node.error_so_far().find("serving http://127.0.0.1:" + front) != std::string::npos);
   BOOST_TEST(manager.next() == "WATCHDOG=1");
   BOOST_TEST(manager.next() == "WATCHDOG=1");
   node.send(SIGTERM);

@@ -173,7 +173,7 @@ BOOST_AUTO_TEST_CASE(seasons_are_added_to_those_that_were_played) {
   BOOST_TEST(more.out == played(3));
   auto again = folder.play(3);
   BOOST_TEST(again.out == more.out);
-  BOOST_TEST(again.err.find("Matches played now              0") != std::string::npos, again.err);
+  BOOST_TEST(again.err.find("Matches played in this run      0") != std::string::npos, again.err);
   auto fewer = folder.play(1);
   BOOST_TEST(fewer.status == 0, fewer.err);
   BOOST_TEST(fewer.out == played(1));
@@ -221,9 +221,9 @@ BOOST_AUTO_TEST_CASE(another_seed_or_configuration_needs_another_data_directory)
   pyramid_folder folder;
   auto before = folder.play(1);
   BOOST_TEST(before.status == 0);
-  fails(folder, folder.arguments(2, "8", "json"), 1, "takes another data directory");
+  fails(folder, folder.arguments(2, "8", "json"), 1, "Use a new data directory");
   write_file(folder / "pyramid.conf", changed_pyramid("\"Cowes\"", "\"West Cowes\""));
-  fails(folder, folder.arguments(2, "7", "json"), 1, "takes another data directory");
+  fails(folder, folder.arguments(2, "7", "json"), 1, "Use a new data directory");
   write_file(folder / "pyramid.conf", small_pyramid);
   BOOST_TEST(folder.play(1).out == before.out);
 }
@@ -249,7 +249,7 @@ BOOST_AUTO_TEST_CASE(wrong_usage_is_refused) {
         "cannot be read");
   write_file(folder / "bad.conf", changed_pyramid("\"Cowes\"", "\"Portree\""));
   fails(folder, {"season", "simulate", "--pyramid", folder / "bad.conf", "--data-dir", data}, 1,
-        "in the pyramid twice");
+        "is listed twice");
   fails(folder, {"season", "simulate", "--data-dir", data}, 2, "--pyramid");
   fails(folder,
         {"season", "simulate", "--teams", "4", "--pyramid", folder / "pyramid.conf", "--data-dir",

@@ -75,7 +75,7 @@ void check_seasons(const opened& store) {
   const words replay{"season", "replay", bundled};
   auto replayed = store(replay);
   BOOST_TEST(replayed.out == from_the_start(replay));
-  BOOST_TEST(replayed.err.find("all 380 results are recorded already") != std::string::npos,
+  BOOST_TEST(replayed.err.find("all 380 results are already recorded") != std::string::npos,
              replayed.err);
   auto simulated = store(two_seasons);
   BOOST_TEST(simulated.out == from_the_start(by_first_model(two_seasons)));

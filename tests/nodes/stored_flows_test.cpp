@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(a_flow_that_waits_beyond_its_deadline_is_listed_logged_and_
   x.time.leap();
   x.wait_for_count(1);
   // Two wait for it, in two partitions perhaps: it is one flow.
-  BOOST_TEST(x.log.count("flow update is overdue: it waits for info.teamupdated to ") == 1u);
+  BOOST_TEST(x.log.count("flow update is overdue: waiting for info.teamupdated to ") == 1u);
   BOOST_TEST(x.state() == "overdue");
   auto open = x.flow().open;
   BOOST_TEST_REQUIRE(open.size() == 2u);
@@ -166,8 +166,7 @@ BOOST_AUTO_TEST_CASE(every_flow_behind_a_silent_receiver_is_counted_and_some_are
   x.node.client().finish();
   x.time.leap();
   x.wait_for_count(static_cast<int64_t>(flows));
-  BOOST_TEST(x.log.count(" is overdue: it waits for info.teamupdated")
-             == actors::max_overdue_lines);
+  BOOST_TEST(x.log.count(" is overdue: waiting for info.teamupdated") == actors::max_overdue_lines);
   BOOST_TEST(x.log.count("7 more flows are overdue; `touchline flows --state overdue` lists them")
              == 1u);
   for (size_t i = 0; i < flows; ++i)
@@ -207,7 +206,7 @@ BOOST_AUTO_TEST_CASE(a_dead_letter_keeps_its_flow_running_and_makes_it_overdue_a
   BOOST_TEST(x.flow().handled == 1u);
   x.time.leap();
   x.wait_for_count(1);
-  BOOST_TEST(x.log.count("flow update is overdue: it waits for info.teamupdated to ") == 1u);
+  BOOST_TEST(x.log.count("flow update is overdue: waiting for info.teamupdated to ") == 1u);
   BOOST_TEST(x.log.count(", dead letter ") == 1u);
   BOOST_TEST(x.state() == "overdue");
   auto open = x.flow().open;

@@ -68,7 +68,13 @@ test('every command has a manual page, with its options', () => {
     encoding: 'utf8'
   });
   assert.match(season, /^\.SH SEASON IMPORT$/m);
-  assert.match(season, /^\.B \\-\\-preview\nShow what would change, and change nothing$/m);
+  assert.match(season, /^\.B \\-\\-preview\nShow the changes without making them$/m);
+  assert.match(season, /^\.B \\-\\-pyramid TEXT$/m);
+  assert.match(season, /^\.SS Notes\nPrints what changed/m);
+  const overview = execFileSync('zcat', [inPrefix('share/man/man1/touchline.1.gz')], {
+    encoding: 'utf8'
+  });
+  assert.match(overview, /^\.SS Run a league\n\.TP\n\.B season$/m);
 });
 
 /** What bash offers at the end of a line. */
@@ -86,6 +92,7 @@ function completed(...words) {
 
 test('bash completes commands, options and what they take', () => {
   assert.deepEqual(completed('sea'), ['season']);
+  assert.deepEqual(completed('re'), ['restore', 'recover']);
   assert.deepEqual(completed('season', 'im'), ['import']);
   assert.deepEqual(completed('season', 'import', '--da'), ['--dates', '--data-dir']);
   assert.deepEqual(completed('season', 'import', '--dates', ''), ['day', 'month']);

@@ -155,8 +155,8 @@ step('the shell, and accounts', () => {
 });
 
 step('backups by hand, by schedule and with a key', async () => {
-  assert.match(type('backup', 'Back up and restore'), /Backup 1 has[^]*can be restored/);
-  assert.match(type('backup', 'Encryption'), /Backup 1 has/);
+  assert.match(type('backup', 'Back up and restore'), /Backup 1 covers[^]*You can restore/);
+  assert.match(type('backup', 'Encryption'), /Backup 1 covers/);
   // The service adds to what root has begun.
   const schedule = blocksOf(read('docs/operator/backup.md')).find(x => x.content.startsWith('backup {'));
   const file = server.file('/etc/touchline/touchline.conf');
@@ -185,7 +185,7 @@ step('backups in a bucket, with the keys in the environment file', async t => {
   type('backup', 'In a bucket', /sudo install/);
   const keys = `AWS_ENDPOINT_URL=${store}\nAWS_ACCESS_KEY_ID=ada\nAWS_SECRET_ACCESS_KEY=x\n`;
   server.write('/etc/touchline/environment', keys);
-  assert.match(type('backup', 'In a bucket', /./, { fill: { BUCKET: 'town' } }), /Backup 1 has/);
+  assert.match(type('backup', 'In a bucket', /./, { fill: { BUCKET: 'town' } }), /Backup 1 covers/);
   const seen = server.run(`sudo cat /proc/${mainProcess().trim()}/environ`);
   assert.ok(seen.includes('AWS_ACCESS_KEY_ID=ada'));
   server.run('sudo systemctl kill --signal KILL store');
@@ -256,7 +256,7 @@ step('an upgrade restarts the node, unless policy-rc.d forbids it', async () => 
   server.run(`dpkg-deb --raw-extract build/*.deb next; sed -i 's/^Version: .*/Version: 99/' next/DEBIAN/control
     dpkg-deb --root-owner-group -Znone --build next ${next}`);
   const fill = { 'touchline_VERSION_ARCHITECTURE.deb': next, FILE: next };
-  assert.match(type('upgrading', 'Check first', /./, { fill }), /all understood/);
+  assert.match(type('upgrading', 'Check first', /./, { fill }), /all readable/);
 
   const before = mainProcess();
   server.write('/usr/sbin/policy-rc.d', '#!/bin/sh\nexit 101\n', { mode: 0o755 });
@@ -283,13 +283,13 @@ step('the cluster is restored, as a whole and in part', async () => {
   emptyOthers();
   type('backup', 'Restore', /stop|mv -T \/var\/lib/);
   // The line for one league is an alternative to the usual one.
-  assert.match(type('backup', 'Restore', /--league/, { fill }), /Everything adds up/);
+  assert.match(type('backup', 'Restore', /--league/, { fill }), /The consistency check passed/);
   server.run('sudo rm -r /var/lib/touchline/node-1');
-  assert.match(type('backup', 'Restore', /./, { fill }), /Everything adds up[^]*into copy/);
+  assert.match(type('backup', 'Restore', /./, { fill }), /The consistency check passed[^]*into copy/);
   startOthers();
   await hasThreeCopies();
   assert.deepEqual(['first', 'second', 'third'].map(hasTeam), [true, true, false]);
-  assert.match(backUp(), /^Backup 1 has/);
+  assert.match(backUp(), /^Backup 1 covers/);
   forgetOld();
 });
 

@@ -87,7 +87,7 @@ class Server {
     running.push(child);
     let log = '';
     child.stderr.on('data', x => (log += x));
-    await eventually(() => log.includes('serves https'), 'the page');
+    await eventually(() => log.includes('serving https'), 'the page');
     return child;
   }
 }
@@ -118,7 +118,7 @@ test('a service whose page cannot have its port does not start', async () => {
   const { status, text } = touchline(['node', '--config', server.config], { ...service, env });
   other.close();
   assert.equal(status, 1, text);
-  assert.match(text, /The page cannot be served.*Address already in use/);
+  assert.match(text, /Cannot start the HTTP gateway.*Address already in use/);
 });
 
 const needsRoot = { skip: !isRoot && 'needs root' };
@@ -142,7 +142,7 @@ test('config check finds a key of another certificate', async () => {
   server.namePageCertificate([server.certificateIn('one')[0], server.certificateIn('two')[1]]);
   const { status, text } = touchline(['config', 'check', server.config]);
   assert.equal(status, 1, text);
-  assert.match(text, /two\/node-1.key is not the key of .*one\/node-1.pem/);
+  assert.match(text, /two\/node-1.key is not the key for .*one\/node-1.pem/);
 });
 
 test('setup keeps ports, certificate and other settings, and lists what it changes', async () => {
@@ -184,7 +184,7 @@ test('setup installs a certificate for the page, and changes nothing else', asyn
   const other = server.certificateIn('other')[1];
   const refused = touchline(['setup', '--config', server.config, ...install(other)]);
   assert.equal(refused.status, 1);
-  assert.match(refused.text, /is not the key of/);
+  assert.match(refused.text, /is not the key for/);
   assert.equal(server.text, before);
   assert.ok(!fs.existsSync(server.file('certs/page.key')));
 
@@ -211,14 +211,14 @@ for (const [kind, ...how] of [['with TLS'], ['that is alone', '--alone']])
       assert.match(output(['shell', '-c', 'whoami', ...config], user), /operator/i);
       assert.match(output(['history', 'identity/ops', ...config], user), /ops/);
       assert.match(output(['audit', ...config], user), /adds up/);
-      assert.match(output(['upgrade', 'check', ...config], user), /all understood/);
+      assert.match(output(['upgrade', 'check', ...config], user), /all readable/);
     }
     assert.match(output(['backup', server.file('data/backups'), ...config], service), /^Backup 1 /);
 
     node.kill('SIGTERM');
     await new Promise(done => node.once('close', done));
-    assert.match(output(['upgrade', 'check', ...config]), /all understood/);
+    assert.match(output(['upgrade', 'check', ...config]), /all readable/);
     const stopped = touchline(['account', 'create', 'other', '--role', 'operator', ...config]);
-    assert.match(stopped.text, /No node answers/);
+    assert.match(stopped.text, /Cannot connect to any node/);
     assert.ok(!fs.existsSync(server.file('data/data.mdb')), 'no second league is begun');
   });

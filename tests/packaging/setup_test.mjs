@@ -128,10 +128,10 @@ test('what is wrong is said, and nothing is changed', () => {
     assert.equal(status, 1);
     assert.match(stderr, what);
   };
-  refused([], '', /The address must be this server's name or IP address/);
-  refused(['--address', 'a:1'], '', /not "a:1"/);
+  refused([], '', /Use --address with the host name or IP address/);
+  refused(['--address', 'a:1'], '', /"a:1" is not a valid address/);
   refused(['--address', 'a', '--name', 'No Name'], '', /The cluster's name/);
-  refused(['--join', '127.0.0.1:1'], 'town:nonsense\n', /not the whole code/);
+  refused(['--join', '127.0.0.1:1'], 'town:nonsense\n', /join code is incomplete/);
   writeFileSync(config, 'cluster {\n');
   refused(['--address', 'a'], '', /wrong\.conf/);
   assert.equal(readFileSync(config, 'utf8'), 'cluster {\n');

@@ -35,8 +35,8 @@ test('the data directory of the first release is understood and not changed', ()
   assert.ok(before.length);
   const { status, stdout, stderr } = check('--data-dir', data);
   assert.equal(status, 0, stdout + stderr);
-  assert.match(stdout, /^Records: \d{3,} of \d+ entities, all understood\.$/m);
-  assert.match(stdout, /can go on with this\.$/m);
+  assert.match(stdout, /^Records: \d{3,} of \d+ entities, all readable\.$/m);
+  assert.match(stdout, /can use this configuration and data\.$/m);
   assert.deepEqual(contentOf(data), before);
 });
 

@@ -111,7 +111,8 @@ BOOST_AUTO_TEST_CASE(every_type_of_field_is_typed_and_printed) {
     const json expected{{"box", "a"}, {field.substr(0, field.find('=')), json::parse(printed)}};
     BOOST_TEST(typed({field}) == expected);
   }
-  BOOST_TEST(typed({"at=noon"}) == R"(at is a time such as 2026-12-23T14:30:00Z, not "noon".)");
+  BOOST_TEST(typed({"at=noon"})
+             == R"(at must be a time such as 2026-12-23T14:30:00Z, not "noon".)");
   BOOST_TEST(typed({"nothing=1"}).is_string());
   BOOST_TEST(typed({"fixed32_value=-1"}).is_string());
 }

@@ -47,30 +47,31 @@ BOOST_AUTO_TEST_CASE(behind_two_hyphens_everything_is_an_argument) {
 BOOST_AUTO_TEST_CASE(nodes_are_numbers_with_or_without_their_prefix) {
   BOOST_TEST(parse("drain 2")->how.node(0) == 2u);
   BOOST_TEST(parse("drain node-2")->how.node(0) == 2u);
-  BOOST_TEST(refusal_of("drain two") == "\"two\" is no node; NODE is its number, as 2 or node-2.");
+  BOOST_TEST(refusal_of("drain two")
+             == "\"two\" is not a valid node. NODE must be a node ID, such as 2 or node-2.");
   BOOST_TEST(!refusal_of("drain 0").empty());
   BOOST_TEST(!refusal_of("drain 65536").empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_mistake_is_answered_with_what_would_be_right) {
   BOOST_TEST(refusal_of("partions")
-             == "There is no command \"partions\"; did you mean partitions?");
+             == "There is no command \"partions\". Did you mean partitions?");
   BOOST_TEST(refusal_of("xyzzy-plugh")
-             == "There is no command \"xyzzy-plugh\"; `help` lists the commands.");
+             == "There is no command \"xyzzy-plugh\". Type `help` to list the commands.");
   BOOST_TEST(refusal_of("season")
-             == "season needs another word: season replay or season simulate.");
-  BOOST_TEST(
-    refusal_of("history")
-    == "history needs ADDRESS: history ADDRESS [--from N] [--to N] [--match N] [--team TEAM] "
-       "[--limit N]; `help history` has an example.");
-  BOOST_TEST(refusal_of("nodes 1") == "nodes takes no \"1\"; it is used so: nodes.");
+             == "season needs a subcommand: season replay or season simulate.");
+  BOOST_TEST(refusal_of("history")
+             == "history needs ADDRESS. Usage: history ADDRESS [--from N] [--to N] [--match N] "
+                "[--team TEAM] "
+                "[--limit N]. See `help history` for an example.");
+  BOOST_TEST(refusal_of("nodes 1") == "Unexpected argument \"1\". Usage: nodes.");
   BOOST_TEST(refusal_of("history x --form 1")
-             == "history has no option \"--form\"; did you mean --from?");
+             == "history has no option \"--form\". Did you mean --from?");
   BOOST_TEST(refusal_of("history x --from") == "--from needs a value: --from N.");
   BOOST_TEST(refusal_of("history x --from one")
-             == "\"one\" is no number; --from takes a whole number from 0.");
-  BOOST_TEST(refusal_of("flows --overdue=1") == "--overdue takes no value.");
-  BOOST_TEST(refusal_of("history \xff") == "The value of ADDRESS is not UTF-8.");
+             == "\"one\" is not a valid number. --from must be a whole number, 0 or more.");
+  BOOST_TEST(refusal_of("flows --overdue=1") == "--overdue does not take a value.");
+  BOOST_TEST(refusal_of("history \xff") == "The value of ADDRESS is not valid UTF-8.");
 }
 
 BOOST_AUTO_TEST_CASE(every_command_explains_itself_with_an_example_that_it_understands) {

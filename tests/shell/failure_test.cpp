@@ -109,10 +109,10 @@ BOOST_AUTO_TEST_CASE(certificates_that_do_not_fit_are_refused_in_a_sentence) {
                {"shell", "--connect", cluster.address(1), "--tls-ca", x.ca, "--tls-certificate",
                 x.certificate, "--tls-key", x.key, "-c", "nodes"});
   };
-  is_refused(shown(files("ours", "theirs")), "certificates does not fit");
-  is_refused(shown(files("theirs", "theirs")), "certificates does not fit");
+  is_refused(shown(files("ours", "theirs")), "a certificate was not accepted");
+  is_refused(shown(files("theirs", "theirs")), "a certificate was not accepted");
   is_refused(run(work_folder{}, {"shell", "--connect", cluster.address(1), "-c", "nodes"}),
-             "perhaps it wants TLS");
+             "it may require TLS");
 }
 
 BOOST_AUTO_TEST_CASE(a_node_that_is_gone_for_good_is_removed_when_that_is_confirmed) {
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_is_gone_for_good_is_removed_when_that_is_confir
   cluster.start(4, {"--join", cluster.address(3)});
   auto known = [&] { return shell_json(cluster, "nodes")["known"]; };
   BOOST_TEST(eventually([&] { return known() == json{1, 2, 3, 4}; }));
-  is_refused(shell(cluster, {"remove node-2"}), "give --yes");
+  is_refused(shell(cluster, {"remove node-2"}), "Add --yes");
   BOOST_TEST(known() == (json{1, 2, 3, 4}));
   BOOST_TEST(shell(cluster, {"remove node-2 --yes"}).status == 0);
   BOOST_TEST(eventually([&] { return known() == json{1, 3, 4}; }));
@@ -147,19 +147,19 @@ BOOST_AUTO_TEST_CASE(help_leads_to_the_reason_why_a_flow_is_stuck_and_out_of_it)
     BOOST_TEST(where.find(what) != std::string::npos, where);
   };
   names(text("help"), "flows");
-  names(text("help flows"), "`flow ID` draws it");
+  names(text("help flows"), "Run `flow ID`");
   BOOST_TEST(
     eventually([&] { return text("flows --state running").find("en-r2") != std::string::npos; }));
   const std::string letter = "team-manager/en@4";
-  names(text("flow en-r2"), "`dead-letters show " + letter + "` says why");
-  names(text("dead-letters show " + letter), "The league en.1 has no team \\\"elm\\\".");
-  is_refused(shell(cluster, {"dead-letters retry " + letter}), "has no team \"elm\"");
+  names(text("flow en-r2"), "`dead-letters show " + letter + "` to see the error");
+  names(text("dead-letters show " + letter), "There is no team \\\"elm\\\" in en.1.");
+  is_refused(shell(cluster, {"dead-letters retry " + letter}), "There is no team \"elm\"");
   BOOST_TEST(shell_json(cluster, "dead-letters")[0]["attempts"] == 2);
   send(cluster, "elm", "team.create league=en.1 team=elm name='Elm Rovers'");
   BOOST_TEST(shell(cluster, {"dead-letters retry " + letter}).status == 0);
   BOOST_TEST(shell_json(cluster, "dead-letters").empty());
   BOOST_TEST(eventually([&] { return shell_json(cluster, "flow en-r2")["state"] == "completed"; }));
-  is_refused(shell(cluster, {"dead-letters retry " + letter}), "`dead-letters` lists them");
+  is_refused(shell(cluster, {"dead-letters retry " + letter}), "List them with `dead-letters`");
   auto audit = shell_json(cluster, "history audit/cluster --limit 100").dump();
   names(audit, "dead-letters retry " + letter);
 }
@@ -171,7 +171,7 @@ BOOST_AUTO_TEST_CASE(a_dead_letter_that_is_dropped_is_gone_and_its_flow_has_lost
   BOOST_TEST(eventually([&] { return shell_json(cluster, "dead-letters").size() == 1; }));
   std::string letter = shell_json(cluster, "dead-letters")[0]["id"];
   BOOST_TEST(shell_json(cluster, "dead-letters show " + letter)["body"]["team"] == "elm");
-  is_refused(shell(cluster, {"dead-letters drop " + letter}), "give --yes");
+  is_refused(shell(cluster, {"dead-letters drop " + letter}), "Add --yes");
   shell_json(cluster, "dead-letters drop " + letter + " --yes");
   BOOST_TEST(cluster.ask({"dead-letters", "list"}).out == "");
   auto flow = shell_json(cluster, "flow es-r2");

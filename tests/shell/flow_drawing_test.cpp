@@ -47,14 +47,14 @@ BOOST_AUTO_TEST_CASE(a_flow_is_drawn_between_its_actors_with_time_and_node) {
   BOOST_TEST(has(text, "   1  outside\n   2  transfer-manager/en\n   3  team/en/a\n"), text);
   BOOST_TEST(has(text, "+0 ms       node-1  |-->|   |   transfer.in\n"), text);
   BOOST_TEST(has(text, "+14 ms      node-2  |   |-->|   transfer.reserve\n"), text);
-  BOOST_TEST(has(text, "|   |?--|   transfer.confirm  waits\n"), text);
+  BOOST_TEST(has(text, "|   |?--|   transfer.confirm  waiting\n"), text);
 }
 
 BOOST_AUTO_TEST_CASE(a_flow_says_what_it_waits_for_and_what_to_try) {
   auto text = draw_flow(transfer(), 12'000, {});
   BOOST_TEST(has(text, "overdue"), text);
-  BOOST_TEST(has(text, "Waits for transfer-manager/en to handle transfer.confirm, 10 s beyond its "
-                       "deadline; `inspect transfer-manager/en`"),
+  BOOST_TEST(has(text, "Waiting for transfer-manager/en to handle transfer.confirm, 10 s past its "
+                       "deadline. Check the receiver with `inspect transfer-manager/en`"),
              text);
 }
 

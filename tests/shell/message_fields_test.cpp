@@ -63,7 +63,8 @@ BOOST_AUTO_TEST_CASE(a_score_has_both_sides_or_is_an_award) {
                        list{"score={}"}, list{R"(score={"home":5,"away":null})"}}) {
     auto all = result;
     all.insert(all.end(), fields.begin(), fields.end());
-    BOOST_TEST(refusal_of("result.create", all).starts_with("A score has the goals of both sides"));
+    BOOST_TEST(
+      refusal_of("result.create", all).starts_with("A score needs the goals of both teams"));
   }
   auto awarded = made<ResultCreate>("result.create", result_with({"score.award=to-nobody"}));
   BOOST_TEST(awarded.score().award() == TO_NOBODY);
@@ -86,7 +87,7 @@ BOOST_AUTO_TEST_CASE(omitted_zeros_are_accepted_with_a_bounded_list_of_warnings)
     season.push_back("rules.deductions." + std::to_string(i) + ".team=a");
   const auto many = warnings_of("fixturelist.generate", season);
   BOOST_TEST_REQUIRE(many.size() == 10U);
-  BOOST_TEST(many.back() == "More numbers are missing and were read as 0.");
+  BOOST_TEST(many.back() == "More numeric fields are missing and were read as 0.");
 }
 
 BOOST_AUTO_TEST_CASE(lists_of_values_are_given_one_by_one_or_with_commas) {
@@ -104,25 +105,26 @@ BOOST_AUTO_TEST_CASE(text_is_taken_as_it_is) {
 
 BOOST_AUTO_TEST_CASE(a_mistake_is_answered_with_what_would_be_right) {
   BOOST_TEST(refusal_of("team.update", {"leage=en.1"})
-             == "team.update has no field \"leage\"; did you mean league?");
+             == "team.update has no field \"leage\". Did you mean league?");
   BOOST_TEST(refusal_of("team.get", {"xyzzy=1"})
-             == "team.get has no field \"xyzzy\"; it has league, team.");
-  BOOST_TEST(refusal_of("team.get", {"en.1"})
-             == "\"en.1\" is not FIELD=VALUE, as league=…; team.get has league, team.");
+             == "team.get has no field \"xyzzy\". It has league, team.");
+  BOOST_TEST(
+    refusal_of("team.get", {"en.1"})
+    == "\"en.1\" is not in the form FIELD=VALUE, such as league=…. team.get has league, team.");
   BOOST_TEST(refusal_of("team.get", {"league=en.1"})
-             == "team.get needs league=… team=…: these fields say whom it is for.");
+             == "team.get needs league=… team=…. These fields identify the receiver.");
   BOOST_TEST(refusal_of("result.create", result_with({"score.home=two"}))
-             == "score.home is a whole number from 0 to 4294967295, not \"two\".");
+             == "score.home must be a whole number from 0 to 4294967295, not \"two\".");
   BOOST_TEST(refusal_of("result.create", result_with({"score.home=-1"}))
-             == "score.home is a whole number from 0 to 4294967295, not \"-1\".");
+             == "score.home must be a whole number from 0 to 4294967295, not \"-1\".");
   BOOST_TEST(refusal_of("result.create", result_with({"score.award=HOME"}))
-             == "score.award is BY_GOALS, TO_HOME, TO_AWAY or TO_NOBODY, not \"HOME\".");
+             == "score.award must be BY_GOALS, TO_HOME, TO_AWAY or TO_NOBODY, not \"HOME\".");
   BOOST_TEST(refusal_of("result.create", result_with({"goals.0.penalty=yes"}))
-             == "goals.0.penalty is true or false, not \"yes\".");
+             == "goals.0.penalty must be true or false, not \"yes\".");
   BOOST_TEST(refusal_of("result.create", result_with({"goals.2.team=a"}))
-             == "goals.2.team is a list with 0 elements so far: goals.0 is the next one.");
+             == "goals.2.team is a list with 0 elements so far. The next element is goals.0.");
   BOOST_TEST(refusal_of("result.create", result_with({"home.x=1"}))
-             == "home of home.x has no parts; it is text.");
+             == "home in home.x has no subfields. It must be text.");
   BOOST_TEST(refusal_of("team.get", {"league=en.1", "league=en.2", "team=x"})
              == "league is given twice.");
   BOOST_TEST(!refusal_of("result.create", result_with({"score={oops"})).empty());
@@ -149,8 +151,8 @@ BOOST_AUTO_TEST_CASE(every_example_in_the_help_is_a_valid_message) {
 BOOST_AUTO_TEST_CASE(a_time_zone_is_one_that_exists) {
   BOOST_TEST(
     refusal_of("season.update", {"league=en.1", "season=2022-23", "time_zone=Europe/Lonndon"})
-    == "There is no time zone \"Europe/Lonndon\"; they are written as in Europe/London.");
+    == "\"Europe/Lonndon\" is not a known time zone. Use a name such as Europe/London.");
   BOOST_TEST(refusal_of("fixturelist.generate",
                         {"league=en.1", "season=2022-23", "rules.time_zone=Mars/Base"})
-             == "There is no time zone \"Mars/Base\"; they are written as in Europe/London.");
+             == "\"Mars/Base\" is not a known time zone. Use a name such as Europe/London.");
 }

@@ -217,7 +217,7 @@ BOOST_AUTO_TEST_CASE(what_is_done_to_an_actor_is_seen_and_audited) {
   // A read brings it back.
   asked({"team.get", "league=" + league, "team=" + address.substr(address.rfind('/') + 1)});
   BOOST_TEST(eventually([&] { return row()["passive"] == false; }));
-  BOOST_TEST(refusal_of("restart " + address).find("give --yes") != std::string::npos);
+  BOOST_TEST(refusal_of("restart " + address).find("Add --yes") != std::string::npos);
   run_json("restart " + address + " --yes");
   BOOST_TEST(eventually([&] { return row()["restarts"] == 1; }));
   auto tree = run_json("supervisors");
@@ -272,7 +272,7 @@ BOOST_AUTO_TEST_CASE(leadership_and_drained_nodes_go_where_they_are_told) {
   auto leader = cluster->leader(2);
   auto other = leader % 3 + 1;
   auto transfer = "transfer 2 " + std::to_string(other);
-  BOOST_TEST(refusal_of(transfer).find("give --yes") != std::string::npos);
+  BOOST_TEST(refusal_of(transfer).find("Add --yes") != std::string::npos);
   BOOST_TEST(cluster->leader(2) == leader);
   run_json(transfer + " --yes");
   BOOST_TEST(eventually([&] { return cluster->leader(2) == other; }));
@@ -335,19 +335,20 @@ BOOST_AUTO_TEST_CASE(a_script_ends_at_the_first_failure_unless_it_is_told_to_go_
 }
 
 BOOST_AUTO_TEST_CASE(what_does_not_work_is_one_sentence_that_says_what_to_try) {
-  BOOST_TEST(refusal_of("send team.updat league=en.1").find("did you mean team.update?")
+  BOOST_TEST(refusal_of("send team.updat league=en.1").find("Did you mean team.update?")
              != std::string::npos);
-  BOOST_TEST(refusal_of("send transfer.reserve").find("not from outside") != std::string::npos);
-  BOOST_TEST(refusal_of("send account.activate account=x").find("carries secrets")
+  BOOST_TEST(refusal_of("send transfer.reserve").find("is an internal message")
+             != std::string::npos);
+  BOOST_TEST(refusal_of("send account.activate account=x").find("contains secrets")
              != std::string::npos);
   BOOST_TEST(refusal_of("history team/en/nobody").find("There is no entity") != std::string::npos);
   BOOST_TEST(refusal_of("send team.create league=en.1 team=a name=A --id 'a\033[31m'")
-               .find("no control characters")
+               .find("cannot contain control characters")
              != std::string::npos);
   BOOST_TEST(refusal_of("transfer 99 1 --yes").find("numbered from 0") != std::string::npos);
-  BOOST_TEST(refusal_of("results " + league + " --team nobody").find("No team nobody plays")
+  BOOST_TEST(refusal_of("results " + league + " --team nobody").find("There is no team nobody in")
              != std::string::npos);
-  BOOST_TEST(refusal_of("table nosuch").find("There is no season of a league nosuch")
+  BOOST_TEST(refusal_of("table nosuch").find("No season was found for the division nosuch")
              != std::string::npos);
   auto nowhere = run(work_folder{}, {"shell", "--connect", "127.0.0.1:1", "-c", "nodes"});
   BOOST_TEST(nowhere.status == 1);

@@ -47,7 +47,7 @@ BOOST_AUTO_TEST_CASE(a_person_finds_the_way_with_tab_help_and_history) {
   operators_desk desk;
   {
     auto shell = desk.sit_down();
-    shell.wait_for("`help` lists the commands");
+    shell.wait_for("Type `help` to list the commands");
     shell.wait_for("trial/node-");
     // A command that is not typed to its end.
     shell.type("parti" + tab);
@@ -62,9 +62,9 @@ BOOST_AUTO_TEST_CASE(a_person_finds_the_way_with_tab_help_and_history) {
     shell.wait_for(prompt);
     // Messages and their fields.
     shell.type("send team.upd" + tab + "lea" + tab + "en.1 te" + tab + "nobody" + enter);
-    shell.wait_for("The command's id is ");
+    shell.wait_for("The command ID is ");
     shell.wait_for(prompt);
-    shell.enter_line("help flow", "drawn as a sequence");
+    shell.enter_line("help flow", "as a sequence diagram");
     shell.wait_for(prompt);
     // Names of the live cluster.
     shell.type("log-level " + tab);
@@ -79,7 +79,7 @@ BOOST_AUTO_TEST_CASE(a_person_finds_the_way_with_tab_help_and_history) {
   auto shell = desk.sit_down();
   shell.wait_for("/node-");
   shell.type(up + up);
-  shell.enter_line("", "drawn as a sequence");
+  shell.enter_line("", "as a sequence diagram");
   shell.wait_for(prompt);
   shell.type(ctrl_d);
   BOOST_TEST(shell.wait_for_end() == 0);
@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(ctrl_c_stops_the_command_and_ctrl_d_ends_the_shell) {
   // While a command runs the command ends, and can be taken up again.
   shell.enter_line("season simulate --teams 4 --pace 0.5", "/12");
   shell.type(ctrl_c);
-  shell.wait_for("the same command goes on from there");
+  shell.wait_for("Run the same command to continue");
   shell.wait_for(prompt);
   shell.enter_line("season simulate --teams 4", "Pts");
   shell.wait_for(prompt);
@@ -113,7 +113,8 @@ BOOST_AUTO_TEST_CASE(a_node_that_dies_under_the_shell_is_named_and_another_one_t
   auto first = node_of(shell.wait_for(prompt));
   desk.cluster().kill(first);
   // Without a key being pressed.
-  shell.wait_for("node-" + std::to_string(first) + " is gone; going on with node-");
+  shell.wait_for("Lost the connection to node-" + std::to_string(first)
+                 + ". Now connected to node-");
   auto second = node_of(shell.wait_for(prompt));
   BOOST_TEST(second != first);
   shell.enter_line("nodes", "no answer");
@@ -121,18 +122,19 @@ BOOST_AUTO_TEST_CASE(a_node_that_dies_under_the_shell_is_named_and_another_one_t
   desk.cluster().start(first);
   desk.cluster().require_healthy();
   desk.cluster().kill(second);
-  shell.wait_for("node-" + std::to_string(second) + " is gone; going on with node-");
+  shell.wait_for("Lost the connection to node-" + std::to_string(second)
+                 + ". Now connected to node-");
   shell.wait_for(prompt);
   shell.enter_line("send team.list league=en.1 ", prompt);
   // Nobody is left: a sentence, and it goes on when somebody is there again.
   for (uint32_t node = 1; node <= 3; ++node)
     if (desk.cluster().is_running(node))
       desk.cluster().kill(node);
-  shell.wait_for("no other node is connected");
+  shell.wait_for("no other node is reachable");
   shell.wait_for("no node> ");
   for (uint32_t node = 1; node <= 3; ++node)
     desk.cluster().start(node);
-  shell.wait_for("is there; going on with it.");
+  shell.wait_for("Reconnected to node-");
   desk.cluster().require_healthy();
   shell.enter_line("partitions", "Last snapshot");
   shell.wait_for(prompt);
@@ -151,12 +153,12 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_undone_asks_first) {
   auto leader = desk.cluster().leader(1);
   auto other = leader % 3 + 1;
   auto line = "transfer 1 " + std::to_string(other);
-  shell.enter_line(line, "Go on? [y/N]");
-  shell.enter_line("n", "Nothing was done.");
+  shell.enter_line(line, "its leader? [y/N]");
+  shell.enter_line("n", "Nothing was changed.");
   shell.wait_for(prompt);
   BOOST_TEST(desk.cluster().leader(1) == leader);
-  shell.enter_line(line, "Go on? [y/N]");
-  shell.enter_line("y", "The leadership of partition 1 goes to node");
+  shell.enter_line(line, "its leader? [y/N]");
+  shell.enter_line("y", "Transferring leadership of partition 1 to node");
   shell.wait_for(prompt);
   BOOST_TEST(eventually([&] { return desk.cluster().leader(1) == other; }));
   shell.type(ctrl_d);
@@ -171,9 +173,9 @@ BOOST_AUTO_TEST_CASE(
     shell.wait_for("/node-");
     shell.wait_for(prompt);
     const std::vector<std::pair<std::string, std::string>> mistakes{
-      {"partions", "did you mean partitions?"},
+      {"partions", "Did you mean partitions?"},
       {"history", "history needs ADDRESS"},
-      {"drain two", "\"two\" is no node"},
+      {"drain two", "\"two\" is not a valid node"},
       {"send team.get league=en.1", "team.get needs league=… team=…"},
       {"send 'open", "is not closed"},
       {"history team/en/nobody", "There is no entity team/en/nobody"}};
@@ -188,6 +190,6 @@ BOOST_AUTO_TEST_CASE(
   }
   auto shell = desk.sit_down({{"NO_COLOR", ""}});
   shell.wait_for("/node-");
-  shell.enter_line("partions", "did you mean partitions?");
+  shell.enter_line("partions", "Did you mean partitions?");
   BOOST_TEST(shell.written().find("\033[31m") != std::string::npos);
 }

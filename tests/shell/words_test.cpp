@@ -47,9 +47,9 @@ BOOST_AUTO_TEST_CASE(a_line_that_is_being_typed_knows_where_its_last_word_begins
 
 BOOST_AUTO_TEST_CASE(a_quote_that_is_not_closed_and_a_line_that_is_too_long_are_refused) {
   BOOST_TEST(split_words("send \"a").error()
-             == "The quote \" is not closed; put another one where the text ends.");
+             == "A double quote is not closed. Add \" at the end of the text.");
   BOOST_TEST(split_words(std::string(max_line_bytes + 1, 'x')).error()
-             == "A line has at most 65536 bytes.");
+             == "The line is too long. The limit is 65536 bytes.");
 }
 
 BOOST_AUTO_TEST_CASE(a_quoted_text_is_one_word_again) {
