@@ -80,7 +80,7 @@ operator_result<done> cluster_questions::act(Request question) {
   }
   auto out = answer_of(*reply, done{reply->text()});
   // Whoever may act because nobody is an operator has been told so when he came.
-  if (!is_about_himself && out.authority.note() == cluster::not_in_the_audit)
+  if (!is_about_himself && out.authority.unaudited())
     warning_ = out.authority.note();
   return out;
 }

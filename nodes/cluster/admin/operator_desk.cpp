@@ -471,8 +471,12 @@ void operator_desk::finish(const task_ptr& x, Reply reply) {
   }
   auto shared = std::make_shared<Reply>(std::move(reply));
   audit(x, *shared, [this, x, shared](bool recorded) {
-    if (!recorded && shared->has_admin())
-      shared->mutable_admin()->mutable_authority()->set_note(std::string{not_in_the_audit});
+    if (!recorded && shared->has_admin()) {
+      auto& authority = *shared->mutable_admin()->mutable_authority();
+      authority.set_unaudited(true);
+      authority.set_note("This action is not in the audit log yet, because the partition that "
+                         "holds the log is not responding.");
+    }
     deliver(x, *shared);
   });
 }

@@ -24,10 +24,6 @@ namespace touchline::cluster {
 inline constexpr int64_t session_ms = int64_t{15} * 60'000;
 inline constexpr int64_t challenge_ms = 60'000;
 
-/// The note of an authority whose action is done and not recorded.
-inline constexpr std::string_view not_in_the_audit
-  = "This is not in the audit yet: its partition does not answer.";
-
 /// What a request needs.
 enum class need { nothing, look, act };
 
