@@ -129,7 +129,7 @@ std::set<std::string, std::less<>> open_kinds() {
 std::span<const role_info> league_policy::roles() const {
   static constexpr std::array<role_info, 5> all{
     {{LEAGUE_ADMINISTRATOR, "league-administrator", "a league administrator"},
-     {TEAM_OWNER, "team-owner", "a team owner"},
+     {TEAM_OWNER, "team-owner", "a club official"},
      {SPONSOR, "sponsor", "a sponsor"},
      {VIEWER, "viewer", "a viewer"},
      {OPERATOR, "operator", "an operator"}}};

@@ -52,6 +52,7 @@ import {
 import { navLink } from './components/address.js';
 import { TablePage } from './table_page.js';
 import { tiedWith } from './table_positions.js';
+import './phrase_rules.js';
 import { translations } from './texts/translations.js';
 import { leagueName } from './division_heading.js';
 import { todayInWords, withoutSeason } from './words.js';

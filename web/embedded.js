@@ -10,6 +10,7 @@ import { byDay, comingLine, matchLine } from './match_list.js';
 import { isScheduled } from './match_rules.js';
 import { instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
+import './phrase_rules.js';
 import { translations } from './texts/translations.js';
 import { withoutSeason } from './words.js';
 

@@ -7,6 +7,7 @@ import { adminPart, loadedOffice } from './lazy.js';
 import { byDay, matchLine, stateOf } from './match_list.js';
 import { crest, formMarks } from './league_pieces.js';
 import { empty, heading, instead } from './components/pieces.js';
+import { reasonOf } from './match_reason.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { positionOf, tiedWith } from './table_positions.js';
@@ -111,7 +112,7 @@ export function MatchPage({ where }) {
         p(
           { class: 'match-note' },
           strong({}, stateOf(where, match)),
-          match.reason && span({ class: 'quiet' }, ` ${match.reason}`)
+          match.reason && span({ class: 'quiet' }, ` ${reasonOf(match, source.data)}`)
         )
     ),
     office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),

@@ -1,5 +1,5 @@
 // How the league's page shows the server's sentences: with names for keys, and without machinery.
-import { loadedData } from './components/data.js';
+import { loadedData, redraw } from './components/data.js';
 import { setPhraseRules } from './components/phrases.js';
 import { day } from './words.js';
 
@@ -24,6 +24,7 @@ function search(data, nameIn) {
 const nameBy = nameIn => key => search(loadedData(), x => nameIn(x, key)) ?? key;
 
 setPhraseRules({
+  onLoaded: () => redraw(),
   kinds: {
     date: day,
     team: nameBy((x, key) => x.team === key && !x.player && !x.account && x.name),

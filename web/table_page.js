@@ -4,7 +4,7 @@ import { read } from './components/data.js';
 import { EmbedHelp } from './embed_help.js';
 import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
-import { later, loadedOffice } from './lazy.js';
+import { later, loadedOffice, loadSignedInTexts } from './lazy.js';
 import { leagueTable } from './league_table.js';
 import { byDay, comingLine, matchLine, teamNames } from './match_list.js';
 import { isScheduled } from './match_rules.js';
@@ -25,7 +25,10 @@ const matches = (title, list, none, ...more) =>
     ...more
   );
 
-const Ties = later(() => import('./admin/ties.js').then(x => x.Ties), true);
+const Ties = later(
+  () => loadSignedInTexts().then(async () => (await import('./admin/ties.js')).Ties),
+  true
+);
 
 function isAdministrator(where) {
   const office = loadedOffice();

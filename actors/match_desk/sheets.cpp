@@ -102,7 +102,7 @@ TeamFine fine_of(const state& now, const Fixture& match, const std::string& team
   *result.mutable_amount() = amount;
   if (back)
     result.mutable_amount()->set_minor_units(-amount.minor_units());
-  result.set_reason("Cards in " + match_title({}, match) + " on " + match.date());
+  result.set_reason("Cards in the match on " + match.date());
   return result;
 }
 

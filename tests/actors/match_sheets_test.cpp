@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(clubs_pay_for_cards_and_get_back_what_they_paid_for_wrong_o
     amounts.push_back(x.amount().minor_units());
   BOOST_TEST(amounts == (std::vector<int64_t>{1'200, -1'200, 200}),
              boost::test_tools::per_element());
-  BOOST_TEST(season.fines[0].reason() == "Cards in ash v elm on 2022-08-06");
+  BOOST_TEST(season.fines[0].reason() == "Cards in the match on 2022-08-06");
   lone_context<team> ash;
   InfoTeamCreated made;
   made.set_league("sunday");

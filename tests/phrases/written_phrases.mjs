@@ -18,6 +18,12 @@ function restOfCall(text) {
   return text;
 }
 
+/** A call that passes a parameter from a variable may mean any parameter of its file. */
+function namesGiven(call, file) {
+  const hasVariable = /^,\s*\{?\s*\w|\},\s*\w+\s*[,}]/.test(call);
+  return [...(hasVariable ? file : call).matchAll(/\{\s*"(\w+)",/g)].map(x => x[1]);
+}
+
 function inSource(file) {
   const text = codeOf(read(file));
   return [...text.matchAll(definition)].map(x => ({
@@ -27,9 +33,7 @@ function inSource(file) {
       .match(new RegExp(literal, 'g'))
       .map(part => JSON.parse(part.replaceAll("\\'", "'")))
       .join(''),
-    given: [...restOfCall(text.slice(x.index + x[0].length)).matchAll(/\{\s*"(\w+)",/g)].map(
-      y => y[1]
-    )
+    given: namesGiven(restOfCall(text.slice(x.index + x[0].length)), text)
   }));
 }
 

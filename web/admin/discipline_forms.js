@@ -13,6 +13,7 @@ import {
   strong,
   ul
 } from '../components/elements.js';
+import { phraseText } from '../components/phrases.js';
 import { isOpen, isStruck, isVoid } from '../match_rules.js';
 import { audienceNote } from '../office/audience.js';
 import { squadOf, teamPath } from '../office/catalogue.js';
@@ -308,7 +309,7 @@ export class WithdrawalForm extends LeavingForm {
     return this.form(
       words.submit,
       () => this.withdraw(team, this.reason),
-      answer => answer.text,
+      answer => phraseText(answer.phrase, answer.text),
       this.teamField('team', texts.team, { results: '' }),
       this.resultsField(team, words.results),
       this.reasonField('team.withdraw', { required: false }),

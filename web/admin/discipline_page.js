@@ -1,6 +1,8 @@
 // Deductions, awarded matches, suspensions, fines, withdrawals and mergers, across all divisions.
 import { a, Component, div, el, li, p, strong, ul } from '../components/elements.js';
 import { card, empty, heading, instead } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
+import { reasonOf } from '../match_reason.js';
 import { countsInTable, isByGoals, isStruck } from '../match_rules.js';
 import { deskOf } from '../office/desk.js';
 import { send } from '../office/outbox.js';
@@ -104,7 +106,7 @@ export class DisciplinePage extends Component {
     return (deskOf(division.where)?.suspensions ?? []).map(x =>
       row(
         words.line(x.name, division.names.get(x.team) ?? x.team),
-        line(words.left(x.left, x.matches), x.reason, place),
+        line(words.left(x.left, x.matches), phraseText(x.phrase, x.reason), place),
         action(words.lift, () => this.lift(division, x), 'small', {
           'aria-label': words.liftOf(x.name)
         })
@@ -132,7 +134,7 @@ export class DisciplinePage extends Component {
       listed(
         texts.award.list,
         awarded.map(x =>
-          row(titleOf(x), line(outcomeOf(x), x.match.reason, dateOf(x.match), placeOf(x.division)))
+          row(titleOf(x), line(outcomeOf(x), reasonOf(x.match, x.division.entry.list), dateOf(x.match), placeOf(x.division)))
         )
       ),
       listed(

@@ -14,6 +14,7 @@ import {
   ul
 } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
 import { ask, drawKey, longPatienceMs } from '../office/outbox.js';
 import { day, dayOfSeason, roundName, versus } from '../words.js';
 import { texts as setupTexts } from './texts/setup.js';
@@ -72,7 +73,7 @@ class DivisionDraft extends Component {
 }
 
 function problemList(problems) {
-  const items = some => ul({ class: 'plain' }, ...some.map(x => li({}, x.text)));
+  const items = some => ul({ class: 'plain' }, ...some.map(x => li({}, phraseText(x.phrase, x.text))));
   return notice(
     'warn',
     texts.problems(problems.length),

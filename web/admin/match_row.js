@@ -14,6 +14,7 @@ import {
   unseen
 } from '../components/elements.js';
 import { icon } from '../components/pieces.js';
+import { reasonOf } from '../match_reason.js';
 import { crest } from '../league_pieces.js';
 import { allowsShootout, hasShootout, isByGoals, takesResult } from '../match_rules.js';
 import { accountsOf, pyramidOf } from '../office/catalogue.js';
@@ -274,7 +275,7 @@ export class MatchRow extends Component {
       span(
         { class: 'entry-state' },
         outcome,
-        match.reason && `: ${match.reason}`,
+        match.reason && `: ${reasonOf(match, entry.list)}`,
         date && [' ', linkButton(words.undo, restore)]
       )
     );

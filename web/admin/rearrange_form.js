@@ -1,5 +1,6 @@
 // "Find new dates": shows the dates that the server proposes, and saves exactly those.
 import { a, Component, div, el, li, p, strong, ul } from '../components/elements.js';
+import { phraseText } from '../components/phrases.js';
 import { longPatienceMs } from '../office/outbox.js';
 import { later, today } from '../office/weeks.js';
 import { toLeague } from '../route.js';
@@ -48,7 +49,7 @@ export class RearrangeForm extends Component {
         div(
           { class: 'warnings', role: 'status' },
           strong({}, words.problems),
-          ul({}, ...problems.map((x, i) => li({ key: i }, x.text))),
+          ul({}, ...problems.map((x, i) => li({ key: i }, phraseText(x.phrase, x.text)))),
           a({ class: 'more', href: toLeague(where, 'calendar') }, words.toCalendar)
         )
     ];

@@ -3,6 +3,7 @@
 import { a, Component, details, div, el, p, summary } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead, notice } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
 import { refreshLeagueList } from '../league_data.js';
 import { usualMeetings } from '../match_rules.js';
 import { note } from '../office/audience.js';
@@ -209,7 +210,7 @@ class Rollover extends Component {
       }),
       this.seasonName(),
       blocking.length > 0 &&
-        p({ class: 'bad-words setup-lead' }, blocking.map(x => x.text).join(' ')),
+        p({ class: 'bad-words setup-lead' }, blocking.map(x => phraseText(x.phrase, x.text)).join(' ')),
       buttons(
         action(texts.toDates, proceed, 'main', { disabled: blocking.length > 0 }),
         request.placements.length > 0 && action(texts.reset, () => this.show({ placements: [] }))

@@ -12,6 +12,7 @@ import {
   ul
 } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { ordinal } from '../words.js';
@@ -37,7 +38,7 @@ const issueNotice = (issue, season) =>
   notice(
     issue.blocks ? 'bad' : 'warn',
     issue.blocks ? texts.blocked : texts.check,
-    issue.text,
+    phraseText(issue.phrase, issue.text),
     issue.kind === 'UNDECIDED_TIE' &&
       a(
         { class: 'button', href: toLeague({ league: issue.league, season }, 'table') },

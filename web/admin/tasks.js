@@ -1,5 +1,6 @@
 // What waits for the league's decision in one division. Each task is settled where it is shown.
 import { button, Component, div, el, li, p, span, strong } from '../components/elements.js';
+import { phraseText } from '../components/phrases.js';
 import { isByGoals, isSameScore } from '../match_rules.js';
 import {
   aboutReport,
@@ -67,7 +68,7 @@ function reportTask(item, report) {
   return matchTask(
     'report',
     item,
-    [sentence, report.problem].filter(Boolean).join(' '),
+    [sentence, phraseText(report.phrase, report.problem)].filter(Boolean).join(' '),
     ...different.map(accept(scoreText)),
     report.state === 'NOT_RECORDED' && keep(office.dismiss)
   );
@@ -128,7 +129,7 @@ function ineligibleTask(item, lineUp) {
   return matchTask(
     `ineligible-${lineUp.team}`,
     item,
-    players.map(x => words.ineligible(names.get(lineUp.team), x.name, x.barred)).join(' '),
+    players.map(x => words.ineligible(names.get(lineUp.team), x.name, phraseText(x.phrase, x.barred))).join(' '),
     match.score &&
       act(office.match.awarded(award, names.get(match.home), names.get(match.away)), () =>
         awardMatch(where, match, names, { home: 0, away: 0, award }, words.ineligibleReason)

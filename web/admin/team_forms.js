@@ -1,5 +1,6 @@
 // The forms about one team: its name and ground, a move to another division, and new teams.
 import { a, Component, div, el, p } from '../components/elements.js';
+import { phraseText } from '../components/phrases.js';
 import { ask, send } from '../office/outbox.js';
 import { toLeague } from '../route.js';
 import { action, Form, selectField, textField } from './forms.js';
@@ -126,7 +127,7 @@ export class MoveForm extends Component {
       Form,
       {
         save: () => (preview ? send(move()) : ask(move())),
-        done: answer => (preview ? moved(answer.text) : this.setState({ preview: answer })),
+        done: answer => (preview ? moved(phraseText(answer.phrase, answer.text)) : this.setState({ preview: answer })),
         submit: preview ? texts.confirmMove : texts.previewMove,
         cancel: close
       },
@@ -145,7 +146,7 @@ export class MoveForm extends Component {
         change: text => this.setState({ reason: text }),
         note: publishedText()
       }),
-      preview && p({ class: 'hint move-preview', role: 'status' }, preview.text),
+      preview && p({ class: 'hint move-preview', role: 'status' }, phraseText(preview.phrase, preview.text)),
       el(Warnings, { clashes: preview?.warnings })
     );
   }

@@ -14,6 +14,7 @@ import {
 } from '../components/elements.js';
 import { navLink } from '../components/address.js';
 import { instead } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
 import { send } from '../office/outbox.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
@@ -91,7 +92,7 @@ class Tab extends Component {
 
   async addMatches(team) {
     const outcome = await send(moveOf(this.props.where, team, team.division.where.league));
-    if (outcome.ok) this.moved(outcome.body.text);
+    if (outcome.ok) this.moved(phraseText(outcome.body.phrase, outcome.body.text));
     else this.setState({ saved: '', wrong: outcome.body.detail }, showFromTop);
   }
 

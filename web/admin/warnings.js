@@ -1,5 +1,6 @@
 // Double bookings and closed dates, as the server reports them.
 import { div, li, strong, ul } from '../components/elements.js';
+import { phraseText } from '../components/phrases.js';
 import { texts } from './texts/shared.js';
 
 /**
@@ -11,6 +12,6 @@ export function Warnings({ clashes }) {
   return div(
     { class: 'warnings', role: 'status' },
     strong({}, texts.clashes(clashes.length)),
-    ul({}, ...clashes.map((x, i) => li({ key: i }, x.text)))
+    ul({}, ...clashes.map((x, i) => li({ key: i }, phraseText(x.phrase, x.text))))
   );
 }

@@ -20,6 +20,7 @@ import {
 } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
 import { hasLaterSeason } from '../league_data.js';
 import { crest, progress } from '../league_pieces.js';
 import { needsDate, takesResult } from '../match_rules.js';
@@ -104,7 +105,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
       task(
         'clashes',
         attention.clashes(clashes.length),
-        clashes.slice(0, mostClashes).map((x, i) => p({ key: i }, x.text)),
+        clashes.slice(0, mostClashes).map((x, i) => p({ key: i }, phraseText(x.phrase, x.text))),
         link(attention.showMatches, `${schedule}?show=clashes`),
         findDates
       ),

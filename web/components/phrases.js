@@ -8,6 +8,7 @@ import { abortAfter } from './timeout.js';
  * @property {import('./phrase_format.js').Kinds} kinds
  * @property {import('./phrase_format.js').Phrase[]} general Replace the text of an error that has
  *   no phrase of its own. Their codes are "error." and the error's code.
+ * @property {() => void} [onLoaded] Called when a language's patterns have arrived.
  */
 
 const timeoutMs = 5000;
@@ -16,6 +17,8 @@ const timeoutMs = 5000;
 let rules = { kinds: {}, general: [] };
 /** @type {Map<string, Record<string, string>>} By language. */
 const patterns = new Map();
+/** @type {Promise<unknown> | null} */
+let loading = null;
 
 /** @param {PhraseRules} own */
 export function setPhraseRules(own) {
@@ -26,12 +29,16 @@ export function setPhraseRules(own) {
 export async function loadPhrases() {
   const tag = language;
   if (!texts.phrases || patterns.has(tag)) return;
-  try {
-    const reply = await fetch(texts.phrases, { signal: abortAfter(timeoutMs) });
-    if (reply.ok) patterns.set(tag, await reply.json());
-  } catch {
+  loading ??= fetch(texts.phrases, { signal: abortAfter(timeoutMs) })
+    .then(async reply => {
+      if (!reply.ok) return;
+      patterns.set(tag, await reply.json());
+      rules.onLoaded?.();
+    })
     // The next call tries again.
-  }
+    .catch(() => {})
+    .finally(() => (loading = null));
+  await loading;
 }
 
 /**
@@ -41,6 +48,7 @@ export async function loadPhrases() {
  */
 export function phraseText(phrase, fallback = '') {
   if (!phrase) return fallback;
+  loadPhrases();
   const parsed = typeof phrase === 'string' ? JSON.parse(phrase) : phrase;
   return formatPhrase(parsed, patterns.get(language), rules.kinds);
 }

@@ -50,9 +50,6 @@ const bars = count =>
     ...Array.from({ length: count }, (_, i) => div({ class: 'bar', key: i }))
   );
 
-/** What is wrong, in the language of the page as far as it knows the words. */
-const sentenceOf = why => texts.problem(why.sentence, why.status);
-
 /** In place of what is not there: why, or that it is coming. Null when there is data. */
 export function instead(source, what, rows = 8) {
   if (source.data) return null;
@@ -64,18 +61,18 @@ export function instead(source, what, rows = 8) {
     return notice(
       'sign',
       words.signIn,
-      holder() ? sentenceOf(why) : words.whoAreYou(what),
+      holder() ? why.sentence : words.whoAreYou(what),
       a({ class: 'button', href: '#/account' }, texts.frame.signIn)
     );
   if (why.status === 403)
     return notice(
       'bad',
       words.notForYou,
-      sentenceOf(why),
+      why.sentence,
       a({ class: 'button', href: '#/account' }, words.another)
     );
-  if (why.status === 404) return notice('empty', words.nothing, sentenceOf(why));
-  return notice('bad', words.notNow(what), sentenceOf(why) + words.again);
+  if (why.status === 404) return notice('empty', words.nothing, why.sentence);
+  return notice('bad', words.notNow(what), why.sentence + words.again);
 }
 
 // -- tiles and rows -------------------------------------------------------------------------------

@@ -3,8 +3,6 @@ export const common = {
   name: 'English',
   /** How days and numbers are written. */
   locale: 'en-GB',
-  /** What the front says is English already. */
-  problem: sentence => sentence,
   notReached: 'The server cannot be reached.',
   status: () => 'Something went wrong on the server.',
 
@@ -12,7 +10,7 @@ export const common = {
     isFrom: time => ` This page was last updated at ${time}.`,
     next: 'Trying again in ',
     now: 'Try now',
-    account: name => `Account: ${name}`,
+    account: name => `Account ${name}`,
     signIn: 'Sign in',
     broken: 'Something went wrong',
     brokenTitle: 'This page cannot be shown',

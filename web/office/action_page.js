@@ -3,6 +3,7 @@ import { a, button, div, el, p, Component } from '../components/elements.js';
 import { Warnings } from '../admin/warnings.js';
 import { read } from '../components/data.js';
 import { empty, heading, instead } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
 import { leaguePath, toLeague } from '../route.js';
 import { catalogue, isOfficial, leagueOf, may, me, squadOf } from './catalogue.js';
 import { nameOfField, CatalogueForm } from './form.js';
@@ -126,7 +127,7 @@ class Action extends Component {
         heading(title),
         div(
           { class: 'card', role: 'status' },
-          p({}, answer.text || texts.form.done),
+          p({}, phraseText(answer.phrase, answer.text) || texts.form.done),
           el(Warnings, { clashes: answer.warnings }),
           answer.invitation_code && el(InvitationLink, { account: answer }),
           said.again &&

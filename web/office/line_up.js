@@ -12,6 +12,7 @@ import {
   span,
   ul
 } from '../components/elements.js';
+import { phraseText } from '../components/phrases.js';
 import { leaguePath } from '../route.js';
 import { dayOfSeason } from '../words.js';
 import { squadOf } from './catalogue.js';
@@ -25,7 +26,7 @@ const isSame = (x, y) => (x.player ? x.player === y.player : x.name === y.name);
 /** Why a player may not play in the next match of the club; empty when nothing is against it. */
 function against(desk, team, x) {
   const ban = desk.suspensions.find(y => y.team === team && y.left > 0 && isSame(x, y));
-  if (ban) return texts.lineUp.suspended(ban.left, ban.reason);
+  if (ban) return texts.lineUp.suspended(ban.left, phraseText(ban.phrase, ban.reason));
   const isRegistered = desk.registrations.some(
     y => y.player === x.player && y.state === 'REGISTERED'
   );
@@ -83,9 +84,8 @@ export class LineUpCard extends Component {
         { class: 'line-up' },
         ...squad.map(x => {
           // Of a match that was played, what was against it then.
-          const why = match.score
-            ? lined.find(y => y.player === x.player)?.barred
-            : against(desk, team, x);
+          const then = lined.find(y => y.player === x.player);
+          const why = match.score ? phraseText(then?.phrase, then?.barred) : against(desk, team, x);
           return label(
             { class: 'check', key: x.player },
             input({

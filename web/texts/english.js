@@ -171,6 +171,11 @@ export const english = {
       ABANDONED: 'Abandoned',
       VOID: 'Void'
     },
+    causes: {
+      withdrew: team => `${team} withdrew`,
+      seasonEnded: 'The season was ended early',
+      fewerMeetings: 'The number of meetings was reduced'
+    },
     goals: 'Goals',
     penalty: 'penalty',
     ownGoal: 'own goal',
