@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(flows_lists_what_is_not_completed_with_the_step_that_it_wai
   auto lines = lines_of(without_times(on(data, {"flows"}).out));
   auto at = std::ranges::find(lines, "");
   BOOST_TEST_REQUIRE(std::distance(at, lines.end()) == 4);
-  BOOST_TEST(at[1] == "state      began (UTC)              flow                       id");
+  BOOST_TEST(at[1] == "state      started (UTC)            flow                       id");
   BOOST_TEST(at[2] == "running    DATE TIME  Player transferred in      hanging");
   BOOST_TEST(at[3] == "           waiting for transfer.release to team/en/elm");
   auto listed = json_on(data, {"flows"})["flows"];
