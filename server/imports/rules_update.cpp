@@ -107,10 +107,11 @@ private:
     }
     if (!written)
       return;
-    if (auto others = actors::changed_rules(rules_, with_season(*written, rules_)); !others.empty())
+    if (auto others = actors::changed_rule_names(rules_, with_season(*written, rules_));
+        !others.empty())
       note(phrase("import.rules-kept",
-                  "The season keeps its own rules, although the file has different settings for: "
-                  "{rules}. To use those, change the season's rules.",
+                  "The season keeps its own rules, although the file has different settings for "
+                  "{rules, list}. To use those, change the season's rules.",
                   {{"rules", others}}));
   }
 

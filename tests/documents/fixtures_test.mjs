@@ -21,5 +21,5 @@ for (const [, wishes, expected] of examples)
     assert.equal(done.stderr, '');
     for (const line of expected.trimEnd().split('\n'))
       assert.ok(done.stdout.split('\n').includes(line), `${line}\n\n${done.stdout}`);
-    assert.equal(done.status, expected.startsWith('Every wish') ? 0 : 1);
+    assert.equal(done.status, expected.startsWith('All scheduling rules') ? 0 : 1);
   });

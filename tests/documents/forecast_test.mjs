@@ -74,11 +74,11 @@ test('what if: a win changes the chances, in every format', () => {
 });
 
 for (const [line, why] of [
-  ['forecast data/2022-23/en.1.json --after 28 --if "Arsenal=1-0"', '--if takes a match to come'],
-  ['forecast data/2022-23/en.1.json --if "Arsenal-Chelsea=1-0"', 'to come.'],
-  ['forecast data/2022-23/en.1.json --after 99', 'its rounds go from 1 to 38.'],
-  ['forecast data/2022-23/en.1.json --after soon', '--after takes a round'],
-  ['forecast evaluate nowhere.json', 'There is no file nowhere.json.'],
+  ['forecast data/2022-23/en.1.json --after 28 --if "Arsenal=1-0"', 'for --if. It does not name two teams'],
+  ['forecast data/2022-23/en.1.json --if "Arsenal-Chelsea=1-0"', 'is not one of the remaining fixtures.'],
+  ['forecast data/2022-23/en.1.json --after 99', 'Choose a round from 1 to 38.'],
+  ['forecast data/2022-23/en.1.json --after soon', 'for --after. Give a round'],
+  ['forecast evaluate nowhere.json', 'The file nowhere.json does not exist.'],
   ['forecast evaluate README.md', 'README.md']
 ])
   test(`touchline ${line} says what is wrong`, () => {

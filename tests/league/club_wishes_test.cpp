@@ -86,7 +86,7 @@ BOOST_AUTO_TEST_CASE(words_that_change_a_wish_are_never_passed_over) {
         "Ashby and Barton share a ground with Calder",
         "Ashby and Barton share Moor Lane from January", "no more than two teams"})
     BOOST_TEST(meaning_of(line).starts_with("line 3: "), line);
-  BOOST_TEST(meaning_of("closed: Ashby in September (cricket)").ends_with("remark behind a #"));
+  BOOST_TEST(meaning_of("closed: Ashby in September (cricket)").ends_with("start it with #"));
 }
 
 BOOST_AUTO_TEST_CASE(kick_offs_follow_the_months_and_the_hosts) {

@@ -73,7 +73,8 @@ BOOST_AUTO_TEST_CASE(scorers_and_greetings_of_a_chat_are_no_matches) {
                            "Marsh 2\nWell played!\nCob v Ash\n")
                         .seasons.at(0);
   BOOST_TEST(matches(season) == "2026-09-05 Ash 3-0 Bay; 2026-09-05 Cob v Ash; ");
-  BOOST_TEST(season.notes.at(0) == "Lines 1, 4, 5: no match is read there.");
+  BOOST_TEST(season.notes.at(0)
+             == "Lines 1, 4 and 5: This text was not recognised as a match and is skipped.");
   BOOST_TEST(!try_to_read("Hello all - see below\nWe meet at 7.\n"));
 }
 
@@ -118,7 +119,8 @@ BOOST_AUTO_TEST_CASE(a_saved_page_has_a_table_for_each_round_beside_the_standing
 }
 
 BOOST_AUTO_TEST_CASE(a_page_without_a_table_or_without_an_end_says_so) {
-  BOOST_TEST(try_to_read("<p>Ash won</p>").error().message.starts_with("x: the page has no table"));
+  BOOST_TEST(
+    try_to_read("<p>Ash won</p>").error().message.starts_with("x: The web page has no table"));
   std::string nested;
   std::string attributes = "<table";
   for (auto i = 0; i < 10'000; ++i) {
@@ -126,7 +128,7 @@ BOOST_AUTO_TEST_CASE(a_page_without_a_table_or_without_an_end_says_so) {
     attributes += " a" + std::to_string(i);
   }
   for (const auto& page : {nested, attributes + '>'})
-    BOOST_TEST(try_to_read(page).error().message.starts_with("x: the page is too large"));
+    BOOST_TEST(try_to_read(page).error().message.starts_with("x: The web page is too large"));
 }
 
 BOOST_AUTO_TEST_CASE(rows_beyond_the_limit_are_refused_before_they_are_read) {
@@ -134,7 +136,7 @@ BOOST_AUTO_TEST_CASE(rows_beyond_the_limit_are_refused_before_they_are_read) {
   for (auto i = 0; i < 40'000; ++i)
     text += "Week 1\n";
   BOOST_TEST(try_to_read(text).error().message
-             == "x: there are more than 40000 rows; bring one season at a time.");
+             == "x: The file has more than 40000 rows. Import one season at a time.");
 }
 
 BOOST_AUTO_TEST_CASE(events_of_a_calendar_are_matches) {
@@ -152,7 +154,8 @@ BOOST_AUTO_TEST_CASE(events_of_a_calendar_are_matches) {
   BOOST_TEST((season.matches[0].awarded_to == award::home));
   BOOST_TEST(season.matches[0].ground == "Park, north");
   BOOST_TEST((!season.matches[0].utc_offset && season.matches[1].utc_offset == 0));
-  BOOST_TEST(season.notes.at(0) == "Line 16: no match is read there.");
+  BOOST_TEST(season.notes.at(0)
+             == "Line 16: This text was not recognised as a match and is skipped.");
 }
 
 BOOST_AUTO_TEST_CASE(what_libreoffice_saves_is_read_in_both_its_formats) {
@@ -186,7 +189,7 @@ BOOST_AUTO_TEST_CASE(a_cup_below_the_league_matches_is_not_the_league) {
   const auto contents = read("5 September\nAsh 2-1 Bay\nCounty Cup\nAsh 5-0 Cob\n");
   BOOST_TEST(contents.seasons.size() == 1U);
   BOOST_TEST(matches(contents.seasons[0]) == "2026-09-05 Ash 2-1 Bay; ");
-  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'County Cup 2026-27' is a knock-out"));
+  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'County Cup 2026-27' is a knockout"));
 }
 
 BOOST_AUTO_TEST_CASE(what_became_of_a_match_is_no_part_of_a_name) {

@@ -240,20 +240,19 @@ BOOST_AUTO_TEST_CASE(can_be_as_tight_as_one_round_a_day_and_no_tighter) {
   const auto tighter = generate_fixture_list({20, 1, 2024y / 2 / 20, 2024y / 3 / 27});
   BOOST_REQUIRE(!tighter);
   BOOST_TEST(tighter.error()
-             == "a season from 2024-02-20 to 2024-03-27 is too short: 20 teams play 38 rounds and "
-                "need at least as "
-                "many days");
+             == "A season from 2024-02-20 to 2024-03-27 is too short. 20 teams play 38 rounds and "
+                "need at least one day for each.");
 }
 
 BOOST_AUTO_TEST_CASE(refuses_impossible_leagues_with_a_sentence) {
   BOOST_TEST(generate_fixture_list({1, 1, 2022y / 8 / 5, 2023y / 5 / 28}).error()
-             == "a league has from 2 to 64 teams, not 1");
+             == "A division must have 2 to 64 teams, not 1.");
   BOOST_TEST(generate_fixture_list({65, 1, 2022y / 8 / 5, 2023y / 5 / 28}).error()
-             == "a league has from 2 to 64 teams, not 65");
+             == "A division must have 2 to 64 teams, not 65.");
   BOOST_TEST(generate_fixture_list({20, 1, 2023y / 2 / 29, 2023y / 5 / 28}).error()
-             == "the season starts on 2023-02-29, which is no day of the calendar");
+             == "The season cannot start on 2023-02-29, which is not a valid date.");
   BOOST_TEST(generate_fixture_list({20, 1, 2022y / 8 / 5, 2023y / 13 / 1}).error()
-             == "the season ends on 2023-13-01, which is no day of the calendar");
+             == "The season cannot end on 2023-13-01, which is not a valid date.");
   BOOST_CHECK(!generate_fixture_list({20, 1, 2023y / 5 / 28, 2022y / 8 / 5}));
 }
 

@@ -179,7 +179,8 @@ BOOST_AUTO_TEST_CASE(takes_files_in_any_order_and_each_season_once) {
   const auto found = evaluate(seasons);
   BOOST_TEST(found.matches == 6U * 306);
   BOOST_TEST_REQUIRE(found.notes.size() == 1U);
-  BOOST_TEST(found.notes[0] == "Deutsche Bundesliga 2022-23 is there twice; the first one counts.");
+  BOOST_TEST(found.notes[0]
+             == "Deutsche Bundesliga 2022-23 was given twice. Only the first copy is used.");
 }
 
 BOOST_AUTO_TEST_CASE(finds_the_true_chances_of_professional_and_of_amateur_leagues) {

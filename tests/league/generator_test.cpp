@@ -109,7 +109,7 @@ BOOST_AUTO_TEST_CASE(are_not_more_than_there_are_names) {
   BOOST_TEST(teams_of(1, 0).empty());
   const auto more = generate_teams(1, max_generated_teams + 1);
   BOOST_REQUIRE(!more);
-  BOOST_TEST(more.error() == "a seed has 110592 different teams at most, not 110593");
+  BOOST_TEST(more.error() == "at most 110592 teams can be generated from one seed, not 110593");
 }
 
 BOOST_AUTO_TEST_CASE(have_strengths_spread_as_in_real_leagues) {

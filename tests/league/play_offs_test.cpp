@@ -195,51 +195,50 @@ BOOST_AUTO_TEST_CASE(is_checked_alone_as_it_is_in_the_bracket) {
 }
 
 BOOST_AUTO_TEST_CASE(is_refused_when_a_decisive_match_stays_level) {
-  BOOST_TEST(error_of(4, with(semi_finals_of_2023, {1, 1}))
-             == "Play-off final: 1-1 leaves the tie level; say who won the shoot-out.");
+  BOOST_TEST(
+    error_of(4, with(semi_finals_of_2023, {1, 1}))
+    == "Play-off final: 1-1 leaves the tie level. Enter the result of the penalty shoot-out.");
   auto played = semi_finals_of_2023;
   played[3] = play_off_result{2, 2};
-  BOOST_TEST(
-    error_of(4, played)
-    == "Play-off semi-final, second leg: 2-2 leaves the tie level; say who won the shoot-out.");
+  BOOST_TEST(error_of(4, played)
+             == "Play-off semi-final, second leg: 2-2 leaves the tie level. Enter the result of "
+                "the penalty shoot-out.");
 }
 
 BOOST_AUTO_TEST_CASE(is_refused_with_a_shoot_out_that_nobody_needs) {
   BOOST_TEST(error_of(4, with(semi_finals_of_2023, {2, 1, true}))
-             == "Play-off final: 2-1 decides the tie; leave the shoot-out out.");
+             == "Play-off final: 2-1 decides the tie. Remove the penalty shoot-out.");
   BOOST_TEST(error_of(4, {play_off_result{1, 1, true}})
-             == "Play-off semi-final, first leg: a first leg has no shoot-out; leave it out.");
+             == "Play-off semi-final, first leg: a first leg cannot have a penalty shoot-out. "
+                "Remove the shoot-out.");
   auto played = semi_finals_of_2023;
   played[2] = play_off_result{0, 0, true};
-  BOOST_TEST(error_of(4, played)
-             == "Play-off semi-final, second leg: 0-0 decides the tie; leave the shoot-out out.");
+  BOOST_TEST(
+    error_of(4, played)
+    == "Play-off semi-final, second leg: 0-0 decides the tie. Remove the penalty shoot-out.");
 }
 
 BOOST_AUTO_TEST_CASE(of_a_second_leg_is_refused_before_the_first) {
   auto played = semi_finals_of_2023;
   played[1] = std::nullopt;
-  BOOST_TEST(
-    error_of(4, played)
-    == "Play-off semi-final, second leg, needs the result of the first leg before its own.");
+  BOOST_TEST(error_of(4, played)
+             == "Play-off semi-final, second leg: enter the result of the first leg first.");
 }
 
 BOOST_AUTO_TEST_CASE(is_refused_without_a_match) {
-  BOOST_TEST(
-    error_of(2, {play_off_result{1, 0}, play_off_result{1, 0}})
-    == "There are more results (2) than matches of the play-off whose teams are known (1).");
+  BOOST_TEST(error_of(2, {play_off_result{1, 0}, play_off_result{1, 0}})
+             == "There are more play-off results (2) than play-off matches with known teams (1).");
   results played(5);
-  BOOST_TEST(
-    error_of(4, played)
-    == "There are more results (5) than matches of the play-off whose teams are known (4).");
-  BOOST_TEST(
-    error_of(0, {play_off_result{1, 0}})
-    == "There are more results (1) than matches of the play-off whose teams are known (0).");
+  BOOST_TEST(error_of(4, played)
+             == "There are more play-off results (5) than play-off matches with known teams (4).");
+  BOOST_TEST(error_of(0, {play_off_result{1, 0}})
+             == "There are more play-off results (1) than play-off matches with known teams (0).");
 }
 
 BOOST_AUTO_TEST_CASE(is_not_asked_for_when_the_number_of_teams_is_unknown) {
   for (const std::size_t count : {1U, 3U, 5U, 6U, 7U, 9U, 16U})
     BOOST_TEST(error_of(count, {})
-               == "A play-off has 0, 2, 4 or 8 teams, not " + std::to_string(count) + ".");
+               == "Play-offs must have 0, 2, 4 or 8 teams, not " + std::to_string(count) + ".");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

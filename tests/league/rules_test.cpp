@@ -30,10 +30,9 @@ using names = std::vector<std::string>;
 BOOST_AUTO_TEST_CASE(an_unknown_rule_set_is_refused_with_the_list_of_those_that_are_known) {
   const auto by = rule_set("scotland", 1, 2022);
   BOOST_TEST_REQUIRE(!by.has_value());
-  BOOST_TEST(
-    by.error()
-    == "There is no rule set 'scotland'; choose one of england, spain, italy, germany, france or "
-       "standard.");
+  BOOST_TEST(by.error()
+             == "There is no rule set called 'scotland'. Choose from england, spain, italy, "
+                "germany, france and standard.");
 }
 
 BOOST_AUTO_TEST_CASE(every_known_rule_set_can_be_had_for_every_tier_and_time) {

@@ -185,9 +185,8 @@ BOOST_AUTO_TEST_CASE(one_club_under_two_names_is_one_team_and_said_so) {
   BOOST_TEST_REQUIRE(hull.has_value());
   BOOST_TEST(season.teams[*hull].name == "Hull City AFC");
   BOOST_TEST(season.teams[*hull].aliases == (std::vector<std::string>{"Hull City"}));
-  BOOST_TEST(
-    season.notes
-    == (std::vector<std::string>{"'Hull City' is read as another spelling of 'Hull City AFC'."}));
+  BOOST_TEST_REQUIRE(season.notes.size() == 1U);
+  BOOST_TEST(season.notes[0] == "'Hull City' is treated as another spelling of 'Hull City AFC'.");
 }
 
 BOOST_AUTO_TEST_CASE(a_match_that_was_not_played_gives_way_to_its_replay) {
@@ -285,9 +284,8 @@ BOOST_AUTO_TEST_CASE(the_key_of_a_long_name_is_short_and_its_own) {
 
 BOOST_AUTO_TEST_CASE(spellings_that_differ_in_case_or_accents_alone_cannot_hide_a_fixture) {
   refused({match("Köln", "Ulm"), match("KOLN", "Ulm", "[3, 0]")}, import_code::duplicate_fixture,
-          "en.1.json, match 2 (line 4): 'KOLN' against 'Ulm' is match 1 already; the league stage "
-          "has each fixture once, or again "
-          "only after it was not played.");
+          "en.1.json, match 2 (line 4): KOLN v Ulm is already listed as match 1. List a fixture "
+          "again only if it was not played the first time.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_is_found_by_name_alias_and_by_what_tells_it_from_others) {
@@ -305,69 +303,71 @@ BOOST_AUTO_TEST_CASE(a_team_is_found_by_name_alias_and_by_what_tells_it_from_oth
 
 BOOST_AUTO_TEST_CASE(what_is_not_json_is_refused) {
   refused_text("", import_code::not_json,
-               "en.1.json, line 1: the text is empty, where JSON was expected.");
-  refused_text(
-    "not JSON", import_code::not_json,
-    "en.1.json, line 1: the text is not JSON: there is a character that cannot stand there.");
+               "en.1.json, line 1: The file is empty. It should contain JSON.");
+  refused_text("not JSON", import_code::not_json,
+               "en.1.json, line 1: The JSON has an unexpected character. Check the commas, "
+               "quotation marks and brackets.");
   refused_text("{\"name\": \"English Premier League 2022/23\",\n\"matches\": [",
                import_code::not_json,
-               "en.1.json, line 2: the text is not JSON: it ends in the middle.");
+               "en.1.json, line 2: The JSON ends unexpectedly. Check that the file is complete.");
   refused_text(file_of({match("A", "\xff")}), import_code::not_json,
-               "en.1.json, line 3: the text is not UTF-8, which JSON must be.");
+               "en.1.json, line 3: The text is not valid UTF-8. Save the file as UTF-8.");
   refused_text(
     repeated("[", 100'000), import_code::not_json,
-    "en.1.json, line 1: the text is nested deeper than 16 levels, where a season needs six.");
+    "en.1.json, line 1: The JSON is nested more than 16 levels deep. A season needs only six.");
 }
 
 BOOST_AUTO_TEST_CASE(a_file_beyond_the_limit_is_refused_before_it_is_read) {
   BOOST_TEST(!refuse_size(max_season_file_bytes, "en.1.json").has_value());
   const auto refusal = refuse_size(std::uintmax_t{1} << 30U, "/tmp/en.1.json");
   BOOST_TEST_REQUIRE(refusal.has_value());
-  BOOST_TEST(refusal->message == "en.1.json has 1073741824 bytes; a season has at most 33554432.");
+  BOOST_TEST(refusal->message
+             == "en.1.json is too large: it has 1073741824 bytes, and the limit is 33554432.");
   refused_text(std::string(max_season_file_bytes + 1, ' '), import_code::too_large,
-               "en.1.json has 33554433 bytes; a season has at most 33554432.");
+               "en.1.json is too large: it has 33554433 bytes, and the limit is 33554432.");
 }
 
 BOOST_AUTO_TEST_CASE(a_document_of_another_kind_is_refused) {
-  refused_text(
-    "[]", import_code::wrong_type,
-    "en.1.json: the file holds an array; a season is an object with 'name' and 'matches'.");
+  refused_text("[]", import_code::wrong_type,
+               "en.1.json: The file must contain an object with 'name' and 'matches', but it "
+               "contains an array.");
   refused_text("{}", import_code::missing_field,
-               "en.1.json: 'name' is missing, the league and season such as \"English Premier "
-               "League 2022/23\".");
+               "en.1.json: 'name' is missing. Add the competition and season, such as \"English "
+               "Premier League 2022/23\".");
   refused_text(R"({"name": 7})", import_code::wrong_type,
-               "en.1.json: 'name' is a number; it must be a text.");
+               "en.1.json: 'name' must be a string, but is a number.");
   refused_text(R"({"name": "English Premier League"})", import_code::missing_field,
-               "en.1.json: 'matches' is missing, the array of the season's matches.");
+               "en.1.json: 'matches' is missing. Add an array of the season's matches.");
   refused_text(R"({"name": "English Premier League", "matches": {}})", import_code::wrong_type,
-               "en.1.json: 'matches' is an object; it must be an array.");
+               "en.1.json: 'matches' must be an array, but is an object.");
   refused_text(R"({"name": "English Premier League", "rounds": 1})", import_code::wrong_type,
-               "en.1.json: 'rounds' is a number; it must be an array.");
+               "en.1.json: 'rounds' must be an array, but is a number.");
   refused_text(R"({"name": "English Premier League", "rounds": [{}]})", import_code::missing_field,
-               "en.1.json: a round lacks 'matches', the array of its matches.");
+               "en.1.json: A round has no 'matches'. Add an array of its matches.");
   refused_text(R"({"name": "English Premier League", "matches": []})", import_code::too_few,
-               "en.1.json: 'matches' is empty; a season has at least one match.");
+               "en.1.json: The file contains no matches.");
   refused_text(R"({"name": " ", "matches": []})", import_code::bad_name,
-               "en.1.json: 'name' is empty; a name has 1 to 100 printable characters.");
+               "en.1.json: 'name' is empty. Enter a name of 1 to 100 characters.");
   refused({R"({"round": "Final", "date": "2022-08-05", "team1": "A", "team2": "B"})"},
           import_code::too_few,
-          "en.1.json: no match belongs to the league stage; a season has at least one that does.");
+          "en.1.json: The file contains no league matches. At least one match must count towards a "
+          "table.");
 }
 
 BOOST_AUTO_TEST_CASE(a_missing_field_is_named_with_the_match_and_its_line) {
   const std::string place = "en.1.json, match 2 (line 4): ";
   const auto good = match("C", "D");
   refused({good, R"({"date": "2022-08-05", "team2": "B"})"}, import_code::missing_field,
-          place + "lacks 'team1', the name of a team.");
+          place + "'team1' is missing. Add the team's name.");
   refused({good, R"({"date": "2022-08-05", "team1": "B", "team2": null})"},
-          import_code::missing_field, place + "lacks 'team2', the name of a team.");
+          import_code::missing_field, place + "'team2' is missing. Add the team's name.");
   refused({good, R"({"date": "2022-08-05", "team1": {"key": "a"}, "team2": "B"})"},
-          import_code::missing_field, place + "'team1' lacks 'name', the name of a team.");
+          import_code::missing_field, place + "'team1.name' is missing. Add the team's name.");
   refused({good, R"({"team1": "A", "team2": "B"})"}, import_code::missing_field,
-          place + "lacks 'date', a day such as \"2022-08-05\".");
+          place + "'date' is missing. Add a date such as \"2022-08-05\".");
   refused({good, R"({"date": "2022-08-05", "team1": "A", "team2": "B", "score1": 1})"},
           import_code::missing_field,
-          place + "has only one of 'score1' and 'score2'; a score needs both.");
+          place + "Only one of 'score1' and 'score2' is given. A score needs both.");
 }
 
 BOOST_AUTO_TEST_CASE(a_field_of_another_type_is_refused_at_any_place) {
@@ -376,29 +376,31 @@ BOOST_AUTO_TEST_CASE(a_field_of_another_type_is_refused_at_any_place) {
     refused({"{" + fields + "}"}, import_code::wrong_type, place + what);
   };
   const std::string teams = R"("team1": "A", "team2": "B", "date": "2022-08-05", )";
-  refused({"7"}, import_code::wrong_type, place + "is a number; a match is an object.");
-  refused({"null"}, import_code::wrong_type, place + "is null; a match is an object.");
+  refused({"7"}, import_code::wrong_type,
+          place + "A match must be an object, but this is a number.");
+  refused({"null"}, import_code::wrong_type,
+          place + "A match must be an object, but this is null.");
   wrong(R"("team1": 1, "team2": "B", "date": "2022-08-05")",
-        "'team1' is a number; a name is a text.");
+        "'team1' must be a string, but is a number.");
   wrong(R"("team1": "A", "team2": ["B"], "date": "2022-08-05")",
-        "'team2' is an array; a name is a text.");
+        "'team2' must be a string, but is an array.");
   wrong(R"("team1": {"name": {}}, "team2": "B", "date": "2022-08-05")",
-        "'name' of 'team1' is an object; a name is a text.");
+        "'team1.name' must be a string, but is an object.");
   wrong(R"("team1": "A", "team2": "B", "date": 20220805)",
-        "'date' is a number, which is no day; a date is written YYYY-MM-DD.");
-  wrong(teams + R"("time": 20)", "'time' is a number; a time is a text such as \"15:00\".");
-  wrong(teams + R"("round": [])", "'round' is an array; it must be a text.");
-  wrong(teams + R"("stage": true)", "'stage' is true or false; it must be a text.");
-  wrong(teams + R"("status": 1)", "'status' is a number; it must be a text.");
+        "'date' is a number, which is not a valid date. Write it as YYYY-MM-DD.");
+  wrong(teams + R"("time": 20)", "'time' must be a string such as \"15:00\", but is a number.");
+  wrong(teams + R"("round": [])", "'round' must be a string, but is an array.");
+  wrong(teams + R"("stage": true)", "'stage' must be a string, but is a boolean.");
+  wrong(teams + R"("status": 1)", "'status' must be a string, but is a number.");
   wrong(teams + R"("score": "2-1")",
-        "'score' is a text; a score is written {\"ft\": [2, 1]} or [2, 1].");
+        "'score' is a string. Write it like {\"ft\": [2, 1]} or [2, 1].");
   wrong(teams + R"("score": {"ft": "2-1"})",
-        "'ft' is a text; goals are written as an array of two, [2, 1].");
+        "'ft' is a string. Write it as an array of two numbers, such as [2, 1].");
   wrong(teams + R"("score": {"ft": ["two", 1]})",
-        "'ft' holds a text; goals are a whole number from 0 to 36.");
+        "'ft' contains a string. Goals must be a whole number from 0 to 36.");
   wrong(teams + R"("score": {"ft": [2, null]})",
-        "'ft' holds null; goals are a whole number from 0 to 36.");
-  wrong(teams + R"("goals1": {})", "'goals1' is an object; it must be an array of scorers.");
+        "'ft' contains null. Goals must be a whole number from 0 to 36.");
+  wrong(teams + R"("goals1": {})", "'goals1' must be an array of scorers, but is an object.");
 }
 
 BOOST_AUTO_TEST_CASE(negative_and_absurd_scores_are_refused) {
@@ -406,28 +408,27 @@ BOOST_AUTO_TEST_CASE(negative_and_absurd_scores_are_refused) {
   const auto bad = [&](const std::string& score, const std::string& what) {
     refused({match("A", "B", score)}, import_code::bad_score, place + what);
   };
-  bad("{\"ft\": [-1, 0]}", "'ft' holds -1 goals; goals are a whole number from 0 to 36.");
-  bad("{\"ft\": [0, 37]}", "'ft' holds 37 goals; goals are a whole number from 0 to 36.");
-  bad("[9999999, 0]", "'score' holds 9999999 goals; goals are a whole number from 0 to 36.");
+  bad("{\"ft\": [-1, 0]}", "'ft' contains -1. Goals must be a whole number from 0 to 36.");
+  bad("{\"ft\": [0, 37]}", "'ft' contains 37. Goals must be a whole number from 0 to 36.");
+  bad("[9999999, 0]", "'score' contains 9999999. Goals must be a whole number from 0 to 36.");
   bad("{\"ft\": [1, 0], \"ht\": [-2, 0]}",
-      "'ht' holds -2 goals; goals are a whole number from 0 to 36.");
-  bad("[1.5, 0]", "'score' holds a number that is not whole or not believable; goals are a whole "
-                  "number from 0 to 36.");
-  bad("[99999999999999999999, 0]", "'score' holds a number that is not whole or not believable; "
-                                   "goals are a whole number from 0 to 36.");
-  bad("[1]", "'score' has 1 numbers; goals are written as an array of two, [2, 1].");
-  bad("[1, 2, 3]", "'score' has 3 numbers; goals are written as an array of two, [2, 1].");
+      "'ht' contains -2. Goals must be a whole number from 0 to 36.");
+  for (const auto* score : {"[1.5, 0]", "[99999999999999999999, 0]"})
+    bad(score, "'score' contains a fraction or a very large number. Goals must be a whole number "
+               "from 0 to 36.");
+  bad("[1]", "'score' has 1 value. Write it as an array of two numbers, such as [2, 1].");
+  bad("[1, 2, 3]", "'score' has 3 values. Write it as an array of two numbers, such as [2, 1].");
   BOOST_TEST(accepted({match("Arbroath", "Bon Accord", "[36, 0]")}).matches[0].full_time->home
              == 36);
 }
 
 BOOST_AUTO_TEST_CASE(a_team_against_itself_is_refused_however_it_is_spelt) {
   refused({match("Arsenal FC", "Arsenal FC")}, import_code::team_against_itself,
-          "en.1.json, match 1 (line 3): 'Arsenal FC' plays against itself; a match has two "
-          "different teams.");
+          "en.1.json, match 1 (line 3): 'Arsenal FC' is both the home team and the away team. "
+          "Correct one of the names.");
   refused({match("Arsenal FC", " arsenal fc ")}, import_code::team_against_itself,
-          "en.1.json, match 1 (line 3): 'Arsenal FC' plays against itself; a match has two "
-          "different teams.");
+          "en.1.json, match 1 (line 3): 'Arsenal FC' is both the home team and the away team. "
+          "Correct one of the names.");
 }
 
 BOOST_AUTO_TEST_CASE(a_moved_match_that_stands_on_both_days_with_one_score_counts_once) {
@@ -438,14 +439,12 @@ BOOST_AUTO_TEST_CASE(a_moved_match_that_stands_on_both_days_with_one_score_count
   BOOST_TEST(season.matches[1].date.to_string() == "2022-11-05");
   BOOST_TEST(
     season.notes.at(0)
-    == "Match 3, 'A' against 'B', is match 1 with the same score on another day; it counts "
-       "once.");
+    == "Match 3 (A v B) repeats match 1, with the same score on a different date. It counts once.");
 }
 
 BOOST_AUTO_TEST_CASE(the_same_fixture_twice_is_refused) {
-  const std::string sentence = "en.1.json, match 3 (line 5): 'A' against 'B' is match 1 already; "
-                               "the league stage has each fixture once, or again only after "
-                               "it was not played.";
+  const std::string sentence = "en.1.json, match 3 (line 5): A v B is already listed as match 1. "
+                               "List a fixture again only if it was not played the first time.";
   refused({match("A", "B"), match("B", "A"), match("A", "B", "[5, 0]")},
           import_code::duplicate_fixture, sentence);
   refused({match("A", "B", "{}"), match("B", "A"),
@@ -455,32 +454,28 @@ BOOST_AUTO_TEST_CASE(the_same_fixture_twice_is_refused) {
 
 BOOST_AUTO_TEST_CASE(names_that_nobody_could_print_are_refused) {
   const std::string place = "en.1.json, match 1 (line 3): ";
-  const std::string rule = "; a name has 1 to 100 printable characters.";
   const auto bad = [&](const std::string& name, const std::string& what) {
-    refused({match(name, "B")}, import_code::bad_name, place + "'team1' " + what + rule);
+    refused({match(name, "B")}, import_code::bad_name, place + "'team1' " + what);
   };
-  bad("", "is empty");
-  bad("   ", "is empty");
-  bad(std::string(10'000, 'x'), "is 10000 characters long");
-  bad(repeated("ü", 101), "is 101 characters long");
-  bad("A\\u0000B", "holds control or invisible characters");
-  bad("A\\nB", "holds control or invisible characters");
-  bad("A\\u009bB", "holds control or invisible characters");
-  bad("A\\u202eB", "holds control or invisible characters");
-  bad("\\ufeff", "holds control or invisible characters");
-  bad("?!", "has neither letter nor digit");
+  for (const auto* name : {"", "   "})
+    bad(name, "is empty. Enter a name of 1 to 100 characters.");
+  bad(std::string(10'000, 'x'), "is 10000 characters long. Shorten it to 100 characters or fewer.");
+  bad(repeated("ü", 101), "is 101 characters long. Shorten it to 100 characters or fewer.");
+  for (const auto* name : {"A\\u0000B", "A\\nB", "A\\u009bB", "A\\u202eB", "\\ufeff"})
+    bad(name, "contains control or invisible characters. Retype the name.");
+  bad("?!", "has no letters or digits. A name needs at least one.");
   BOOST_TEST(accepted({match(repeated("ü", 100), "B")}).teams[0].name == repeated("ü", 100));
   BOOST_TEST(accepted({match(" A ", "B")}).teams[0].name == "A");
 }
 
 BOOST_AUTO_TEST_CASE(other_texts_are_held_to_the_same_rule) {
   const std::string place = "en.1.json, match 1 (line 3): ";
-  const std::string rule = "; a name has 1 to 100 printable characters.";
+  const std::string rule = ". Shorten it to 100 characters or fewer.";
   refused({match("A", "B", "[1, 0]", R"(, "stage": ")" + std::string(101, 'x') + "\"")},
           import_code::bad_name, place + "'stage' is 101 characters long" + rule);
   refused({match("A", "B", "[1, 0]", R"(, "goals1": [{"name": "\u0007Kane", "minute": 1}])")},
           import_code::bad_name,
-          place + "a scorer's 'name' holds control or invisible characters" + rule);
+          place + "'goals1.name' contains control or invisible characters. Retype the name.");
   refused_text("{\"name\": \"" + std::string(10'000, 'x') + "\", \"matches\": []}",
                import_code::bad_name, "en.1.json: 'name' is 10000 characters long" + rule);
 }
@@ -489,7 +484,7 @@ BOOST_AUTO_TEST_CASE(days_and_times_that_do_not_exist_are_refused) {
   const auto bad = [](const std::string& date) {
     refused({R"({"team1": "A", "team2": "B", "date": ")" + date + "\"}"}, import_code::bad_date,
             "en.1.json, match 1 (line 3): 'date' is '" + date
-              + "', which is no day; a date is written YYYY-MM-DD.");
+              + "', which is not a valid date. Write it as YYYY-MM-DD.");
   };
   for (const auto* date :
        {"2022-02-29", "2022-13-01", "2022-00-10", "2022-04-31", "05/08/2022", "", "0000-01-01"})
@@ -510,8 +505,8 @@ BOOST_AUTO_TEST_CASE(days_and_times_that_do_not_exist_are_refused) {
              == "09:30");
   refused({R"({"team1": "A", "team2": "B", "date": "2022-08-05", "time": "25:00"})"},
           import_code::bad_date,
-          "en.1.json, match 1 (line 3): 'time' is '25:00', which is no time of day; a time is "
-          "written HH:MM.");
+          "en.1.json, match 1 (line 3): 'time' is '25:00', which is not a valid time. Write it as "
+          "HH:MM.");
 }
 
 BOOST_AUTO_TEST_CASE(scorers_that_are_none_are_refused) {
@@ -520,16 +515,16 @@ BOOST_AUTO_TEST_CASE(scorers_that_are_none_are_refused) {
     refused({match("A", "B", "[1, 0]", R"(, "goals1": )" + goals)}, import_code::bad_goal,
             place + what);
   };
-  bad("[{\"minute\": 3}]",
-      "a scorer is an object without a name; write {\"name\": \"…\", \"minute\": 90}.");
-  bad("[3]", "a scorer is a number without a name; write {\"name\": \"…\", \"minute\": 90}.");
+  for (const auto* goals : {"[{\"minute\": 3}]", "[3]"})
+    bad(goals,
+        R"(A scorer in 'goals1' has no name. Write each scorer like {"name": "…", "minute": 90}.)");
   bad(R"([{"name": "Kane", "minute": 0}])",
-      "a scorer's 'minute' is '0'; a minute is 1 to 120, with stoppage 90+3.");
+      "'0' is not a valid minute for a goal. Use 1 to 120, and write stoppage time like 90+3.");
   bad(R"([{"name": "Kane", "minute": "90+x"}])",
-      "a scorer's 'minute' is '90+x'; a minute is 1 to 120, with stoppage 90+3.");
+      "'90+x' is not a valid minute for a goal. Use 1 to 120, and write stoppage time like 90+3.");
   refused({match("A", "B", "[1, 0]",
                  R"(, "goals2": [)" + repeated(R"({"name": "K"},)", 36) + R"({"name": "K"}])")},
-          import_code::too_many, place + "'goals2' lists 37 goals; a team scores at most 36.");
+          import_code::too_many, place + "'goals2' lists 37 goals. The limit for one team is 36.");
 }
 
 BOOST_AUTO_TEST_CASE(more_teams_or_matches_than_a_league_has_are_refused) {
@@ -538,16 +533,17 @@ BOOST_AUTO_TEST_CASE(more_teams_or_matches_than_a_league_has_are_refused) {
     matches.push_back(match(club(2 * i), club(2 * i + 1)));
   BOOST_TEST(accepted(matches).teams.size() == max_teams);
   matches.push_back(match(club(0), club(max_teams)));
-  refused(matches, import_code::too_many, "en.1.json: there are 65 teams; a league has 2 to 64.");
+  refused(matches, import_code::too_many,
+          "en.1.json: The file has 65 teams. A division can have 2 to 64.");
   for (std::size_t i = 40; i < 80; ++i)
     matches.push_back(match(club(2 * i), club(2 * i + 1)));
   refused(matches, import_code::too_many,
-          "en.1.json: there are more than 128 teams; a league has 2 to 64.");
+          "en.1.json: The file has more than 128 teams. A division can have 2 to 64.");
   refused(std::vector<std::string>(max_season_matches + 1,
                                    match("A", "B", "[1, 0]", R"(, "stage": "Playoffs")")),
           import_code::too_many,
-          "en.1.json: there are more than 8064 matches; a league of 64 teams has no more with its "
-          "play-offs.");
+          "en.1.json: The file has more than 8064 matches, the limit for a division of 64 teams "
+          "with play-offs. Split it into smaller files.");
 }
 
 BOOST_AUTO_TEST_CASE(a_name_in_an_error_is_shortened_and_cannot_reach_the_terminal) {

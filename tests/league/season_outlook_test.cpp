@@ -234,7 +234,7 @@ BOOST_AUTO_TEST_CASE(counts_assumed_results_and_deductions) {
   question.until.reset();
   const auto refused = forecast_season(question);
   BOOST_TEST_REQUIRE(!refused.has_value());
-  BOOST_TEST(refused.error().ends_with("to come."), refused.error());
+  BOOST_TEST(refused.error().ends_with("is not one of the remaining fixtures."), refused.error());
 }
 
 BOOST_AUTO_TEST_CASE(says_when_there_are_too_few_results) {

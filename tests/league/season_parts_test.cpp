@@ -68,8 +68,7 @@ BOOST_AUTO_TEST_CASE(play_offs_after_a_full_season_do_not_count) {
   const auto parts = season.parts();
   BOOST_TEST(parts.leagues.at(0).matches.size() == 12U);
   BOOST_TEST(parts.play_offs.size() == 1U);
-  BOOST_TEST(parts.notes.at(0)
-             == "1 match of 'Finals' does not count for the table of the league.");
+  BOOST_TEST(parts.notes.at(0) == "1 match does not count towards the table: 'Finals'.");
 }
 
 BOOST_AUTO_TEST_CASE(the_matches_after_a_split_count) {

@@ -85,14 +85,14 @@ BOOST_AUTO_TEST_CASE(a_row_with_a_fault_is_named_as_the_file_has_it_and_the_othe
         .seasons.front();
   BOOST_TEST(season.matches.size() == 2U);
   BOOST_TEST_REQUIRE(season.left_out.size() == 3U);
-  BOOST_TEST(
-    season.left_out[0].message
-    == "x.csv, row 3: 'Heimtore' is 'zwei'; goals are a whole number from 0 to 36, or nothing "
-       "in both columns.");
+  BOOST_TEST(season.left_out[0].message
+             == "x.csv, row 3: 'zwei' in the 'Heimtore' column is not a valid number of goals. "
+                "Enter a whole number from 0 to 36, or leave both goal columns empty.");
   BOOST_TEST(season.left_out[1].message
-             == "x.csv, row 4: 'Gasttore' is empty; a score needs the goals of both teams.");
+             == "x.csv, row 4: The 'Gasttore' column is empty. Enter the goals of both teams.");
   BOOST_TEST(season.left_out[2].message
-             == "x.csv, row 5: 'Datum' is '99.09.2026', which is no day; write it as 2026-09-05.");
+             == "x.csv, row 5: '99.09.2026' in the 'Datum' column is not a valid date. Write it "
+                "like 2026-09-05.");
 }
 
 BOOST_AUTO_TEST_CASE(other_rows_tell_day_from_month_else_the_caller_does) {
@@ -101,8 +101,8 @@ BOOST_AUTO_TEST_CASE(other_rows_tell_day_from_month_else_the_caller_does) {
   BOOST_TEST(first(doubtful + "25/09/2026,Cob,Dun\n").starts_with("2026-09-05"));
   BOOST_TEST(first(doubtful + "9/25/2026,Cob,Dun\n").starts_with("2026-05-09"));
   BOOST_TEST(refusal(doubtful)
-             == "x.csv: in row 2, '05/09/2026' can be 2026-09-05 or 2026-05-09, and no other row "
-                "tells; say whether the day or the month stands first.");
+             == "x.csv: The date '05/09/2026' in row 2 could be 2026-09-05 or 2026-05-09. Specify "
+                "whether the day or the month comes first.");
   reading_choice choice;
   choice.order = day_order::month_first;
   BOOST_TEST(matches(read(doubtful, "x.csv", choice).seasons.front()).starts_with("2026-05-09"));
@@ -110,9 +110,10 @@ BOOST_AUTO_TEST_CASE(other_rows_tell_day_from_month_else_the_caller_does) {
 
 BOOST_AUTO_TEST_CASE(columns_that_nobody_knows_are_asked_for) {
   const std::string text = "Tag;Rot;Blau\n05.09.2026;Ash;Bay\n";
-  BOOST_TEST(refusal(text)
-             == "x.csv: no row names the columns of the two teams; call them home and away, or say "
-                "how the file calls them; row 1 has 'Tag', 'Rot', 'Blau'.");
+  BOOST_TEST(
+    refusal(text)
+    == "x.csv: The home and away team columns were not found. Give them the headings 'home' and "
+       "'away', or specify which columns to use. Row 1 contains 'Tag', 'Rot', 'Blau'.");
   reading_choice choice;
   choice.columns = {{"home", "Rot"}, {"away", "blau"}};
   BOOST_TEST(matches(read(text, "x.csv", choice).seasons.front()) == "2026-09-05 Ash v Bay\n");
@@ -166,7 +167,7 @@ BOOST_AUTO_TEST_CASE(leagues_and_seasons_of_one_file_are_kept_apart) {
 }
 
 BOOST_AUTO_TEST_CASE(a_file_of_any_format_beyond_the_limit_is_refused) {
-  BOOST_TEST(refusal(std::string(max_season_file_bytes + 1, 'x')).find("a season has at most")
+  BOOST_TEST(refusal(std::string(max_season_file_bytes + 1, 'x')).find("and the limit is")
              != std::string::npos);
 }
 
@@ -181,7 +182,8 @@ BOOST_AUTO_TEST_CASE(goals_of_a_match_that_is_not_over_are_no_result) {
     BOOST_TEST((match.counts() && match.status == match_status::none), rest);
   }
   BOOST_TEST(read(head + "1,0,Protest").seasons[0].notes.at(0)
-             == "Row 2: 'Status' is not understood, and the score counts.");
+             == "Row 2: The text in the 'Status' column was not recognised. The score is imported "
+                "as the result.");
 }
 
 BOOST_AUTO_TEST_CASE(a_time_in_the_place_of_the_score_is_the_kick_off) {
@@ -202,7 +204,7 @@ BOOST_AUTO_TEST_CASE(columns_without_a_telling_heading_are_known_by_their_cells)
   BOOST_TEST(read("Date,Home,Away,Tip\n2026-09-05,Ash,Bay,1-0\n")
                .seasons[0]
                .notes.at(0)
-               .starts_with("No results are read, though column 4 ('Tip')"));
+               .starts_with("No results are imported, but column 4 ('Tip')"));
 }
 
 BOOST_AUTO_TEST_CASE(byes_are_no_clubs_and_no_row_goes_unnamed) {
@@ -213,6 +215,16 @@ BOOST_AUTO_TEST_CASE(byes_are_no_clubs_and_no_row_goes_unnamed) {
   BOOST_TEST(matches(season) == "2026-09-05 Ash 1-0 Bay\n Bay v Ash\n");
   BOOST_TEST(season.notes.size() == 3U);
   BOOST_TEST(season.left_out.at(0).place == "row 7");
+}
+
+BOOST_AUTO_TEST_CASE(a_skipped_row_keeps_the_codes_of_its_place_and_its_problem) {
+  const auto season
+    = read("Date,Home,Away,Score\n2026-09-05,Ash,Bay,1-0\n2026-09-12,Bay,Ash,two\n").seasons[0];
+  const auto& skipped = season.left_out.at(0);
+  BOOST_TEST(skipped.place.code() == "file.place-row");
+  BOOST_TEST(skipped.reason.code() == "file.bad-score");
+  BOOST_TEST(skipped.message.code() == "file.problem-at");
+  BOOST_TEST(skipped.message.json().find("file.bad-score") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(damaged_lines_of_football_txt_are_named) {
@@ -280,5 +292,5 @@ BOOST_AUTO_TEST_CASE(a_cup_between_the_league_matches_is_left_out_and_named) {
                              "2026-09-12,Ash,Cob,3-0,League Cup\n");
   BOOST_TEST_REQUIRE(contents.seasons.size() == 1U);
   BOOST_TEST(contents.seasons[0].league == "Premier");
-  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'League Cup 2026-27' is a knock-out"));
+  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'League Cup 2026-27' is a knockout"));
 }

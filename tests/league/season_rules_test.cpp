@@ -73,10 +73,9 @@ BOOST_AUTO_TEST_CASE(
   const auto unknown
     = rules_for(season_of("English Premier League 2022/23", "en.1.json", two_teams), choice);
   BOOST_TEST_REQUIRE(!unknown.has_value());
-  BOOST_TEST(
-    unknown.error().message
-    == "There is no rule set 'atlantis'; choose one of england, spain, italy, germany, france or "
-       "standard.");
+  BOOST_TEST(unknown.error().message
+             == "There is no rule set called 'atlantis'. Choose from england, spain, italy, "
+                "germany, france and standard.");
   BOOST_TEST(rules_for(season_of("Some League", "season.json", two_teams), {})->name == "standard");
 }
 
@@ -91,13 +90,13 @@ BOOST_AUTO_TEST_CASE(a_deduction_that_cannot_be_is_refused) {
   const auto season = season_of("English Premier League 2022/23", "en.1.json", two_teams);
   rule_choice choice;
   choice.deductions = {{"Everton", 8}};
-  BOOST_TEST(
-    rules_for(season, choice).error().message
-    == "There is no team 'Everton' to take points from; the teams are Arsenal FC, Chelsea FC.");
+  BOOST_TEST(rules_for(season, choice).error().message
+             == "Cannot deduct points from 'Everton': there is no such team. The teams are Arsenal "
+                "FC, Chelsea FC.");
   choice.deductions = {{"Arsenal FC", -1}};
-  BOOST_TEST(
-    rules_for(season, choice).error().message
-    == "A deduction of -1 points from 'Arsenal FC' cannot be; it is a whole number from 0 to 200.");
+  BOOST_TEST(rules_for(season, choice).error().message
+             == "Cannot deduct -1 points from 'Arsenal FC'. A deduction must be a whole number "
+                "from 0 to 200.");
 }
 
 // Ligue 1 2019-20 in small: Nice before Reims by the matches between them, though Reims had the

@@ -170,8 +170,8 @@ BOOST_AUTO_TEST_CASE(wants_a_team_key_that_leaves_room_for_the_players) {
     const auto squad = initial_squad(4, 7, key, start_of(0));
     BOOST_REQUIRE(!squad);
     BOOST_TEST(squad.error()
-               == "The key of a simulated team has 1 to 55 lower case letters, digits, hyphens and "
-                  "points; that of team 7 has not.");
+               == "The key of simulated team 7 is not valid. Use 1 to 55 lower-case letters, "
+                  "digits, hyphens and full stops.");
   }
   const auto squad = squad_of(4, 7, std::string(55, 'a'));
   BOOST_TEST(squad.members.back().key.size() <= 64U);
@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(wants_a_team_key_that_leaves_room_for_the_players) {
 BOOST_AUTO_TEST_CASE(wants_a_day_of_the_calendar) {
   const auto squad = initial_squad(4, 7, "a", 2023y / 2 / 29);
   BOOST_REQUIRE(!squad);
-  BOOST_TEST(squad.error() == "The first day of the season is no day of the calendar.");
+  BOOST_TEST(squad.error() == "The season's start date is not a valid date.");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

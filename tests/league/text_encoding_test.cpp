@@ -76,5 +76,5 @@ BOOST_AUTO_TEST_CASE(spaces_that_do_not_break_are_spaces) {
 
 BOOST_AUTO_TEST_CASE(what_is_no_text_is_refused) {
   BOOST_TEST(text_of(std::string{"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\xff\xfe\xc3\0", 20})
-               .starts_with("refused: is no text"));
+               .starts_with("refused: This type of file cannot be read"));
 }

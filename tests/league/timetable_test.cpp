@@ -267,11 +267,11 @@ BOOST_AUTO_TEST_CASE(what_an_instance_has_wrong_is_named) {
     return read ? std::string{"none"} : read.error();
   };
   BOOST_TEST(error_with("teams=\"2\"", "teams=\"9\"")
-             == "teams of CA1 has 9, and the highest is 3");
+             == "teams of CA1 has 9, but the highest id is 3");
   BOOST_TEST(error_with("GA1", "GA7").find("GA7 is not supported") != std::string::npos);
   BOOST_TEST(error_with("<slot id=\"5\"/>", "").find("need 6 slots") != std::string::npos);
-  BOOST_TEST(error_with("</Teams>", "").find("line 12 is no XML") != std::string::npos);
-  BOOST_TEST(error_with("3,0;", "3,3").find("no two teams") != std::string::npos);
+  BOOST_TEST(error_with("</Teams>", "").find("line 12 is not valid XML") != std::string::npos);
+  BOOST_TEST(error_with("3,0;", "3,3").find("not a pair of different teams") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -86,11 +86,14 @@ BOOST_AUTO_TEST_CASE(days_are_read_as_people_write_them) {
              == (texts{"2026-09-05", "2026-09-12", "2026-09-19"}));
   BOOST_TEST(days_of("20 December \xe2\x80\x93 9 January") == texts{"2026-12-20 to 2027-01-09"});
   BOOST_TEST(days_of("3 May") == texts{"2027-05-03"});
-  BOOST_TEST(days_of("Sunday 5 September 2026")
-             == texts{"\"sunday 5 september 2026\" cannot be: that day is Sat 5 September 2026"});
-  BOOST_TEST(days_of("31 September") == texts{"\"31 september\" is no day of the calendar"});
-  BOOST_TEST(days_of("soon")
-             == texts{"\"soon\" is no day; write it like 5 September 2026 or 2026-09-05"});
+  BOOST_TEST(
+    days_of("Sunday 5 September 2026")
+    == texts{
+      "\"sunday 5 september 2026\" has the wrong weekday. That date is Sat 5 September 2026"});
+  BOOST_TEST(days_of("31 September") == texts{"\"31 september\" is not a valid date"});
+  BOOST_TEST(
+    days_of("soon")
+    == texts{"\"soon\" is not a valid date. Write it like 5 September 2026 or 2026-09-05"});
 }
 
 BOOST_AUTO_TEST_CASE(kick_off_times_are_read_as_people_write_them) {
@@ -113,7 +116,7 @@ BOOST_AUTO_TEST_CASE(one_sentence_is_enough_for_a_season) {
   }
   BOOST_TEST(days.size() == 22U);
   BOOST_TEST(date_text(*days.begin()) == "2026-09-05");
-  BOOST_TEST(report_text(wishes, draft) == "Every wish is met.\n");
+  BOOST_TEST(report_text(wishes, draft) == "All scheduling rules are met.\n");
 }
 
 BOOST_AUTO_TEST_CASE(a_season_with_days_to_spare_is_played_in_whole_rounds) {
@@ -121,7 +124,7 @@ BOOST_AUTO_TEST_CASE(a_season_with_days_to_spare_is_played_in_whole_rounds) {
     const auto wishes = wishes_of(std::string{"teams: "} + teams
                                   + "\nfrom: 5 September 2026\nuntil: 24 April 2027\n");
     const auto draft = draft_of(wishes, 4'000'000);
-    BOOST_TEST(report_text(wishes, draft) == "Every wish is met.\n");
+    BOOST_TEST(report_text(wishes, draft) == "All scheduling rules are met.\n");
     std::map<calendar_day, std::size_t> matches;
     for (const auto& match : draft.matches)
       ++matches[match.day];
@@ -169,7 +172,7 @@ BOOST_AUTO_TEST_CASE(derbies_fixed_matches_and_venues_are_where_they_are_wished)
                                 "in turn: Eastwick, Farrow\n"
                                 "closed: Farrow on 19 September\n");
   const auto draft = draft_of(wishes, 300'000);
-  BOOST_TEST(report_text(wishes, draft) == "Every wish is met.\n");
+  BOOST_TEST(report_text(wishes, draft) == "All scheduling rules are met.\n");
   const auto on = [&](int home, const std::string& day) {
     return std::find_if(draft.matches.begin(), draft.matches.end(), [&](const auto& match) {
       return match.home == home && date_text(match.day) == day;
@@ -194,10 +197,10 @@ BOOST_AUTO_TEST_CASE(a_season_that_is_too_short_says_what_would_have_to_give) {
   BOOST_REQUIRE(!draft);
   BOOST_TEST(
     draft.error()
-    == "12 teams that meet twice play 22 rounds, and from Sat 5 September 2026 to Sat 30 "
-       "January 2027 there are only 18 weekends to play on: 4 too few. Let the season begin "
-       "earlier or end later, play on days of line 4 (winter break: 19 December to 9 "
-       "January), allow midweek rounds (\"midweek: Wednesday 19:30\"), or let teams meet once.");
+    == "12 teams that meet twice play 22 rounds, but from Sat 5 September 2026 to Sat 30 January "
+       "2027 the number of available weekends is only 18, which is 4 too few. Start the season "
+       "earlier or end it later, or reopen the dates on line 4 (winter break: 19 December to 9 "
+       "January), or allow midweek rounds (\"midweek: Wednesday 19:30\"), or let teams meet once.");
 }
 
 BOOST_AUTO_TEST_CASE(wishes_that_contradict_each_other_are_named_and_no_others) {
@@ -244,14 +247,15 @@ BOOST_AUTO_TEST_CASE(a_list_is_mended_with_few_changes) {
 BOOST_AUTO_TEST_CASE(what_is_not_understood_is_named_with_its_line) {
   const std::string start = "teams: Ashby, Barton, Calder, Denholme\nfrom: 5 September\n";
   BOOST_TEST(error_of(start + "closed: Ashbi on 3 October")
-             == "line 3: \"Ashbi on 3 October\" should name a team or a ground of the league and "
-                "days, as in \"Ashby on 10 October\"");
-  BOOST_TEST(error_of(start + "wish you were here").find("line 3: \"wish you were here\" is not")
-             == 0U);
-  BOOST_TEST(error_of(start + "teams: Ashby") == "line 3: the team Ashby is named twice");
+             == "line 3: \"Ashbi on 3 October\" must name a team or a ground and one or more "
+                "dates, as in \"Ashby on 10 October\"");
+  BOOST_TEST(
+    error_of(start + "wish you were here").find("line 3: \"wish you were here\" was not recognised")
+    == 0U);
+  BOOST_TEST(error_of(start + "teams: Ashby") == "line 3: the team Ashby is listed twice");
   BOOST_TEST(error_of("teams: Ashby, Barton")
-             == "the first day of the season is missing; write it like \"from: 5 September\"");
-  BOOST_TEST(error_of(start + "match: Ashby - Ashby on 3 October").find("two teams")
+             == "the season's start date is missing. Write it like \"from: 5 September\"");
+  BOOST_TEST(error_of(start + "match: Ashby - Ashby on 3 October").find("two of the teams")
              != texts::value_type::npos);
 }
 
@@ -280,8 +284,9 @@ BOOST_AUTO_TEST_CASE(matches_on_one_pitch_follow_one_another) {
   BOOST_TEST(times_of("ground: Rec = A, B, C, D (2 pitches)") == "15:00 15:00");
   BOOST_TEST(times_of("days: Sunday 10:00, Sunday 11:15\nground: Rec = A, B, C, D (2 a day)")
              == "10:00 11:15");
-  BOOST_TEST(error_of("teams: A, B\nfrom: 5 September\nground: Rec (2 a day)")
-             == "line 3: no team is known to play at Rec; name its teams, as in \"Rec = A, B\"");
+  BOOST_TEST(
+    error_of("teams: A, B\nfrom: 5 September\nground: Rec (2 a day)")
+    == "line 3: no team is listed as playing at Rec. List its teams, as in \"Rec = A, B\"");
 }
 
 BOOST_AUTO_TEST_CASE(a_ground_that_another_division_fills_is_named_in_the_contradiction) {
@@ -345,8 +350,9 @@ BOOST_AUTO_TEST_CASE(no_part_of_a_wish_is_passed_over) {
   BOOST_TEST(wish_of("match: Ash v Bay not before October").days.at(0).contains(2026y / 9 / 26));
   BOOST_TEST(wish_of("ground: Pitch #2 = Ash # theirs").ground == "Pitch #2");
   BOOST_TEST(error_of(start + "match: Ash - Bay on 3 October 25:00")
-             == "line 3: \"25:00\" is no kick-off time; write it like 15:00");
-  BOOST_TEST(error_of(start + "teams: C" + '\0').starts_with("line 3: it has a control character"));
+             == "line 3: \"25:00\" is not a valid kick-off time. Write it like 15:00");
+  BOOST_TEST(error_of(start + "teams: C" + '\0')
+               .starts_with("line 3: the line contains a control character"));
 }
 
 BOOST_AUTO_TEST_CASE(what_is_broken_within_a_weekend_is_reported_with_its_causes) {
@@ -382,10 +388,10 @@ BOOST_AUTO_TEST_CASE(a_kept_match_makes_room_for_another_division_at_its_own_ven
                           .value();
     return report_text(wishes, draft_of(wishes, 200'000));
   };
-  BOOST_TEST(
-    report("ground: Moor (2 a day)")
-    == "1 match moves:\n  Ash - Bay on Sat 5 September 2026 moves to 13:00.\nEvery wish is met.\n");
+  BOOST_TEST(report("ground: Moor (2 a day)")
+             == "1 match moves:\n  Ash v Bay on Sat 5 September 2026 moves to 13:00.\nAll "
+                "scheduling rules are met.\n");
   BOOST_TEST(report("")
-             == "1 match moves:\n  Ash - Bay moves from Sat 5 September 2026 to Sat 19 September "
-                "2026.\nEvery wish is met.\n");
+             == "1 match moves:\n  Ash v Bay moves from Sat 5 September 2026 to Sat 19 September "
+                "2026.\nAll scheduling rules are met.\n");
 }

@@ -106,4 +106,9 @@ BOOST_AUTO_TEST_CASE(what_became_of_a_match_is_understood_in_several_languages) 
   for (const auto* text : {"w/o", "W.O.", "walkover", "3-0 w/o", "3:0 (w.o.)", "3-0 awarded"})
     BOOST_TEST((read_written_score(text)->status == match_status::awarded), text);
   BOOST_TEST(score_of("3-0 w/o") == "3-0|||");
+  for (const auto* text : {"home walkover", "3-0 (home walkover)", "3-0 (awarded to the hosts)"})
+    BOOST_TEST((read_written_score(text)->awarded == award::home), text);
+  for (const auto* text : {"away walkover", "0-3 (away walkover)", "0-3 (awarded to the visitors)"})
+    BOOST_TEST((read_written_score(text)->awarded == award::away), text);
+  BOOST_TEST(score_of("0-3 (away walkover)") == "0-3|||");
 }

@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(a_second_replay_finds_every_result_recorded_and_shows_the_s
   BOOST_TEST(first.status == 0);
   BOOST_TEST(second.status == 0);
   BOOST_TEST(second.out == first.out);
-  BOOST_TEST(second.err.find("all 380 results are recorded already") != std::string::npos,
+  BOOST_TEST(second.err.find("all 380 results are already recorded") != std::string::npos,
              second.err);
   BOOST_TEST(second.err.find("result.create") == std::string::npos, second.err);
 }

@@ -300,7 +300,8 @@ BOOST_AUTO_TEST_CASE(rules_that_are_named_once_hold_in_the_same_league) {
   BOOST_TEST(league.fixtures().rules().rule_set() == "england");
   english.rules.rule_set = "italy";
   BOOST_TEST(league.import(file, english).report.notes.at(0)
-             == "The season stays under the rules england; season.update gives it others.");
+             == "The season keeps the rule set 'england'. An import does not change an existing "
+                "season's rule set.");
 }
 
 BOOST_AUTO_TEST_CASE(
@@ -330,8 +331,8 @@ BOOST_AUTO_TEST_CASE(a_match_that_was_awarded_is_won_without_goals_when_the_file
                 "2026-09-19; ");
   BOOST_TEST_REQUIRE(report.notes.size() == 1u);
   BOOST_TEST(report.notes[0]
-             == "Bay – Ash was awarded, and the file does not say to whom; it stays open. H-W and "
-                "A-W say it, or a score.");
+             == "Bay v Ash was awarded, but the file does not say to which team, so no result is "
+                "imported. Enter a score, or H-W or A-W for a home or away walkover.");
 }
 
 BOOST_AUTO_TEST_CASE(rules_that_are_written_out_are_those_of_a_new_season) {
@@ -349,8 +350,8 @@ BOOST_AUTO_TEST_CASE(rules_that_are_written_out_are_those_of_a_new_season) {
   BOOST_TEST(league.import(file, written).report.notes.empty());
   rules.mutable_points()->set_win(4);
   BOOST_TEST(league.import(file, written).report.notes.at(0)
-             == "The season keeps its rules, which are others than those of the file: points. "
-                "season.update gives it others.");
+             == "The season keeps its own rules, although the file has different settings for "
+                "points. To use those, change the season's rules.");
 }
 
 BOOST_AUTO_TEST_CASE(a_match_that_is_not_played_is_called_off_in_calendars) {
@@ -523,7 +524,7 @@ BOOST_AUTO_TEST_CASE(a_match_that_a_nearly_whole_list_lacks_is_named) {
                                   + "2026-09-05,Ash,Bay,0-1,\n2026-09-12,Bay,Cob,0-0,\n"
                                     "2026-09-19,Cob,Ash,0-1,\n2026-09-26,Bay,Ash,1-1,\n"
                                     "2026-10-03,Cob,Bay,1-0,\n");
-  BOOST_TEST(has_note(done, "Ash – Cob is missing"));
+  BOOST_TEST(has_note(done, "Ash v Cob is missing"));
 }
 
 BOOST_AUTO_TEST_CASE(results_that_people_entered_do_not_go_with_an_import) {
@@ -654,8 +655,8 @@ BOOST_AUTO_TEST_CASE(results_without_days_go_to_the_matches_that_the_league_has)
   league.import(head + "2026-09-05,Ash,Bay,,\n2026-09-12,Bay,Cob,,\n2026-09-19,Cob,Ash,,\n");
   const auto done = league.import(results);
   BOOST_TEST(done.report.left_out.at(0).message
-             == "park.csv, line 3: it has a score but no day, and the league has no day for this "
-                "match.");
+             == "park.csv, line 3: This result has no date, and the fixture list has no date for "
+                "the match. Add the date.");
   BOOST_TEST(league.matches()
              == "ash 2-1 bay 2026-09-05; bay 0-0 cob 2026-09-12; cob v ash 2026-09-19; ");
   BOOST_TEST(league.import(results).is_empty());
@@ -678,7 +679,7 @@ BOOST_AUTO_TEST_CASE(a_reversal_survives_the_same_file_and_takes_its_results_the
     BOOST_TEST(league.matches() == "bay v ash 2026-09-05; " + second);
     const auto again = league.import(list);
     BOOST_TEST(again.is_empty());
-    BOOST_TEST(has_note(again, "Ash – Bay has been reversed"));
+    BOOST_TEST(has_note(again, "Ash v Bay has been reversed"));
     league.import("date,home,away,score,ground\n2026-09-05,Ash,Bay,2-1,Ash Park\n"
                   "2026-09-12,Bay,Ash,,Bay Road\n");
     BOOST_TEST(league.matches() == "bay 1-2 ash 2026-09-05; " + second);

@@ -108,8 +108,8 @@ BOOST_AUTO_TEST_CASE(a_file_comes_every_week_and_what_was_corrected_is_taken_at_
                     + "2026-09-05,Ash,Bay,2,1\n2026-09-05,Cob,Dun,0,1\n2026-09-05,Cob,Dun,0,1\n"
                       "2026-09-12,Ash,Cob,1,0\n2026-09-12,Bay,Dun,Postponed,\n,,,,\n";
   auto said = who.imports(next);
-  BOOST_TEST(contains(said, "Ash – Bay"), said);
-  BOOST_TEST(contains(said, "Cob – Dun"), said);
+  BOOST_TEST(contains(said, "Ash v Bay"), said);
+  BOOST_TEST(contains(said, "Cob v Dun"), said);
   BOOST_TEST(who.table() == "Ash 6, Dun 1, Cob 1, Bay 0");
   who.imports(next, {"--corrections"});
   BOOST_TEST(who.table() == "Ash 6, Dun 3, Bay 0, Cob 0");
@@ -123,7 +123,7 @@ BOOST_AUTO_TEST_CASE(clubs_are_told_apart_renamed_and_made_one) {
   who.imports(head + "2026-09-12,Ash,Bay,3,0\n");
   BOOST_TEST(contains(who.table(), "Ash United 3"), who.table());
   auto taken = who.is_refused({"team.create", "league=park-league", "name=Bay"});
-  BOOST_TEST(contains(taken, "has a team \"bay\" already"), taken);
+  BOOST_TEST(contains(taken, "already have the key \"bay\""), taken);
   who.sends({"team.create", "league=park-league", "name=Bay (Harbour Road)"});
   // Typed by hand as another club.
   who.imports(head + "2026-09-19,Vale Rangers,Kickers 1,1,1\n");
@@ -165,7 +165,7 @@ BOOST_AUTO_TEST_CASE(points_are_taken_a_club_leaves_and_the_table_says_why) {
   BOOST_TEST(contains(rows[2]["note"], "accounts"));
   who.decides({"season.update", "rules.results_stand_from=75"});
   auto left = who.decides({"team.withdraw", "team=cob", "reason=no players"});
-  BOOST_TEST(contains(left["text"], "Matches that were called off: 4."), left.dump());
+  BOOST_TEST(contains(left["text"], "their 4 remaining matches are void."), left.dump());
   BOOST_TEST(who.season("leaguetable.get")["rows"].size() == 2u);
   // It was a rumour.
   who.decides({"decision.undo", "team=cob", "reason=they stay"});
@@ -233,7 +233,7 @@ BOOST_AUTO_TEST_CASE(a_league_has_rules_of_its_own_in_a_file) {
   auto wrong = run(folder, {"season", "import", folder / "file.csv", "--rules",
                             folder / "rules.json", "--data-dir", folder / "data"});
   BOOST_TEST(wrong.status == 1);
-  BOOST_TEST(contains(wrong.err, "has no rules as JSON"), wrong.err);
+  BOOST_TEST(contains(wrong.err, "must contain rules as JSON"), wrong.err);
 }
 
 BOOST_AUTO_TEST_CASE(a_league_is_divided_and_another_plays_in_groups) {
@@ -268,5 +268,7 @@ BOOST_AUTO_TEST_CASE(two_divisions_of_a_file_do_not_go_into_one_league) {
   auto done = run(folder, {"season", "import", folder / "chat.txt", "--into", "park", "--season",
                            "2026-27", "--data-dir", folder / "data"});
   BOOST_TEST(done.status == 1);
-  BOOST_TEST(contains(done.err, "\"Division 1\" and \"Division 2\", and park is one"), done.err);
+  BOOST_TEST(
+    contains(done.err, "\"Division 1\" and \"Division 2\", so it cannot be imported into park"),
+    done.err);
 }

@@ -29,7 +29,8 @@ BOOST_AUTO_TEST_CASE(ten_teams_with_a_shared_ground_get_full_rounds_in_two_halve
                                  + "teams: 10\nwinter break: 20 December to 10 January\n"
                                    "ground: Park = Team 2, Team 3",
                                {}, "2026-07-01", seed);
-    BOOST_TEST(timetable::report_text(made.wishes, made.draft) == "Every wish is met.\n");
+    BOOST_TEST(timetable::report_text(made.wishes, made.draft)
+               == "All scheduling rules are met.\n");
     std::map<std::pair<std::string, std::string>, int> rounds;
     std::set<std::set<std::string>> first_half;
     for (const auto& x : made.list.fixtures()) {

@@ -261,6 +261,8 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_met_is_named) {
   const auto draft = accept_draft(season);
   BOOST_TEST_REQUIRE(draft.problems_size() == 2);
   BOOST_TEST(draft.problems(0).text().starts_with("There are too few free pitches at Park 1 for"));
+  BOOST_TEST(mentions(draft.problems(0).phrase(), "schedule.too-few-pitches"));
+  BOOST_TEST(mentions(draft.warnings(0).phrase(), "\"clash."));
   BOOST_TEST(draft.problems(1).rule() == 1U);
   BOOST_TEST(mentions(draft.problems(1).text(), "Team a1 v Team a4"));
   BOOST_TEST(draft.warnings_size() == 3);
@@ -268,9 +270,9 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_met_is_named) {
 
 BOOST_AUTO_TEST_CASE(a_draft_that_cannot_be_made_is_refused) {
   BOOST_TEST(refusal_of(league_of({18}))
-             == "Division A needs 34 dates, but the calendar has only 30 from Sun 6 September 2026 "
-                "to Sun 25 April 2027. Start earlier, finish later, close fewer dates, let the "
-                "teams meet less often or add a midweek day.");
+             == "Division A needs 34 dates, but the calendar has only 30 from 2026-09-06 to "
+                "2027-04-25. Start earlier, finish later, close fewer dates, let the teams meet "
+                "less often or add a midweek day.");
   BOOST_TEST(refusal_of(league_of({1})) == "Division A has 1 team. A division needs 2 to 64.");
   BOOST_TEST(refusal_of(league_of({})).starts_with("There is no division to draft"));
   auto season = league_of({4});
