@@ -1,4 +1,4 @@
 # What README.md, CONTRIBUTING.md and docs/ say of the code: names, commands, links and limits.
-foreach(subject commands fixtures forecast limits links names)
+foreach(subject alerts commands fixtures forecast limits links names)
   touchline_node_test(documents_${subject}_test documents/${subject}_test.mjs LABELS documents)
 endforeach()

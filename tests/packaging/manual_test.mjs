@@ -11,13 +11,13 @@ import { eventually } from '../page/real_cluster.mjs';
 import { BootedRoot, whyNoContainer } from './booted_root.mjs';
 import { PrintedLines } from './printed_lines.mjs';
 
-const pages = ['installing', 'backup', 'cluster', 'upgrading', 'shell', 'accounts'];
+const pages = ['install', 'https', 'accounts', 'email', 'cluster', 'backup', 'upgrade', 'monitoring', 'shell'];
 const manual = new PrintedLines(pages.map(x => `${x}.md`));
 
 /** Lines that are not meant for a server made by setup. */
 const isForElsewhere = ({ section, text }) =>
   // Building, and other ways to install: install_test and bare_root_test.
-  ['Anywhere else', 'In a container'].includes(section) ||
+  ['Install without the package', 'Run in a container'].includes(section) ||
   text.startsWith('tools/package') ||
   // A cluster that is described by hand, and a league without a cluster: tests/cluster and tests/nodes.
   /cluster\.conf|node1\.example|^touchline .*--data-dir/.test(text);
@@ -69,14 +69,14 @@ step('the package is installed, and serves this machine', async () => {
   server.make({ installed: ['curl', 'pebble'], downloaded: ['certbot'] });
   server.write('/etc/hosts', `127.0.0.1 localhost league.example.org ${os.hostname()}\n`);
   await server.boot();
-  const said = type('installing', 'Install', /^(?!tools)/);
+  const said = type('install', 'Install', /^(?!tools)/);
   assert.match(said, /Manchester City.* 89/);
   await works('sudo journalctl -u touchline | grep /#/first/');
   server.run('curl --fail http://127.0.0.1:8080/readyz');
 });
 
 step('setup makes a server, and its operator needs no options for TLS', async () => {
-  const said = type('installing', 'A server', /./, { block: 1 });
+  const said = type('install', 'Set up a server', /./, { block: 1 });
   const code = said.match(/https:\S+\/#\/first\/(\S+)/)[1];
   const account = JSON.stringify({ code, account: 'ada', name: 'Ada', password });
   const curl = 'curl --fail --cacert /etc/touchline/certs/ca.pem';
@@ -85,7 +85,7 @@ step('setup makes a server, and its operator needs no options for TLS', async ()
   server.run(`sudo touchline season replay ${season} ${config}`);
   addTeam('first');
 
-  assert.match(type('installing', 'A server'), /^ +1 +league.example.org:7401 +active[^]*adds up/m);
+  assert.match(type('install', 'Set up a server'), /^ +1 +league.example.org:7401 +active[^]*adds up/m);
   assert.match(server.run('sudo cat events.jsonl'), /Manchester City/);
   assert.match(server.try('touchline nodes').text, /The user admin cannot read .* with sudo/);
 });
@@ -106,7 +106,7 @@ step('certbot gets a certificate, and the running server presents each renewed o
     sudo systemd-run -E PEBBLE_VA_NOSLEEP=1 -E PEBBLE_WFE_NONCEREJECT=0 pebble -config /etc/pebble.json`);
   await works('curl --fail --output public-ca.pem https://localhost:15000/roots/0');
 
-  type('installing', 'A public certificate', /./, { block: 1 });
+  type('https', 'Get a public certificate', /./, { block: 1 });
   const live = '/etc/letsencrypt/live/league.example.org';
   const issued = () => server.run(`sudo openssl x509 -noout -serial -in ${live}/cert.pem`);
   const presented = () =>
@@ -116,7 +116,7 @@ step('certbot gets a certificate, and the running server presents each renewed o
   const [first, before] = [issued(), mainProcess()];
   assert.equal(presented().stdout, first);
 
-  type('installing', 'A public certificate', /--dry-run/);
+  type('https', 'Get a public certificate', /--dry-run/);
   server.run('sudo certbot renew --force-renewal');
   const second = issued();
   assert.notEqual(second, first);
@@ -124,7 +124,7 @@ step('certbot gets a certificate, and the running server presents each renewed o
   assert.equal(mainProcess(), before);
 
   server.run(`sudo cp ${live}/fullchain.pem ${live}/privkey.pem .`);
-  type('installing', 'A public certificate');
+  type('https', 'Get a public certificate');
   server.run('sudo touchline setup --address league.example.org; sudo systemctl restart touchline');
   await works(page);
 });
@@ -147,22 +147,22 @@ step("certbot's own files, which only root can read, keep the service from start
 
 step('the shell, and accounts', () => {
   assert.match(type('shell', 'The shell', /./, { input: 'whoami\n' }), /operator/);
-  assert.match(type('shell', 'In scripts'), /team\/town\/first|"node/);
-  const code = type('cluster', 'Certificates and rights', /account create/).trim();
+  assert.match(type('shell', 'Run a script'), /team\/town\/first|"node/);
+  const code = type('accounts', 'Create an operator', /account create/).trim();
   const input = `${password}\n`;
-  type('cluster', 'Certificates and rights', /activate/, { fill: { CODE: code }, input });
-  assert.ok(type('accounts', 'The way back in', /^sudo/, { fill: { NAME: 'ada' } }).trim());
+  type('accounts', 'Create an operator', /activate/, { fill: { CODE: code }, input });
+  assert.ok(type('accounts', 'Recover an account', /^sudo/, { fill: { NAME: 'ada' } }).trim());
 });
 
 step('backups by hand, by schedule and with a key', async () => {
   assert.match(type('backup', 'Back up and restore'), /Backup 1 covers[^]*You can restore/);
-  assert.match(type('backup', 'Encryption'), /Backup 1 covers/);
+  assert.match(type('backup', 'Encrypt backups'), /Backup 1 covers/);
   // The service adds to what root has begun.
   const schedule = blocksOf(read('docs/operator/backup.md')).find(x => x.content.startsWith('backup {'));
   const file = server.file('/etc/touchline/touchline.conf');
   const before = fs.readFileSync(file, 'utf8');
   fs.writeFileSync(file, before + schedule.content.replace('24h', '1s'));
-  type('backup', 'By itself');
+  type('backup', 'Schedule backups');
   await works('sudo touchline backup list /var/backups/touchline | grep -E "^ +2 "');
   fs.writeFileSync(file, before);
   server.run('sudo systemctl restart touchline');
@@ -171,7 +171,7 @@ step('backups by hand, by schedule and with a key', async () => {
 step('backups in a bucket, with the keys in the environment file', async t => {
   const weed = path.join(process.env.TOUCHLINE_BINARY_DIR, 'seaweedfs/bin/weed');
   if (!fs.existsSync(weed)) {
-    manual.take('backup.md', 'In a bucket');
+    manual.take('backup.md', 'Use an S3 bucket');
     return t.skip('there is no SeaweedFS; setup/seaweedfs installs it');
   }
   fs.copyFileSync(weed, server.file('/usr/local/bin/weed'));
@@ -182,10 +182,10 @@ step('backups in a bucket, with the keys in the environment file', async t => {
   const store = 'http://127.0.0.1:8333';
   await works(`curl --fail -X PUT --aws-sigv4 aws:amz:us-east-1:s3 --user ada:x ${store}/town`);
 
-  type('backup', 'In a bucket', /sudo install/);
+  type('backup', 'Use an S3 bucket', /sudo install/);
   const keys = `AWS_ENDPOINT_URL=${store}\nAWS_ACCESS_KEY_ID=ada\nAWS_SECRET_ACCESS_KEY=x\n`;
   server.write('/etc/touchline/environment', keys);
-  assert.match(type('backup', 'In a bucket', /./, { fill: { BUCKET: 'town' } }), /Backup 1 covers/);
+  assert.match(type('backup', 'Use an S3 bucket', /./, { fill: { BUCKET: 'town' } }), /Backup 1 covers/);
   const seen = server.run(`sudo cat /proc/${mainProcess().trim()}/environ`);
   assert.ok(seen.includes('AWS_ACCESS_KEY_ID=ada'));
   server.run('sudo systemctl kill --signal KILL store');
@@ -208,7 +208,7 @@ const hasThreeCopies = () =>
   );
 
 step('two more servers join, and certificates are renewed', async () => {
-  const invitation = type('installing', 'Several servers', /--invite/).split('\n')[0];
+  const invitation = type('cluster', 'Add servers', /--invite/).split('\n')[0];
   const unit = fs.readFileSync(server.file('/usr/lib/systemd/system/touchline.service'), 'utf8');
   for (const id of others) {
     const [etc, data] = [`/srv/${id}/etc`, `/srv/${id}/data`];
@@ -225,7 +225,7 @@ step('two more servers join, and certificates are renewed', async () => {
     server.run(`sudo touchline config check ${etc}/touchline.conf`);
   }
   await hasThreeCopies();
-  type('installing', 'Several servers');
+  type('https', 'Renew node certificates');
   server.run('sudo touchline config check');
 });
 
@@ -256,14 +256,14 @@ step('an upgrade restarts the node, unless policy-rc.d forbids it', async () => 
   server.run(`dpkg-deb --raw-extract build/*.deb next; sed -i 's/^Version: .*/Version: 99/' next/DEBIAN/control
     dpkg-deb --root-owner-group -Znone --build next ${next}`);
   const fill = { 'touchline_VERSION_ARCHITECTURE.deb': next, FILE: next };
-  assert.match(type('upgrading', 'Check first', /./, { fill }), /all readable/);
+  assert.match(type('upgrade', 'Check first', /./, { fill }), /all readable/);
 
   const before = mainProcess();
   server.write('/usr/sbin/policy-rc.d', '#!/bin/sh\nexit 101\n', { mode: 0o755 });
   server.run('sudo dpkg --install build/*.deb');
   assert.equal(mainProcess(), before);
   fs.rmSync(server.file('/usr/sbin/policy-rc.d'));
-  assert.match(type('upgrading', 'Upgrade', /./, { fill }), /The upgrade is finished/);
+  assert.match(type('upgrade', 'Upgrade the nodes', /./, { fill }), /The upgrade is finished/);
   assert.notEqual(mainProcess(), before);
 });
 
@@ -298,9 +298,9 @@ step('the last of three servers recovers the cluster', async () => {
   await hasThreeCopies();
   server.run(`sudo systemctl kill --signal KILL ${otherServices}`);
   emptyOthers();
-  type('backup', 'The majority is gone', /stop|sudo mv/);
-  type('backup', 'The majority is gone', /recover/, { typed: 'yes\n' });
-  type('backup', 'The majority is gone');
+  type('backup', 'Recover from a lost quorum', /stop|sudo mv/);
+  type('backup', 'Recover from a lost quorum', /recover/, { typed: 'yes\n' });
+  type('backup', 'Recover from a lost quorum');
   await eventually(() => hasTeam('fourth'), 'the recovered league');
   startOthers();
   await hasThreeCopies();
@@ -318,7 +318,7 @@ step('a node is drained and removed', async () => {
 
 step('removing and purging the package keep the leagues and the keys', () => {
   server.run(`sudo systemctl stop ${otherServices}`);
-  type('installing', 'Remove it');
+  type('install', 'Uninstall');
   assert.notEqual(server.try('systemctl is-active touchline').status, 0);
   server.run('sudo ls /var/lib/touchline/node-1/data.mdb /etc/touchline/{backup.key,certs/ca.key}');
 });
@@ -326,7 +326,7 @@ step('removing and purging the package keep the leagues and the keys', () => {
 step('no line of the manual was left out', () => {
   const left = manual.left.filter(x => !isForElsewhere(x));
   assert.deepEqual(
-    left.map(x => `docs/${x.page}:${x.line}: ${x.text}`),
+    left.map(x => `docs/operator/${x.page}:${x.line}: ${x.text}`),
     []
   );
 });

@@ -23,7 +23,7 @@ const linesOfProse = text =>
   }));
 
 function linesOf(page) {
-  const text = read(`docs/${page}`);
+  const text = read(`docs/operator/${page}`);
   const headings = [...proseOf(text).matchAll(/^#+ (.*)$/gm)].map(x => ({
     line: lineAt(proseOf(text), x.index),
     title: x[1]
@@ -49,7 +49,7 @@ export class PrintedLines {
     const found = all.filter(
       x => !this.taken.has(x) && pattern.test(x.text) && (!block || x.block === blocks[block - 1])
     );
-    assert.ok(found.length, `docs/${page} has no line like ${pattern} under "${section}"`);
+    assert.ok(found.length, `docs/operator/${page} has no line like ${pattern} under "${section}"`);
     for (const x of found) this.taken.add(x);
     return found;
   }
