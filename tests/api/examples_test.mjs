@@ -13,6 +13,7 @@ import {
 import os from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
+import { filesBelow } from '../documents/pages.mjs';
 import { freePorts } from '../free_ports.mjs';
 
 const source = process.env.TOUCHLINE_SOURCE_DIR;
@@ -120,7 +121,8 @@ test('what is printed otherwise is noticed', () => {
 });
 
 test('every example with curl is one that is run', () => {
-  const pages = ['README.md', ...readdirSync(path.join(source, 'docs')).map(x => `docs/${x}`)];
+  const pages = ['README.md', ...filesBelow('docs')];
+  assert.ok(pages.includes('docs/developer/tutorial.md'));
   // tests/library/guide_test.mjs runs those of docs/developer/actors.md.
   for (const page of pages.filter(x => x.endsWith('.md') && x !== 'docs/developer/actors.md'))
     for (const { language, content } of blocksOf(readFileSync(path.join(source, page), 'utf8')))
