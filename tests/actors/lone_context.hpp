@@ -54,7 +54,7 @@ public:
   template <class Message>
   decision take(const Message& message) {
     auto decided = Context::decide(state_, message, header{});
-    auto why = decided ? std::string{} : decided.error().text;
+    auto why = decided ? std::string{} : decided.error().text.text();
     BOOST_TEST_REQUIRE(why == "");
     for (auto& event : decided->events)
       Context::apply(state_, event);
@@ -67,6 +67,10 @@ public:
     auto decided = Context::decide(state_, message, header{});
     if (decided)
       return "taken";
+    // The page can only translate a refusal that has a code.
+    BOOST_TEST((!decided.error().text.json().empty()
+                || !catalogue_data::find(number_of<Message>)->is_sent_by("front")),
+               "no phrase: " << decided.error().text.text());
     return std::string{error_name(decided.error().code)} + ": " + decided.error().text;
   }
 

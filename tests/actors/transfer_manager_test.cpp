@@ -40,7 +40,7 @@ public:
   template <class Message>
   decision take(const Message& message, const header& head) {
     auto decided = transfer_manager::decide(now(), message, head);
-    auto why = decided ? std::string{} : decided.error().text;
+    auto why = decided ? std::string{} : decided.error().text.text();
     BOOST_TEST_REQUIRE(why == "");
     for (auto& x : decided->events)
       transfer_manager::apply(edit(), x);

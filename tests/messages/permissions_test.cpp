@@ -415,7 +415,7 @@ BOOST_AUTO_TEST_CASE(what_takes_the_word_of_another_side_is_not_done_by_one_alon
     const auto* info
       = catalogue_data::find(body.GetDescriptor()->options().GetExtension(catalogue).number());
     auto wrong = check_permission(who, *info, body);
-    return wrong ? wrong->text : std::string{};
+    return wrong ? wrong->text.text() : std::string{};
   };
   auto has = [](const std::string& text, const char* part) {
     return text.find(part) != std::string::npos;

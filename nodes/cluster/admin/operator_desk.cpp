@@ -261,7 +261,7 @@ void operator_desk::find_operators(operators_callback then) {
   auto question = to_entity("operators", AuditGet{}, [this](const answer& reply) {
     tl::expected<AuditSummary, std::string> found;
     if (!reply.ok() || !found->ParseFromString(reply.body))
-      found = tl::unexpected{reply.ok() ? std::string{"the reply cannot be parsed"} : reply.text};
+      found = tl::unexpected{reply.ok() ? "the reply cannot be parsed" : reply.text.text()};
     else
       connections_->unguarded_ms = found->operators().empty() ? now_ms() : 0;
     for (auto& tell : std::exchange(waiting_for_operators_, {}))
