@@ -381,9 +381,8 @@ refusal too_many_guesses(int64_t wait_ms) {
 }
 
 refusal token_expired() {
-  return {
-    UNAUTHENTICATED,
-    phrase("sign-in.expired", "Your sign-in token has expired or been revoked. Sign in again.")};
+  return {UNAUTHENTICATED,
+          phrase("sign-in.expired", "Your session has expired or been revoked. Sign in again.")};
 }
 
 std::optional<std::string> check_password_parameters(const PasswordParameters& x) {

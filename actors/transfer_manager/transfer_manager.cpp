@@ -270,10 +270,11 @@ refusal refusal_in(const TransferConfirm& message) {
   auto known = ErrorCode_IsValid(static_cast<int>(message.code()));
   auto text = phrase::restored(message.text(), message.phrase());
   if (text.empty())
-    text = phrase(
-      "transfer.step-refused",
-      "The transfer was cancelled, because {team, team} could not complete the {step} step.",
-      {{"team", message.team()}, {"step", TransferStep_Name(message.step())}});
+    text = phrase("transfer.step-refused",
+                  "The transfer was cancelled, because {team, team} could not {step, select, "
+                  "RESERVE {set aside the fee and a place in the squad} RELEASE {release the "
+                  "player} PAY {settle the fee} other {register the player}}.",
+                  {{"team", message.team()}, {"step", TransferStep_Name(message.step())}});
   return {known ? static_cast<ErrorCode>(message.code()) : CONFLICT, text};
 }
 

@@ -44,9 +44,13 @@ phrase spoken_match(const history_fact& fact, const Fixture& match) {
 }
 
 /// "2–1", or "0–3 (awarded to Bay)".
+phrase spoken_goals(uint32_t home, uint32_t away) {
+  return phrase("history.goals", "{home}–{away}", {{"home", home}, {"away", away}});
+}
+
 phrase spoken_score(const history_fact& fact, const Fixture& match) {
   const auto& score = match.score();
-  const auto goals = fmt::format("{}–{}", score.home(), score.away());
+  auto goals = spoken_goals(score.home(), score.away());
   if (score.award() == TO_NOBODY)
     return phrase("history.score-both-lose", "{goals} (a defeat for both teams)",
                   {{"goals", goals}});
@@ -61,8 +65,7 @@ phrase spoken_score(const history_fact& fact, const Fixture& match) {
     return goals;
   return phrase(
     "history.score-penalties", "{goals} ({penalties} on penalties)",
-    {{"goals", goals},
-     {"penalties", fmt::format("{}–{}", score.shootout_home(), score.shootout_away())}});
+    {{"goals", goals}, {"penalties", spoken_goals(score.shootout_home(), score.shootout_away())}});
 }
 
 phrase moved_match_sentence(const phrase& match, const Fixture& before, const Fixture& after) {

@@ -76,7 +76,7 @@ phrase text_of(const place& x) {
     details += ", " + x.ground;
   if (x.date.empty())
     return phrase("import.no-date", "no date{details}", {{"details", details}});
-  return x.date + details;
+  return phrase("import.date", "{date, date}{details}", {{"date", x.date}, {"details", details}});
 }
 
 /// The same match seen from the other side. Its ground is that of the former home team.

@@ -196,7 +196,7 @@ private:
                             [&key](const Division& x) { return pyramid_of(x.league()) != key; }))
       return refusal{CONFLICT, phrase("route.join-has-members",
                                       "Other leagues have joined {league}. Separate them first, or "
-                                      "join this league to that one instead.",
+                                      "have your league join {league} instead.",
                                       {{"league", display_name_of(joining)}})};
     const auto ours = current_seasons(host);
     const auto theirs = current_seasons(joining);

@@ -40,7 +40,7 @@ const std::string wrong_password = "unauthenticated: The account name or passwor
 const std::string used_invitation = "conflict: This invitation has already been used or is no "
                                     "longer valid. Ask an administrator for a new one.";
 const std::string bad_token
-  = "unauthenticated: Your sign-in token has expired or been revoked. Sign in again.";
+  = "unauthenticated: Your session has expired or been revoked. Sign in again.";
 
 /// An account on its own, with a clock. When it is left, what its events say again must be its
 /// state: nothing depends on anything else.

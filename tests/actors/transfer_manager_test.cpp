@@ -482,8 +482,8 @@ BOOST_AUTO_TEST_CASE(a_refusal_without_a_sentence_or_with_an_unknown_code_gets_o
   message.clear_text();
   message.set_code(9'999);
   BOOST_TEST(late_answers(league.take(message))
-               == names{"t1 conflict: The transfer was cancelled, because elm could not complete "
-                        "the RESERVE step."},
+               == names{"t1 conflict: The transfer was cancelled, because elm could not set aside "
+                        "the fee and a place in the squad."},
              per_element());
 }
 
