@@ -1,2 +1,34 @@
-// The German texts of the pages for people who are signed in.
-export const parts = {};
+// The German texts of the pages for people who are signed in, by the name of their part.
+import { calendar } from './calendar.js';
+import { discipline } from './discipline.js';
+import { history } from './history.js';
+import { joining } from './joining.js';
+import { matches } from './matches.js';
+import { money } from './money.js';
+import { office } from './office.js';
+import { people } from './people.js';
+import { rollover } from './rollover.js';
+import { rules } from './rules.js';
+import { settings } from './settings.js';
+import { setup } from './setup.js';
+import { shared } from './shared.js';
+import { squads } from './squads.js';
+import { teams } from './teams.js';
+
+export const parts = {
+  calendar,
+  discipline,
+  history,
+  joining,
+  matches,
+  money,
+  office,
+  people,
+  rollover,
+  rules,
+  settings,
+  setup,
+  shared,
+  squads,
+  teams
+};

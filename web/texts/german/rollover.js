@@ -1,0 +1,75 @@
+// German texts of Start next season, and of ending a season.
+import { many, teams } from './grammar.js';
+
+/** @typedef {typeof import('../../admin/texts/rollover.js').texts} English */
+
+/** @type {import('./translation.js').Translation<English>} */
+export const rollover = {
+  title: 'Nächste Saison starten',
+  theSeason: 'die Saison',
+  started: season => `Die Saison ${season} wurde bereits gestartet`,
+  startedHelp: 'Öffnen Sie sie, um ihren Spielplan zu sehen oder die folgende Saison zu starten.',
+  open: season => `${season} öffnen`,
+
+  unfinished: 'Die Saison ist noch nicht beendet',
+  orEndNow: ' oder beenden Sie diese Staffeln jetzt.',
+  openMatches: (division, count) =>
+    `${division}: ${many(count, 'ausstehendes Spiel', 'ausstehende Spiele')}`,
+  enterResults: 'Tragen Sie die fehlenden Ergebnisse ein',
+  how: 'Abschlusstabellen ermitteln',
+  endings: {
+    AS_IT_STANDS: 'Nach aktuellem Stand',
+    ON_POINTS_PER_GAME: 'Nach Punkten pro Spiel (Quotientenregel)',
+    WITHOUT_RESULT: 'Keine Abschlusstabellen: kein Auf- und Abstieg'
+  },
+  endingHelp:
+    'Nicht ausgetragene Spiele werden annulliert. Bis zum Start der nächsten Saison können Sie eine Staffel wieder öffnen.',
+  reason: 'Grund (optional)',
+  end: count => `${many(count, 'Staffel', 'Staffeln')} beenden`,
+  over: 'Die Saison ist beendet',
+  overHelp: 'Die Abschlusstabellen aller Staffeln stehen fest.',
+
+  step: (number, name) => `Schritt ${number} von 3: ${name}`,
+  steps: ['Mannschaften', 'Termine', 'Spielplan'],
+  teamsHelp:
+    'Das sind die Staffeln der nächsten Saison. Jede Mannschaft behält Kader, Sportplatz und Konten.',
+  seasonName: 'Name der nächsten Saison',
+  seasonNameHelp: 'Er erscheint in den Webadressen der Liga, zum Beispiel 2027-28.',
+  useName: 'Diesen Namen verwenden',
+  seasonIs: season => `Die nächste Saison heißt ${season}`,
+  noPreview: 'Für die nächste Saison ist keine Vorschau möglich',
+  planChanged: 'Die Liga hat sich seit der Vorschau geändert. Prüfen Sie die Mannschaften erneut.',
+  cannotBeUndone:
+    'Gespeichert wird erst, wenn Sie bestätigen. Danach sind die Tabellen der alten Saison endgültig.',
+  division: (name, count) => `${name}: ${teams(count)}`,
+  moves: {
+    PROMOTED: 'Aufsteiger',
+    RELEGATED: 'Absteiger',
+    MOVED: 'Umgruppiert',
+    JOINS: 'Neu',
+    LEAVES: 'Scheidet aus'
+  },
+  finished: (position, division) => `${position} Platz in ${division}`,
+  change: 'Ändern',
+  changeLabel: name => `${name} ändern`,
+  playsIn: name => `${name} spielt nächste Saison in`,
+  leaves: 'Keiner Staffel (verlässt die Liga)',
+  rename: 'Mannschaftsname in der nächsten Saison',
+  apply: 'Übernehmen',
+  leaving: 'Verlassen die Liga',
+  addTeam: 'Neue Mannschaft hinzufügen',
+  addTeamTo: division => `Neue Mannschaft zu ${division} hinzufügen`,
+  newTeam: 'Name der Mannschaft',
+  add: 'Mannschaft hinzufügen',
+  reset: 'Meine Änderungen rückgängig machen',
+  blocked: 'Bitte zuerst klären',
+  check: 'Bitte prüfen, bevor Sie fortfahren',
+  openTable: 'Tabelle öffnen',
+  retry: 'Erneut versuchen',
+  toDates: 'Weiter zu den Terminen',
+  datesHelp:
+    'Diese Termine beruhen auf der letzten Saison. Prüfen Sie die Spielpausen und die Spielplanregeln.',
+  meetingsIn: division => `${division}: Jeder spielt gegen jeden`,
+  confirm: season => `Saison ${season} starten`,
+  confirming: 'Wird gestartet …'
+};

@@ -1,0 +1,49 @@
+// German texts of Settings.
+
+/** @typedef {typeof import('../../admin/texts/settings.js').texts} English */
+
+/** @type {import('./translation.js').Translation<English>} */
+export const settings = {
+  title: 'Einstellungen',
+  theSettings: 'die Einstellungen',
+  back: 'Zurück zu den Einstellungen',
+  season: 'Diese Saison',
+  league: 'Liga',
+  links: {
+    calendar: ['Rahmenterminplan', 'Regelspieltage, Spielpausen und Spielplanregeln'],
+    rules: ['Regeln', 'Punkte, Kriterien bei Punktgleichheit und Zahl der Begegnungen'],
+    history: ['Protokoll', 'Sehen, wer was geändert hat, und Fehler rückgängig machen'],
+    end: ['Saison beenden', 'Alle Staffeln vorzeitig beenden'],
+    rollover: ['Nächste Saison starten', 'Aufstieg, Abstieg und neuer Spielplan'],
+    details: ['Angaben zur Liga', 'Name, Zeitzone, E-Mail-Absender, Gehälter und Transfers'],
+    divisions: ['Staffeln', 'Namen, Altersklassen, Auf- und Abstieg'],
+    site: ['Öffentliche Seiten', 'Farben, Wappen und Spielernamen'],
+    import: ['Import', 'Spielplan und Ergebnisse aus einer Datei oder Nachricht'],
+    join: ['Mit anderer Liga verbinden', 'Getrennte Ligen als Staffeln zusammenführen'],
+    new: ['Neue Liga', 'Eine weitere, eigenständige Liga anlegen']
+  },
+
+  name: 'Name der Liga',
+  timeZone: 'Zeitzone',
+  noTimeZone: 'Nicht festgelegt',
+  timeZoneHelp: 'Die Anstoßzeiten gelten in dieser Zeitzone.',
+  senderName: 'Absendername in E-Mails (optional)',
+  senderNameHelp:
+    'Für alle sichtbar, die E-Mails der Liga erhalten. Ohne Angabe gilt der Name der Liga.',
+  senderAddress: 'Absenderadresse (optional)',
+  senderAddressHelp:
+    'Für alle sichtbar, die E-Mails der Liga erhalten. Ohne Angabe gilt die Adresse des Servers.',
+  usesWages: 'Spieler erhalten Gehälter',
+  usesTransfers: 'Vereine transferieren Spieler',
+  saved: 'Einstellungen gespeichert.',
+
+  divisionName: 'Name der Staffel',
+  moveUp: 'In der Liste nach oben verschieben',
+  removeDivision: 'Staffel entfernen',
+  divisionsSaved: 'Staffeln gespeichert.',
+  addDivision: 'Staffel hinzufügen',
+  add: 'Staffel hinzufügen',
+  added: name =>
+    `${name} hinzugefügt. Tragen Sie die Mannschaften jetzt ein oder erst beim Saisonwechsel.`,
+  addTeams: 'Mannschaften hinzufügen'
+};
