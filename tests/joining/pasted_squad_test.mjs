@@ -8,9 +8,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 // Node reads .js files as modules only below a package.json that says so.
 const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-squad-'));
-cpSync(fileURLToPath(new URL('../../web/admin', import.meta.url)), folder, { recursive: true });
+cpSync(fileURLToPath(new URL('../../web', import.meta.url)), folder, { recursive: true });
 writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');
-const { readSquad } = await import(pathToFileURL(path.join(folder, 'pasted_squad.js')));
+const { readSquad } = await import(pathToFileURL(path.join(folder, 'admin', 'pasted_squad.js')));
 rmSync(folder, { recursive: true });
 
 const read = (text, more = {}) =>
@@ -45,15 +45,15 @@ test('a line may have a number, a position and a date of birth in any usual form
 
 test('a line that is not fully understood is flagged, never guessed', () => {
   for (const [line, expected] of [
-    ['Jo Smith, Sam Roe', /“Sam Roe” is not understood/],
-    ['Jo Smith (injured)', /“injured” is not understood/],
-    ['7 Jo Smith 23', /“23” is not understood/],
-    ['Jo Smith 07700 900123', /not understood/],
+    ['Jo Smith, Sam Roe', /“Sam Roe” was not recognised/],
+    ['Jo Smith (injured)', /“injured” was not recognised/],
+    ['7 Jo Smith 23', /“23” was not recognised/],
+    ['Jo Smith 07700 900123', /not recognised/],
     ['Jo Smith jo@example.org', /does not look like a name/],
     ['Jo Smith 2011', /from 1 to 99/],
     ['Jo Smith 31/02/2011', /not a valid past date/],
     ['Jo Smith 01/01/2031', /not a valid past date/],
-    ['Jo Smith, GK, FW', /“FW” is not understood/],
+    ['Jo Smith, GK, FW', /“FW” was not recognised/],
     ['14', /no name/]
   ])
     assert.match(read(line).players[0].problem, expected, line);
@@ -94,4 +94,12 @@ test('duplicates and taken numbers are flagged, and free numbers avoid those giv
       '4|Zoe Reid|2012-05-21'
     ]
   );
+});
+
+test('German column titles and positions are understood', () => {
+  assert.deepEqual(
+    lines('Nummer;Vorname;Nachname;Position;Geburtsdatum\n7;Jo;Kahn;Torwart;14.03.2011'),
+    ['7|Jo Kahn|GK|2011-03-14']
+  );
+  assert.deepEqual(lines('9 Uwe Berg, Stürmer\nBenjamin Sturm'), ['9|Uwe Berg|FW', '1|Benjamin Sturm']);
 });

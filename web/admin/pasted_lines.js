@@ -41,10 +41,10 @@ function isHeading(text) {
 }
 
 const columnTitles = {
-  team: /^(?:teams?|team name|name)$/u,
-  club: /^(?:clubs?|club name)$/u,
-  division: /^(?:division|div|league|age group|section)$/u,
-  ground: /^(?:home )?(?:ground|venue|pitch|stadium)$/u
+  team: /^(?:teams?|team name|name|mannschaft)$/u,
+  club: /^(?:clubs?|club name|verein)$/u,
+  division: /^(?:division|div|league|age group|section|staffel|liga|altersklasse)$/u,
+  ground: /^(?:home )?(?:ground|venue|pitch|stadium|sportplatz|spielort|stadion)$/u
 };
 
 /** The positions of the columns that a row of titles names; null for another row. */

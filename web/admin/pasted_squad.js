@@ -17,22 +17,22 @@ export const highestShirtNumber = 99;
 const longestName = 100;
 
 const positionWords = {
-  GK: 'gk|goal ?keepers?|keepers?|goalies?',
-  DF: 'df|def|cb|[lr]w?b|defenders?|defen[cs]e|(?:centre|center|left|right|full|wing)[ -]?back',
-  MF: 'mf|mid|c[ad]?m|[adlr]m|midfield(?:ers?)?',
-  FW: 'fw|fwd|att|st|cf|[lr]w|(?:centre[ -])?forwards?|strikers?|attack(?:ers?)?|wingers?'
+  GK: 'gk|goal ?keepers?|keepers?|goalies?|tw|torwart|torh[uü]ter(?:in)?',
+  DF: 'df|def|cb|[lr]w?b|defenders?|defen[cs]e|(?:centre|center|left|right|full|wing)[ -]?back|abwehr|verteidiger(?:in)?',
+  MF: 'mf|mid|c[ad]?m|[adlr]m|midfield(?:ers?)?|mittelfeld',
+  FW: 'fw|fwd|att|st|cf|[lr]w|(?:centre[ -])?forwards?|strikers?|attack(?:ers?)?|wingers?|sturm|st[uü]rmer(?:in)?|angriff'
 };
 
 const positionOf = text =>
   Object.entries(positionWords).find(([, x]) => new RegExp(`^(?:${x})$`, 'iu').test(text))?.[0];
 
 const columnWords = {
-  name: /^(?:(?:full |player'?s? )?name|players?)$/iu,
-  first: /^(?:first|given|fore) ?names?$/iu,
-  last: /^(?:last|family|sur) ?name$/iu,
-  number: /^(?:#|(?:shirt |squad )?(?:number|no\.?|nr\.?)|shirt)$/iu,
+  name: /^(?:(?:full |player'?s? )?name|players?|spieler(?:in)?)$/iu,
+  first: /^(?:(?:first|given|fore) ?names?|vorname)$/iu,
+  last: /^(?:last|family|sur|nach|familien) ?name$/iu,
+  number: /^(?:#|(?:shirt |squad )?(?:number|no\.?|nr\.?)|shirt|(?:r[uü]cken|trikot)?nummer)$/iu,
   position: /^pos(?:\.|ition)?$/iu,
-  born: /^(?:d\.?o\.?b\.?|date of birth|birth ?date|birthday|born)$/iu
+  born: /^(?:d\.?o\.?b\.?|date of birth|birth ?date|birthday|born|geburts(?:datum|tag)|geboren)$/iu
 };
 
 const months =

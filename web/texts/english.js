@@ -281,7 +281,7 @@ export const english = {
     theTransfers: 'the transfers',
     noTransfers: 'No transfers',
     noTransfersHelp: 'This team has no recent transfers.',
-    outside: 'outside the league',
+    outside: 'a team outside the league',
     in: 'In',
     out: 'Out',
     somebody: 'Unnamed player',

@@ -41,7 +41,7 @@ export const texts = translated('discipline', {
     goals: 'Goals for the winner',
     goalsNote: 'The other team gets none. Enter 0 for a walkover without goals.',
     submit: 'Award match',
-    done: (match, team) => (team ? `${match} was awarded to ${team}.` : `Both teams lost ${match}.`),
+    done: (match, team) => (team ? `${match} was awarded to ${team}.` : `${match} counts as a defeat for both teams.`),
     list: 'Awarded matches'
   },
 

@@ -20,7 +20,7 @@ export const texts = translated('history', {
   /** Why there is no Undo button, by an entry's state. */
   obstacles: {
     CHANGED_SINCE: 'This has changed since. Undo the later change first.',
-    CLOSED: 'The season no longer allows this to be undone.',
+    CLOSED: 'This cannot be undone, because the play-offs or the next season have begun.',
     TOO_MANY_MATCHES: 'This changed too many matches to be undone in one step.'
   }
 });

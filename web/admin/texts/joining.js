@@ -31,7 +31,7 @@ export const texts = translated('joining', {
   tier: 'Tier (1 is the highest)',
   age_group: 'Age group (optional)',
   join: 'Join leagues',
-  joined: (divisions, league) => `${divisions} is now part of ${league}.`,
+  joined: (divisions, league) => `${league} now includes ${divisions}.`,
   joinedLeagues: 'Joined leagues',
   separate: 'Separate',
   separateLeague: name => `Separate ${name}`,

@@ -23,7 +23,7 @@ export const history = {
   obstacles: {
     CHANGED_SINCE:
       'Das wurde inzwischen erneut geändert. Machen Sie zuerst die spätere Änderung rückgängig.',
-    CLOSED: 'In dieser Saison lässt sich das nicht mehr rückgängig machen.',
+    CLOSED: 'Das lässt sich nicht mehr rückgängig machen, weil die Play-offs oder die nächste Saison begonnen haben.',
     TOO_MANY_MATCHES:
       'Diese Änderung betrifft zu viele Spiele, um sie in einem Schritt rückgängig zu machen.'
   }

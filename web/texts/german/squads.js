@@ -31,7 +31,7 @@ export const squads = {
   pasteExample: 'Jan Schmidt\n7 Emre Yilmaz, MF\nAlex Richter, GK, 14.03.2011',
   pasteAudience: 'Namen werden veröffentlicht, sofern die Liga sie nicht ausblendet.',
   pasteHelp:
-    'Nur der Name ist Pflicht. Sie können Rückennummer, Geburtsdatum und Position ergänzen: GK (Torwart), DF (Abwehr), MF (Mittelfeld) oder FW (Angriff).',
+    'Nur der Name ist Pflicht. Sie können Rückennummer, Geburtsdatum und Position ergänzen: Torwart, Abwehr, Mittelfeld oder Angriff.',
   dateOrder: 'Wie sind die Geburtsdaten geschrieben?',
   dateOrders: {
     day: 'Tag zuerst: 03/04 ist der 3. April',
