@@ -5,7 +5,7 @@ import { texts } from './texts/shared.js';
 
 /**
  * Shows nothing when there are no clashes.
- * @param {{clashes?: {text: string}[] | null}} properties `warnings` of an answer, or `clashes`.
+ * @param {{clashes?: {text: string, phrase?: string}[] | null}} properties `warnings` of an answer, or `clashes`.
  */
 export function Warnings({ clashes }) {
   if (!clashes?.length) return null;

@@ -83,6 +83,10 @@ const hints = {
       .join(' ')
   },
   'player.add': { needs: newPlayer },
+  'player.update': {
+    unasked: 'without_position',
+    adds: ({ player }) => (player && !player.position ? { without_position: true } : {})
+  },
   'player.suspend': {
     needs: 'team player',
     unasked: 'name',
