@@ -126,10 +126,11 @@ test('a squad is pasted with a preview, corrected, and a player is released', as
   assert.equal(await page.locator('input[name=wage]').count(), 0);
   await page.selectOption('select[name=position]', '');
   await tap('Save');
+  await sees('Bo Ray saved.');
   await tap('Edit Ann Lee');
   await checkPage(page, 'squad-phone', { whole: true });
   await tap('Release player');
-  await sees('Ann Lee is released.');
+  await sees('Ann Lee has been released.');
   const { squad } = await get('/v1/leagues/u14/teams/yew');
   assert.deepEqual(
     squad.map(x => [x.shirt_number, x.name, x.position, x.date_of_birth]),

@@ -39,8 +39,3 @@ test('scores are the same as on the server', () => {
   for (const { a, b, same } of scores)
     assert.equal(page.isSameScore(a, b), same, JSON.stringify([a, b]));
 });
-
-test('a score is written home first, also in a shoot-out', () => {
-  assert.equal(page.scoreText({ home: 12, away: 0 }), '12–0');
-  assert.equal(page.scoreText({ home: 1, away: 1, shootout_away: 3 }), '1–1 (0–3 pens)');
-});

@@ -263,7 +263,7 @@ test('the second season has two up and two down, and squads and grounds follow',
     ['Anna Berg']
   );
   await page.goto(`${secretary.front.base}/#/office/next/${key}.1/${first}`);
-  await sees(page, `The season ${second} has already started`);
+  await sees(page, `The ${second} season has already started`);
 });
 
 test('a past table marks the teams that really moved, and teams can meet less often', async () => {
@@ -366,7 +366,7 @@ test('teams are added and moved, and a new division gets its fixtures', async ()
   await tap(page, 'Draft fixtures for Division 3');
   await tap(page, 'Draft fixtures');
   await tap(page, 'Accept fixtures');
-  await sees(page, 'The fixtures of Division 3 are saved.');
+  await sees(page, 'Fixtures for Division 3 saved.');
   await tap(page, 'Clubs');
   await sees(page, "Oak Reserves, Oak and Oak 'C'");
   await checkPage(page, 'clubs', whole);

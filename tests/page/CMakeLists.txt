@@ -21,6 +21,7 @@ touchline_node_test(old_browsers_test page/old_browsers_test.mjs
   NEEDS page-test/node_modules/css-tree /usr/bin/esbuild
   LABELS page)
 touchline_node_test(page_layers_test page/page_layers_test.mjs LABELS page)
+touchline_node_test(page_texts_test page/texts_test.mjs LABELS page)
 touchline_node_test(mail_page_test page/mail_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)

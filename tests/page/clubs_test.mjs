@@ -112,7 +112,7 @@ after(async () => {
 
 test('an invitation leads to the own club, where a score is reported with two thumbs', async () => {
   const ash = await enter('sunday/ash');
-  await ash.waitForSelector('text=How did it end?');
+  await ash.waitForSelector('text=Results to report');
   assert.equal(await ash.innerText('h1'), 'Ash Rovers');
   const more = ash.locator('.thumb.more');
   await more.first().click();
@@ -120,37 +120,37 @@ test('an invitation leads to the own club, where a score is reported with two th
   await more.last().click();
   await checkPage(ash, 'club-score-phone', { whole: true });
   await ash.click('text=Report 2–1');
-  await ash.waitForSelector('text=You have reported 2–1.');
-  await ash.waitForSelector('text=Without a word from it, yours counts from');
+  await ash.waitForSelector('text=You reported 2–1.');
+  await ash.waitForSelector('text=your result will stand');
   await checkPage(ash, 'club-reported-phone', { whole: true });
   await ash.context().close();
 });
 
 test('the other club says something else, and the league takes one of the two', async () => {
   const elm = await enter('sunday/elm');
-  await elm.waitForSelector('text=Ash Rovers: 2–1.');
-  await elm.click('text=It was different');
+  await elm.waitForSelector('text=Ash Rovers reported 2–1.');
+  await elm.click('text=Report a different score');
   await elm.locator('.thumb:not(.more)').first().click();
   await checkPage(elm, 'club-different-phone', { whole: true });
   await elm.click('text=Report 1–1');
-  await elm.waitForSelector('text=You do not agree.');
+  await elm.waitForSelector('text=The two reports differ.');
   const official = await asBoss('weekend');
-  await official.waitForSelector('.task >> text=Elm Town: 1–1.');
-  assert.match(await official.innerText('.tasks'), /Ash Rovers: 2–1\. Elm Town: 1–1\./);
+  await official.waitForSelector('.task >> text=Elm Town reported 1–1.');
+  assert.match(await official.innerText('.tasks'), /Ash Rovers reported 2–1\. Elm Town reported 1–1\./);
   await checkPage(official, 'weekend-tasks-phone', { whole: true });
   await official.locator('.task button', { hasText: /^2–1$/ }).click();
   await eventually(async () => (await match(1)).score?.home === 2, 'the result');
-  await official.waitForSelector('.task >> text=Elm Town: 1–1.', { state: 'detached' });
+  await official.waitForSelector('.task >> text=Elm Town reported 1–1.', { state: 'detached' });
   await Promise.all([elm, official].map(x => x.context().close()));
 });
 
 test('both say the same with one tap, and that is the result', async () => {
   const oak = await enter('sunday/oak');
-  await oak.waitForSelector('text=How did it end?');
+  await oak.waitForSelector('text=Results to report');
   await oak.click('text=Report 0–0');
-  await oak.waitForSelector('text=You have reported 0–0.');
+  await oak.waitForSelector('text=You reported 0–0.');
   const yew = await enter('sunday/yew');
-  await yew.click('text=Yes, 0–0');
+  await yew.click('text=Confirm 0–0');
   await eventually(async () => (await match(2)).score, 'the result');
   const { entries } = await ask('GET', path + 'history');
   assert.deepEqual([entries[0].message, entries[0].account], ['result.settle', 'sunday/yew']);
@@ -176,23 +176,23 @@ test('a club asks for another day, the other one agrees, and the league moves th
   await elm.locator('.coming input[name=reason]').first().fill('a wedding');
   await checkPage(elm, 'club-request-phone', { whole: true });
   await elm.click('text=Send request');
-  await elm.waitForSelector('text=Oak United has not answered.');
+  await elm.waitForSelector('text=Oak United has not replied yet.');
   const oak = await browser.open({ viewport: sizes.phone });
   await signIn(oak, 'sunday/oak');
-  await oak.click('text=We agree');
+  await oak.click('button:text-is("Agree")');
   // No event tells of it: the page asks again by itself.
   await eventually(async () => {
     await elm.clock.fastForward('00:21');
-    return elm.isVisible('text=Oak United agrees.');
+    return elm.isVisible('text=Oak United agreed.');
   }, 'the page knows the answer');
   const page = await asBoss('weekend');
-  await page.waitForSelector('text=Oak United agrees.');
+  await page.waitForSelector('text=Oak United agreed.');
   await page.locator('.task button', { hasText: 'Approve' }).click();
   await eventually(async () => (await match(3)).date === dayFromNow(16), 'the match has moved');
   // The league hears of a closed ground before it moves a match to that day.
   await elm.fill('input[name=from]', dayFromNow(20));
   await elm.locator('form', { has: elm.locator('input[name=from]') }).locator('input[name=reason]').fill('the fair');
-  await elm.click('text=Add it');
+  await elm.click('text=Add closure');
   await elm.waitForSelector('text=: the fair');
   await checkPage(elm, 'club-whole-phone', { whole: true });
   await Promise.all([elm, oak, page].map(x => x.context().close()));
@@ -200,11 +200,11 @@ test('a club asks for another day, the other one agrees, and the league moves th
 
 test('a league that wants it has referees, cards and line-ups', async () => {
   const page = await asBoss('do', 'desk.update');
-  for (const words of ['Clubs say who plays', 'Cards and suspensions', 'The league asks referees'])
+  for (const words of ['Clubs submit line-ups', 'Record cards', 'The league appoints referees'])
     await page.locator('label.check', { hasText: words }).click();
   await checkPage(page, 'desk-rules-phone', { whole: true });
   await page.click('main button[type=submit]');
-  await page.waitForSelector('text=Done.');
+  await page.waitForSelector('text=Saved.');
   for (const [account, name] of [
     ['sunday/rita', 'Rita'],
     ['sunday/rosa', 'Rosa']
@@ -216,10 +216,10 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   await appoint(1, 'sunday/rosa', 'Rosa');
   // She declines, and the league asks another one.
   const rita = await enter('sunday/rita');
-  await rita.waitForSelector('text=asked, without an answer');
+  await rita.waitForSelector('text=Not yet accepted');
   await checkPage(rita, 'referee-asked-phone');
-  await rita.click('text=I cannot');
-  await rita.waitForSelector('text=The league has asked you for none');
+  await rita.click('text=Decline');
+  await rita.waitForSelector('text=You have no appointments');
   await page.evaluate(x => {
     location.hash = x;
   }, `#/league/${league}/${season}/weekend`);
@@ -233,13 +233,13 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   );
   // The other one was there, and sent somebody off.
   const rosa = await enter('sunday/rosa');
-  await rosa.locator('text=Report of the match').first().click();
+  await rosa.locator('text=Match report').first().click();
   await rosa.selectOption('select[name=side]', 'away');
   await rosa.selectOption('select[name=player]', { label: 'Ada of Elm Town' });
   await rosa.selectOption('select[name=kind]', 'RED');
-  await rosa.click('text=Add the card');
+  await rosa.click('text=Add card');
   await checkPage(rosa, 'referee-report-phone', { whole: true });
-  await rosa.click('text=Send the report');
+  await rosa.click('text=Send report');
   await rosa.waitForSelector('.match-report', { state: 'detached' });
   // She is listed all the same, and the league hears of it.
   const elm = await browser.open({ viewport: sizes.phone });
@@ -251,12 +251,12 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   await elm.evaluate(x => {
     location.hash = x;
   }, `#/league/${league}/${season}/club`);
-  const sheet = elm.locator('.card', { hasText: 'Line-up: Elm Town – Oak United' });
-  await sheet.locator('text=1 match suspended').waitFor();
+  const sheet = elm.locator('.card', { hasText: 'Line-up: Elm Town v Oak United' });
+  await sheet.locator('text=suspended for 1 match').waitFor();
   await sheet.locator('label.check', { hasText: 'Ada of Elm Town' }).click();
   await checkPage(elm, 'club-line-up-phone', { whole: true });
-  await sheet.locator('text=Save the line-up (1)').click();
-  await comesBackAndSees(page, 'Elm Town named Ada of Elm Town in their line-up');
+  await sheet.locator('text=Save line-up (1)').click();
+  await comesBackAndSees(page, 'Elm Town named an ineligible player, Ada of Elm Town');
   await checkPage(page, 'weekend-barred-phone', { whole: true });
   await Promise.all([page, rita, rosa, elm].map(x => x.context().close()));
 });
@@ -264,9 +264,9 @@ test('a league that wants it has referees, cards and line-ups', async () => {
 test('a line-up is given on the day of the match, and visitors see who played', async () => {
   await ask('PATCH', path + 'fixtures/4', { date: dayFromNow(-1) });
   const yew = await enter('sunday/yew');
-  const sheet = yew.locator('.card', { hasText: 'Line-up: Yew Albion – Ash Rovers' });
+  const sheet = yew.locator('.card', { hasText: 'Line-up: Yew Albion v Ash Rovers' });
   for (const name of ['Ada', 'Bea']) await sheet.locator('label.check', { hasText: name }).click();
-  await sheet.locator('text=Save the line-up (2)').click();
+  await sheet.locator('text=Save line-up (2)').click();
   await eventually(
     async () => (await ask('GET', path + 'desk?team=yew')).line_ups.some(x => x.number === 4),
     'the line-up'

@@ -240,16 +240,16 @@ test('a chosen card is sent with the report, and the note becomes a task', async
   await ask('POST', '/v1/accounts', { ...referee, role: 'VIEWER' });
   await ask('PUT', pathOf(league) + 'fixtures/1/referee', referee);
   const rita = await asInvited(referee.account);
-  await rita.click('text=0–0, and go on');
+  await rita.click('text=Continue with 0–0');
   await rita.selectOption('select[name=side]', 'away');
   await rita.selectOption('select[name=kind]', 'RED');
   await rita.fill('textarea[name=text]', 'A parent ran onto the pitch.');
-  await rita.click('text=Send the report');
+  await rita.click('text=Send report');
   assert.ok(await rita.isVisible('select[name=player]:invalid'), 'a card needs its player');
   await rita.selectOption('select[name=player]', { label: 'Ada' });
   assert.match(await rita.innerText('.audience'), /Only the referee and the league/);
   await checkPage(rita, 'entries-report-phone', { whole: true });
-  await rita.click('text=Send the report');
+  await rita.click('text=Send report');
   await rita.waitForSelector('.match-report', { state: 'detached' });
   const [sheet] = (await ask('GET', desk)).sheets;
   assert.deepEqual(
@@ -271,7 +271,7 @@ test('leaving asks before it discards input', async () => {
     const address = page.url();
     await leave(page);
     await eventually(() => page.questions.length > 0 && page.url() === address, what);
-    assert.match(page.questions.splice(0).join(), /not saved yet/);
+    assert.match(page.questions.splice(0).join(), /unsaved changes/);
   };
   const discardAndOpen = async name => {
     page.agrees = true;
@@ -288,7 +288,7 @@ test('leaving asks before it discards input', async () => {
   await page.click('.office-tile >> text=Settings');
   await page.click('text=Paste results');
   await page.fill('textarea[name=pasted]', 'Ash 4-2 Bay');
-  await page.click('text=Read them');
+  await page.click('text=Preview import');
   await page.waitForSelector('text=1 new result');
   await asks('a preview');
   await page.fill('textarea[name=pasted]', 'Ash 4-3 Bay');
@@ -327,11 +327,11 @@ test('a command that is refused after a reload is still reported', async () => {
   await page.route('**/teams', x => x.abort());
   await page.fill('input[name=name]', 'Twice');
   await page.click('main button[type=submit]');
-  await page.waitForSelector('text=1 entry waits on this device');
+  await page.waitForSelector('text=1 change is waiting to be sent');
   await ask('POST', `/v1/leagues/league-${leagues}/teams`, { name: 'Twice' });
   await page.reload();
   await page.unroute('**/teams');
-  await page.waitForSelector('text=1 entry was not taken');
+  await page.waitForSelector('text=1 change was not saved');
 });
 
 // -- who reads it ---------------------------------------------------------------------------------
@@ -388,11 +388,53 @@ test('every free-text field says who will see it', async () => {
     assert.match(notes.get(field), /^Not published/u, field);
   const club = await asInvited(`${league}/ash`);
   await club.click('button:text("Rearrange")');
-  await club.waitForSelector('text=Our ground is closed');
+  await club.waitForSelector('text=Ground closures');
   const [ofRequest, ofClosedDays] = (await notesOn(club)).map(([, note]) => note);
   assert.match(ofRequest, /Only the two clubs and the league/u);
   assert.match(ofClosedDays, /^Not published/u);
   await checkPage(club, 'entries-request-phone', { whole: true });
+});
+
+test('every field and choice of the generated forms has a text', async () => {
+  const page = await asBoss(`/league/${await makeLeague()}/now/settings`);
+  await page.waitForSelector('.actions a');
+  const listed = await page.$$eval('.actions a', all => all.map(x => x.href.split('/do/')[1]));
+  const missing = await page.evaluate(async offered => {
+    const { catalogue, me } = await import('/page/office/catalogue.js');
+    const { isGiven, nameOfChoice, nameOfField } = await import('/page/office/form.js');
+    const { isAsked } = await import('/page/office/form_hints.js');
+    const { texts } = await import('/page/office/texts.js');
+    while (!catalogue().size || !me()) await new Promise(done => setTimeout(done, 50));
+    const lacks = (operation, field, path) => {
+      if (!isAsked(operation, path)) return [];
+      const { fields = [], choices = [] } = field.item ?? field;
+      const isNamed = nameOfField(field.name, operation.name, path[0]) !== field.name;
+      // The first choice is the default, which may be shown as a dash.
+      const unnamed = choices.slice(1).filter(x => isGiven(x) && nameOfChoice(x) === x);
+      return [
+        ...(isNamed ? [] : [`${operation.name}: ${path.join('.')}`]),
+        ...unnamed.map(x => `${operation.name}: ${x}`),
+        ...fields.flatMap(x => lacks(operation, x, [...path, x.name]))
+      ];
+    };
+    return [
+      ...offered.filter(name => !texts.actions[name]),
+      ...Object.keys(texts.actions)
+        .map(name => catalogue().get(name))
+        .flatMap(operation => operation.fields.flatMap(x => lacks(operation, x, [x.name])))
+    ];
+  }, listed);
+  assert.deepEqual(missing, []);
+});
+
+test('signed-in pages offer the languages, and say when a translation is not reviewed', async () => {
+  const page = await asBoss(`/league/${await makeLeague()}/now/weekend`);
+  await page.waitForSelector('.entry');
+  await Promise.all([page.waitForEvent('load'), page.click('footer button[lang=de]')]);
+  await page.waitForSelector('.entry');
+  assert.ok(await page.isVisible('footer .not-read'));
+  assert.equal(await page.getAttribute('html', 'lang'), 'de');
+  assert.equal(await page.locator('main[lang], main [lang=en], nav [lang=en]').count(), 0);
 });
 
 // -- creating -------------------------------------------------------------------------------------
@@ -413,13 +455,13 @@ test('a file for a new league asks before it writes into an existing one', async
     return page;
   };
   const takeOver = async page => {
-    await page.click('text=Take it over');
+    await page.click('.import-plan button:text-is("Import")');
     const address = await page.getAttribute('.import-plan a', 'href');
     return address.split('/')[2];
   };
   const first = await takeOver(await bring('Ash', 'Bay'));
   const second = await bring('Elm', 'Fir', withEmptyList);
-  await second.click('text=Take it over');
+  await second.click('.import-plan button:text-is("Import")');
   await second.waitForSelector('.league-exists');
   await checkPage(second, 'entries-file-phone');
   await second.click('text=Create a separate league');

@@ -54,17 +54,17 @@ test('the chances of a season in March, and what if', async () => {
   await page.goto(front.base + '/#/league/en.1/2022-23/forecast');
   await page.waitForSelector('.chances');
   const before = await chanceOf(page, 'Arsenal');
-  assert.match(before, /^\d+ %$/);
+  assert.match(before, /^\d+%$/);
   assert.match(await page.innerText('.heat-map'), /Southampton/);
   await checkPage(page, 'forecast-phone', { whole: true });
   // Arsenal lose their next match.
   const next = page.locator('.what-if', { hasText: 'Arsenal' }).first();
   const isAtHome = (await next.locator('strong').innerText()).startsWith('Arsenal');
   await next.locator('button').nth(isAtHome ? 2 : 0).click();
-  await page.waitForSelector('text=With 1 result that you chose.');
+  await page.waitForSelector('text=This forecast assumes 1 result that you chose.');
   await eventually(async () => (await chanceOf(page, 'Arsenal')) !== before, 'other chances');
   assert.ok(parseInt(await chanceOf(page, 'Arsenal')) < parseInt(before));
-  await page.click('text=Back to what is known');
+  await page.click('text=Clear my choices');
   await page.context().close();
 });
 
@@ -88,10 +88,10 @@ test('a "what if" that is put off leaves the chances in sight, and is asked agai
 test('how the chances moved, and how good such forecasts are', async () => {
   const page = await browser.open({});
   await page.goto(front.base + '/#/league/en.1/2022-23/forecast');
-  await page.click('text=How the chances moved');
+  await page.click('text=How the chances have changed');
   await page.waitForSelector('.forecast .chart canvas');
-  await page.click('text=How good are these forecasts?');
-  await page.waitForSelector('text=What was called a chance of');
+  await page.click('text=How accurate are these forecasts?');
+  await page.waitForSelector('text=Outcomes given a');
   await checkPage(page, 'forecast-desktop', { whole: true });
   await page.context().close();
 });

@@ -78,7 +78,7 @@ test('the accounts page says that email is paused, and why', async () => {
   await page.goto(`${front.base}/#/league/sunday/2026-27/accounts`);
   const card = await page.innerText('section:has(h2:text("Email is paused"))');
   assert.match(card, /1 email will be sent automatically/);
-  assert.match(card, /The mail server 127\.0\.0\.1/);
+  assert.match(card, /could not be sent to the mail server 127\.0\.0\.1/);
   await checkPage(page, 'mail-paused-phone', { whole: true });
 });
 
@@ -91,4 +91,15 @@ test('the account page offers no way to turn off invitations and password resets
   await form.locator('[role=status]').waitFor();
   assert.deepEqual((await ask('GET', '/v1/accounts/erika-muster')).without_mail, ['WEEKLY_SHEET']);
   await checkPage(page, 'mail-account-phone', { whole: true });
+});
+
+test('the sign-in page takes a request for a password reset', async () => {
+  const visitor = await browser.open({ viewport: sizes.phone });
+  visitor.expectsRefusals = true;
+  await visitor.goto(`${front.base}/#/account`);
+  const reset = visitor.locator('details', { hasText: 'Forgotten your password?' });
+  await reset.locator('summary').click();
+  await reset.locator('input[name=account]').fill('sunday/vera');
+  await reset.getByRole('button', { name: 'Send reset link' }).click();
+  assert.match(await reset.locator('[role=status]').innerText(), /a reset link is on its way/);
 });

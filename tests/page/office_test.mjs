@@ -81,7 +81,7 @@ test('the first person with the code of the start becomes the administrator', as
   const page = await browser.open({ viewport: sizes.phone });
   page.expectsRefusals = true;
   await page.goto(front.base + '/');
-  assert.match(await page.innerText('.first-steps'), /Nobody runs this league yet/);
+  assert.match(await page.innerText('.first-steps'), /This site has no administrator yet/);
   await checkPage(page, 'office-nobody-phone');
   // A code that somebody guessed.
   await page.click('.first-steps a');
@@ -90,7 +90,7 @@ test('the first person with the code of the start becomes the administrator', as
   assert.equal(await page.inputValue('input[name=account]'), 'erika-muster');
   await page.fill('input[name=password]', password);
   await page.click('button[type=submit]');
-  assert.match(await page.innerText('.bad-words'), /not the code/);
+  assert.match(await page.innerText('.bad-words'), /set-up code is not correct/);
   await checkPage(page, 'office-first-wrong-phone');
   // The link of the start has it; so has a hand that types it in small letters.
   await page.goto(link);
@@ -167,7 +167,7 @@ test('clubs get links, and a secretary who follows his is in', async () => {
   const link = /Ash Rovers: (\S+)/.exec(letters)[1];
   const other = await browser.open({ viewport: sizes.phone });
   await other.goto(link);
-  await other.waitForSelector('text=You were invited as sunday-league-north/ash-rovers');
+  await other.waitForSelector('text=Your user name is sunday-league-north/ash-rovers');
   await checkPage(other, 'office-invitation-phone');
   await other.fill('input[name=password]', 'another sentence');
   await other.keyboard.press('Enter');
@@ -256,7 +256,7 @@ test('a lost connection loses no entry, and it goes once', async () => {
   await front.kill();
   await last.locator('input.goals').first().focus();
   await page.keyboard.type('22');
-  await page.waitForSelector('text=1 entry waits on this device');
+  await page.waitForSelector('text=1 change is waiting to be sent');
   await page.waitForSelector('.entry-waits');
   await checkPage(page, 'office-offline-phone');
   await front.start('--public-reads');
@@ -310,7 +310,7 @@ test('points are deducted with a reason, and the history takes them back', async
   await page.fill('input[name=reason]', 'Late accounts');
   await checkPage(page, 'office-adjust-desktop');
   await page.click('main button[type=submit]');
-  await page.waitForSelector('text=3 points were taken from Elm Town');
+  await page.waitForSelector('text=3 points were deducted from Elm Town');
   await go(page, ofLeague('history'));
   const entry = page.locator('.history-entry', { hasText: 'deducted from Elm Town' });
   await entry.waitFor();
@@ -347,7 +347,7 @@ test('a result that was taken back by mistake returns with its scorers', async (
 test('a calendar is subscribed to, and a spreadsheet opens right', async () => {
   const page = await signedIn();
   await go(page, ofLeague('settings'));
-  await page.click('text=Calendar to subscribe to');
+  await page.click('text=Get calendar link');
   const address = await page.inputValue('input[name=calendar]');
   const calendar = await fetch(address);
   assert.equal(calendar.status, 200);
@@ -376,11 +376,11 @@ test('results are pasted from a chat, with or without their day', async () => {
     `Evening all!\n${name(one.home)} 4-2 ${name(one.away)}\n` +
       `${day}\n${name(two.home)} 0 - 3 ${name(two.away)}\n`
   );
-  await page.click('text=Read them');
+  await page.click('text=Preview import');
   await page.waitForSelector('.import-plan >> text=2 new results');
   await checkPage(page, 'office-pasted-phone');
-  await page.click('text=Take it over');
-  await page.waitForSelector('text=Look at the table');
+  await page.click('.import-plan button:text-is("Import")');
+  await page.waitForSelector('text=View table');
   const now = await fixtures();
   assert.deepEqual(
     [one, two].map(x => now[x.number - 1]).map(x => [x.date, x.score.home, x.score.away]),
@@ -432,8 +432,8 @@ test('a forgotten password is changed on the page by who knows it', async () => 
   await page.fill('input[name=old]', password);
   await page.fill('input[name=password]', 'another whole sentence');
   await checkPage(page, 'office-account-desktop');
-  await page.click('text=Change the password');
-  await page.waitForSelector('text=Done.');
+  await page.click('button:text("Change password")');
+  await page.waitForSelector('text=Password changed.');
   await page.click('text=Sign out');
   await signIn(page, 'erika-muster', 'another whole sentence');
   await page.context().close();

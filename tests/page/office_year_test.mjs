@@ -62,7 +62,7 @@ const tap = (words, within = page) => within.getByText(words, { exact: true }).f
 const insist = (words, success) =>
   eventually(
     async () => {
-      await tap(words);
+      await tap(words, page.locator('.import-plan'));
       await page.waitForSelector(`${success}, .bad-words`);
       return page.locator(success).count();
     },
@@ -171,10 +171,10 @@ test('eight clubs play on Saturdays from September to May', async () => {
 
 test('players are added one after the other, and one is released', async () => {
   await go(`team/${drawn[0].home}/squad`);
-  await tap('Add a player');
+  await tap('Register player');
   for (const [i, name] of ['Ada', 'Bea', 'Cleo', 'Dora'].entries()) {
     await save({ 'player.name': name, 'player.shirt_number': `${i + 1}`, 'player.position': 'FW' });
-    await tap('Add another player');
+    await tap('Register another player');
   }
   await tap('Back to the squad');
   await tap('Release', page.locator('.squad tr', { hasText: 'Dora' }));
@@ -207,9 +207,9 @@ test('a result that is corrected without a connection arrives as corrected', asy
   try {
     await type(drawn[1], 1, 1);
     await type(drawn[2], 3, 0);
-    await page.waitForSelector('text=2 entries wait on this device');
+    await page.waitForSelector('text=2 changes are waiting to be sent');
     await page.fill(`#goals-${drawn[2].number}-away`, '2');
-    await page.waitForSelector('text=3 entries wait on this device');
+    await page.waitForSelector('text=3 changes are waiting to be sent');
   } finally {
     await page.context().setOffline(false);
   }
@@ -221,11 +221,11 @@ test('a file is dropped on the page, asks what it cannot know, and is shown firs
   const x = drawn[3];
   await go('settings');
   await drop('week.csv', `Date,Home,Away,Score\n07/09/2024,${nameOf(x.home)},${nameOf(x.away)},4-4`);
-  await tap('The day is first');
+  await tap('Day first (31/12)');
   await tap('1 new result');
   await checkPage(page, 'year-file-phone');
   assert.ok(!(await list()).fixtures[3].score);
-  await insist('Take it over', '.import-plan a');
+  await insist('Import', '.import-plan a');
   await match(x, y => y.score?.home === 4);
 });
 
@@ -305,17 +305,17 @@ test('a club gets a second account, and agrees to a transfer that it is offered'
   await club.keyboard.press('Enter');
   await club.locator('.offers', { hasText: 'Bea' }).scrollIntoViewIfNeeded();
   await checkPage(club, 'year-offer-phone');
-  await tap('Agree', club);
+  await tap('Accept', club);
   await known('teams/' + away, x => x.squad.length === 2);
   await go('do/table.adjust', club);
-  await club.waitForSelector('text=Not for this account');
+  await club.waitForSelector('text=You do not have access');
   await club.context().close();
 });
 
 test('sponsors are added by their names, listed, and changed', async () => {
   for (const name of ['Corner Bakery', 'Mill Garage']) {
     await openForm('sponsor.create');
-    await tap('Add one');
+    await tap('Add another');
     await fill({ 'bonuses.0.from': '1', 'bonuses.0.to': '1', 'bonuses.0.minor_units': '50' });
     await save({ name, amount_per_season: '800' });
   }
@@ -414,7 +414,7 @@ test('rights are changed and undone, and a lost password gets a new link', async
   const row = page.locator('li.person', { hasText: 'Jan Esche' });
   await go('accounts');
   await tap('Manage', row);
-  await tap('Change rights', row);
+  await tap('Change role or teams', row);
   await save({ role: 'VIEWER' });
   await jan(x => x.role === 'VIEWER');
   await undo('The account of Jan Esche was updated');
@@ -435,15 +435,15 @@ test('a file with unknown columns corrects a result, and is undone as a whole', 
   await drop('odd.csv', `Wann,Eins,Zwei,Wie\n2024-09-07,${nameOf(x.home)},${nameOf(x.away)},6-4`);
   await fill({ home: 'Eins', away: 'Zwei', date: 'Wann', score: 'Wie' });
   await checkPage(page, 'year-columns-phone');
-  await tap('Read it so');
-  await tap('Take the results of the file in their place');
+  await tap('Use these columns');
+  await tap('Replace these with the results in the file');
   await page.waitForSelector('.import-plan .corrected');
-  await insist('Take it over', '.import-plan a');
+  await insist('Import', '.import-plan a');
   await match(x, y => y.score.home === 6);
   await drop('late.csv', `date,home,away,score\n2024-09-07,${nameOf(x.home)},${nameOf(x.away)},7-4`);
-  await tap('Take the results of the file in their place');
+  await tap('Replace these with the results in the file');
   await page.waitForSelector('.import-plan .corrected');
-  await insist('Take it over', '.import-plan a');
+  await insist('Import', '.import-plan a');
   await match(x, y => y.score.home === 7);
   for (const [file, goals] of Object.entries({ 'late.csv': 6, 'odd.csv': 4 })) {
     await undo(`${file} was imported`);
@@ -476,17 +476,17 @@ test('a league is made of a file, and a later file asks about a name', async () 
     `Date,Home,Away\n2024-09-${day},${home},Altheim\n2025-03-${day},Altheim,${home}\n`;
   await go('#/office/new');
   await drop('Hill League.csv', file('TSV Neudorf', 14));
-  await page.waitForSelector('text=2 new clubs');
-  await insist('Take it over', '.import-plan a');
-  await tap('Look at the table');
+  await page.waitForSelector('text=2 new teams');
+  await insist('Import', '.import-plan a');
+  await tap('View table');
   await page.waitForSelector('.league-table tr:has-text("Neudorf")');
   await tap('More', page.locator('nav.bottom'));
   await tap('Settings', page.locator('.office-tiles'));
   // The same match on the same day would answer the question.
   await drop('more.csv', file('FC Neudorf', 21));
   await page.selectOption('.import-plan select', 'TSV Neudorf');
-  await insist('Take it over', '.import-plan a');
-  assert.doesNotMatch(await page.innerText('.import-plan'), /new club/);
+  await insist('Import', '.import-plan a');
+  assert.doesNotMatch(await page.innerText('.import-plan'), /new team/);
 });
 
 test('no other host was asked, and no script failed', () => {

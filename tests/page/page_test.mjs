@@ -169,7 +169,7 @@ test('the table changes while a season is played, without being loaded again', a
   assert.ok(sum(await points()) > earned, 'points come with the results');
   assert.ok(await page.evaluate(() => window.sameDocument), 'it is still the same document');
   // Followed by whoever shows no token.
-  assert.match(await page.textContent('.live'), /every change is shown at once/);
+  assert.match(await page.textContent('.live'), /changes appear instantly/);
   // What moves is told to those who do not see it.
   await eventually(
     async () => /new result/.test(await page.textContent('[aria-live=polite]')),
@@ -203,7 +203,7 @@ test('every page can be reached and used by keyboard alone', async () => {
   };
 
   await page.keyboard.press('Tab');
-  assert.match((await focused()).words, /Skip to the content/);
+  assert.match((await focused()).words, /Skip to main content/);
   await page.keyboard.press('Enter');
   assert.equal((await focused()).id, 'content');
   // From the content back to the top, and to another page.
@@ -236,7 +236,7 @@ test('every page can be reached and used by keyboard alone', async () => {
 
   const theme = () => page.evaluate(() => document.documentElement.dataset.theme);
   await go(page, ofLeague('table'));
-  await tabTo(x => /colours/.test(x.label ?? ''), 'Shift+Tab');
+  await tabTo(x => /dark mode/.test(x.label ?? ''), 'Shift+Tab');
   await page.keyboard.press('Enter');
   assert.equal(await theme(), 'dark');
   await page.reload();
@@ -307,7 +307,7 @@ test('squads, transfers and scorers are shown', async () => {
   );
   const came = page.locator('.squad tr', { hasText: 'Álvaro Núñez' });
   assert.match(await came.innerText(), /^17\s/);
-  assert.doesNotMatch(await came.innerText(), /transfer to be paid/);
+  assert.doesNotMatch(await came.innerText(), /fee not yet paid/);
   // Dates of birth, wages and money are not for everybody.
   const kenji = page.locator('.squad tr', { hasText: 'Kenji Mori' });
   assert.match(await kenji.innerText(), /^10\s+Kenji Mori\s+1$/);
@@ -325,7 +325,7 @@ test('squads, transfers and scorers are shown', async () => {
   await go(page, ofPeopled('team', 'kestrel-rovers', 'transfers'));
   await page.waitForSelector('.transfer .way.out');
   await go(page, ofPeopled('team', 'kestrel-rovers', 'ledger'));
-  assert.match(await page.innerText('.ledger'), /Transfers.*£1\.85m.*Capital.*£7\.5/is);
+  assert.match(await page.innerText('.ledger'), /Transfers.*£1\.85m.*Opening balance.*£7\.5/is);
   await page.context().close();
 });
 
@@ -397,7 +397,7 @@ test('a lost connection is told, with what is still shown, and comes back', asyn
   await page.waitForSelector('.league-table tbody tr');
   await page.context().setOffline(true);
   await page.waitForSelector('.banner', { timeout: 30000 });
-  assert.match(await page.textContent('.banner'), /cannot be reached.*What you see is from/s);
+  assert.match(await page.textContent('.banner'), /cannot be reached.*This page was last updated at/s);
   assert.equal(await page.locator('.league-table tbody tr').count(), 20, 'the table stays');
   await page.context().setOffline(false);
   await page.waitForSelector('.banner', { state: 'detached', timeout: 30000 });
@@ -477,7 +477,7 @@ test('a node that dies is seen to be gone, and the page goes on', async () => {
   page.expectsRefusals = true;
   cluster.kill(3);
   await page.waitForSelector('.node.sick', { timeout: 60000 });
-  assert.match(await page.textContent('.node.sick'), /does not answer/);
+  assert.match(await page.textContent('.node.sick'), /unreachable/);
   await eventually(
     async () => (await page.locator('.partitions .role.leader').count()) === 6,
     'every partition has a leader again',

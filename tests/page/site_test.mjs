@@ -215,7 +215,7 @@ test('it speaks German to Germans, says who has not read that, and English when 
   assert.match(await page.innerText('main h1'), /Spielplan/);
   assert.match(await page.innerText('.days'), /Fr\., 5\. Aug\. 2022/);
   assert.match(await page.innerText('main select >> nth=0'), /1\. Spieltag/);
-  assert.match(await page.innerText('footer'), /Noch hat sie niemand gelesen/);
+  assert.match(await page.innerText('footer'), /maschinell übersetzt/);
   await checkPage(page, 'site-german-fixtures-phone');
   await go(page, `${real}/table`);
   await checkPage(page, 'site-german-table-phone', { whole: true });
@@ -366,7 +366,7 @@ test('a club has the table on its own site by one line, when the league wants th
   await leavePicture(page, 'site-embedded-fixtures-phone');
   // The line stands below the table.
   await at(page, girls);
-  await page.click('text=Show this table on your own site');
+  await page.click('text=Show this table on your own website');
   assert.match(await page.innerText('.embed-help code'), /<iframe src="http.*\/embed\/girls-north\/table"/);
   await page.context().close();
   club.close();

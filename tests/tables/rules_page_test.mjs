@@ -216,7 +216,7 @@ test('penalties after a draw give 2 points and 1, and a bonus has its column', a
   await ask('PATCH', pathOf('pens') + '/desk', { rules: { cards: true } });
   const score = { home: 3, away: 3, shootout_home: 2, shootout_away: 4 };
   const report = team => request('POST', pathOf('pens') + '/reports', { team, number: 1, score });
-  assert.match((await (await report('ash')).json()).detail, /has no shoot-out/);
+  assert.match((await (await report('ash')).json()).detail, /cannot have a penalty shoot-out/);
   const page = await phone('pens', 'rules');
   await page.check('[name=hasShootOuts]');
   await press(page, 'Add bonus');

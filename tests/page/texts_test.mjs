@@ -1,0 +1,64 @@
+// The page's words come from its text modules, so that all of them can be translated.
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { after, test } from 'node:test';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+// Node reads .js files as modules only below a package.json that says so.
+const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-texts-'));
+cpSync(fileURLToPath(new URL('../../web', import.meta.url)), folder, { recursive: true });
+writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');
+after(() => rmSync(folder, { recursive: true }));
+
+const load = name => import(pathToFileURL(path.join(folder, name)));
+
+Object.assign(globalThis, {
+  location: { search: '' },
+  localStorage: { getItem: () => null },
+  document: { documentElement: {} }
+});
+Object.defineProperty(globalThis, 'navigator', { value: { languages: [] } });
+
+const { loadParts, offerLanguages } = await load('components/language.js');
+const { translations } = await load('texts/translations.js');
+const { scoreText, versus, weekdayNames } = await load('words.js');
+
+function useLanguage(tag) {
+  location.search = `?language=${tag}`;
+  offerLanguages(translations);
+}
+
+test('a score is written home first, also in a shoot-out', () => {
+  useLanguage('en');
+  assert.equal(scoreText({ home: 12, away: 0 }), '12–0');
+  assert.equal(scoreText({ home: 1, away: 1, shootout_away: 3 }), '1–1 (0–3 pens)');
+});
+
+test('scores, pairings and weekdays follow the language', () => {
+  const samples = tag => {
+    useLanguage(tag);
+    return [scoreText({ home: 2, away: 1 }), versus('Ash', 'Bay'), weekdayNames().at(-1)];
+  };
+  assert.deepEqual(samples('en'), ['2–1', 'Ash v Bay', 'Sunday']);
+  assert.deepEqual(samples('de'), ['2:1', 'Ash – Bay', 'Sonntag']);
+});
+
+test('each text module of the signed-in pages exports only the part named after it', async () => {
+  const modules = readdirSync(path.join(folder, 'admin/texts'))
+    .map(file => [path.basename(file, '.js'), `admin/texts/${file}`])
+    .concat([['office', 'office/texts.js']]);
+  const parts = Object.fromEntries(modules.map(([part]) => [part, { part }]));
+  useLanguage('de');
+  await loadParts({ de: async () => ({ parts }) });
+  for (const [part, file] of modules) assert.deepEqual({ ...(await load(file)) }, { texts: { part } });
+});
+
+test('only text modules use English plurals and lists', () => {
+  const users = ['.', 'admin', 'office']
+    .flatMap(at => readdirSync(path.join(folder, at)).map(file => path.join(at, file)))
+    .filter(file => file.endsWith('.js'))
+    .filter(file => readFileSync(path.join(folder, file), 'utf8').includes('english_grammar.js'));
+  assert.deepEqual(users, ['office/texts.js']);
+});
