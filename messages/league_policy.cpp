@@ -147,7 +147,7 @@ std::string league_policy::tenant_of(std::string_view address) const {
 
 std::optional<phrase> league_policy::check_tenant(std::string_view tenant) const {
   static constexpr field_name account_league{"access.account-league",
-                                             "The league's key in the account name"};
+                                             "The league's key in the user name"};
   if (auto wrong = check_key(account_league, tenant))
     return wrong;
   if (pyramid_of(tenant) != tenant)
@@ -166,9 +166,9 @@ std::optional<phrase> league_policy::check_rights(const std::string& account, Ro
                   "A club official's or sponsor's account must belong to a league. Write its name "
                   "as LEAGUE/NAME.");
   if (role == OPERATOR && !tenant_of_account(account).empty())
-    return phrase(
-      "access.operator-in-league",
-      "An operator's account cannot belong to a league. Write its name without a league, as NAME.");
+    return phrase("access.operator-in-league",
+                  "A server administrator's account cannot belong to a league. Write its name "
+                  "without a league, as NAME.");
   if (auto wrong = check_teams(teams, role == TEAM_OWNER))
     return wrong;
   return check_sponsors(sponsors, role == SPONSOR);
@@ -216,21 +216,24 @@ std::optional<refusal> league_policy::check_consent(const Grant& who, const Mess
     return refusal{FORBIDDEN,
                    phrase("access.sale-needs-approval",
                           "Selling a player to a club outside the league needs an administrator's "
-                          "approval. Propose the transfer instead (transfer.propose).")};
+                          "approval. Offer the transfer instead{hint, api}.",
+                          {{"hint", " (transfer.propose)"}})};
   const auto* purchase = dynamic_cast<const TransferIn*>(&body);
   auto other = sale ? sale->to_team() : purchase ? purchase->from_team() : std::string{};
   if (who.role() == TEAM_OWNER && !other.empty() && !acts_for(who, pyramid_named_in(body), other))
-    return refusal{FORBIDDEN, phrase("access.transfer-needs-agreement",
-                                     "Both clubs must agree to a transfer. Propose it to {team, "
-                                     "team} instead (transfer.propose).",
-                                     {{"team", excerpt(other)}})};
+    return refusal{
+      FORBIDDEN,
+      phrase("access.transfer-needs-agreement",
+             "Both clubs must agree to a transfer. Offer it to {team, team} instead{hint, api}.",
+             {{"hint", " (transfer.propose)"}, {"team", excerpt(other)}})};
   const auto* deal = dynamic_cast<const SponsorUpdate*>(&body);
   if (who.role() == SPONSOR && deal
       && (deal->has_amount_per_season() || !deal->bonuses().empty() || deal->without_bonuses()
           || deal->has_start() || deal->has_end()))
     return refusal{FORBIDDEN, phrase("access.deal-needs-agreement",
                                      "Both sides must agree to change a sponsorship deal. Propose "
-                                     "the new terms instead (sponsor.propose).")};
+                                     "the new terms instead{hint, api}.",
+                                     {{"hint", " (sponsor.propose)"}})};
   return std::nullopt;
 }
 

@@ -26,6 +26,8 @@ const nameBy = nameIn => key => search(loadedData(), x => nameIn(x, key)) ?? key
 setPhraseRules({
   onLoaded: () => redraw(),
   kinds: {
+    // Advice for users of the API and the command line, such as the name of a field.
+    api: () => '',
     date: day,
     team: nameBy((x, key) => x.team === key && !x.player && !x.account && x.name),
     division: nameBy((x, key) => x.league === key && (x.league_name || (x.seasons && x.name))),
@@ -34,6 +36,11 @@ setPhraseRules({
     ground: nameBy((x, key) => x.ground_id === key && x.pitches && x.name)
   },
   general: [
+    {
+      code: 'error.no-permission',
+      pattern: 'You do not have permission to do this. Ask a league administrator for help.',
+      replaces: ['permission.out-of-scope', 'permission.wrong-role', 'permission.no-role']
+    },
     { code: 'error.overloaded', pattern: 'The server is busy. Try again in a few seconds.' },
     { code: 'error.unavailable', pattern: 'The server is not available. Try again shortly.' },
     {

@@ -74,10 +74,10 @@ std::optional<refusal> check_open_play_off(const state& now, const Fixture& fixt
   if (for_ever)
     return refusal{INVALID_ARGUMENT, play_off_needs_winner(now, fixture)};
   if (has_second_leg(now, fixture))
-    return refusal{CONFLICT,
-                   phrase("play-off.second-leg-played",
-                          "The second leg of {match} already has a result. Undo that result first.",
-                          {{"match", match_phrase(now.teams(), fixture)}})};
+    return refusal{
+      CONFLICT, phrase("play-off.second-leg-played",
+                       "The second leg of {match} already has a result. Remove that result first.",
+                       {{"match", match_phrase(now.teams(), fixture)}})};
   return std::nullopt;
 }
 

@@ -334,13 +334,14 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRemove& mes
     return tl::unexpected{*held};
   auto results = std::ranges::count_if(now.fixtures(), &Fixture::has_score);
   if (results > 0 && !message.with_results())
-    return refuse(
-      CONFLICT,
-      phrase("season.remove-with-results",
-             "The {season} season of {division} has {count, plural, one {# result} other {# "
-             "results}}. Undo the results or their import first, or confirm that they should be "
-             "removed too (with_results=true).",
-             {{"season", now.season()}, {"division", now.league_name()}, {"count", results}}));
+    return refuse(CONFLICT, phrase("season.remove-with-results",
+                                   "The {season} season of {division} has {count, plural, one {# "
+                                   "result} other {# results}}. Undo the results or their import "
+                                   "first, or confirm that they should be removed too{hint, api}.",
+                                   {{"hint", " (with_results=true)"},
+                                    {"season", now.season()},
+                                    {"division", now.league_name()},
+                                    {"count", results}}));
   decision<event> result;
   // Who was relegated plays again, unless the next season has moved the teams.
   if (now.next_season().empty())

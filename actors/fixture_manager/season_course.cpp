@@ -624,7 +624,7 @@ phrase nothing_changed() {
 
 phrase undo_result_first(const state& now, const Fixture& match) {
   return phrase(
-    "match.has-result", "{match} already has the result {score}. Undo the result first.",
+    "match.has-result", "{match} already has the result {score}. Remove the result first.",
     {{"match", match_phrase(now.teams(), match)}, {"score", score_phrase(match.score())}});
 }
 

@@ -127,7 +127,7 @@ decided<event> follow_deciders(const state& now, decision<event> result) {
   if (std::ranges::any_of(now.fixtures(), [](auto& x) { return x.play_off() && x.has_score(); }))
     return refuse(CONFLICT, phrase("play-off.would-change",
                                    "This would change the play-offs between {teams, list}, which "
-                                   "have already started. Undo the play-off results first.",
+                                   "have already started. Remove the play-off results first.",
                                    {{"teams", list_of(now, now.qualifiers())}}));
   event::Changed changed;
   for (auto& x : redrawn_play_offs(now, qualifiers))

@@ -201,7 +201,7 @@ decided<event> count_failure(const header& head) {
   return std::move(
     result.record(std::move(fact))
       .refuse_with(UNAUTHENTICATED,
-                   phrase("sign-in.wrong-password", "The account name or password is incorrect.")));
+                   phrase("sign-in.wrong-password", "The user name or password is incorrect.")));
 }
 
 AccountDetails details_of(const IdentityState& now, const std::string& account) {

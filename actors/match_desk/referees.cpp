@@ -30,10 +30,10 @@ decided<event> match_desk::decide(const state& now, const RefereeAppoint& messag
     return wait_for_season(now, message, head);
   if (!rules_of(now).referees())
     return refuse(
-      CONFLICT,
-      phrase("sheet.referees-off",
-             "Referee appointments are switched off in this division. An administrator can switch "
-             "them on in the options for match reports (rules.referees=true)."));
+      CONFLICT, phrase("sheet.referees-off",
+                       "Referee appointments are switched off in this division. An administrator "
+                       "can switch them on under \"Match reports, cards and referees\"{hint, api}.",
+                       {{"hint", " (rules.referees=true)"}}));
   auto found = find_match(now, message.number());
   if (!found)
     return tl::unexpected{found.error()};

@@ -197,7 +197,8 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
     return refuse(CONFLICT,
                   phrase("sheet.line-ups-off",
                          "Line-ups are switched off in this division. An administrator can switch "
-                         "them on in the options for match reports (rules.line_ups=true)."));
+                         "them on under \"Match reports, cards and referees\"{hint, api}.",
+                         {{"hint", " (rules.line_ups=true)"}}));
   auto found = find_match_of(now, message.number(), message.team());
   if (!found)
     return tl::unexpected{found.error()};
@@ -253,7 +254,8 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
     return refuse(CONFLICT,
                   phrase("sheet.cards-off",
                          "Recording cards is switched off in this division. An administrator can "
-                         "switch it on in the options for match reports (rules.cards=true)."));
+                         "switch it on under \"Match reports, cards and referees\"{hint, api}.",
+                         {{"hint", " (rules.cards=true)"}}));
   if (auto wrong = check_cards(fixture, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.has_score())
@@ -349,10 +351,11 @@ decided<event> match_desk::decide(const state& now, const PlayerRegister& messag
   if (!now.known())
     return wait_for_season(now, message, head);
   if (!rules_of(now).registration())
-    return refuse(
-      CONFLICT, phrase("sheet.registration-off",
-                       "Player registration is switched off in this division. An administrator can "
-                       "switch it on in the options for match reports (rules.registration=true)."));
+    return refuse(CONFLICT,
+                  phrase("sheet.registration-off",
+                         "Player registration is switched off in this division. An administrator "
+                         "can switch it on under \"Match reports, cards and referees\"{hint, api}.",
+                         {{"hint", " (rules.registration=true)"}}));
   std::vector<Registration> wanted;
   for (auto& x : message.players()) {
     if (auto wrong = check_key(field_names::player_key, x.player()))

@@ -28,8 +28,8 @@ tl::expected<std::string, refusal> key_of_next_season(const RolloverRequest& req
       return refuse(INVALID_ARGUMENT,
                     phrase("rollover.season-needs-name",
                            "The season after \"{season}\" cannot be named automatically. Enter a "
-                           "name for it (next_season), such as 2027-28.",
-                           {{"season", excerpt(request.season())}}));
+                           "name for it{hint, api}, such as 2027-28.",
+                           {{"hint", " (next_season)"}, {"season", excerpt(request.season())}}));
     const auto spans_years = label->text.find('-') != std::string::npos;
     const auto first = label->start_year + 1;
     return league::label_of_years(first, spans_years ? first + 1 : first).text;

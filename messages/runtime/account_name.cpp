@@ -6,9 +6,9 @@
 namespace touchline {
 
 std::optional<phrase> check_account(std::string_view account) {
-  constexpr field_name whole{"account.name", "The account name"};
+  constexpr field_name whole{"account.name", "The user name"};
   constexpr field_name last_part{"account.name-after-slash",
-                                 "The part of the account name after the slash"};
+                                 "The part of the user name after the slash"};
   auto slash = account.find('/');
   if (slash == std::string_view::npos)
     return check_key(whole, account);

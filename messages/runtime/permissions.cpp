@@ -73,12 +73,12 @@ std::optional<refusal> check_permission(const Grant& who, const message_info& wh
                                         const Message& body) {
   const auto& rules = policy();
   if (ends_own_office(who, body))
-    return refusal{FORBIDDEN,
-                   phrase("permission.self-lockout",
-                          "You cannot suspend your own account, change its role or send yourself "
-                          "an invitation, because you could lock everyone out. Ask another "
-                          "{operator, select, true {operator} other {administrator}} to do it.",
-                          {{"operator", who.role() == OPERATOR}})};
+    return refusal{
+      FORBIDDEN, phrase("permission.self-lockout",
+                        "You cannot suspend your own account, change its role or send yourself an "
+                        "invitation, because you could lock everyone out. Ask another {operator, "
+                        "select, true {server administrator} other {administrator}} to do it.",
+                        {{"operator", who.role() == OPERATOR}})};
   if (who.role() != OPERATOR && rules.acts_on_accounts(what) && is_about_operators(who, what, body))
     return refusal{FORBIDDEN, "Only an operator can use " + what.name + " for "
                                 + std::string{rules.operators_accounts()} + ". The account "

@@ -212,7 +212,7 @@ phrase request_sentence(const history_fact& fact) {
   return phrase("history.request-answered",
                 "The request from {team} to {postpone, select, true {postpone} other {rearrange}} "
                 "{match}{dated, select, true { for {date}} other {}} was {granted, select, true "
-                "{granted} other {declined}}",
+                "{approved} other {declined}}",
                 {team, match, postpone, dated, date, {"granted", request.state() == GRANTED}});
 }
 

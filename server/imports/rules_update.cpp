@@ -183,8 +183,9 @@ private:
       note(phrase("import.points-not-halved",
                   "The file does not say whether points are halved at the split, so teams keep all "
                   "their points. If your league halves them, the table and the champions may be "
-                  "wrong. In that case, import the file with points_halved (an HTTP parameter, or "
-                  "a field of split in the --rules file)."));
+                  "wrong. In that case, deduct the points under Discipline{hint, api}.",
+                  {{"hint", ", or import the file with points_halved (an HTTP parameter, or a "
+                            "field of split in the --rules file)"}}));
   }
 
   /// Where nobody has chosen the tie-breaks, the parts of teams that were level show them.

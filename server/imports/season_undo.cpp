@@ -181,7 +181,7 @@ private:
           && !actors::is_expelled(list.rules(), x.team())) {
         rules.add_expelled(x.team());
         out_.report.notes.push_back(phrase(
-          "import.undo-team-removed", "{team} has no matches left and is removed from the table.",
+          "import.undo-team-removed", "{team} have no matches left and are removed from the table.",
           {{"team", x.name()}}));
       }
     if (rules.expelled_size() > list.rules().expelled_size())

@@ -120,9 +120,10 @@ void serve_current_calendar(league_services& services, message_handler& messages
     if (!reply.ok() || !team.ParseFromString(reply.body))
       return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
     if (team.season().empty())
-      return x->refuse(wrong(NOT_FOUND, phrase("route.team-without-season",
-                                               "{team, team} has not been entered in a season yet.",
-                                               {{"team", excerpt(get->team())}})));
+      return x->refuse(
+        wrong(NOT_FOUND, phrase("route.team-without-season",
+                                "{team, team} have not been entered in a season yet.",
+                                {{"team", excerpt(get->team())}})));
     x->where.found = services.base.routes.find(number_of<FixtureListGet>);
     x->where.fields = {{"league", team.league()}, {"season", team.season()}};
     x->shown = calendar_of(services, get->team());

@@ -244,8 +244,11 @@ http_response run_import(nodes::league_access& league, const posted_file& file, 
     if (!update->report.questions.empty() && !file.is_preview)
       return response_of(problem_of(
         {CONFLICT,
-         update->report.questions.front()
-           + " Answer with the team parameter. Use preview=true to list all the questions."}));
+         phrase(
+           "import.question-unanswered", "{question}{hint, api}",
+           {{"question", update->report.questions.front()},
+            {"hint",
+             " Answer with the team parameter. Use preview=true to list all the questions."}})}));
     nodes::add_clash_notes(league, *update, file.is_preview);
     if (first.empty())
       first = path_of(*update);

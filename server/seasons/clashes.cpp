@@ -51,7 +51,7 @@ phrase clash_sentence(const Clash& clash, const phrase& subject) {
   const auto matches = matches_in_words(clash);
   switch (clash.kind()) {
     case TEAM_CLASH:
-      return phrase("clash.team", "{team} has {count} matches on {date, date}: {matches, list}.",
+      return phrase("clash.team", "{team} have {count} matches on {date, date}: {matches, list}.",
                     {{"team", subject},
                      {"count", clash.matches_size()},
                      {"date", clash.date()},

@@ -36,7 +36,7 @@ constexpr int64_t noon = 1'700'000'000'000;
 const std::string proof(actors::proof_bytes, 'p');
 const std::string wrong_proof(actors::proof_bytes, 'w');
 const std::string new_proof(actors::proof_bytes, 'n');
-const std::string wrong_password = "unauthenticated: The account name or password is incorrect.";
+const std::string wrong_password = "unauthenticated: The user name or password is incorrect.";
 const std::string used_invitation = "conflict: This invitation has already been used or is no "
                                     "longer valid. Ask an administrator for a new one.";
 const std::string bad_token

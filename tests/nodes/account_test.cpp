@@ -278,7 +278,7 @@ BOOST_AUTO_TEST_CASE(wrong_passwords_are_counted_whatever_process_they_were_give
   program.make("en/jane", {"--role", "viewer"});
   for (int i = 0; i < 3; ++i)
     BOOST_TEST(program.refusal({"account", "login", "en/jane"}, wrong_password + '\n')
-               == "touchline: The account name or password is incorrect.\n");
+               == "touchline: The user name or password is incorrect.\n");
   auto shown = program({"account", "show", "en/jane"});
   BOOST_TEST(contains(shown.out, "\"from\": \"command line\""), shown.out);
   BOOST_TEST(contains(shown.out, "\"failures\": 3"), shown.out);

@@ -6,8 +6,9 @@ import { abortAfter } from './timeout.js';
 /**
  * @typedef {object} PhraseRules
  * @property {import('./phrase_format.js').Kinds} kinds
- * @property {import('./phrase_format.js').Phrase[]} general Replace the text of an error that has
- *   no phrase of its own. Their codes are "error." and the error's code.
+ * @property {(import('./phrase_format.js').Phrase & {replaces?: string[]})[]} general Replace the
+ *   text of an error that has no phrase of its own. Their codes are "error." and the error's code.
+ *   `replaces` lists the codes of phrases that are too technical for the page.
  * @property {() => void} [onLoaded] Called when a language's patterns have arrived.
  */
 
@@ -59,7 +60,9 @@ export function phraseText(phrase, fallback = '') {
  */
 export const problemText = problem =>
   phraseText(
-    problem.phrase ?? rules.general.find(x => x.code === `error.${problem.code}`),
+    rules.general.find(x => x.replaces?.includes(problem.phrase?.code ?? '')) ??
+      problem.phrase ??
+      rules.general.find(x => x.code === `error.${problem.code}`),
     problem.detail
   );
 

@@ -113,7 +113,7 @@ export const texts = translated('discipline', {
     awarded: count =>
       `${many(count, 'remaining match', 'remaining matches')} will be awarded to the opponents.`,
     byRules: (played, open) =>
-      `They have played ${played} of ${matches(played + open)}. The rules decide whether these stand.`,
+      `They have played ${played} of ${matches(played + open)}. The rules decide whether these results stand.`,
     renamed: (from, to) => `${from} is renamed ${to}, and keeps its results and fixtures.`,
     continues: team => `${team} keeps its results and fixtures.`,
     squads: 'Players stay in their squads. Register them with the merged team afterwards.'

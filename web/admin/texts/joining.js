@@ -36,7 +36,7 @@ export const texts = translated('joining', {
   separate: 'Separate',
   separateLeague: name => `Separate ${name}`,
   confirmSeparate: name =>
-    `Make ${name} a separate league again? Administrators will lose access to the other league.`,
+    `Make ${name} a separate league again? The administrators of each league will lose access to the other.`,
   separated: name => `${name} is a separate league again.`,
   visibility: {
     title: 'Public pages',
