@@ -45,10 +45,30 @@ test('scores, pairings and weekdays follow the language', () => {
   assert.deepEqual(samples('de'), ['2:1', 'Ash – Bay', 'Sonntag']);
 });
 
+const modules = readdirSync(path.join(folder, 'admin/texts'))
+  .map(file => [path.basename(file, '.js'), `admin/texts/${file}`])
+  .concat([['office', 'office/texts.js']]);
+
+/** The name and type of every text, such as "match.title string". */
+const outlineOf = (texts, prefix = '') =>
+  Object.entries(texts)
+    .flatMap(([name, x]) =>
+      typeof x === 'object' ? outlineOf(x, `${prefix}${name}.`) : `${prefix}${name} ${typeof x}`
+    )
+    .sort();
+
+test('German has every text that English has, and no other', async () => {
+  const { phrases, ...german } = translations.de;
+  assert.ok(phrases);
+  assert.deepEqual(outlineOf(german), outlineOf(translations.en));
+  const english = {};
+  // The query keeps these copies apart from those that the next test loads.
+  for (const [part, file] of modules)
+    english[part] = (await import(`${pathToFileURL(path.join(folder, file))}?english`)).texts;
+  assert.deepEqual(outlineOf((await load('texts/german/parts.js')).parts), outlineOf(english));
+});
+
 test('each text module of the signed-in pages exports only the part named after it', async () => {
-  const modules = readdirSync(path.join(folder, 'admin/texts'))
-    .map(file => [path.basename(file, '.js'), `admin/texts/${file}`])
-    .concat([['office', 'office/texts.js']]);
   const parts = Object.fromEntries(modules.map(([part]) => [part, { part }]));
   useLanguage('de');
   await loadParts({ de: async () => ({ parts }) });

@@ -80,5 +80,5 @@ export function requestText(names, { team, postponed, date, time, ground, reason
   const sentence = postponed
     ? texts.tasks.asksToPostpone(name)
     : texts.tasks.asks(name, date && dayOfSeason(date), time, ground);
-  return reason ? `${sentence} “${reason}”` : sentence;
+  return reason ? `${sentence} “${reason}”${/[.!?]$/u.test(reason) ? '' : '.'}` : sentence;
 }

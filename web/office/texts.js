@@ -22,7 +22,7 @@ export const texts = translated('office', {
     table: 'Table',
     scorers: 'Scorers',
     office: 'More',
-    short: { teams: 'Teams' },
+    short: { weekend: 'This week', teams: 'Teams' },
     help: {
       people: 'Club officials, referees and invitations',
       discipline: 'Deductions, suspensions and fines',

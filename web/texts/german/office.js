@@ -25,7 +25,7 @@ export const office = {
     table: 'Tabelle',
     scorers: 'Torjäger',
     office: 'Mehr',
-    short: { teams: 'Teams' },
+    short: { weekend: 'Woche', teams: 'Teams' },
     help: {
       people: 'Vereinsvertreter, Schiedsrichter und Einladungen',
       discipline: 'Punktabzüge, Sperren und Geldstrafen',
