@@ -200,7 +200,7 @@ outcome checker::read_metas() {
     const std::string_view view{bytes.data(), bytes.size()};
     const auto header = load<page_header>(view);
     if (header.number != number || header.flags != page_kind::meta)
-      return damaged(number, "it is no LMDB meta page");
+      return damaged(number, "it is not an LMDB meta page");
     metas_[number] = load<meta_record>(view, sizeof(page_header));
     if (auto done = check_meta(number, metas_[number]); !done)
       return done;

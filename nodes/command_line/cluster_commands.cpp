@@ -296,7 +296,7 @@ void add_certs(CLI::App& app, std::function<int()>& chosen) {
                    + " shell`, such as operator (default: none)")
     ->check(CLI::IsMember(account_roles()));
   certs->add_option("--cluster", request.cluster,
-                    "Cluster name (default: the name in the existing CA, or trial)");
+                    "Cluster name (default: the name in the existing CA, otherwise \"trial\")");
   certs
     ->add_option("--days", request.days,
                  "Number of days that the certificates are valid (default: 365)")

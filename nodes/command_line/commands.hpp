@@ -14,8 +14,8 @@ namespace touchline::nodes {
 
 /// Of the option `--accept-loss`.
 inline constexpr const char* accept_loss_help
-  = "Start this once even though acknowledged writes are missing from the data directory. On a "
-    "cluster node, this also resolves a conflict in favour of the majority";
+  = "Start even though acknowledged writes are missing from the data directory. On a cluster node, "
+    "this also resolves a conflict in favour of the majority. Use it for one start only";
 
 /// Sends one message of the catalogue, its fields given as name=value (JSON for parts that are no
 /// plain text), and prints the answer as JSON. With a token it is sent as the token's account, else

@@ -56,7 +56,7 @@ std::optional<bool> check_records(common_options options, std::optional<connecti
   auto found = check_reading(**store);
   if (!found)
     return failed(found.error());
-  std::cout << "Records: " << found->records << " of "
+  std::cout << "Records: " << found->records << " in "
             << counted(found->entities, "entity", "entities") << ", "
             << (found->unreadable == 0 ? "all readable"
                                        : std::to_string(found->unreadable) + " unreadable")

@@ -354,9 +354,11 @@ std::vector<command> record_family() {
      {},
      {limit},
      "List messages that could not be handled",
-     "A message becomes a dead letter if its handler fails three times in a row, or if one entity\n"
-     "rejects it from another. Fix the cause and run `dead-letters retry ID`, or discard the\n"
-     "message with `dead-letters drop ID`.",
+     "A message becomes a dead letter if its handler fails three times in a row, or if it was "
+     "sent\n"
+     "by another entity and is rejected. Fix the cause and run `dead-letters retry ID`, or "
+     "discard\n"
+     "the message with `dead-letters drop ID`.",
      "dead-letters",
      nullptr,
      list_letters},

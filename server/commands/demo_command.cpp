@@ -63,8 +63,9 @@ int run_demo(const std::string& listen) {
     return fail(address.error());
   page.server.listen = *address;
   if (front::check_exposure(page))
-    return fail("The demo's password is public, so it listens only on this machine. Use an address "
-                "such as 127.0.0.1:8080.");
+    return fail(
+      "The demo's password is public, so the demo listens only on this machine. Use an address "
+      "such as 127.0.0.1:8080.");
   std::error_code failed;
   auto directory
     = (std::filesystem::temp_directory_path(failed) / "touchline-demo-XXXXXX").string();

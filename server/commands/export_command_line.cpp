@@ -11,7 +11,7 @@ void add_export_command(CLI::App& app, arguments& args, chosen_command& chosen) 
   auto* command = app.add_subcommand("export", "Export the events of all seasons to a file");
   command->footer(
     "Writes committed events in the order in which they were handled, in the format of the API's "
-    "live events but with all their facts. The same data always gives the same file.\n"
+    "live events but with all fields included. The same data always gives the same file.\n"
     "The file appears only once it is complete. Only its owner can read it, even with --public. To "
     "publish it, change its permissions or redirect standard output.");
   command->add_option("FILE", what->file, "Output file, or - for standard output")->required();

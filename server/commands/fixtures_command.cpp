@@ -223,8 +223,7 @@ void add_fixtures_command(CLI::App& app, chosen_command& chosen) {
   fixtures->require_subcommand(1);
   auto* command = fixtures->add_subcommand(
     "generate", "Generate a fixture list, or solve a RobinX timetabling instance");
-  command->footer(
-    "The exit status is 1 if the best fixture list found breaks a rule that must be kept.");
+  command->footer("The exit status is 1 if the best fixture list found breaks a mandatory rule.");
   command
     ->add_option("FILE", what->file,
                  "Scheduling rules, one per line, or a RobinX instance; - for standard input")

@@ -47,7 +47,7 @@ void add_record_rules(application& app) {
   app.extend<nodes::flow_parts>(std::make_shared<league_flow_parts>());
   app.extend<nodes::input_rules>(std::make_shared<nodes::league_input_rules>());
   app.extend<nodes::tenant_option>(std::make_shared<nodes::tenant_option>(
-    nodes::tenant_option{"league", "Only this league, with all its divisions",
+    nodes::tenant_option{"league", "Restore only this league, with all its divisions",
                          [](std::string_view league) { return std::string{pyramid_of(league)}; }}));
 }
 

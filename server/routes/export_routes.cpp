@@ -17,7 +17,9 @@ namespace json_schema {
 namespace {
 
 json positions_schema() {
-  auto round = object_of({{"name", text()}, {"results", number()}, {"fixtures", number()}});
+  auto round = object_of({{"name", text()},
+                          {"results", number("The number of results in the round.")},
+                          {"fixtures", number("The number of matches in the round.")}});
   auto team
     = object_of({{"team", text()},
                  {"name", text()},

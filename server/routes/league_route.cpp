@@ -34,7 +34,17 @@ std::optional<problem> check_administers_joined(nodes::league_access& access, co
 const char* parameter_text(const google::protobuf::FieldDescriptor& field) {
   if (field.name() == "pyramid")
     return "The league's key";
-  return field.name() == "season" ? "The season's key, such as 2026-27" : "See the route's summary";
+  if (field.name() == "season")
+    return "The season's key, such as 2026-27";
+  if (field.name() == "league")
+    return "Only entries about the division with this key";
+  if (field.name() == "before")
+    return "The value of `next` from the previous page";
+  if (field.name() == "limit")
+    return "The maximum number of entries, from 1 to 200. The default is 100.";
+  if (field.name() == "kinds")
+    return "Only entries of these kinds, such as FINE,SUSPENSION";
+  return "See the route's summary";
 }
 
 route_description describe_league_route(const league_route& route,

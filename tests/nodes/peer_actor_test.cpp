@@ -148,7 +148,7 @@ BOOST_AUTO_TEST_CASE(a_question_is_given_up_in_its_time_also_after_a_slow_handsh
   std::string text;
   owner->request(connection, std::chrono::seconds{10}, peer_request{})
     .receive([&](const Reply& x) { text = x.text(); }, [](const caf::error&) {});
-  BOOST_TEST(text == "node 2 did not respond in time.");
+  BOOST_TEST(text == "The request to node 2 timed out.");
   owner->send_exit(connection, caf::exit_reason::user_shutdown);
   owner->wait_for(connection);
 }

@@ -35,7 +35,7 @@ test('the data directory of the first release is understood and not changed', ()
   assert.ok(before.length);
   const { status, stdout, stderr } = check('--data-dir', data);
   assert.equal(status, 0, stdout + stderr);
-  assert.match(stdout, /^Records: \d{3,} of \d+ entities, all readable\.$/m);
+  assert.match(stdout, /^Records: \d{3,} in \d+ entities, all readable\.$/m);
   assert.match(stdout, /can use this configuration and data\.$/m);
   assert.deepEqual(contentOf(data), before);
 });
@@ -46,7 +46,7 @@ test('of a cluster the configuration is read too', () => {
   const config = path.join(data, 'cluster.conf');
   const { status, stdout, stderr } = check('--config', config);
   assert.equal(status, 0, stdout + stderr);
-  assert.match(stdout, /^Cluster [^]*^Records: \d{3,} of/m);
+  assert.match(stdout, /^Cluster [^]*^Records: \d{3,} in/m);
   assert.deepEqual(contentOf(data), before);
 
   writeFileSync(config, readFileSync(config, 'utf8').replace('name =', 'nmae ='));

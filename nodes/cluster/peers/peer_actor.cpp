@@ -297,7 +297,7 @@ void peer_actor::forward(const caf::message& content) {
       !why.empty()) {
     refuse(from, head,
            {UNSUPPORTED,
-            who_.name() + " runs an older version, which " + why + ". Upgrade that node first."});
+            "The older version on " + who_.name() + ' ' + why + ". Upgrade that node first."});
     return;
   }
   wire_message x{head, number, body_of_message(content)->SerializeAsString()};
@@ -622,7 +622,8 @@ void peer_actor::expire() {
       ++at;
       continue;
     }
-    at->second.promise.deliver(failed(UNAVAILABLE, who_.name() + " did not respond in time."));
+    at->second.promise.deliver(
+      failed(UNAVAILABLE, "The request to " + who_.name() + " timed out."));
     at = requests_.erase(at);
   }
   // Also before it is active: a handshake may take longer than a tick.

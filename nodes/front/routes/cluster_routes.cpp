@@ -12,7 +12,7 @@ namespace {
 
 json replica_schema() {
   return object_of({{"partition", number()},
-                    {"role", text()},
+                    {"role", text("The replica's role, such as leader or follower.")},
                     {"term", number()},
                     {"leader", number("The ID of the leader, or 0 if there is none.")},
                     {"first_index", number()},
@@ -28,7 +28,8 @@ json replica_schema() {
 }
 
 json nodes_schema() {
-  const auto troubles = list_of(object_of({{"kind", text()}, {"text", text()}}));
+  const auto troubles
+    = list_of(object_of({{"kind", text("The kind of problem.")}, {"text", text()}}));
   auto node = object_of({{"node", number()},
                          {"address", text()},
                          {"state", text()},
@@ -64,7 +65,7 @@ json partitions_schema() {
 
 json actors_schema() {
   auto actor = object_of({{"address", text()},
-                          {"kind", text()},
+                          {"kind", text("The kind of entity.")},
                           {"node", number()},
                           {"partition", number()},
                           {"passive", flag()},
@@ -72,7 +73,7 @@ json actors_schema() {
                           {"mailbox", number()},
                           {"handled", number()},
                           {"restarts", number()},
-                          {"position", number()},
+                          {"position", number("The position of the entity's last record.")},
                           {"idle_ms", number()}});
   return object_of(
     {{"actors", list_of(std::move(actor))},
@@ -83,9 +84,11 @@ json actors_schema() {
 }
 
 json supervisors_schema() {
-  auto kind = object_of({{"kind", text()}, {"active", number()}, {"restarts", number()}});
+  auto kind = object_of({{"kind", text("The kind of entity.")},
+                         {"active", number("The number of entities in memory.")},
+                         {"restarts", number()}});
   auto partition = object_of({{"partition", number()},
-                              {"running", flag()},
+                              {"running", flag("Whether the partition is running.")},
                               {"restarts", number()},
                               {"entity_restarts", number()},
                               {"up_ms", number()},
@@ -105,7 +108,7 @@ json dead_letters_schema() {
                            {"message", text()},
                            {"from", text()},
                            {"command", text()},
-                           {"flow", text()},
+                           {"flow", text("The ID of the flow.")},
                            {"deadline_ms", number()},
                            {"error", text()},
                            {"attempts", number()}});
@@ -122,7 +125,7 @@ json flows_schema() {
     open[name] = text();
   open["deadline_ms"] = number();
   auto flow = object_of({{"id", text()},
-                         {"flow", text()},
+                         {"flow", text("The name of the flow.")},
                          {"parts", list_of(text())},
                          {"message", text()},
                          {"state", text()},

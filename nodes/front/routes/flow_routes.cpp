@@ -31,7 +31,7 @@ json flow_schema() {
                                   {"from", text()},
                                   {"cause", number("The index of the step that caused this one.")},
                                   {"handled_ms", number()},
-                                  {"node", text()},
+                                  {"node", text("The node that handled the message.")},
                                   {"dead_letter", text()}}))}});
 }
 
