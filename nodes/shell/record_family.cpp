@@ -354,11 +354,9 @@ std::vector<command> record_family() {
      {},
      {limit},
      "List messages that could not be handled",
-     "A message becomes a dead letter if its handler fails three times in a row, or if it was "
-     "sent\n"
-     "by another entity and is rejected. Fix the cause and run `dead-letters retry ID`, or "
-     "discard\n"
-     "the message with `dead-letters drop ID`.",
+     "A message becomes a dead letter if its handler fails three times in a row, or if another\n"
+     "entity sent it and it is rejected. Fix the cause and run `dead-letters retry ID`, or\n"
+     "discard the message with `dead-letters drop ID`.",
      "dead-letters",
      nullptr,
      list_letters},

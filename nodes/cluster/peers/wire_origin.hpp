@@ -27,7 +27,7 @@ void add_origin(const origin& by, std::string& body);
 origin take_origin(google::protobuf::Message& body);
 
 /// Why a node of `revision` must not get this message, as the words that follow "The older version
-/// which "; empty when it may.
+/// on node 2 "; empty when it may.
 std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
                                bool is_command);
 
