@@ -25,9 +25,9 @@ phrase late_teams() {
 
 answer sent_to_another_node(const answer& x) {
   caf::byte_buffer bytes;
-  caf::binary_serializer sink{bytes};
+  caf::binary_serializer sink{nullptr, bytes};
   BOOST_TEST_REQUIRE(sink.apply(x));
-  caf::binary_deserializer source{bytes};
+  caf::binary_deserializer source{nullptr, bytes};
   answer out;
   BOOST_TEST_REQUIRE(source.apply(out));
   return out;
