@@ -1,0 +1,60 @@
+// The tasks of docs/guide/secretary.md that start from an empty server.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { sees } from '../new_league/secretary.mjs';
+import { RealFront } from '../page/real_front.mjs';
+import { inDays, visitor } from './league.mjs';
+import { fill, open, picture, press, read, valueOf } from './reader.mjs';
+
+const teams = `Division One
+Red Lion - The Rec
+Ash Rovers
+Elm Town
+
+Division Two
+Red Lion Reserves
+Oakwood
+White Hart`;
+
+async function createLeague(page) {
+  await fill(page, {
+    'First date': inDays(7),
+    'Last date': inDays(150),
+    'Match day': 'Sunday',
+    'Kick-off': '10:30',
+    'Anyone can see tables and fixtures': true
+  });
+  await press(page, 'Draft fixtures', 'Create league');
+  await page.waitForURL('**/schedule');
+}
+
+test('the first account sets up two leagues, joins them and separates them', async t => {
+  const front = new RealFront('guide');
+  t.after(() => front.stop());
+  await front.start();
+  const page = await visitor(await front.firstLink());
+  assert.notEqual(await valueOf(page, 'Set-up code'), '');
+  await fill(page, { 'Your name': 'Pat Morgan', 'User name': 'pat', 'New password': 'a whole sentence' });
+  await press(page, 'Create account');
+
+  await read(page, 'New league');
+  await fill(page, { 'League name': 'Millbrook Veterans League', 'Divisions and teams': 'Ash\nBay\nFir\nYew' });
+  await createLeague(page);
+  await open(page, 'Settings', 'New league');
+  await fill(page, { 'League name': 'Millbrook Sunday League', 'Divisions and teams': teams });
+  await read(page, 'Promotion and relegation', 'Clubs with several teams', 'Shared grounds');
+  await picture(page, 'new-league');
+  await createLeague(page);
+  await sees(await visitor(`${front.base}/league/millbrook-sunday-league.2`), 'Red Lion Reserves');
+
+  await open(page, 'Settings', 'Join another league');
+  await fill(page, {
+    League: { index: 1 },
+    'Division name': 'Division Three',
+    'Position in the league': 'Below Division Two'
+  });
+  await press(page, 'Join leagues');
+  await sees(page, 'Millbrook Sunday League now includes Division Three.');
+  await press(page, 'Separate');
+  await sees(page, 'is a separate league again.');
+});

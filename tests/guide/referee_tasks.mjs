@@ -1,0 +1,66 @@
+// docs/guide/referee.md, and what the secretary does about referees.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { sees, tap } from '../new_league/secretary.mjs';
+import { accounts } from './demo.mjs';
+import { addGoals, demo, matches, scoreOf, secretary, stored } from './league.mjs';
+import { fill, open, picture, press, read } from './reader.mjs';
+
+async function myMatches() {
+  const page = await demo.phone(accounts.referee, demo.address);
+  await open(page, 'My matches');
+  return page;
+}
+
+test('a referee reports a match with a card and a note, which the secretary reads', async () => {
+  const page = await myMatches();
+  const card = page.locator('.report').first();
+  const title = await card.locator('h2').innerText();
+  await addGoals(card, 2, 1);
+  await picture(page, 'referee');
+  await press(card, 'Continue with 2–1');
+  await read(card, 'Cards');
+  await card.getByLabel('Player', { exact: true }).selectOption({ index: 3 });
+  await card.getByLabel('Card', { exact: true }).selectOption({ label: 'Red' });
+  await press(card, 'Add card');
+  await fill(card, { 'Notes for the league (optional)': 'No corner flags.' });
+  await press(card, 'Send report');
+  const match = (await matches()).find(x => x.title === title);
+  await stored(match, x => scoreOf(x) === '2–1');
+
+  await page.locator('.match-report').waitFor({ state: 'detached' });
+  await press(page, 'Match report');
+  await fill(page, { 'Notes for the league (optional)': 'No corner flags or nets.' });
+  await press(page, 'Send report');
+  const admin = await secretary();
+  await open(admin, 'This week');
+  const task = admin.locator('.task', { hasText: 'No corner flags or nets.' });
+  await press(task, 'Mark as read');
+  await task.waitFor({ state: 'detached' });
+  await open(admin, 'Discipline');
+  await sees(admin, '1 of 1 match left');
+});
+
+test('a referee accepts an appointment and then declines it, and the secretary is told', async () => {
+  const page = await myMatches();
+  await press(page, 'Accept appointment');
+  await read(page, 'Accepted');
+  await press(page, 'Decline');
+  const admin = await secretary();
+  await open(admin, 'This week');
+  await admin.locator('.task', { hasText: 'Chris Bell cannot referee' }).waitFor();
+});
+
+test('the secretary appoints a referee', async () => {
+  const admin = await secretary();
+  await open(admin, 'This week');
+  await tap(admin, 'Next week');
+  const row = admin.locator('.entry').last();
+  await press(row, 'Appoint referee');
+  await fill(row, { Referee: 'Chris Bell' });
+  const home = await row.locator('.entry-team.home > span').last().innerText();
+  const page = await myMatches();
+  const card = page.locator('.report', { hasText: `${home} v` }).last();
+  await read(card, 'Accept appointment');
+  assert.match(await card.innerText(), /10:30/u);
+});
