@@ -204,10 +204,11 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
   if (message.how() != WITHOUT_RESULT)
     for (auto& x : now.teams())
       if (!has_played(x.team()))
-        return refuse(CONFLICT, phrase("season.team-has-not-played",
-                                       "{team} have not played yet, so there cannot be a final "
-                                       "table. Withdraw them first, or declare the season void.",
-                                       {{"team", x.name()}}));
+        return refuse(CONFLICT,
+                      phrase("season.team-has-not-played",
+                             "{team} have not played yet, so there cannot be a final "
+                             "table. Withdraw them first, or end the season without final tables.",
+                             {{"team", x.name()}}));
   auto rules = now.rules();
   rules.set_ending(message.how());
   rules.set_ending_reason(message.reason());
