@@ -75,7 +75,7 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> start_when_there_is_room(
     if (node || node.error().code != DISK_FULL)
       return node;
     if (is_first)
-      spdlog::error("waiting for free disk space: {}", node.error().text);
+      spdlog::error("waiting until the disk has free space: {}", node.error().text);
     manager.look(true, true);
     if (signals.wait(retry_ms))
       return nullptr;
