@@ -50,4 +50,14 @@ ChangedMatches as_told(const google::protobuf::RepeatedPtrField<ChangedMatch>& m
   return result;
 }
 
+phrase reason_not_one_line() {
+  return phrase("season.reason-not-one-line",
+                "The reason must be a single line, without control characters.");
+}
+
+phrase reason_too_long() {
+  return phrase("season.reason-too-long", "The reason can be at most {most} characters long.",
+                {{"most", max_reason_code_points}});
+}
+
 } // namespace touchline::actors

@@ -15,6 +15,12 @@ namespace touchline::actors {
 /// The longest reason of a decision, in Unicode code points.
 inline constexpr size_t max_reason_code_points = 300;
 
+/// A reason is longer than `max_reason_code_points`.
+phrase reason_too_long();
+
+/// A reason has control characters.
+phrase reason_not_one_line();
+
 /// What is wrong with the reason and the date of a decision, if anything; both may be empty.
 std::optional<phrase> check_decision(const std::string& reason, const std::string& date);
 

@@ -28,4 +28,9 @@ std::optional<phrase> check_scorers(const Fixture& fixture, const Score& score,
   return std::nullopt;
 }
 
+phrase too_many_goals() {
+  return phrase("result.too-many-goals", "Enter a score of 0 to {most} goals for each team.",
+                {{"most", max_goals}});
+}
+
 } // namespace touchline::actors

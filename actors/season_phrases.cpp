@@ -1,7 +1,5 @@
 #include "actors/season_phrases.hpp"
 
-#include "actors/match_values.hpp"
-#include "actors/scorers.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -79,11 +77,6 @@ phrase match_number_missing() {
   return phrase("match.number-missing", "Give the number of the match.");
 }
 
-phrase too_many_goals() {
-  return phrase("result.too-many-goals", "Enter a score of 0 to {most} goals for each team.",
-                {{"most", max_goals}});
-}
-
 phrase not_a_date(const std::string& text) {
   return phrase("calendar.invalid-date", "\"{text}\" is not a valid date. Write it as YYYY-MM-DD.",
                 {{"text", excerpt(text)}});
@@ -93,16 +86,6 @@ phrase dates_reversed(const std::string& first, const std::string& last) {
   return phrase("calendar.dates-reversed",
                 "The end date, {last, date}, is before the start date, {first, date}.",
                 {{"first", first}, {"last", last}});
-}
-
-phrase reason_too_long() {
-  return phrase("season.reason-too-long", "The reason can be at most {most} characters long.",
-                {{"most", max_reason_code_points}});
-}
-
-phrase reason_not_one_line() {
-  return phrase("season.reason-not-one-line",
-                "The reason must be a single line, without control characters.");
 }
 
 phrase changed_by_someone_else(const phrase& name) {

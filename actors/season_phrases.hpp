@@ -36,20 +36,11 @@ phrase no_such_request(const std::string& season, uint32_t request);
 /// A command about one match does not say which.
 phrase match_number_missing();
 
-/// A score has more than `max_goals` for one team.
-phrase too_many_goals();
-
 /// A text is not a date in the form YYYY-MM-DD.
 phrase not_a_date(const std::string& text);
 
 /// A period ends before it starts.
 phrase dates_reversed(const std::string& first, const std::string& last);
-
-/// A reason is longer than `max_reason_code_points`.
-phrase reason_too_long();
-
-/// A reason has control characters.
-phrase reason_not_one_line();
 
 /// The sender of a command saw an earlier revision of `name`.
 phrase changed_by_someone_else(const phrase& name);

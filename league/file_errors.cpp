@@ -1,7 +1,6 @@
 #include "league/file_errors.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/text_table.hpp"
 
 namespace touchline::league {
 
@@ -47,13 +46,6 @@ phrase name_problem(std::string_view what, std::string_view name) {
 phrase not_a_string(std::string_view field, const phrase& found) {
   return phrase("file.not-a-string", "{field} must be a string, but is {found}.",
                 {{"field", field}, {"found", found}});
-}
-
-phrase too_many_cells() {
-  return phrase(
-    "file.too-many-cells",
-    "The file has more than {most} cells. Remove everything except the season's matches.",
-    {{"most", max_table_cells}});
 }
 
 phrase more_items(std::size_t count) {

@@ -25,8 +25,6 @@ phrase name_problem(std::string_view what, std::string_view name);
 /// A JSON field holds `found` ("a number") instead of a string.
 phrase not_a_string(std::string_view field, const phrase& found);
 
-phrase too_many_cells();
-
 /// Ends a list that is cut short: "3 more".
 phrase more_items(std::size_t count);
 

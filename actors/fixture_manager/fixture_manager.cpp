@@ -65,18 +65,23 @@ std::optional<phrase> check_fixture(const Fixture& x, const team_refs& teams) {
                   "The date of match {number}, \"{text}\", is not valid. Write it as YYYY-MM-DD.",
                   {{"number", x.number()}, {"text", excerpt(x.date())}});
   if (x.has_score())
-    return "Match " + std::to_string(x.number())
-           + " has a score. Leave it out, and enter the result with result.create.";
+    return phrase(
+      "match.listed-with-score",
+      "Match {number} has a score. Leave it out, and enter the result with result.create.",
+      {{"number", x.number()}});
   if (x.play_off())
-    return "Match " + std::to_string(x.number())
-           + " is a play-off. Leave it out: play-offs are added automatically when the league "
-             "matches are over.";
+    return phrase("match.listed-play-off",
+                  "Match {number} is a play-off. Leave it out: play-offs are added automatically "
+                  "when the league matches are over.",
+                  {{"number", x.number()}});
   if (x.decider())
-    return "Match " + std::to_string(x.number()) + " is a decider. Add it with fixture.add.";
+    return phrase("match.listed-decider", "Match {number} is a decider. Add it with fixture.add.",
+                  {{"number", x.number()}});
   if (x.state() != SCHEDULED)
-    return "Match " + std::to_string(x.number()) + " is " + FixtureState_Name(x.state())
-           + ", but a fixture list can contain only scheduled matches. Change it afterwards with "
-             "fixture.update or result.create.";
+    return phrase("match.listed-not-scheduled",
+                  "Match {number} is {state}, but a fixture list can contain only scheduled "
+                  "matches. Change it afterwards with fixture.update or result.create.",
+                  {{"number", x.number()}, {"state", FixtureState_Name(x.state())}});
   if (auto wrong = check_venue(slot_of(x)))
     return wrong;
   return check_decision(x.reason(), {});
@@ -112,8 +117,10 @@ std::optional<phrase> check_given_fixtures(const FixtureListGenerate& message) {
   uint32_t number = 0;
   for (auto& x : message.fixtures()) {
     if (x.number() != ++number)
-      return "Matches must be numbered in order from 1, but match " + std::to_string(number)
-             + " in the list has the number " + std::to_string(x.number()) + ".";
+      return phrase("match.listed-out-of-order",
+                    "Matches must be numbered in order from 1, but match {position} in the list "
+                    "has the number {number}.",
+                    {{"position", number}, {"number", x.number()}});
     if (auto wrong = check_fixture(x, message.teams()))
       return wrong;
     if (auto wrong = met.add(x, message.teams()))
@@ -287,9 +294,12 @@ std::optional<phrase> check_promotion(const FixtureListGenerate& message, const 
                   "Play-offs must have 2, 4 or 8 teams, not {count}. Use 0 for no play-offs.",
                   {{"count", rules.play_offs()}});
   if (!rules.pyramid().empty() && rules.pyramid() != pyramid_of(message.league()))
-    return "The division " + message.league() + " belongs to the league "
-           + std::string{pyramid_of(message.league())} + ", but rules.pyramid is \""
-           + excerpt(rules.pyramid()) + "\".";
+    return phrase("rules.other-league",
+                  "The division {division, division} belongs to the league {league, league}, but "
+                  "rules.pyramid is \"{given}\".",
+                  {{"division", message.league()},
+                   {"league", pyramid_of(message.league())},
+                   {"given", excerpt(rules.pyramid())}});
   if (rules.promoted() == 0 && rules.play_offs() == 0 && rules.pyramid().empty())
     return std::nullopt;
   auto ranked = ranked_teams(message, list);

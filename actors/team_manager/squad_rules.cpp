@@ -105,8 +105,10 @@ std::optional<phrase> check_league_rules(const LeagueRules& x) {
   if (!Audience_IsValid(shown.audience()) || shown.opened_size() > max_opened
       || !std::ranges::all_of(shown.opened(),
                               [](int y) { return y != NOT_CONFIDENTIAL && Confidence_IsValid(y); }))
-    return "In `disclosure`, `opened` may list WAGES, DATES_OF_BIRTH and FINANCES once each, and "
-           "`audience` must be BY_FRONT, OWN_ACCOUNTS, ALL_ACCOUNTS or EVERYBODY.";
+    return phrase(
+      "league.invalid-disclosure",
+      "In `disclosure`, `opened` may list WAGES, DATES_OF_BIRTH and FINANCES once each, and "
+      "`audience` must be BY_FRONT, OWN_ACCOUNTS, ALL_ACCOUNTS or EVERYBODY.");
   for (auto& window : x.windows()) {
     if (auto wrong = check_name(window_name, window.name()))
       return wrong;

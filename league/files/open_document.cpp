@@ -2,6 +2,7 @@
 
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
+#include "league/files/text_table.hpp"
 #include "league/files/xml_archive.hpp"
 
 #include <algorithm>

@@ -201,4 +201,11 @@ void drop_formula_guard(std::string& cell) {
     cell.erase(0, 1);
 }
 
+phrase too_many_cells() {
+  return phrase(
+    "file.too-many-cells",
+    "The file has more than {most} cells. Remove everything except the season's matches.",
+    {{"most", max_table_cells}});
+}
+
 } // namespace touchline::league

@@ -17,6 +17,9 @@ namespace touchline::league {
 /// The most cells of one table.
 inline constexpr std::size_t max_table_cells = 4'000'000;
 
+/// A table has more than `max_table_cells`.
+phrase too_many_cells();
+
 /// The headings stand within so many rows, below titles and notes.
 inline constexpr std::size_t max_heading_rows = 40;
 

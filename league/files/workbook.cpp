@@ -1,6 +1,7 @@
 #include "league/files/workbook.hpp"
 
 #include "league/file_errors.hpp"
+#include "league/files/text_table.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/xml_archive.hpp"
 #include "league/match_reader.hpp"

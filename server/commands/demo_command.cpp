@@ -4,6 +4,7 @@
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/front/front.hpp"
 #include "server/demo/demo_league.hpp"
+#include "server/demo/demo_teams.hpp"
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>

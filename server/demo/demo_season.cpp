@@ -6,7 +6,6 @@
 #include "messages/match_desk.hpp"
 #include "messages/match_sheets.hpp"
 #include "messages/tables.hpp"
-#include "server/demo/demo_league.hpp"
 #include "server/demo/demo_teams.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The made-up teams, grounds and players of the demo league.
+// The made-up accounts, teams, grounds and players of the demo league.
 #pragma once
 
 #include "messages/values.hpp"
@@ -9,6 +9,26 @@
 #include <vector>
 
 namespace touchline::demo {
+
+struct account {
+  const char* account;
+  const char* name;
+  Role role;
+  /// Whom a visitor plays by signing in with it.
+  const char* part;
+};
+
+inline constexpr account secretary{"millbrook/secretary", "Pat Morgan", LEAGUE_ADMINISTRATOR,
+                                   "league secretary"};
+inline constexpr account official{"millbrook/club", "Alex Reid", TEAM_OWNER, "Red Lion official"};
+inline constexpr account referee{"millbrook/referee", "Chris Bell", VIEWER, "referee"};
+inline constexpr std::array accounts{secretary, official, referee};
+
+/// Of every account.
+inline constexpr const char* password = "millbrook demo";
+
+/// The division that a visitor sees first.
+inline constexpr const char* top_division = "millbrook.1";
 
 struct team {
   /// Index into `division_names`.

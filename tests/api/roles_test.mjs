@@ -560,7 +560,7 @@ test('the table is the one in docs/reference/catalogue.md', () => {
   for (const name of openMessages) expected.push([name, ['', '', '', '', '']]);
   const sorted = rows => rows.sort(([a], [b]) => (a < b ? -1 : 1));
   assert.deepEqual(sorted(found), sorted(expected));
-  assert.match(section, /League administrator \| Team owner \| Sponsor \| Viewer \| Operator \|/);
+  assert.match(section, /League administrator \| Club official \| Sponsor \| Viewer \| Operator \|/);
 });
 
 // -- what is refused ------------------------------------------------------------------------------

@@ -139,17 +139,24 @@ BOOST_AUTO_TEST_CASE(a_file_comes_compressed_to_those_who_take_it_and_not_twice)
 }
 
 BOOST_AUTO_TEST_CASE(no_file_of_the_page_names_another_host) {
+  // The code of a phrase may start with "http.".
+  const auto next_address = [](std::string_view text, size_t from) {
+    auto at = text.find("http", from);
+    while (at != std::string_view::npos && text.substr(at).starts_with("http."))
+      at = text.find("http", at + 1);
+    return at;
+  };
   for (auto& file : front::page_files()) {
     // Packed files are made of the others.
     if (file.path.find("/vendor/") != std::string_view::npos
         || file.path.starts_with("/page/packed/"))
       continue;
     BOOST_TEST(file.bytes.find("//cdn") == std::string_view::npos, file.path);
-    auto at = file.bytes.find("http");
+    auto at = next_address(file.bytes, 0);
     // The namespace of SVG is a name and is not fetched.
     while (at != std::string_view::npos) {
       BOOST_TEST(file.bytes.substr(at).starts_with("http://www.w3.org/2000/svg"), file.path);
-      at = file.bytes.find("http", at + 1);
+      at = next_address(file.bytes, at + 1);
     }
   }
 }
@@ -218,7 +225,7 @@ BOOST_AUTO_TEST_CASE(messengers_are_told_what_everybody_may_read_and_nothing_els
   BOOST_TEST(table.body.find("1. Team a 0") != std::string::npos);
   BOOST_TEST(table.header("content-security-policy").find("frame-ancestors 'none'")
              != std::string::npos);
-  BOOST_TEST(page("/league/en.1/2022-23/match/1").body.find(" – Team ") != std::string::npos);
+  BOOST_TEST(page("/league/en.1/2022-23/match/1").body.find(" v Team ") != std::string::npos);
   // Without a season it is the one that is played.
   BOOST_TEST(page("/league/en.1").body.find("A League 2022-23") != std::string::npos);
   auto person = page("/league/en.1/2022-23/player/a/Anna%20Berg").body;

@@ -42,7 +42,7 @@ BOOST_AUTO_TEST_CASE(any_other_file_name_tells_nothing_and_can_be_printed) {
     BOOST_TEST(split_file_name(name).country.empty());
     BOOST_TEST(!split_file_name(name).tier.has_value());
   }
-  BOOST_TEST(split_file_name("").base == "the file");
+  BOOST_TEST(split_file_name("").base == "The file");
   BOOST_TEST(split_file_name("a\nb\x1b.json").base == "a?b?.json");
 }
 

@@ -322,7 +322,8 @@ BOOST_AUTO_TEST_CASE(season_next_gives_the_same_seasons_during_and_after_an_upgr
     world.play("sun.1");
     const auto next = in_season("sun.1") + "lower: 'sun.2' ";
     BOOST_TEST(world.refusal_of<SeasonNext>(next).starts_with(
-      "conflict: The 2026-27 season is not over in Old sun.2"));
+      revision == 2 ? "conflict: The 2026-27 season of Old sun.2 has not finished"
+                    : "conflict: The 2026-27 season is not over in Old sun.2"));
     world.play("sun.2");
     BOOST_TEST(world.refusal_of<SeasonNext>(next + "leave: 'oak'")
                == "not-found: There is no team \"oak\" in these divisions.");
