@@ -76,9 +76,9 @@ bool has_teams_in_order(const table_row& headings, std::span<const table_row> ro
 }
 
 text_table matches_of_grid(std::span<const table_row> rows, std::size_t names, bool are_visitors) {
-  text_table out{
-    .rows = {{0, {"home", "away", "score"}}},
-    .note = phrase("file.grid", "The table is treated as a results grid, with the home teams in "
+  text_table out{.rows = {{0, {"home", "away", "score"}}},
+                 .note = phrase("file.grid",
+                                "The table is treated as a results grid, with the home teams in "
                                 "its rows and the away teams, in the same order, in its columns.")};
   if (are_visitors) {
     std::swap(out.rows[0].cells[0], out.rows[0].cells[1]);
@@ -151,10 +151,10 @@ std::optional<text_table> read_team_rows(const table_row& headings,
     = team && opponent && scored && conceded ? place_of_side(headings, rows) : std::nullopt;
   if (!side)
     return std::nullopt;
-  text_table out{
-    .rows = {headings},
-    .note = phrase("file.row-per-team", "The table seems to have one row per team for each match. "
-                                        "A match that is listed for both teams counts once.")};
+  text_table out{.rows = {headings},
+                 .note = phrase("file.row-per-team",
+                                "The table seems to have one row per team for each match. "
+                                "A match that is listed for both teams counts once.")};
   auto& names = out.rows.front().cells;
   // Whatever else looks like a result is from the team's side too.
   for (auto& name : names)

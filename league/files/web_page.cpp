@@ -68,16 +68,16 @@ public:
                                     HTML_PARSE_RECOVER | HTML_PARSE_NONET | HTML_PARSE_NOERROR
                                       | HTML_PARSE_NOWARNING | HTML_PARSE_IGNORE_ENC));
     if (is_too_much_)
-      return tl::unexpected{
-        phrase("file.page-too-large", "The web page is too large or too complex. Copy its table "
-                                      "into a spreadsheet and import that.")};
+      return tl::unexpected{phrase("file.page-too-large",
+                                   "The web page is too large or too complex. Copy its table "
+                                   "into a spreadsheet and import that.")};
     std::vector<text_table> tables;
     for (auto& [width, table] : by_width_)
       tables.push_back(std::move(table));
     if (tables.empty())
-      return tl::unexpected{
-        phrase("file.page-without-table", "The web page has no table. Copy the matches from your "
-                                          "browser into a text file and import that.")};
+      return tl::unexpected{phrase("file.page-without-table",
+                                   "The web page has no table. Copy the matches from your "
+                                   "browser into a text file and import that.")};
     return tables;
   }
 

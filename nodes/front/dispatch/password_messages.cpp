@@ -29,18 +29,17 @@ void serve_password_message(gateway& services, const shared_exchange& x) {
   if (auto token = gatekeeper::token_of(x->request))
     if (auto device = services.tokens.device_of(*token, account); !device.empty())
       by.from += " token " + device;
-  run_on(services.account_worker, x,
-         [&services, account, by, number = info.number](const exchange& y) {
-           auto client = services.client_for(by);
-           nodes::authentication door{*client, services.key, services.time};
-           auto out = run_credential_operation(number, account, y.request, door, services.key);
-           services.tokens.forget(account);
-           constexpr unsigned first_refusal = 400;
-           spdlog::info("{} for account {} from {}: {}", y.operation, excerpt(account),
-                        excerpt(y.request.peer),
-                        out.status < first_refusal ? "succeeded" : "refused");
-           return out;
-         });
+  run_on(
+    services.account_worker, x, [&services, account, by, number = info.number](const exchange& y) {
+      auto client = services.client_for(by);
+      nodes::authentication door{*client, services.key, services.time};
+      auto out = run_credential_operation(number, account, y.request, door, services.key);
+      services.tokens.forget(account);
+      constexpr unsigned first_refusal = 400;
+      spdlog::info("{} for account {} from {}: {}", y.operation, excerpt(account),
+                   excerpt(y.request.peer), out.status < first_refusal ? "succeeded" : "refused");
+      return out;
+    });
 }
 
 } // namespace touchline::front
