@@ -16,7 +16,7 @@ std::string body_with_phrase(const answer& x) {
 
 void take_phrase_from_body(answer& x) {
   if (!x.ok() && x.body.starts_with(R"({"code":)"))
-    x.text = phrase::restored(x.text, std::exchange(x.body, {}));
+    x.text = phrase::restored(x.text.text(), std::exchange(x.body, {}));
 }
 
 Origin to_stored(const origin& x) {

@@ -239,8 +239,12 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
       return tl::unexpected{found.error()};
     message = *found;
     if (i + 1 == parts.size())
-      return tl::unexpected{path + " needs a field name after the index, such as " + path + '.'
-                            + first_field(*field->message_type()) + "=…."};
+      return tl::unexpected{std::string{path}
+                              .append(" needs a field name after the index, such as ")
+                              .append(path)
+                              .append(".")
+                              .append(first_field(*field->message_type()))
+                              .append("=….")};
   }
 }
 

@@ -18,6 +18,8 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -343,9 +345,9 @@ void audit_ledger(const std::string& key, const TeamDetails& team, pyramid_audit
   }
   for (auto& [currency, sum] : sums)
     if (auto balance = actors::balance_of(team, currency); balance != sum)
-      out.problems.push_back("The ledger of " + key + " adds up to " + std::to_string(sum)
-                             + " minor units of " + currency + ", but its balance is "
-                             + std::to_string(balance) + '.');
+      out.problems.push_back(
+        fmt::format("The ledger of {} adds up to {} minor units of {}, but its balance is {}.", key,
+                    sum, currency, balance));
   audit_entries(key, team, totals, out);
 }
 

@@ -92,24 +92,24 @@ pyramids {
 }
 )",
     {"2: touchline.partition is not a known setting; the closest match is partitions.",
-     "3: touchline.idle-timeout must be a duration from 1ms to 86400s, in milliseconds or with a "
-     "unit, such as 30s.",
+     ("3: touchline.idle-timeout must be a duration from 1ms to 86400s, in milliseconds or with a "
+      "unit, such as 30s."),
      "5: touchline.limits.outbox-messages must be a whole number from 1 to 10000000.",
      "9: cluster.name must be 1 to 64 lower-case letters, digits, hyphens or dots.",
      "10: cluster.replicas must be a whole number from 1 to 7.",
      "11: cluster.heartbeet is not a known setting; the closest match is heartbeat.",
-     "12: cluster.heartbeat is 300ms; it must be at most a fifth of election-timeout, which is "
-     "400ms.",
+     ("12: cluster.heartbeat is 300ms; it must be at most a fifth of election-timeout, which is "
+      "400ms."),
      "17: cluster.nodes[1].port must be a whole number from 1 to 65535.",
-     "18: cluster.nodes[1].roles contains the unknown role \"leage\"; the closest match is "
-     "\"league\".",
+     ("18: cluster.nodes[1].roles contains the unknown role \"leage\"; the closest match is "
+      "\"league\"."),
      "21: cluster.nodes[2].id must be a whole number from 1 to 65535.",
-     "22: cluster.nodes[2].host must be a host name or an IP address, without a port or brackets, "
-     "not \"http://alpha\".",
+     ("22: cluster.nodes[2].host must be a host name or an IP address, without a port or brackets, "
+      "not \"http://alpha\"."),
      "23: cluster.nodes[2].port must be a whole number from 1 to 65535.",
      "25: cluster.nodes[3].id is missing; it must be a whole number from 1 to 65535.",
-     "26: cluster.nodes[3].host must be the address at which other nodes reach this one, not "
-     "0.0.0.0; to bind to all addresses, use listen.",
+     ("26: cluster.nodes[3].host must be the address at which other nodes reach this one, not "
+      "0.0.0.0; to bind to all addresses, use listen."),
      "31: pyramids is not a known section; the closest match is pyramid."});
 }
 
@@ -154,10 +154,10 @@ BOOST_AUTO_TEST_CASE(nodes_that_are_in_one_anothers_way_are_found) {
     {"11: cluster.nodes[2].id is 1, which is already used by cluster.nodes[1].",
      "13: cluster.nodes[2].port is 7401 at 127.0.0.1, which is already used by cluster.nodes[1].",
      "14: cluster.nodes[2].data-directory is /data/one, which is already used by cluster.nodes[1].",
-     "20: cluster.nodes[3].data-directory is inside the data directory of cluster.nodes[1], "
-     "/data/one.",
-     "26: cluster.nodes[4].data-directory contains the data directory of cluster.nodes[1], "
-     "/data/one."});
+     ("20: cluster.nodes[3].data-directory is inside the data directory of cluster.nodes[1], "
+      "/data/one."),
+     ("26: cluster.nodes[4].data-directory contains the data directory of cluster.nodes[1], "
+      "/data/one.")});
 }
 
 BOOST_AUTO_TEST_CASE(a_data_directory_may_be_the_same_on_different_machines) {
@@ -328,53 +328,57 @@ BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
   port = 80
 )"),
     {
-      "23: front.listen must be HOST:PORT, such as 127.0.0.1:808{id}, where {id} is replaced by "
-      "the node ID.",
-      "24: front.token-memory must be a duration from 0s to 60s, in milliseconds or with a unit, "
-      "such as 30s.",
-      "25: front.unready must be a duration from 0s to 3600s, in milliseconds or with a unit, such "
-      "as 30s.",
-      "26: front.drain must be a duration from 0s to 3600s, in milliseconds or with a unit, such "
-      "as 30s.",
-      "27: front.trusted-proxies must list at most 64 IP addresses or networks, such as "
-      "127.0.0.1 or 10.0.0.0/8, not \"everybody\".",
+      ("23: front.listen must be HOST:PORT, such as 127.0.0.1:808{id}, where {id} is replaced by "
+       "the node ID."),
+      ("24: front.token-memory must be a duration from 0s to 60s, in milliseconds or with a unit, "
+       "such as 30s."),
+      ("25: front.unready must be a duration from 0s to 3600s, in milliseconds or with a unit, "
+       "such "
+       "as 30s."),
+      ("26: front.drain must be a duration from 0s to 3600s, in milliseconds or with a unit, such "
+       "as 30s."),
+      ("27: front.trusted-proxies must list at most 64 IP addresses or networks, such as "
+       "127.0.0.1 or 10.0.0.0/8, not \"everybody\"."),
       "28: front.unsafe-plain-http-beyond-loopback must be true or false.",
       "30: front.limits.connections must be a whole number from 1 to 100000.",
       "31: front.limits.header-bytes must be a whole number from 1024 to 1048576.",
       "32: front.limits.body-bytes must be a whole number from 1024 to 67108864.",
-      "33: front.limits.idle must be a duration from 100ms to 3600s, in milliseconds or with a "
-      "unit, such as 30s.",
-      "34: front.limits.request must be a duration from 100ms to 3600s, in milliseconds or with a "
-      "unit, such as 30s.",
-      "35: front.limits.response must be a duration from 100ms to 3600s, in milliseconds or with a "
-      "unit, such as 30s.",
+      ("33: front.limits.idle must be a duration from 100ms to 3600s, in milliseconds or with a "
+       "unit, such as 30s."),
+      ("34: front.limits.request must be a duration from 100ms to 3600s, in milliseconds or with a "
+       "unit, such as 30s."),
+      ("35: front.limits.response must be a duration from 100ms to 3600s, in milliseconds or with "
+       "a "
+       "unit, such as 30s."),
       "36: front.limits.under-way must be a whole number from 1 to 65536.",
-      "37: front.limits.answer must be a duration from 100ms to 3600s, in milliseconds or with a "
-      "unit, such as 30s.",
+      ("37: front.limits.answer must be a duration from 100ms to 3600s, in milliseconds or with a "
+       "unit, such as 30s."),
       "38: front.limits.requests-per-second must be a whole number from 1 to 1000000.",
       "39: front.limits.burst must be a whole number from 1 to 1000000.",
       "40: front.limits.streams must be a whole number from 0 to 100000.",
       "41: front.limits.streams-per-caller must be a whole number from 1 to 100000.",
       "42: front.limits.stream-bytes must be a whole number from 4096 to 67108864.",
       "43: front.limits.steams is not a known setting; the closest match is streams.",
-      "46: front.events.poll must be a duration from 10ms to 60s, in milliseconds or with a unit, "
-      "such as 30s.",
-      "47: front.events.heartbeat must be a duration from 100ms to 3600s, in milliseconds or with "
-      "a "
-      "unit, such as 30s.",
-      "48: front.events.slow must be a duration from 100ms to 3600s, in milliseconds or with a "
-      "unit, such as 30s.",
-      "49: front.events.heart is not a known setting; the settings of front.events are heartbeat, "
-      "poll, "
-      "slow.",
+      ("46: front.events.poll must be a duration from 10ms to 60s, in milliseconds or with a unit, "
+       "such as 30s."),
+      ("47: front.events.heartbeat must be a duration from 100ms to 3600s, in milliseconds or with "
+       "a "
+       "unit, such as 30s."),
+      ("48: front.events.slow must be a duration from 100ms to 3600s, in milliseconds or with a "
+       "unit, such as 30s."),
+      ("49: front.events.heart is not a known setting; the settings of front.events are heartbeat, "
+       "poll, "
+       "slow."),
       "52: front.breaker.failures must be a whole number from 1 to 1000.",
-      "53: front.breaker.open must be a duration from 10ms to 3600s, in milliseconds or with a "
-      "unit, such as 30s.",
-      "54: front.breaker.close is not a known setting; the settings of front.breaker are failures, "
-      "open.",
+      ("53: front.breaker.open must be a duration from 10ms to 3600s, in milliseconds or with a "
+       "unit, such as 30s."),
+      ("54: front.breaker.close is not a known setting; the settings of front.breaker are "
+       "failures, "
+       "open."),
       "56: front.tls.key is missing; it must be a quoted path.",
-      "58: front.tls.name is not a known setting; the settings of front.tls are certificate, hsts, "
-      "key.",
+      ("58: front.tls.name is not a known setting; the settings of front.tls are certificate, "
+       "hsts, "
+       "key."),
       "60: front.port is not a known setting; the settings of front are breaker, drain, events, "
       "limits, "
       "listen, public-reads, tls, token-memory, trusted-proxies, unready, "

@@ -105,8 +105,8 @@ BOOST_AUTO_TEST_CASE(the_settings_of_the_league_are_unknown) {
   for (const auto* expected :
        {"touchline.season is not a known setting", "touchline.league-rules is not a known setting",
         "the closest match is partitions", "mail is not a known section",
-        "pyramid is not a known section; the sections are touchline, cluster, front, backup and "
-        "caf."})
+        ("pyramid is not a known section; the sections are touchline, cluster, front, backup and "
+         "caf.")})
     BOOST_TEST(contains(checked.out, expected), checked.out);
 }
 
