@@ -40,12 +40,6 @@ phrase in_division(const std::string& division, const phrase& problem) {
                 {{"division", division}, {"problem", problem}});
 }
 
-phrase joined(const phrase& first, const phrase& second) {
-  if (first.empty() || second.empty())
-    return first.empty() ? second : first;
-  return phrase("league.two-sentences", "{first} {second}", {{"first", first}, {"second", second}});
-}
-
 std::vector<phrase> short_list(const std::vector<std::string>& names) {
   constexpr size_t max_names = 6;
   std::vector<phrase> list(names.begin(), names.end());

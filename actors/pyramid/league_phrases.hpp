@@ -19,9 +19,6 @@ phrase invalid_play_offs(const std::string& division, uint32_t teams);
 /// A problem, with the name of the division that has it in front.
 phrase in_division(const std::string& division, const phrase& problem);
 
-/// Two sentences as one text. Either may be empty.
-phrase joined(const phrase& first, const phrase& second);
-
 /// Names for a `list` placeholder. A long list is cut short and ends with "3 more".
 std::vector<phrase> short_list(const std::vector<std::string>& names);
 

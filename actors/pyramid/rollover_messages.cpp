@@ -5,6 +5,7 @@
 #include "actors/pyramid/league_facts.hpp"
 #include "actors/pyramid/league_phrases.hpp"
 #include "actors/pyramid/next_teams.hpp"
+#include "actors/season_phrases.hpp"
 #include "league/fixture_list.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -160,9 +161,8 @@ Changes rollover_summary(const RolloverPlan& plan) {
   for (const auto& x : plan.leaving())
     gone.push_back(x.name());
   if (!gone.empty())
-    text = league_phrases::joined(text, phrase("rollover.teams-left",
-                                               "{teams, list} have left the league.",
-                                               {{"teams", league_phrases::short_list(gone)}}));
+    text = followed_by(text, phrase("rollover.teams-left", "{teams, list} have left the league.",
+                                    {{"teams", league_phrases::short_list(gone)}}));
   Changes reply;
   reply.set_changed(static_cast<uint32_t>(divisions.size()));
   reply.set_text(text);

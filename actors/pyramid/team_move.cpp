@@ -6,6 +6,7 @@
 #include "actors/pyramid/league_task.hpp"
 #include "actors/pyramid/pyramid.hpp"
 #include "actors/pyramid/rollover_messages.hpp"
+#include "actors/season_phrases.hpp"
 #include "league/fixture_list.hpp"
 #include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
@@ -223,19 +224,18 @@ private:
       const auto& changes = result_in(division).changes();
       reply.set_changed(reply.changed() + changes.changed());
       reply.mutable_matches()->MergeFrom(changes.matches());
-      text = league_phrases::joined(text, phrase::restored(changes.text(), changes.phrase()));
+      text = followed_by(text, phrase::restored(changes.text(), changes.phrase()));
     };
     if (changes_division())
       add(request_.from_league());
     add(request_.to_league());
     if (!plays_season(request_.to_league()))
-      text
-        = league_phrases::joined(text, phrase("team.moved-before-fixtures",
-                                              "{team} {preview, select, true {would be} other {are "
-                                              "now}} in {division}, which has no fixtures yet.",
-                                              {{"team", registered_->name()},
-                                               {"preview", request_.preview()},
-                                               {"division", name_of(request_.to_league())}}));
+      text = followed_by(text, phrase("team.moved-before-fixtures",
+                                      "{team} {preview, select, true {would be} other {are "
+                                      "now}} in {division}, which has no fixtures yet.",
+                                      {{"team", registered_->name()},
+                                       {"preview", request_.preview()},
+                                       {"division", name_of(request_.to_league())}}));
     reply.set_text(text);
     reply.set_phrase(text.json());
     return reply;

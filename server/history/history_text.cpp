@@ -43,11 +43,11 @@ phrase spoken_match(const history_fact& fact, const Fixture& match) {
                 {{"home", fact.name_of(match.home())}, {"away", fact.name_of(match.away())}});
 }
 
-/// "2–1", or "0–3 (awarded to Bay)".
 phrase spoken_goals(uint32_t home, uint32_t away) {
   return phrase("history.goals", "{home}–{away}", {{"home", home}, {"away", away}});
 }
 
+/// "2–1", or "0–3 (awarded to Bay)".
 phrase spoken_score(const history_fact& fact, const Fixture& match) {
   const auto& score = match.score();
   auto goals = spoken_goals(score.home(), score.away());

@@ -6,9 +6,6 @@
 
 namespace touchline::nodes {
 
-/// "2-1", "0-0 (home walkover)", "1-1 (4-3 on penalties)".
-phrase reported_score(const Score& score);
-
 /// "postponed", "void" or "abandoned".
 phrase reported_state(FixtureState state);
 

@@ -1,6 +1,7 @@
 // Plans the undo of an import as season.restore commands. Declared in season_update.hpp.
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/meetings.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/report_phrases.hpp"
@@ -100,12 +101,12 @@ private:
   }
 
   void report_result(const Fixture& x, const Fixture& before) {
-    const auto score = x.has_score() ? reported_score(x.score()) : reported_no_result();
+    const auto score = x.has_score() ? actors::score_phrase(x.score()) : reported_no_result();
     if (!before.has_score() && (x.has_score() || x.state() == ABANDONED || x.state() == VOID))
-      out_.report.results.push_back({x.number(), name_of(x), reported_score(x.score()), ""});
+      out_.report.results.push_back({x.number(), name_of(x), actors::score_phrase(x.score()), ""});
     else if (!has_same_score(x, before))
       out_.report.corrected.push_back(
-        {x.number(), name_of(x), score, reported_score(before.score())});
+        {x.number(), name_of(x), score, actors::score_phrase(before.score())});
   }
 
   /// Also notes the earlier date as the file's, so that a file that has another one moves it again.
@@ -129,7 +130,7 @@ private:
   void restore(const Fixture& before) {
     const auto& x = now(before.number());
     if (was_entered(season_, import_, x) && !has_same_score(x, before)) {
-      out_.report.kept.push_back({x.number(), name_of(x), reported_score(x.score()), ""});
+      out_.report.kept.push_back({x.number(), name_of(x), actors::score_phrase(x.score()), ""});
       return;
     }
     forget(before);

@@ -1,6 +1,7 @@
 #include "server/imports/season_update.hpp"
 
 #include "actors/old_records.hpp"
+#include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "league/file_errors.hpp"
 #include "league/files/team_matching.hpp"
@@ -280,7 +281,7 @@ private:
       out_.report.new_matches.push_back({0, name_of(x), "", text_of(place_of(x, {}))});
       if (x.counts())
         out_.report.results.push_back(
-          {0, name_of(x), "", reported_score(to_result(file_, x).score())});
+          {0, name_of(x), "", actors::score_phrase(to_result(file_, x).score())});
     }
     for (size_t i = 0; i < file_.matches.size(); ++i)
       if (const auto& x = file_.matches[i]; x.split_part > 0 && fixture_of_[i] != nullptr)
@@ -417,10 +418,11 @@ private:
     const auto& match = file_.matches[index];
     auto& known = *std::exchange(fixture_of_[index], nullptr);
     (is_held ? out_.report.kept : out_.report.called_off)
-      .push_back({known.number(), file_.team_name(match.away) + " v " + file_.team_name(match.home),
-                  known.has_score() ? reported_score(known.score()) : text_of(present_place(known)),
-                  phrase("import.other-home-team", "{team} at home",
-                         {{"team", file_.team_name(match.home)}})});
+      .push_back(
+        {known.number(), file_.team_name(match.away) + " v " + file_.team_name(match.home),
+         known.has_score() ? actors::score_phrase(known.score()) : text_of(present_place(known)),
+         phrase("import.other-home-team", "{team} at home",
+                {{"team", file_.team_name(match.home)}})});
     if (is_held)
       return;
     remember(known.number());
@@ -674,7 +676,7 @@ private:
 
   void take_score(const season_match& match, const Fixture& fixture, ResultCreate result,
                   bool is_new) {
-    const auto text = reported_score(result.score());
+    const auto text = actors::score_phrase(result.score());
     if (!fixture.has_score()) {
       if (is_over() && fixture.number() <= known_count_ && !choice_.corrections)
         return;
@@ -693,8 +695,8 @@ private:
       ++out_.report.known_results;
       return;
     }
-    const match_change change{fixture.number(), name_of(match), reported_score(fixture.score()),
-                              text};
+    const match_change change{fixture.number(), name_of(match),
+                              actors::score_phrase(fixture.score()), text};
     if (!choice_.corrections || !is_new) {
       out_.report.kept.push_back(change);
       if (!out_.other_result)
@@ -719,8 +721,8 @@ private:
   /// The league has a result, and the file says that there is none.
   void strike_result(const season_match& match, const Fixture& fixture, bool is_new) {
     const auto state = state_of(match);
-    const match_change change{fixture.number(), name_of(match), reported_score(fixture.score()),
-                              reported_state(state)};
+    const match_change change{fixture.number(), name_of(match),
+                              actors::score_phrase(fixture.score()), reported_state(state)};
     if (!choice_.corrections || !is_new) {
       out_.report.kept.push_back(change);
       if (is_new)
@@ -791,7 +793,7 @@ private:
         result.mutable_score()->set_shootout_away(static_cast<uint32_t>(match.shoot_out->away));
       }
       out_.report.results.push_back(
-        {at->number(), name_of(match), "", reported_score(result.score())});
+        {at->number(), name_of(match), "", actors::score_phrase(result.score())});
       out_.results.push_back(std::move(result));
       remember(at->number());
     }

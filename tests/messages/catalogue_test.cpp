@@ -199,10 +199,9 @@ BOOST_AUTO_TEST_CASE(the_document_of_the_catalogue_is_current) {
   std::ifstream in{std::string{TOUCHLINE_SOURCE_DIR} + "/docs/reference/catalogue.md"};
   std::ostringstream text;
   text << in.rdbuf();
-  BOOST_TEST(
-    (text.str() == catalogue_document()),
-    "docs/reference/catalogue.md is not what the catalogue says; make it anew with touchline "
-    "catalogue > docs/reference/catalogue.md");
+  BOOST_TEST((text.str() == catalogue_document()),
+             "docs/reference/catalogue.md is out of date. Regenerate it with touchline "
+             "catalogue > docs/reference/catalogue.md");
 }
 
 BOOST_AUTO_TEST_CASE(the_document_names_every_message_flow_and_context) {
