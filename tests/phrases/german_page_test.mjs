@@ -90,6 +90,18 @@ for (const [locale, button, shown] of [
     await page.context().close();
   });
 
+test('an error shows a name that arrives after it', async () => {
+  const page = await demo.phone(null, '/');
+  let release;
+  const released = new Promise(done => (release = done));
+  await page.route('**/v1/leagues', route => released.then(() => route.continue()));
+  await page.goto(`${demo.base}/league/millbrook.2/1999-00/table`);
+  await sees(page, 'has no season 1999-00');
+  release();
+  await sees(page, 'The division Division One has no season 1999-00.');
+  await page.context().close();
+});
+
 test('a wrong password is reported in German', async () => {
   const page = await demo.phone(null, '/#/account', german);
   await page.locator('main [name=account]').first().fill(accounts.club);

@@ -2,7 +2,7 @@
 // with its ETag, when the front tells of a change or, when it cannot, every two seconds.
 import { forget, headers, holder } from './account.js';
 import { texts } from './language.js';
-import { bodyOf } from './phrases.js';
+import { bodyOf, problemText } from './phrases.js';
 import { abortAfter } from './timeout.js';
 
 /**
@@ -123,8 +123,13 @@ class Problem {
   constructor(status, body, retry) {
     this.status = status;
     this.code = body.code ?? '';
-    this.sentence = body.detail;
+    this.body = body;
     this.retryMs = retry;
+  }
+
+  /** Worded each time it is shown, because the names in it may arrive later. */
+  get sentence() {
+    return problemText(this.body);
   }
 }
 
