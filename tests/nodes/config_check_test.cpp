@@ -333,8 +333,7 @@ BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
       ("24: front.token-memory must be a duration from 0s to 60s, in milliseconds or with a unit, "
        "such as 30s."),
       ("25: front.unready must be a duration from 0s to 3600s, in milliseconds or with a unit, "
-       "such "
-       "as 30s."),
+       "such as 30s."),
       ("26: front.drain must be a duration from 0s to 3600s, in milliseconds or with a unit, such "
        "as 30s."),
       ("27: front.trusted-proxies must list at most 64 IP addresses or networks, such as "
@@ -348,8 +347,7 @@ BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
       ("34: front.limits.request must be a duration from 100ms to 3600s, in milliseconds or with a "
        "unit, such as 30s."),
       ("35: front.limits.response must be a duration from 100ms to 3600s, in milliseconds or with "
-       "a "
-       "unit, such as 30s."),
+       "a unit, such as 30s."),
       "36: front.limits.under-way must be a whole number from 1 to 65536.",
       ("37: front.limits.answer must be a duration from 100ms to 3600s, in milliseconds or with a "
        "unit, such as 30s."),
@@ -362,27 +360,22 @@ BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
       ("46: front.events.poll must be a duration from 10ms to 60s, in milliseconds or with a unit, "
        "such as 30s."),
       ("47: front.events.heartbeat must be a duration from 100ms to 3600s, in milliseconds or with "
-       "a "
-       "unit, such as 30s."),
+       "a unit, such as 30s."),
       ("48: front.events.slow must be a duration from 100ms to 3600s, in milliseconds or with a "
        "unit, such as 30s."),
       ("49: front.events.heart is not a known setting; the settings of front.events are heartbeat, "
-       "poll, "
-       "slow."),
+       "poll, slow."),
       "52: front.breaker.failures must be a whole number from 1 to 1000.",
       ("53: front.breaker.open must be a duration from 10ms to 3600s, in milliseconds or with a "
        "unit, such as 30s."),
       ("54: front.breaker.close is not a known setting; the settings of front.breaker are "
-       "failures, "
-       "open."),
+       "failures, open."),
       "56: front.tls.key is missing; it must be a quoted path.",
       ("58: front.tls.name is not a known setting; the settings of front.tls are certificate, "
-       "hsts, "
-       "key."),
-      "60: front.port is not a known setting; the settings of front are breaker, drain, events, "
-      "limits, "
-      "listen, public-reads, tls, token-memory, trusted-proxies, unready, "
-      "unsafe-plain-http-beyond-loopback.",
+       "hsts, key."),
+      ("60: front.port is not a known setting; the settings of front are breaker, drain, events, "
+       "limits, listen, public-reads, tls, token-memory, trusted-proxies, unready, "
+       "unsafe-plain-http-beyond-loopback."),
     });
 }
 
