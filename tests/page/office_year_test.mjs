@@ -289,6 +289,19 @@ test('the first transfer of a league opens a window, and its player is chosen by
   await known('teams/' + away, x => x.squad[0]?.name === 'Cleo');
 });
 
+test('other accounts say when they cannot be read, and their link waits for the list above it', async () => {
+  await page.route('**/v1/accounts', x => x.abort());
+  await go('accounts');
+  const card = page.locator('section', { hasText: 'Other accounts' });
+  const link = card.getByText('Create another kind of account');
+  await card.locator('.notice').or(link).waitFor();
+  const linksWithoutList = await link.count();
+  await page.unroute('**/v1/accounts');
+  assert.equal(linksWithoutList, 0);
+  await link.waitFor();
+  assert.match(await card.locator('.people-list').innerText(), /Erika/u);
+});
+
 test('a club gets a second account, and agrees to a transfer that it is offered', async () => {
   const { home, away } = drawn[0];
   await go(`team/${home}/squad`);

@@ -82,18 +82,34 @@ function readAccounts(league) {
   );
 }
 
-function officialsTab(where, season, { accounts, next }) {
-  const { pyramid } = season.league;
-  const clubs = clubsOf(season);
-  const listed = new Set(clubs.flatMap(x => officialsOf(x, accounts)));
-  const ofNoLeague = pyramidOfAccount(me()?.account ?? '')
-    ? []
-    : (accountsOf().data?.accounts ?? []).filter(x => !pyramidOfAccount(x.account));
+/**
+ * Sponsors, officials of no listed club, and accounts of no league. The link waits for the list:
+ * otherwise it would move while it is tapped.
+ * @param {import('./league_season.js').Where} where
+ * @param {any[]} accounts The league's accounts.
+ * @param {Set<any>} listed Those that are shown with a club.
+ */
+function otherAccounts(where, accounts, listed) {
+  const all = pyramidOfAccount(me()?.account ?? '') ? null : accountsOf();
   const others = accounts
     .filter(
       x => x.role === 'SPONSOR' || (x.role === 'TEAM_OWNER' && !isUnclaimed(x) && !listed.has(x))
     )
-    .concat(ofNoLeague);
+    .concat((all?.data?.accounts ?? []).filter(x => !pyramidOfAccount(x.account)));
+  return section(
+    { class: 'card stack' },
+    h2({}, texts.others),
+    (all && instead(all, texts.theAccounts, 2)) ?? [
+      others.length > 0 && accountList(where, others, x => office.roles[x.role]),
+      a({ href: toLeague(where, 'do', 'account.create') }, texts.otherAccount)
+    ]
+  );
+}
+
+function officialsTab(where, season, { accounts, next }) {
+  const { pyramid } = season.league;
+  const clubs = clubsOf(season);
+  const listed = new Set(clubs.flatMap(x => officialsOf(x, accounts)));
   return div(
     {},
     may('mail.repeat', where) &&
@@ -107,12 +123,7 @@ function officialsTab(where, season, { accounts, next }) {
       title: texts.administrators,
       invite: texts.inviteAdministrator
     }),
-    section(
-      { class: 'card stack' },
-      h2({}, texts.others),
-      others.length > 0 && accountList(where, others, x => office.roles[x.role]),
-      a({ href: toLeague(where, 'do', 'account.create') }, texts.otherAccount)
-    ),
+    otherAccounts(where, accounts, listed),
     next && p({ class: 'hint' }, texts.notAll(accounts.length)),
     details(
       {},
