@@ -3,6 +3,7 @@
 #include "messages/field_names.hpp"
 #include "messages/leagues.hpp"
 #include "messages/runtime/permissions.hpp"
+#include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "server/seasons/optional_reads.hpp"
@@ -31,22 +32,6 @@ std::optional<problem> check_administers_joined(nodes::league_access& access, co
                                        : check_administers(who, described.joined_to());
 }
 
-const char* parameter_text(const google::protobuf::FieldDescriptor& field) {
-  if (field.name() == "pyramid")
-    return "The league's key";
-  if (field.name() == "season")
-    return "The season's key, such as 2026-27";
-  if (field.name() == "league")
-    return "Only entries about the division with this key";
-  if (field.name() == "before")
-    return "The value of `next` from the previous page";
-  if (field.name() == "limit")
-    return "The maximum number of entries, from 1 to 200. The default is 100.";
-  if (field.name() == "kinds")
-    return "Only entries of these kinds, such as FINE,SUSPENSION";
-  return "See the route's summary";
-}
-
 route_description describe_league_route(const league_route& route,
                                         const google::protobuf::Descriptor& request,
                                         const google::protobuf::Descriptor& reply) {
@@ -58,7 +43,7 @@ route_description describe_league_route(const league_route& route,
     const bool is_text = field.cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_STRING;
     if (is_in_path || !has_body)
       out.parameters.push_back({field.name().c_str(), is_in_path ? "path" : "query",
-                                parameter_text(field), is_text ? "string" : "integer"});
+                                text_of_field(field), is_text ? "string" : "integer"});
   }
   if (has_body) {
     out.request = {request.name()};

@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace touchline::front {
@@ -33,7 +34,7 @@ struct route_parameter {
   const char* name;
   /// "path", "query" or "header".
   const char* in;
-  const char* description;
+  std::string_view description;
   const char* type = "string";
 };
 
