@@ -9,6 +9,7 @@
 #include "nodes/records/needed_fields.hpp"
 #include "text/counted.hpp"
 
+#include <fmt/format.h>
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 #include <google/protobuf/util/json_util.h>
@@ -239,12 +240,9 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
       return tl::unexpected{found.error()};
     message = *found;
     if (i + 1 == parts.size())
-      return tl::unexpected{std::string{path}
-                              .append(" needs a field name after the index, such as ")
-                              .append(path)
-                              .append(".")
-                              .append(first_field(*field->message_type()))
-                              .append("=….")};
+      return tl::unexpected{
+        fmt::format("{0} needs a field name after the index, such as {0}.{1}=….", path,
+                    first_field(*field->message_type()))};
   }
 }
 

@@ -16,8 +16,6 @@
 #include "nodes/records/stored_flows.hpp"
 #include "nodes/records/stored_state.hpp"
 
-#include <spdlog/fmt/fmt.h>
-
 #include <fmt/format.h>
 
 #include <algorithm>
