@@ -139,10 +139,10 @@ BOOST_AUTO_TEST_CASE(a_file_comes_compressed_to_those_who_take_it_and_not_twice)
 }
 
 BOOST_AUTO_TEST_CASE(no_file_of_the_page_names_another_host) {
-  // The code of a phrase may start with "http.".
+  // The quoted code of a phrase may start with "http.".
   const auto next_address = [](std::string_view text, size_t from) {
     auto at = text.find("http", from);
-    while (at != std::string_view::npos && text.substr(at).starts_with("http."))
+    while (at != std::string_view::npos && at > 0 && text.substr(at - 1).starts_with("\"http."))
       at = text.find("http", at + 1);
     return at;
   };
