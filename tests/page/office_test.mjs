@@ -303,6 +303,12 @@ test('two people who enter the same match are told', async () => {
 });
 
 test('points are deducted with a reason, and the history takes them back', async () => {
+  // The table is computed by another entity, shortly after the command is answered.
+  const tableDeducts = points =>
+    eventually(
+      async () => ((await read('table')).rows.find(x => x.team === 'elm-town').deducted ?? 0) === points,
+      `${points} points deducted in the table`
+    );
   const page = await signedIn();
   await go(page, ofLeague('do', 'table.adjust'));
   await page.selectOption('select[name=team]', 'elm-town');
@@ -311,15 +317,15 @@ test('points are deducted with a reason, and the history takes them back', async
   await checkPage(page, 'office-adjust-desktop');
   await page.click('main button[type=submit]');
   await page.waitForSelector('text=3 points were deducted from Elm Town');
+  await tableDeducts(3);
   await go(page, ofLeague('history'));
   const entry = page.locator('.history-entry', { hasText: 'deducted from Elm Town' });
   await entry.waitFor();
   assert.match(await entry.innerText(), /Late accounts[^]*erika-muster/);
   await checkPage(page, 'office-history-desktop', { whole: true });
   await entry.locator('button').click();
-  await page.waitForSelector('.history-entry.undone');
-  const rows = (await read('table')).rows;
-  assert.equal(rows.find(x => x.team === 'elm-town').deducted ?? 0, 0);
+  await page.locator('.history-entry.undone', { hasText: 'deducted from Elm Town' }).waitFor();
+  await tableDeducts(0);
   await page.context().close();
 });
 

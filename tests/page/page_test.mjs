@@ -277,10 +277,12 @@ test('operators see the cluster, its actors, and a flow as a sequence', async ()
   assert.match(await page.textContent('main'), /No dead letters/);
   await go(page, at('cluster', 'flows'));
   await page.click('.flows tbody a:text("Result Added")');
-  await page.waitForSelector('.sequence .arrow');
-  const arrows = await page.locator('.sequence .arrow').count();
-  assert.ok(arrows >= 4, 'a result is told to several');
-  assert.equal(await page.locator('.steps li').count(), arrows, 'the list says the same');
+  // The flow may still be running, so both counts are taken from the same drawing of the page.
+  await page.locator('.sequence .arrow').nth(3).waitFor({ state: 'attached' });
+  const [arrows, steps] = await page.evaluate(() =>
+    ['.sequence .arrow', '.steps li'].map(x => document.querySelectorAll(x).length)
+  );
+  assert.equal(steps, arrows, 'the list says the same');
   const kept = await page.evaluate(() => [sessionStorage.length, document.cookie]);
   assert.deepEqual(kept, [1, '']);
   await page.context().close();
