@@ -1,7 +1,7 @@
 // A secretary sets a league up on a phone, changes it, and takes it into its second season.
 import assert from 'node:assert/strict';
 import { after, afterEach, before, test } from 'node:test';
-import { checkPage, leavePicture } from '../page/real_browser.mjs';
+import { checkPage, holdReply, leavePicture } from '../page/real_browser.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { enter, Secretary, sees, tap } from './secretary.mjs';
 
@@ -313,7 +313,10 @@ test('a renamed team keeps its old name in the season before', async () => {
   assert.equal(await page.inputValue('main [name=name]'), 'Castle Vale');
   await enter(page, { name: 'Castle Vale Athletic' });
   await checkPage(page, 'teams', whole);
+  const release = await holdReply(page, '**/teams/*');
   await tap(page, 'Save');
+  await sees(page, 'Castle Vale Athletic');
+  release();
   await sees(page, 'Castle Vale is now Castle Vale Athletic.');
   const has = async (season, name) =>
     (await secretary.season(key, season)).divisions.flatMap(namesIn).includes(name);

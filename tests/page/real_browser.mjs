@@ -72,6 +72,22 @@ export class RealBrowser {
   }
 }
 
+/**
+ * A command to `url` reaches the server, but its reply is held, so the page learns of the
+ * change from a live update first. Returns the function that releases the reply.
+ */
+export async function holdReply(page, url) {
+  let release;
+  const released = new Promise(done => (release = done));
+  await page.route(url, async route => {
+    if (route.request().method() === 'GET') return route.fallback();
+    const response = await route.fetch();
+    await released;
+    return route.fulfill({ response });
+  });
+  return release;
+}
+
 const shoot = (page, name, whole) =>
   page.screenshot({ path: path.join(pictures, `${name}.png`), fullPage: whole });
 

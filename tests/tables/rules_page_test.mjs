@@ -1,7 +1,7 @@
 // A secretary changes a division's rules on a phone, and the public table follows them.
 import assert from 'node:assert/strict';
 import { after, afterEach, before, test } from 'node:test';
-import { checkPage, RealBrowser, sizes } from '../page/real_browser.mjs';
+import { checkPage, holdReply, RealBrowser, sizes } from '../page/real_browser.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { RealFront } from '../page/real_front.mjs';
 
@@ -249,8 +249,12 @@ test('a tie for the title is shown as one, and a decider settles it outside the 
   await press(page, 'Add decider');
   await page.fill('.tie [name=date]', '2022-09-25');
   await checkPage(page, 'table-add-decider');
+  const release = await holdReply(page, '**/fixtures/extra');
   await press(page, 'Add decider');
   await press(page, 'Enter result');
+  release();
+  await page.waitForSelector('.ties > [role=status]:not(:empty)');
+  assert.equal(await page.locator('.tie form').count(), 1, 'a late reply leaves the next form open');
   await page.getByLabel('AFC Ash', { exact: true }).fill('1');
   await page.getByLabel('Bay United', { exact: true }).fill('1');
   await page.getByLabel('Penalties: AFC Ash').fill('3');

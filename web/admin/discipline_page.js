@@ -17,7 +17,7 @@ import {
   SuspensionForm,
   WithdrawalForm
 } from './discipline_forms.js';
-import { action, confirmation, problem } from './forms.js';
+import { action, confirmation, openAfterSave, problem } from './forms.js';
 import { HistoryEntry, readHistory } from './history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from './league_matches.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
@@ -182,7 +182,8 @@ export class DisciplinePage extends Component {
               preset,
               teams: playingTeams(divisions),
               names: divisions.flatMap(x => [...x.names.values()]),
-              done: sentence => this.setState({ form: '', saved: sentence }),
+              done: sentence =>
+                this.setState({ form: openAfterSave(this.state.form, form), saved: sentence }),
               cancel: () => this.setState({ form: '' })
             })
           )

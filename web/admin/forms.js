@@ -102,6 +102,15 @@ export const problem = text => (text ? p({ class: 'bad-words', role: 'alert' }, 
 export const confirmation = (text, ...more) =>
   text ? div({ class: 'confirmation', role: 'status' }, p({}, text), ...more) : null;
 
+/**
+ * Which form of a page is open once one has been saved. Another form may have been opened before
+ * the reply arrived, and that one stays open.
+ * @param {string | null} open The form that is open now.
+ * @param {string | null} saved The form that was saved.
+ * @param {string | null} [none] The page's value for no form.
+ */
+export const openAfterSave = (open, saved, none = '') => (open === saved ? none : open);
+
 const isChoice = event => event.target.matches('select, [type=checkbox], [type=radio]');
 
 /**

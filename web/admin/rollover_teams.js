@@ -16,7 +16,7 @@ import { phraseText } from '../components/phrases.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { ordinal } from '../words.js';
-import { action, Form, selectField, textField } from './forms.js';
+import { action, Form, openAfterSave, selectField, textField } from './forms.js';
 import { longestName } from './pasted_teams.js';
 import { buttons, Editing, InlineEditor, item, publishedName } from './setup_pieces.js';
 import { texts } from './texts/rollover.js';
@@ -62,7 +62,8 @@ export class RolloverTeams extends Component {
 
   /** The open form. `placementsOf(values)` gives all placements after it. */
   form(initial, submit, placementsOf, fields) {
-    const close = () => this.setState({ form: '' });
+    const { form: own } = this.state;
+    const close = () => this.setState({ form: openAfterSave(this.state.form, own) });
     const draw = (values, change) =>
       el(
         Form,

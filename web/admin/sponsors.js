@@ -9,7 +9,16 @@ import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { birthday, money } from '../words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from './amounts.js';
-import { action, confirmation, Form, pair, problem, selectField, textField } from './forms.js';
+import {
+  action,
+  confirmation,
+  Form,
+  openAfterSave,
+  pair,
+  problem,
+  selectField,
+  textField
+} from './forms.js';
 import { texts } from './texts/money.js';
 
 const commonCurrencies = [
@@ -153,7 +162,8 @@ export class Sponsors extends Component {
     if (!confirm(texts.confirmRemove(deal.name))) return;
     const path = sponsorPath(this.props.division.where, deal);
     const { ok, body } = await send({ method: 'DELETE', path, label: deal.name });
-    this.setState(ok ? { open: null, saved: texts.removed(deal.name) } : { refused: body.detail });
+    const open = openAfterSave(this.state.open, deal.sponsor, null);
+    this.setState(ok ? { open, saved: texts.removed(deal.name) } : { refused: body.detail });
   }
 
   render({ division }, { open, saved, refused }) {
@@ -167,7 +177,7 @@ export class Sponsors extends Component {
     const form = {
       division,
       currency: source.data.sponsors[0]?.amount_per_season.currency ?? commonCurrencies[0],
-      done: text => this.setState({ open: null, saved: text }),
+      done: text => this.setState({ open: openAfterSave(this.state.open, open, null), saved: text }),
       cancel: () => this.setState({ open: null })
     };
     const generatedForm = (message, deal, words) =>

@@ -27,6 +27,7 @@ import {
   confirmation,
   Form,
   numberField,
+  openAfterSave,
   pair,
   problem,
   selectField,
@@ -231,7 +232,7 @@ export class SquadEditor extends Component {
     });
     this.setState(
       outcome.ok
-        ? { open: '', saved: texts.released(player.name) }
+        ? { open: openAfterSave(this.state.open, player.player), saved: texts.released(player.name) }
         : { refused: outcome.body.detail }
     );
   }
@@ -249,7 +250,10 @@ export class SquadEditor extends Component {
       squad,
       hasWages: usesWages(where, squad),
       done: (text, isFinished = true) =>
-        this.setState({ saved: text, open: isFinished ? '' : open }),
+        this.setState({
+          saved: text,
+          open: isFinished ? openAfterSave(this.state.open, open) : this.state.open
+        }),
       cancel: () => this.setState({ open: '' })
     };
     const isAdding = open === 'register' || open === 'paste';

@@ -50,9 +50,9 @@ export function TeamForm({ where, season, team, open, close, done }) {
         cancel: close,
         done: () =>
           done(
-            values.name.trim() === team.name
-              ? texts.saved(team.name)
-              : texts.renamed(team.name, values.name.trim())
+            values.name.trim() === values.oldName
+              ? texts.saved(values.oldName)
+              : texts.renamed(values.oldName, values.name.trim())
           )
       },
       textField({
@@ -88,9 +88,11 @@ export function TeamForm({ where, season, team, open, close, done }) {
     );
   const link = (words, ...names) =>
     a({ class: 'button small', href: toLeague(team.division.where, ...names) }, words);
+  // `team` may have its new name before the reply arrives, so the old one is kept with the values.
+  const initial = { name: team.name, oldName: team.name, ground: present, groundName: '' };
   return div(
     { class: 'stack' },
-    el(Editing, { initial: { name: team.name, ground: present, groundName: '' }, draw }),
+    el(Editing, { initial, draw }),
     buttons(
       link(texts.squad, 'people', 'squads', team.team),
       season.divisions.length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),

@@ -20,7 +20,7 @@ import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { ClubForm, GroundForm } from './club_ground_forms.js';
 import { DivisionDraftForm } from './division_draft.js';
-import { action, confirmation, problem } from './forms.js';
+import { action, confirmation, openAfterSave, problem } from './forms.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
 import { laterSeason, teamsOf } from './league_teams.js';
 import {
@@ -55,8 +55,7 @@ class Tab extends Component {
   /** @returns {import('./team_forms.js').Context} */
   formContext() {
     const { form: own } = this.state;
-    // Another form may have been opened while this one was being saved.
-    const closed = () => (this.state.form === own ? { form: '' } : {});
+    const closed = () => ({ form: openAfterSave(this.state.form, own) });
     return {
       where: this.props.where,
       season: this.props.season,

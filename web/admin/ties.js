@@ -13,6 +13,7 @@ import {
   confirmation,
   Form,
   numberField,
+  openAfterSave,
   pair,
   selectField,
   textField
@@ -139,7 +140,8 @@ export class Ties extends Component {
   /** A card with a button that opens a form. */
   task({ key, title, sentences, verb, other = null, form, properties }) {
     const cancel = () => this.setState({ opened: '' });
-    const done = (saved, warnings = []) => this.setState({ opened: '', saved, warnings });
+    const done = (saved, warnings = []) =>
+      this.setState({ opened: openAfterSave(this.state.opened, key), saved, warnings });
     return section(
       { class: 'card stack tie', key, 'aria-label': title },
       h2({}, title),
