@@ -1,5 +1,6 @@
 # Clusters beside etcd, whose protocol is gRPC. Without that they measure Touchline alone; bench/cluster/run installs it.
-add_library(touchline_bench_cluster STATIC child_process.cpp service_gap.cpp trial_cluster.cpp)
+add_library(touchline_bench_cluster STATIC child_process.cpp costs.cpp postgres_cluster.cpp result_load.cpp service_gap.cpp
+  trial_cluster.cpp)
 target_compile_definitions(touchline_bench_cluster PRIVATE TOUCHLINE_PROGRAM="${CMAKE_BINARY_DIR}/touchline")
 target_link_libraries(touchline_bench_cluster PUBLIC touchline_installed_league PRIVATE touchline_warnings)
 touchline_precompiled(touchline_bench_cluster actor)
@@ -28,7 +29,7 @@ if(grpc_FOUND AND TOUCHLINE_GRPC_PLUGIN)
   target_compile_definitions(touchline_bench_etcd INTERFACE TOUCHLINE_BENCH_ETCD)
 endif()
 
-foreach(name throughput failover catch_up operator)
+foreach(name throughput partitions failover catch_up operator)
   touchline_benchmark(bench_cluster_${name} cluster_${name}.cpp
     $<TARGET_NAME_IF_EXISTS:touchline_bench_etcd> touchline_bench_cluster touchline_allocator)
   # It starts nodes of the real program.

@@ -55,12 +55,16 @@ void child_process::signal(int number) const {
 }
 
 void child_process::kill() {
-  if (pid_ <= 0)
-    return;
-  ::kill(pid_, SIGKILL);
-  while (waitpid(pid_, nullptr, 0) < 0 && errno == EINTR)
+  signal(SIGKILL);
+  wait();
+}
+
+bool child_process::wait() {
+  int status = -1;
+  while (pid_ > 0 && waitpid(pid_, &status, 0) < 0 && errno == EINTR)
     continue;
   pid_ = -1;
+  return status == 0;
 }
 
 bool child_process::running() {

@@ -30,6 +30,11 @@ public:
   /// Kills it, if it lives, and waits for its end.
   void kill();
 
+  /// Waits for its end. True if it exited with status 0.
+  bool wait();
+
+  pid_t id() const noexcept { return pid_; }
+
   /// Whether it has not ended.
   bool running();
 

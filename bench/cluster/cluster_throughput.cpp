@@ -1,99 +1,152 @@
-// Durable, replicated commands per second and their latency with 1, 64 and 256 clients, beside puts
-// of the same size to etcd: three nodes each, on this machine, one after the other.
+// Durable, replicated commands with 1, 64 and 256 clients: their rate, latency and cost. etcd and
+// PostgreSQL get writes of the same size, on three servers each.
 //
-//   bench_cluster_throughput [SECONDS] [touchline|etcd]    each measurement takes 8 s; else one
-//   side only
+//   bench_cluster_throughput [SECONDS [touchline|etcd|postgres|all [RUNS]]]
+//
+// The second argument names what Touchline is compared with; "touchline" measures it alone.
+#include "bench/cluster/costs.hpp"
 #include "bench/cluster/etcd_cluster.hpp"
-#include "bench/cluster/trial_cluster.hpp"
+#include "bench/cluster/postgres_cluster.hpp"
+#include "bench/cluster/report.hpp"
+#include "bench/cluster/result_load.hpp"
 #include "bench/scratch_folder.hpp"
 
-#include <nlohmann/json.hpp>
+#include <fmt/format.h>
 
 #include <map>
 
 using namespace touchline::bench;
-using nlohmann::json;
 
 namespace {
 
 constexpr std::array<size_t, 3> client_counts{1, 64, 256};
 constexpr auto warm_up = std::chrono::seconds{2};
-constexpr size_t warm_up_clients = 64;
+constexpr size_t usual_clients = 64;
 
 using figures_by_clients = std::map<size_t, load_figures>;
 
-figures_by_clients measure_touchline(const std::filesystem::path& folder,
-                                     steady::duration duration) {
-  trial_cluster cluster{folder};
+/// Warms a system up and measures it with each number of clients.
+template <class Load>
+figures_by_clients measure_each(std::chrono::seconds duration, const Load& load) {
+  load(usual_clients, warm_up);
+  figures_by_clients out;
+  for (const auto clients : client_counts)
+    out[clients] = load(clients, duration);
+  return out;
+}
+
+struct costed_load {
+  load_figures figures;
+  costs per_command;
+};
+
+template <class Load>
+costed_load measure_costs(trial_cluster& cluster, const Load& load) {
+  const auto before = read_costs(cluster);
+  const auto figures = load();
+  if (figures.failed > 0)
+    give_up(fmt::format("{} commands failed. The last error was: {}", figures.failed, figures.why));
+  return {figures,
+          costs_per(static_cast<double>(figures.acknowledged), before, read_costs(cluster))};
+}
+
+void add_costs(report& out, const std::string& load, const costs& x, const std::string& aim = {}) {
+  out.add(load + ": nodes' processor time, us", x.nodes_us, 0, aim);
+  out.add(load + ": client's processor time, us", x.client_us);
+  out.add(load + ": context switches", x.context_switches);
+  out.add(load + ": messages", x.messages);
+  out.add(load + ": syncs", x.syncs);
+  out.add(load + ": bytes written", x.bytes_written);
+}
+
+std::string load_name(size_t clients) {
+  return fmt::format("{} client{}", clients, clients == 1 ? "" : "s");
+}
+
+figures_by_clients measure_touchline(std::chrono::seconds duration, report& out) {
+  std::map<size_t, std::string> aims{{64, "<= 45"}, {256, "<= 28"}};
+  const scratch_folder folder;
+  trial_cluster cluster{folder.path()};
   cluster.create_leagues();
-  measure_commands(cluster, warm_up_clients, warm_up);
-  figures_by_clients out;
-  for (auto clients : client_counts)
-    out[clients] = measure_commands(cluster, clients, duration);
-  return out;
+  measure_commands(cluster, usual_clients, warm_up);
+  figures_by_clients figures;
+  for (const auto clients : client_counts) {
+    const auto load
+      = measure_costs(cluster, [&] { return measure_commands(cluster, clients, duration); });
+    figures[clients] = load.figures;
+    const auto name = load_name(clients);
+    out.add(name + ": commands a second", load.figures.per_second);
+    out.add(name + ": p50, ms", load.figures.p50_ms);
+    out.add(name + ": p99, ms", load.figures.p99_ms);
+    add_costs(out, name, load.per_command, aims[clients]);
+  }
+  return figures;
 }
 
+void measure_results(std::chrono::seconds duration, report& out) {
+  const scratch_folder folder;
+  trial_cluster cluster{folder.path()};
+  result_load results{cluster};
+  const auto load
+    = measure_costs(cluster, [&] { return results.measure(usual_clients, duration); });
+  const auto name = "results, " + load_name(usual_clients);
+  out.add(name + ": flows a second", load.figures.per_second);
+  out.add(name + ": p99, ms", load.figures.p99_ms);
+  add_costs(out, name, load.per_command);
+}
+
+figures_by_clients measure_etcd([[maybe_unused]] std::chrono::seconds duration) {
 #ifdef TOUCHLINE_BENCH_ETCD
-figures_by_clients measure_etcd(const std::filesystem::path& folder, steady::duration duration) {
-  etcd_cluster cluster{folder};
-  cluster.measure_puts(warm_up_clients, warm_up);
-  figures_by_clients out;
-  for (auto clients : client_counts)
-    out[clients] = cluster.measure_puts(clients, duration);
-  return out;
-}
+  const scratch_folder folder;
+  etcd_cluster cluster{folder.path()};
+  return measure_each(
+    duration, [&](size_t clients, auto length) { return cluster.measure_puts(clients, length); });
 #else
-figures_by_clients measure_etcd(const std::filesystem::path&, steady::duration) {
   give_up_on_etcd();
-}
 #endif
-
-json to_json(const figures_by_clients& figures) {
-  json out;
-  for (auto& [clients, x] : figures)
-    out[std::to_string(clients)] = {{"per_second", x.per_second},
-                                    {"p50_ms", x.p50_ms},
-                                    {"p99_ms", x.p99_ms},
-                                    {"failed", x.failed}};
-  return out;
 }
 
-std::string ratio_of(double x, double y) {
-  return y > 0 ? number(x / y, 2) : "-";
+figures_by_clients measure_postgres(std::chrono::seconds duration) {
+  const scratch_folder folder;
+  postgres_cluster cluster{folder.path() / "postgres"};
+  return measure_each(duration, [&](size_t clients, auto length) {
+    return cluster.measure_inserts(clients, length);
+  });
 }
 
-void print_table(figures_by_clients& ours, figures_by_clients& theirs) {
-  const std::map<size_t, std::string> rate_aims{{1, ""}, {64, ">= 4"}, {256, ">= 8"}};
-  for (auto clients : client_counts) {
-    auto& x = ours[clients];
-    auto& y = theirs[clients];
-    auto with = ", clients: " + std::to_string(clients);
-    print_row("durable commands, puts a second" + with, number(x.per_second), number(y.per_second),
-              ratio_of(x.per_second, y.per_second), rate_aims.at(clients));
-    print_row("latency p50, ms" + with, number(x.p50_ms, 2), number(y.p50_ms, 2),
-              ratio_of(x.p50_ms, y.p50_ms), clients == 1 ? "< 1" : "");
-    print_row("latency p99, ms" + with, number(x.p99_ms, 2), number(y.p99_ms, 2),
-              ratio_of(x.p99_ms, y.p99_ms), "");
-    if (x.failed + y.failed > 0)
-      print_row("not acknowledged" + with, std::to_string(x.failed), std::to_string(y.failed), "-",
-                "0");
+void compare(report& out, const figures_by_clients& ours, const std::string& peer,
+             const figures_by_clients& theirs, std::map<size_t, std::string> rate_aims,
+             const std::string& latency_aim) {
+  for (const auto clients : client_counts) {
+    const auto& x = ours.at(clients);
+    const auto& y = theirs.at(clients);
+    const auto name = fmt::format("{}, {}", peer, load_name(clients));
+    out.add(name + ": writes a second", x.per_second, y.per_second, rate_aims[clients]);
+    out.add(name + ": p50, ms", x.p50_ms, y.p50_ms);
+    out.add(name + ": p99, ms", x.p99_ms, y.p99_ms, latency_aim);
+    if (y.failed > 0)
+      out.add(name + ": failed writes", static_cast<double>(x.failed),
+              static_cast<double>(y.failed));
   }
 }
 
 } // namespace
 
 int main(int argc, char** argv) {
-  auto duration = std::chrono::seconds{argc > 1 ? std::atoi(argv[1]) : 8};
-  const std::string only = argc > 2 ? argv[2] : "";
-  scratch_folder folder;
-  figures_by_clients ours;
-  figures_by_clients theirs;
-  if (only != "etcd")
-    ours = measure_touchline(folder.path() / "touchline", duration);
-  if (only != "touchline")
-    theirs = measure_etcd(folder.path() / "etcd", duration);
-  print_table(ours, theirs);
-  std::printf("%s\n", json{{"touchline", to_json(ours)}, {"etcd", to_json(theirs)}}.dump().c_str());
-  auto failed = std::ranges::any_of(ours, [](auto& x) { return x.second.failed > 0; });
-  return failed ? 1 : 0;
+  const std::chrono::seconds duration{argc > 1 ? std::atoi(argv[1]) : 8};
+  const std::string peers = argc > 2 ? argv[2] : "all";
+  const auto runs = argc > 3 ? std::atoi(argv[3]) : 1;
+  if (duration.count() < 1 || runs < 1
+      || (peers != "touchline" && peers != "etcd" && peers != "postgres" && peers != "all"))
+    give_up("Usage: bench_cluster_throughput [SECONDS [touchline|etcd|postgres|all [RUNS]]]");
+  report out;
+  for (int run = 0; run < runs; ++run) {
+    const auto ours = measure_touchline(duration, out);
+    if (peers == "etcd" || peers == "all")
+      compare(out, ours, "etcd", measure_etcd(duration), {{64, ">= 3"}, {256, ">= 4"}}, "< 1");
+    if (peers == "postgres" || peers == "all")
+      compare(out, ours, "PostgreSQL", measure_postgres(duration), {{1, ">= 1"}, {64, ">= 2"}}, "");
+    measure_results(duration, out);
+  }
+  out.print();
 }

@@ -33,14 +33,15 @@ bool leads(const cluster::ReplicaStatus& x) {
 }
 
 /// The lines that differ from the defaults, which are those of config/cluster-3.conf.
-void write_configuration(const std::filesystem::path& file, const std::vector<uint16_t>& ports) {
+void write_configuration(const std::filesystem::path& file, const std::vector<uint16_t>& ports,
+                         uint32_t partitions) {
   std::ofstream out{file};
   out << "cluster {\n  name = \"bench\"\n  nodes = [\n";
   for (uint32_t i = 0; i < ports.size(); ++i)
     out << "    { id = " << i + 1 << ", host = \"127.0.0.1\", port = " << ports[i]
         << ", data-directory = \"" << node_folder(i + 1) << "\" }"
         << (i + 1 < ports.size() ? ",\n" : "\n");
-  out << "  ]\n}\ntouchline {\n  partitions = 6\n}\n"
+  out << "  ]\n}\ntouchline {\n  partitions = " << partitions << "\n}\n"
       << "caf {\n  scheduler {\n    policy = \"sharing\"\n  }\n"
       << "  middleman {\n    workers = 0\n  }\n}\n";
 }
@@ -56,18 +57,20 @@ SponsorUpdate update_command(int league, uint64_t number) {
   // A name may have 100 code points, so that most of these need two bytes.
   auto& name = *x.mutable_name();
   name = std::to_string(100'000'000 + number % 800'000'000) + ' ';
-  while (x.ByteSizeLong() + 1 < payload_bytes)
+  // The field's length takes a second byte.
+  for (auto missing = payload_bytes - x.ByteSizeLong() - 1; missing > 1; missing -= 2)
     name += "é";
   if (x.ByteSizeLong() < payload_bytes)
     name += 'e';
   return x;
 }
 
-trial_cluster::trial_cluster(const std::filesystem::path& folder) : folder_{folder} {
+trial_cluster::trial_cluster(const std::filesystem::path& folder, uint32_t partitions)
+  : folder_{folder} {
   std::filesystem::create_directories(folder_);
   auto ports = free_ports(size);
   auto file = folder_ / "cluster.conf";
-  write_configuration(file, ports);
+  write_configuration(file, ports, partitions);
   auto config = nodes::read_configuration(file);
   if (!config)
     give_up(config.error());

@@ -24,7 +24,7 @@ class trial_cluster {
 public:
   static constexpr uint32_t size = 3;
 
-  explicit trial_cluster(const std::filesystem::path& folder);
+  explicit trial_cluster(const std::filesystem::path& folder, uint32_t partitions = 6);
 
   nodes::cluster_access& access() { return *access_; }
 
