@@ -22,7 +22,8 @@ enum class table : std::uint8_t {
   dead_letters = 5,
   meta = 6,
   deadlines = 7,
-  /// The replicated logs of the groups. In LMDB each row has what one transaction appended to all of
+  /// The replicated logs of the groups. In LMDB each row has what one transaction appended to all
+  /// of
   /// them, see lmdb_log; the keys of entries, here and in checksums, are those of the interface.
   log = 8,
   /// What each group remembers of itself: term, vote, how far its log is applied, ...
@@ -42,8 +43,10 @@ inline constexpr std::array content_tables{table::streams, table::snapshots,    
                                            table::outbox,  table::dead_letters, table::deadlines};
 
 /// The version of the whole layout, kept in the seal. A store of another version is refused, but
-/// for those from `oldest_format` on, which differ in nothing but that they have no journal.
-inline constexpr std::uint64_t store_format = 5;
+/// for those from `oldest_format` on, which differ only in their journal.
+inline constexpr std::uint64_t store_format = 6;
+/// The format of a store whose journal is not a ring; see `ring_row`. Release 0.2.0 reads it.
+inline constexpr std::uint64_t plain_format = 5;
 inline constexpr std::uint64_t oldest_format = 4;
 
 /// The version of the layout of one value, which every value starts with.

@@ -35,8 +35,8 @@ cursor_handle open_cursor(MDB_txn* txn, MDB_dbi dbi, int& error) noexcept {
   return cursor_handle{error == MDB_SUCCESS ? cursor : nullptr};
 }
 
-int put_seal(MDB_txn* txn, MDB_dbi root) noexcept {
-  const auto value = encode_seal({store_format, mdb_txn_id(txn)});
+int put_seal(MDB_txn* txn, MDB_dbi root, std::uint64_t format) noexcept {
+  const auto value = encode_seal({format, mdb_txn_id(txn)});
   auto key = lmdb_value(seal_key);
   auto data = lmdb_value(value);
   return mdb_put(txn, root, &key, &data, 0);
@@ -271,7 +271,7 @@ result<void> lmdb_environment::create_tables() {
       rc = mdb_dbi_open(txn.get(), std::string{name_of(where)}.c_str(), MDB_CREATE,
                         &dbis_[static_cast<std::size_t>(where)]);
   if (rc == MDB_SUCCESS)
-    rc = put_seal(txn.get(), dbis_[0]);
+    rc = put_seal(txn.get(), dbis_[0], plain_format);
   if (rc == MDB_SUCCESS)
     rc = txn.commit();
   if (rc != MDB_SUCCESS)

@@ -145,6 +145,6 @@ private:
 };
 
 /// Writes the seal of `txn`, which names its own transaction number. Returns LMDB's code.
-int put_seal(MDB_txn* txn, MDB_dbi root) noexcept;
+int put_seal(MDB_txn* txn, MDB_dbi root, std::uint64_t format) noexcept;
 
 } // namespace touchline::storage

@@ -60,12 +60,40 @@ std::optional<std::vector<lmdb_log::frame>> lmdb_log::frames_of(std::string_view
   return frames;
 }
 
+result<void> lmdb_log::prepare(const redo_journal* journal, std::uint64_t record) {
+  released_.clear();
+  released_values_.clear();
+  if (journal == nullptr || record == 0)
+    return {};
+  for (const auto& [group, entries] : groups_)
+    for (const auto& [index, where] : entries) {
+      if (where.record == 0 || where.record > record)
+        continue;
+      auto value = journal->read_at(where.offset, where.size);
+      if (!value)
+        return tl::make_unexpected(std::move(value.error()));
+      released_.push_back({group, index, 0, released_values_.emplace_back(std::move(*value))});
+    }
+  return {};
+}
+
 int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations) {
   frames_.clear();
   moved_.clear();
   row_.clear();
   dropped_ = 0;
   std::vector<frame> wanted;
+  const auto erase = [&wanted](std::string_view group, std::uint64_t index) {
+    if (!wanted.empty() && wanted.back().erased > 0 && wanted.back().group == group
+        && wanted.back().index + wanted.back().erased == index)
+      ++wanted.back().erased;
+    else
+      wanted.push_back({group, index, 1, {}});
+  };
+  for (const auto& [group, indexes] : erased_)
+    for (const auto index : indexes)
+      erase(group, index);
+  wanted.insert(wanted.end(), released_.begin(), released_.end());
   for (std::size_t i = 0; i < operations.size(); ++i) {
     const auto& op = operations[i];
     if (op.where != table::log || operations.superseded(i))
@@ -74,11 +102,8 @@ int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations) {
     const auto index = read_big_endian(parts.suffix);
     if (op.what == verb::put)
       wanted.push_back({parts.name, index, 0, op.value});
-    else if (!wanted.empty() && wanted.back().erased > 0 && wanted.back().group == parts.name
-             && wanted.back().index + wanted.back().erased == index)
-      ++wanted.back().erased;
     else
-      wanted.push_back({parts.name, index, 1, {}});
+      erase(parts.name, index);
   }
   if (wanted.empty())
     return MDB_SUCCESS;
@@ -157,6 +182,9 @@ void lmdb_log::committed() {
     ++first_row_;
   }
   frames_.clear();
+  erased_.clear();
+  released_.clear();
+  released_values_.clear();
 }
 
 // -- where entries are --------------------------------------------------------
@@ -170,14 +198,13 @@ void lmdb_log::learn(std::uint64_t row, std::string_view value, const std::vecto
     behind += x.value.size();
   auto offset = static_cast<std::uint32_t>(value.size() - behind);
   for (const auto& x : frames) {
-    auto found = groups_.find(x.group);
-    if (found == groups_.end())
-      found = groups_.emplace(std::string{x.group}, group_index{}).first;
-    auto& entries = found->second;
+    auto& entries = index_of(x.group);
     if (x.erased > 0) {
+      // An entry in the journal is newer than any row.
       for (auto at = entries.lower_bound(x.index);
            at != entries.end() && at->first - x.index < x.erased;)
-        forget(entries, at++);
+        if (const auto gone = at++; gone->second.record == 0)
+          forget(entries, gone);
       continue;
     }
     if (auto at = entries.find(x.index); at != entries.end())
@@ -191,10 +218,34 @@ void lmdb_log::learn(std::uint64_t row, std::string_view value, const std::vecto
   }
 }
 
+void lmdb_log::journaled(const write_batch& batch, const write_batch::operation& op,
+                         std::uint64_t record, std::uint64_t offset) {
+  const auto parts = split_key(batch.key(op));
+  const auto index = read_big_endian(parts.suffix);
+  const std::lock_guard guard{mutex_};
+  auto& entries = index_of(parts.name);
+  if (const auto at = entries.find(index); at != entries.end()) {
+    if (at->second.record == 0)
+      erased_[std::string{parts.name}].insert(index);
+    forget(entries, at);
+  }
+  if (op.what != verb::put)
+    return;
+  entries.emplace_hint(entries.end(), index, place{0, offset, op.value_bytes, record});
+  ++entries_;
+}
+
+lmdb_log::group_index& lmdb_log::index_of(std::string_view group) {
+  const auto found = groups_.find(group);
+  return found != groups_.end() ? found->second : groups_[std::string{group}];
+}
+
 void lmdb_log::forget(group_index& entries, group_index::iterator at) {
-  --rows_[at->second.row - first_row_].entries;
+  if (at->second.record == 0) {
+    --rows_[at->second.row - first_row_].entries;
+    live_bytes_ -= at->second.size;
+  }
   --entries_;
-  live_bytes_ -= at->second.size;
   entries.erase(at);
 }
 
@@ -236,23 +287,44 @@ const lmdb_log::place* lmdb_log::find_place(std::string_view group, std::uint64_
   return at == found->second.end() ? nullptr : &at->second;
 }
 
-std::optional<std::string_view> lmdb_log::find(MDB_txn* txn, std::string_view group,
-                                               std::uint64_t index) const {
-  place where;
-  {
-    std::lock_guard guard{mutex_};
+result<std::optional<std::string_view>> lmdb_log::find(MDB_txn* txn, const redo_journal* journal,
+                                                       std::string_view group, std::uint64_t index,
+                                                       std::string& buffer) const {
+  const auto look_up = [&] {
+    const std::lock_guard guard{mutex_};
     const auto* at = find_place(group, index);
-    if (!at)
-      return std::nullopt;
-    where = *at;
+    return at ? *at : place{};
+  };
+  const auto where = look_up();
+  if (where.record != 0) {
+    auto value = journal->read_at(where.offset, where.size);
+    if (!value)
+      return tl::make_unexpected(std::move(value.error()));
+    buffer = std::move(*value);
+    // Its record may have been released and overwritten meanwhile.
+    return look_up() == where ? std::optional<std::string_view>{buffer} : std::nullopt;
   }
   const auto key_bytes = to_big_endian(where.row);
   auto key = lmdb_value(view(key_bytes));
   MDB_val data;
-  if (mdb_get(txn, env_.dbi(table::log), &key, &data) != MDB_SUCCESS
-      || data.mv_size < std::size_t{where.offset} + where.size)
+  if (where.row == 0 || mdb_get(txn, env_.dbi(table::log), &key, &data) != MDB_SUCCESS
+      || data.mv_size < where.offset + where.size)
     return std::nullopt;
   return storage::view(data).substr(where.offset, where.size);
+}
+
+std::uint64_t lmdb_log::last_in_records(std::string_view group, std::uint64_t record) const {
+  const std::lock_guard guard{mutex_};
+  const auto found = groups_.find(group);
+  std::uint64_t last = 0;
+  if (record == 0 || found == groups_.end())
+    return last;
+  for (const auto& [index, where] : found->second) {
+    if (where.record > record)
+      break;
+    last = where.record != 0 ? index : last;
+  }
+  return last;
 }
 
 std::optional<std::uint64_t> lmdb_log::next(std::string_view group, std::uint64_t index) const {

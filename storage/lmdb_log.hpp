@@ -1,11 +1,12 @@
-// The logs of all groups, in one table whose rows are written one behind the other: the entries
-// that a transaction appends, of whatever groups, are one row, and so a few pages that lie
-// together. Where an entry is, is known in memory, and found again by reading the rows' heads when
-// a store is opened. See docs/adr/0036-log-rows-and-late-content.md.
+// The logs of all groups. An entry is in the journal, and moves to LMDB only if it is still needed
+// when its record is released. There, the entries that a transaction writes, of whatever groups,
+// are one row, and so a few pages that lie together. Where an entry is, is known in memory, and
+// found again by reading the rows' heads and the journal when a store is opened.
 #pragma once
 
 #include "storage/lmdb_environment.hpp"
 #include "storage/ordered_operations.hpp"
+#include "storage/redo_journal.hpp"
 #include "storage/store.hpp"
 
 #include <cstdint>
@@ -13,6 +14,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +40,15 @@ public:
   /// Reads where the entries are. Fails with `damaged` or `io_error`.
   result<void> recover();
 
+  /// Takes note of an operation on a log that is in `record` of the journal, with its value at
+  /// `offset` of the file.
+  void journaled(const write_batch& batch, const write_batch::operation& op, std::uint64_t record,
+                 std::uint64_t offset);
+
+  /// Reads the entries in the journal's records up to `record`, which the next `write` moves to
+  /// LMDB. `journal` is null if there is none.
+  result<void> prepare(const redo_journal* journal, std::uint64_t record);
+
   /// Puts the row of a transaction, and removes rows that nobody needs, in `txn`. Returns LMDB's
   /// code. Counts when `committed` is called.
   int write(MDB_txn* txn, const ordered_operations& operations);
@@ -45,10 +56,14 @@ public:
   /// What the last `write` did is on disk.
   void committed();
 
-  /// The sealed value of an entry in `txn`, valid as long as that is; nothing when it is not there,
-  /// or was moved since `txn` began.
-  std::optional<std::string_view> find(MDB_txn* txn, std::string_view group,
-                                       std::uint64_t index) const;
+  /// The sealed value of an entry, valid as long as `txn` and `buffer` are; nothing when it is not
+  /// there, or was moved since `txn` began.
+  result<std::optional<std::string_view>> find(MDB_txn* txn, const redo_journal* journal,
+                                               std::string_view group, std::uint64_t index,
+                                               std::string& buffer) const;
+
+  /// The last entry of a group that is in the journal's records up to `record`; 0 for none.
+  std::uint64_t last_in_records(std::string_view group, std::uint64_t record) const;
 
   /// The first entry at `index` or behind it.
   std::optional<std::uint64_t> next(std::string_view group, std::uint64_t index) const;
@@ -64,10 +79,14 @@ public:
   sizes size() const;
 
 private:
+  /// In a row or in a record of the journal; the other one is 0.
   struct place {
     std::uint64_t row = 0;
-    std::uint32_t offset = 0;
+    std::uint64_t offset = 0;
     std::uint32_t size = 0;
+    std::uint64_t record = 0;
+
+    friend bool operator==(const place&, const place&) = default;
   };
 
   struct row_facts {
@@ -90,6 +109,7 @@ private:
   int move_row(MDB_txn* txn, std::uint64_t row);
   int drop_rows(MDB_txn* txn);
   void learn(std::uint64_t row, std::string_view payload, const std::vector<frame>& frames);
+  group_index& index_of(std::string_view group);
   void forget(group_index& entries, group_index::iterator at);
   const place* find_place(std::string_view group, std::uint64_t index) const;
 
@@ -105,7 +125,12 @@ private:
   std::uint64_t all_bytes_ = 0;
   std::uint64_t live_bytes_ = 0;
 
+  /// Entries in rows that the journal has erased or replaced. The next row says so.
+  std::map<std::string, std::set<std::uint64_t>, std::less<>> erased_;
+
   /// Of the transaction that is being written.
+  std::vector<frame> released_;
+  std::deque<std::string> released_values_;
   std::vector<frame> frames_;
   std::deque<std::string> moved_;
   std::string row_;

@@ -1,6 +1,7 @@
 #include "storage/lmdb_store.hpp"
 
 #include "storage/data_directory.hpp"
+#include "storage/journaled_fields.hpp"
 #include "storage/layout.hpp"
 #include "storage/lmdb_environment.hpp"
 #include "storage/lmdb_log.hpp"
@@ -36,6 +37,12 @@ constexpr std::string_view journal_row = "touchline/journal";
 // A journal_mark, 8 bytes for each number. It counts while it names the same record as the row
 // above: programs that do not know it leave it behind.
 constexpr std::string_view mark_row = "touchline/journal-mark";
+
+// The journal's id and its last record at the time of the last transaction, 8 bytes each.
+constexpr std::string_view last_record_row = "touchline/journal-last";
+
+// Replicas are asked to cut the entries that lie beyond so many eighths of the journal.
+constexpr std::uint64_t expiring_eighths = 5;
 
 // See content_sums.
 constexpr std::string_view sums_row = "touchline/content-sums";
@@ -73,6 +80,7 @@ struct lmdb_store::implementation {
       log(env, {.slack_bytes = options.log_slack_bytes}) {}
 
   // -- writing ----------------------------------------------------------------
+  result<void> commit(std::span<const write_batch> batches, std::uint64_t release);
   attempt write();
   attempt put_all(MDB_txn* txn);
   attempt apply(MDB_cursor* cursor, std::size_t i);
@@ -86,7 +94,10 @@ struct lmdb_store::implementation {
   // -- the journal ------------------------------------------------------------
   int put_journal_rows(MDB_txn* txn);
   int put_row(MDB_txn* txn, std::string_view key, std::string_view payload) const;
+  void index_record(const journal_extent& record, std::span<const write_batch* const> batches);
+  bool overwrites_journal() const;
   void end_journal();
+  const redo_journal* readable_journal() const { return journal ? &*journal : nullptr; }
 
   mutable lmdb_environment env;
   lmdb_log log;
@@ -94,9 +105,14 @@ struct lmdb_store::implementation {
   std::optional<storage_error> fatal;
   std::unique_ptr<content_sums> sums; // null when nobody wants them
   std::optional<redo_journal> journal;
+  journaled_fields fields;
+  bool appends = false;              // to the journal; else it is only read
+  bool is_ring = false;              // see ring_row
+  bool makes_ring = false;           // the current transaction
   std::uint64_t journal_id = 0;      // 0: the store never had a journal
   std::uint64_t journal_written = 0; // as in the row
-  std::uint64_t ending = 0;          // what the next commit writes
+  std::uint64_t ending = 0;          // the last record that the current transaction releases
+  std::atomic<std::uint64_t> expiring_record = 0;
   std::atomic<std::uint64_t> journal_used = 0;
 };
 
@@ -154,6 +170,10 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
   if (auto known = impl->log.recover(); !known)
     return tl::make_unexpected(std::move(known.error()));
   std::unique_ptr<lmdb_store> store{new lmdb_store{std::move(impl)}};
+  const auto ring = store->meta(ring_row);
+  if (!ring)
+    return tl::make_unexpected(ring.error());
+  store->impl_->is_ring = ring->has_value();
   if (options.precondition)
     if (auto met = options.precondition(*store); !met)
       return tl::make_unexpected(std::move(met.error()));
@@ -199,10 +219,8 @@ result<void> lmdb_store::add_up_content(const lmdb_options& options) {
   return {};
 }
 
-// Writes what the last owner of the store did not come to write, and makes the journal ready.
 result<void> lmdb_store::open_journal(const lmdb_options& options) {
   auto& self = *impl_;
-  const auto& directory = self.env.directory();
   const auto row = meta(journal_row);
   if (!row)
     return tl::make_unexpected(row.error());
@@ -217,17 +235,40 @@ result<void> lmdb_store::open_journal(const lmdb_options& options) {
       return recovered;
   if (options.journal_bytes == 0)
     return {};
-  if (self.journal_id == 0) {
-    const auto made = make_journal(options.journal_bytes);
-    // Without one everything works, only slower.
-    if (!made)
-      return made.error().code == error_code::disk_full ? result<void>{} : made;
-  }
-  auto opened = redo_journal::open(directory.journal_file(), self.journal_id, self.journal_written);
-  if (!opened)
-    return tl::make_unexpected(std::move(opened.error()));
-  self.journal = std::move(*opened);
+  // Without a journal, or with the old one, everything works, only slower.
+  const auto made = resize_journal(options.journal_bytes);
+  if (!made && made.error().code != error_code::disk_full)
+    return made;
+  self.appends = self.journal.has_value();
   return {};
+}
+
+result<void> lmdb_store::resize_journal(std::uint64_t bytes) {
+  auto& self = *impl_;
+  if (self.journal) {
+    const auto blocks = std::max<std::uint64_t>(bytes / redo_journal::block_bytes, 2);
+    if (self.journal->room_bytes() == (blocks - 1) * redo_journal::block_bytes
+        || !self.env.directory().has_room_for(bytes + self.journal->used_bytes()))
+      return {};
+    if (auto done = self.commit({}, self.journal->last()); !done)
+      return done;
+    if (auto done = forget_journal(); !done)
+      return done;
+  }
+  return make_journal(bytes);
+}
+
+result<void> lmdb_store::forget_journal() {
+  auto& self = *impl_;
+  auto old = std::exchange(self.journal, std::nullopt);
+  write_batch forget;
+  forget.put_meta(journal_row, numbers({0, 0}));
+  auto done = commit({&forget, 1});
+  if (done)
+    self.journal_id = self.journal_written = self.ending = 0;
+  else
+    self.journal = std::move(old);
+  return done;
 }
 
 result<void> lmdb_store::recover_journal(const lmdb_options& options) {
@@ -242,6 +283,12 @@ result<void> lmdb_store::recover_journal(const lmdb_options& options) {
     mark = {read_big_endian(bytes), read_big_endian(bytes.substr(position_bytes)),
             static_cast<std::int64_t>(read_big_endian(bytes.substr(2 * position_bytes)))};
   }
+  const auto last = meta(last_record_row);
+  if (!last)
+    return tl::make_unexpected(last.error());
+  if (mark && *last && (*last)->size() == 2 * position_bytes
+      && read_big_endian(**last) == self.journal_id)
+    mark->last = read_big_endian(std::string_view{**last}.substr(position_bytes));
   const auto* known = mark && mark->written == self.journal_written ? &*mark : nullptr;
   std::vector<journal_record> saved;
   auto records = redo_journal::read(file, self.journal_id, self.journal_written, known, &saved);
@@ -253,21 +300,31 @@ result<void> lmdb_store::recover_journal(const lmdb_options& options) {
     if (auto done = replay(std::move(saved)); !done)
       return done;
     // It is made anew if it is wanted.
-    self.journal_id = self.journal_written = self.ending = 0;
-    write_batch forget;
-    forget.put_meta(journal_row, numbers({0, 0}));
-    return commit({&forget, 1});
+    return forget_journal();
   }
-  const auto is_marked = known && records->empty();
-  if (auto done = replay(std::move(*records)); !done || is_marked || options.journal_bytes == 0)
-    return done;
-  // One that an older program made has zeros in it.
-  if (!known)
-    if (const auto cleaned = redo_journal::clean(file); !cleaned)
-      return cleaned.error().code == error_code::disk_full ? result<void>{} : cleaned;
-  write_batch marked;
-  marked.put_meta(mark_row, encode({self.journal_written, known ? known->first : 0, now_ms()}));
-  return commit({&marked, 1});
+  if (!known && options.journal_bytes != 0) {
+    // One that an older program made has zeros in it.
+    if (auto done = replay(std::exchange(*records, {})); !done)
+      return done;
+    const auto cleaned = redo_journal::clean(file);
+    if (!cleaned && cleaned.error().code != error_code::disk_full)
+      return cleaned;
+    write_batch marked;
+    marked.put_meta(mark_row, encode({self.journal_written, 0, now_ms()}));
+    if (auto done = cleaned ? commit({&marked, 1}) : result<void>{}; !done)
+      return done;
+  }
+  auto opened = redo_journal::open(file, self.journal_id, self.journal_written, *records);
+  if (!opened)
+    return tl::make_unexpected(std::move(opened.error()));
+  self.journal = std::move(*opened);
+  for (const auto& record : *records) {
+    std::vector<const write_batch*> batches;
+    for (const auto& batch : record.batches)
+      batches.push_back(&batch);
+    self.index_record(record.extent, batches);
+  }
+  return {};
 }
 
 /// Writes what the journal has and LMDB has not.
@@ -275,14 +332,15 @@ result<void> lmdb_store::replay(std::vector<journal_record> records) {
   for (std::size_t i = 0; i < records.size();) {
     constexpr std::size_t group_bytes = std::size_t{8} << 20;
     std::vector<write_batch> group;
+    std::uint64_t last = 0;
     for (std::size_t bytes = 0; i < records.size() && bytes < group_bytes; ++i) {
       for (auto& batch : records[i].batches) {
         bytes += batch.size_bytes();
         group.push_back(std::move(batch));
       }
-      impl_->ending = records[i].number;
+      last = records[i].extent.number;
     }
-    if (auto done = commit(group); !done)
+    if (auto done = impl_->commit(group, last); !done)
       return done;
   }
   return {};
@@ -310,33 +368,53 @@ result<void> lmdb_store::make_journal(std::uint64_t bytes) {
   first.put_meta(journal_row, numbers({id, 0}));
   first.put_meta(mark_row, encode({0, 0, now_ms()}));
   done = commit({&first, 1});
-  std::error_code ignored;
-  if (done)
-    self.journal_id = id;
-  else
+  if (!done) {
+    std::error_code ignored;
     fs::remove(file, ignored);
-  return done;
+    return done;
+  }
+  self.journal_id = id;
+  auto opened = redo_journal::open(file, id, 0);
+  if (!opened)
+    return tl::make_unexpected(std::move(opened.error()));
+  self.journal = std::move(*opened);
+  return {};
 }
 
 // -- writing ------------------------------------------------------------------
 
 result<void> lmdb_store::commit(std::span<const write_batch> batches) {
-  auto& self = *impl_;
-  if (self.fatal)
+  return impl_->commit(batches, 0);
+}
+
+/// Also releases the journal's records up to `release`, and whichever others are due.
+result<void> lmdb_store::implementation::commit(std::span<const write_batch> batches,
+                                                std::uint64_t release) {
+  if (fatal)
     return tl::make_unexpected(storage_error{
-      error_code::closed, "the store is read-only after an earlier error: " + self.fatal->text});
-  if (auto gathered = self.operations.gather(batches); !gathered || self.operations.empty())
+      error_code::closed, "the store is read-only after an earlier error: " + fatal->text});
+  if (auto gathered = operations.gather(batches);
+      !gathered || (operations.empty() && release <= journal_written))
     return gathered;
-  auto done = self.write();
+  ending = release;
+  if (journal)
+    ending = overwrites_journal() ? journal->last() : std::max(release, journal->due_for_release());
+  makes_ring = std::ranges::any_of(
+    operations, [](const auto& op) { return op.where == table::meta && op.key == ring_row; });
+  if (auto prepared = log.prepare(readable_journal(), ending); !prepared) {
+    fatal = prepared.error();
+    return prepared;
+  }
+  auto done = write();
   while (done.rc == MDB_MAP_FULL) {
-    if (auto grown = self.env.grow(); !grown) {
+    if (auto grown = env.grow(); !grown) {
       if (grown.error().code != error_code::disk_full)
-        self.fatal = grown.error();
+        fatal = grown.error();
       return grown;
     }
-    done = self.write();
+    done = write();
   }
-  return self.settle(done, batches);
+  return settle(done, batches);
 }
 
 attempt lmdb_store::implementation::write() {
@@ -345,6 +423,13 @@ attempt lmdb_store::implementation::write() {
     return {txn.error()};
   if (sums)
     sums->roll_back();
+  for (const auto& field : fields.unwritten()) {
+    auto key = lmdb_value(field.key);
+    auto data = lmdb_value(field.value);
+    if (const auto rc = mdb_put(txn.get(), env.dbi(table::replicas), &key, &data, 0);
+        rc != MDB_SUCCESS)
+      return {rc};
+  }
   auto done = put_all(txn.get());
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = log.write(txn.get(), operations);
@@ -353,7 +438,8 @@ attempt lmdb_store::implementation::write() {
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = put_sums(txn.get());
   if (done.rc == MDB_SUCCESS && !done.refused)
-    done.rc = put_seal(txn.get(), env.dbi(table::root));
+    done.rc = put_seal(txn.get(), env.dbi(table::root),
+                       is_ring || makes_ring ? store_format : plain_format);
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = txn.commit();
   if (done.rc == MDB_SUCCESS && !done.refused) {
@@ -459,7 +545,7 @@ std::uint64_t lmdb_store::implementation::room_needed() const noexcept {
   constexpr std::uint64_t pages_per_operation = 4;
   constexpr std::uint64_t page_bytes = 4096;
   constexpr std::uint64_t pages_per_transaction = 64;
-  std::uint64_t bytes = 0;
+  std::uint64_t bytes = ending > journal_written ? journal_used.load() : 0;
   for (const auto& op : operations)
     bytes += op.value.size();
   return bytes + page_bytes * (pages_per_transaction + pages_per_operation * operations.size());
@@ -471,7 +557,7 @@ storage_error lmdb_store::implementation::explain(int rc,
   // LMDB reports a write that the disk took only in part as EIO.
   if (rc == EIO && !env.directory().has_room_for(room_needed()))
     rc = ENOSPC;
-  if (rc == MDB_TXN_FULL) {
+  if (rc == MDB_TXN_FULL && !batches.empty()) {
     const auto largest
       = std::max_element(batches.begin(), batches.end(), [](const auto& left, const auto& right) {
           return left.operations().size() < right.operations().size();
@@ -490,29 +576,54 @@ storage_error lmdb_store::implementation::explain(int rc,
 
 // -- the journal --------------------------------------------------------------
 
-result<std::uint64_t> lmdb_store::journal(std::span<const write_batch* const> batches) {
+result<bool> lmdb_store::journal(std::span<const write_batch* const> batches) {
   auto& self = *impl_;
-  if (!self.journal || self.fatal)
-    return 0;
+  if (!self.appends || self.fatal)
+    return false;
+  if (self.is_ring)
+    self.journal->allow_wrapping();
   auto record = self.journal->append(batches);
+  if (record && record->number == 0 && self.commit({}, self.journal->due_for_release()))
+    record = self.journal->append(batches);
   if (!record)
     self.fatal = record.error();
-  self.journal_used = self.journal->used_bytes();
-  return record;
+  if (self.fatal)
+    return tl::make_unexpected(*self.fatal);
+  if (record->number != 0)
+    self.index_record(*record, batches);
+  return record->number != 0;
 }
 
-void lmdb_store::ends_journal(std::uint64_t record) {
-  auto& self = *impl_;
-  self.ending = self.journal ? std::min(record, self.journal->last()) : 0;
+void lmdb_store::implementation::index_record(const journal_extent& record,
+                                              std::span<const write_batch* const> batches) {
+  const auto offsets = redo_journal::offsets_of(record, batches);
+  for (std::size_t i = 0; i < batches.size(); ++i)
+    for (const auto& batch = *batches[i]; const auto& op : batch.operations())
+      if (op.where == table::log)
+        log.journaled(batch, op, record.number, offsets[i] + op.offset + op.key_bytes);
+      else
+        fields.put(batch.key(op), batch.value(op), record.number);
+  journal_used = journal->used_bytes();
+}
+
+/// Whether the transaction changes what the journal may hold. Reading the journal again after a
+/// restart would undo that change, so the transaction has to release every record.
+bool lmdb_store::implementation::overwrites_journal() const {
+  return std::ranges::any_of(operations, [this](const auto& op) {
+    return op.where == table::log || (op.where == table::replicas && fields.find(op.key));
+  });
 }
 
 int lmdb_store::implementation::put_journal_rows(MDB_txn* txn) {
-  if (ending <= journal_written)
-    return MDB_SUCCESS;
-  const auto rc = put_row(txn, journal_row, numbers({journal_id, ending}));
-  if (rc != MDB_SUCCESS || !journal)
-    return rc;
-  return put_row(txn, mark_row, encode({ending, journal->first(), now_ms()}));
+  const auto written = std::max(ending, journal_written);
+  auto rc = MDB_SUCCESS;
+  if (written > journal_written)
+    rc = put_row(txn, journal_row, numbers({journal_id, written}));
+  if (rc == MDB_SUCCESS && journal && appends)
+    rc = put_row(txn, last_record_row, numbers({journal_id, journal->last()}));
+  if (rc == MDB_SUCCESS && journal && (appends || written > journal_written))
+    rc = put_row(txn, mark_row, encode({written, journal->first(), now_ms()}));
+  return rc;
 }
 
 int lmdb_store::implementation::put_row(MDB_txn* txn, std::string_view key,
@@ -526,10 +637,13 @@ int lmdb_store::implementation::put_row(MDB_txn* txn, std::string_view key,
 
 void lmdb_store::implementation::end_journal() {
   journal_written = std::max(journal_written, ending);
-  if (!journal || journal_written != journal->last())
+  is_ring = is_ring || makes_ring;
+  fields.written(journal_written);
+  if (!journal)
     return;
-  journal->begin_anew();
-  journal_used = 0;
+  journal->release(journal_written);
+  journal_used = journal->used_bytes();
+  expiring_record = journal->newest_beyond(expiring_eighths);
 }
 
 // -- reading ------------------------------------------------------------------
@@ -543,6 +657,9 @@ std::string lmdb_store::place() const {
 }
 
 result<std::optional<std::string>> lmdb_store::get(table where, std::string_view key) const {
+  if (where == table::replicas)
+    if (const auto newer = impl_->fields.find(key))
+      return newer->substr(value_header_bytes);
   const auto& env = impl_->env;
   auto reader = impl_->env.read();
   if (!reader)
@@ -609,7 +726,12 @@ result<read_progress> lmdb_store::read_log(std::string_view group, std::uint64_t
     auto reader = self.env.read();
     if (!reader)
       return tl::make_unexpected(std::move(reader.error()));
-    const auto value = self.log.find(reader->txn(), group, progress.next_position);
+    std::string buffer;
+    const auto found = self.log.find(reader->txn(), self.readable_journal(), group,
+                                     progress.next_position, buffer);
+    if (!found)
+      return tl::make_unexpected(found.error());
+    const auto& value = *found;
     // It was erased, or has moved, since we looked: look again.
     if (!value) {
       if (++misses > max_misses)
@@ -632,6 +754,22 @@ result<read_progress> lmdb_store::read_log(std::string_view group, std::uint64_t
 
 result<std::optional<log_range>> lmdb_store::log_bounds(std::string_view group) const {
   return impl_->log.bounds(group);
+}
+
+std::uint64_t lmdb_store::expiring_log_index(std::string_view group) const {
+  return impl_->log.last_in_records(group, impl_->expiring_record);
+}
+
+result<std::vector<std::string>> lmdb_store::groups() const {
+  const auto newer = impl_->fields.unwritten();
+  auto out = ordered_store::groups();
+  if (!out)
+    return out;
+  for (const auto& field : newer)
+    out->emplace_back(split_key(field.key).name);
+  std::ranges::sort(*out);
+  out->erase(std::unique(out->begin(), out->end()), out->end());
+  return out;
 }
 
 // -- upkeep -------------------------------------------------------------------

@@ -42,8 +42,8 @@ struct lmdb_options {
   /// Bytes that log entries which were erased may take besides those that are there, and as many
   /// again as are there, before rows of the log are cleaned.
   std::uint64_t log_slack_bytes = std::uint64_t{32} << 20;
-  /// Length of the journal, which is made when the store is opened with one for the first time; 0:
-  /// `store::journal` takes nothing. What an earlier journal holds is written in any case.
+  /// Length of the journal. One of another length is replaced when there is room for that. 0:
+  /// `store::journal` takes nothing, but what an earlier journal holds can be read.
   std::uint64_t journal_bytes = 0;
   /// Go on without what is missing when the journal does not belong to the data file, or there is a
   /// journal and no data file. `loss_row` of table meta then says what was wrong.
@@ -58,6 +58,9 @@ struct lmdb_options {
 
 /// Where a store that was opened in spite of a loss says what was missing.
 inline constexpr std::string_view loss_row = "touchline/loss";
+
+/// Once table meta has this row, the journal is used as a ring and the store has format 6.
+inline constexpr std::string_view ring_row = "touchline/journal-ring";
 
 /// Facts about an open store, for metrics and the shell.
 struct lmdb_statistics {
@@ -77,7 +80,7 @@ struct lmdb_statistics {
   std::uint64_t log_rows = 0;
   std::uint64_t log_bytes = 0;
   std::uint64_t log_live_bytes = 0;
-  /// Bytes of the journal that wait for a transaction, and that may.
+  /// Bytes of the journal that hold records, and that may.
   std::uint64_t journal_used_bytes = 0;
   std::uint64_t journal_bytes = 0;
 };
@@ -96,13 +99,15 @@ public:
   ~lmdb_store() override;
 
   result<void> commit(std::span<const write_batch> batches) override;
-  result<std::uint64_t> journal(std::span<const write_batch* const> batches) override;
-  void ends_journal(std::uint64_t record) override;
+  result<bool> journal(std::span<const write_batch* const> batches) override;
 
   result<read_progress> read_log(std::string_view group, std::uint64_t from,
                                  const read_limits& limits,
                                  const record_visitor& visit) const override;
   result<std::optional<log_range>> log_bounds(std::string_view group) const override;
+
+  std::uint64_t expiring_log_index(std::string_view group) const override;
+  result<std::vector<std::string>> groups() const override;
 
   /// Drops the clean pages of the map from resident memory; they stay in the system's page cache.
   void trim() noexcept override;
@@ -125,6 +130,8 @@ private:
   result<void> add_up_content(const lmdb_options& options);
   result<void> open_journal(const lmdb_options& options);
   result<void> recover_journal(const lmdb_options& options);
+  result<void> resize_journal(std::uint64_t bytes);
+  result<void> forget_journal();
   result<void> make_journal(std::uint64_t bytes);
   result<void> replay(std::vector<journal_record> records);
   result<void> note_loss(const storage_error& what);

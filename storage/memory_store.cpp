@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <mutex>
-#include <stdexcept>
 #include <utility>
 
 namespace touchline::storage {
@@ -10,12 +9,6 @@ namespace touchline::storage {
 namespace {
 
 using verb = write_batch::operation::verb;
-
-// What was taken into the journal can be written.
-void must(const result<void>& done) {
-  if (!done)
-    throw std::logic_error{"in-memory journal: " + done.error().text};
-}
 
 } // namespace
 
@@ -46,8 +39,7 @@ result<void> memory_store::write() {
     apply(operations_[i]);
   }
   ++transactions_;
-  for (; !journal_.empty() && journal_.front().number <= ending_; journal_.pop_front())
-    journal_used_ -= journal_.front().bytes;
+  journal_used_ = 0;
   return {};
 }
 
@@ -106,41 +98,35 @@ void memory_store::undo() {
 
 // -- the journal --------------------------------------------------------------
 
-result<std::uint64_t> memory_store::journal(std::span<const write_batch* const> batches) {
+result<bool> memory_store::journal(std::span<const write_batch* const> batches) {
   const std::lock_guard lock{mutex_};
-  journal_entry next{last_record_ + 1, {}, 0};
+  std::vector<write_batch> copies;
+  std::size_t bytes = 0;
   for (const auto* batch : batches)
-    next.bytes += next.batches.emplace_back(batch->encode()).size();
-  if (closed_ || journal_used_ + next.bytes > journal_bytes_)
-    return 0;
+    bytes += copies.emplace_back(*batch).encoded_bytes();
+  if (closed_ || journal_used_ + bytes > journal_bytes_)
+    return false;
   closed_ = broken_;
   if (broken_)
     return tl::make_unexpected(storage_error{error_code::io_error, "the disk has failed"});
-  journal_used_ += next.bytes;
-  journal_.push_back(std::move(next));
-  return ++last_record_;
+  if (auto gathered = operations_.gather(copies); !gathered)
+    return tl::make_unexpected(std::move(gathered.error()));
+  changes_.clear();
+  for (const auto& op : operations_)
+    apply(op);
+  journal_used_ += bytes;
+  return true;
 }
 
-void memory_store::ends_journal(std::uint64_t last) {
-  const std::lock_guard lock{mutex_};
-  ending_ = std::min(last, last_record_);
+std::uint64_t memory_store::expiring_log_index(std::string_view group) const {
+  const auto bounds = log_bounds(group).value_or(std::nullopt);
+  const std::shared_lock lock{mutex_};
+  return bounds && 2 * journal_used_ > journal_bytes_ ? bounds->last : 0;
 }
 
 void memory_store::set_journal(std::size_t bytes) {
   const std::lock_guard lock{mutex_};
   journal_bytes_ = bytes;
-}
-
-void memory_store::reopen() {
-  const std::lock_guard lock{mutex_};
-  while (!journal_.empty()) {
-    std::vector<write_batch> batches;
-    for (const auto& bytes : journal_.front().batches)
-      must(batches.emplace_back().append_own(bytes));
-    ending_ = journal_.front().number;
-    must(operations_.gather(batches));
-    must(write());
-  }
 }
 
 // -- the disk of a simulation -------------------------------------------------
@@ -166,10 +152,8 @@ std::unique_ptr<memory_store> memory_store::image() const {
   auto out = std::make_unique<memory_store>();
   out->tables_ = tables_;
   out->transactions_ = transactions_;
-  out->journal_ = journal_;
   out->journal_bytes_ = journal_bytes_;
   out->journal_used_ = journal_used_;
-  out->last_record_ = last_record_;
   return out;
 }
 

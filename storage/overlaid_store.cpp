@@ -1,5 +1,7 @@
 #include "storage/overlaid_store.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace touchline::storage {
@@ -33,6 +35,19 @@ result<std::optional<std::string>> overlaid_store::get(table where, std::string_
   if (!payload)
     return tl::make_unexpected(payload.error());
   return std::string{*payload};
+}
+
+// A scan does not find the groups that are only in the journal below.
+result<std::vector<std::string>> overlaid_store::groups() const {
+  auto out = ordered_store::groups();
+  const auto all = below_->groups();
+  const auto scanned = below_->ordered_store::groups();
+  if (!out || !all || !scanned)
+    return !out ? out : !all ? all : scanned;
+  std::ranges::set_difference(*all, *scanned, std::back_inserter(*out));
+  std::ranges::sort(*out);
+  out->erase(std::unique(out->begin(), out->end()), out->end());
+  return out;
 }
 
 // The one entry below where a step leads.

@@ -29,6 +29,7 @@ public:
   result<std::optional<log_range>> log_bounds(std::string_view group) const override {
     return below_->log_bounds(group);
   }
+  result<std::vector<std::string>> groups() const override;
 
 protected:
   result<std::optional<std::string>> get(table where, std::string_view key) const override;

@@ -15,6 +15,7 @@
 #include <cstring>
 #include <ctime>
 #include <limits>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -108,12 +109,15 @@ std::string in_words(std::int64_t time_ms) {
 
 tl::unexpected<storage_error> damaged(const fs::path& file, const std::string& what,
                                       const journal_mark* mark = nullptr) {
-  return tl::make_unexpected(storage_error{
-    error_code::damaged, "the journal " + file.string() + ' ' + what + ", so "
-                           + (mark ? "writes acknowledged after " + in_words(mark->time_ms)
-                                   : "the last acknowledged writes")
-                           + " may be lost; restore it and data.mdb from the same point in time, "
-                             "or empty the data directory"});
+  // Replicas apply an entry about a second after it was committed.
+  constexpr std::int64_t apply_lag_ms = 2'000;
+  return tl::make_unexpected(
+    storage_error{error_code::damaged,
+                  "the journal " + file.string() + ' ' + what + ", so "
+                    + (mark ? "writes acknowledged after " + in_words(mark->time_ms - apply_lag_ms)
+                            : "the last acknowledged writes")
+                    + " may be lost; restore it and data.mdb from the same point in time, "
+                      "or empty the data directory"});
 }
 
 /// Writes blocks in which no record is over all but the first.
@@ -132,15 +136,30 @@ bool holds_only(std::string_view bytes, char what) noexcept {
 
 /// What is wrong with a journal that is whole in itself, beside a store that remembers `mark`;
 /// `behind` is what follows the last record, and `head` the first block for records.
-std::string missing_by(const journal_mark& mark, std::uint64_t first, std::string_view head,
-                       std::string_view behind) {
-  const auto block = behind.substr(0, redo_journal::block_bytes);
-  if (!block.empty() && holds_only(block, '\0'))
-    return "contains zeros in place of records";
+std::string missing_by(const journal_mark& mark, std::uint64_t first, std::uint64_t last,
+                       std::string_view head, std::string_view behind) {
+  for (const auto block : {head, behind.substr(0, redo_journal::block_bytes)})
+    if (!block.empty() && holds_only(block, '\0'))
+      return "contains zeros in place of records";
   // One that was cut off is neither: part of it is there.
   const auto is_older
     = first != 0 ? first < mark.first : mark.first != 0 && holds_only(head, unused);
-  return is_older ? "is older than its data.mdb" : "";
+  return is_older || last < mark.last ? "is older than its data.mdb" : "";
+}
+
+/// Every whole record in a journal, by number, with its payload.
+std::map<std::uint64_t, std::pair<journal_extent, std::string_view>> records_in(
+  std::string_view all, std::uint64_t id) {
+  std::map<std::uint64_t, std::pair<journal_extent, std::string_view>> out;
+  for (auto offset = redo_journal::block_bytes; offset < all.size();) {
+    const auto part = open_part(all.substr(offset), record_magic, id);
+    const auto bytes = in_blocks(head_bytes + (part ? part->payload.size() : 0));
+    if (part)
+      out.emplace(part->number,
+                  std::pair{journal_extent{part->number, offset, bytes}, part->payload});
+    offset += bytes;
+  }
+  return out;
 }
 
 result<std::string> read_file(const fs::path& file) {
@@ -220,12 +239,7 @@ bool redo_journal::holds_records(const fs::path& file) {
     return false;
   const auto all = std::string_view{*bytes};
   const auto id = number_at<std::uint64_t>(all.substr(8));
-  if (!open_part(all, file_magic, id))
-    return false;
-  for (auto offset = block_bytes; offset < all.size(); offset += block_bytes)
-    if (open_part(all.substr(offset), record_magic, id))
-      return true;
-  return false;
+  return open_part(all, file_magic, id) && !records_in(all, id).empty();
 }
 
 result<std::vector<journal_record>> redo_journal::read(const fs::path& file, std::uint64_t id,
@@ -248,48 +262,49 @@ result<std::vector<journal_record>> redo_journal::read(const fs::path& file, std
       *saved = std::move(out);
     return damaged(file, what, mark);
   };
-  auto offset = block_bytes;
-  std::optional<std::uint64_t> last;
+  const auto found = records_in(all, id);
   std::uint64_t first = 0;
-  for (; offset < all.size();) {
-    const auto part = open_part(all.substr(offset), record_magic, id);
-    if (!part || (last && part->number != *last + 1))
-      break;
-    first = first == 0 ? part->number : first;
-    last = part->number;
-    if (part->number > written) {
-      if (part->number != written + out.size() + 1)
-        return broken("begins with record " + std::to_string(part->number)
-                      + " but data.mdb ends with record " + std::to_string(written));
-      auto batches = batches_of(part->payload);
-      if (!batches)
-        return broken("has an unreadable record " + std::to_string(part->number) + " ("
-                      + batches.error().text + ')');
-      out.push_back({part->number, std::move(*batches)});
-    }
-    offset += in_blocks(head_bytes + part->payload.size());
+  auto end = std::uint64_t{block_bytes};
+  for (const auto& [number, record] : found) {
+    const auto& [extent, payload] = record;
+    first = extent.offset == block_bytes ? number : first;
+    end = extent.offset + extent.bytes;
+    if (number <= written)
+      continue;
+    // A record that was cut off is the last one.
+    if (number != written + out.size() + 1)
+      return broken(out.empty() && number == first
+                      ? "begins with record " + std::to_string(number)
+                          + " but data.mdb ends with record " + std::to_string(written)
+                      : "is missing a record before record " + std::to_string(number));
+    auto batches = batches_of(payload);
+    if (!batches)
+      return broken("has an unreadable record " + std::to_string(number) + " ("
+                    + batches.error().text + ')');
+    out.push_back({extent, std::move(*batches)});
   }
-  const auto behind = all.substr(std::min(offset, all.size()));
-  // A record that was cut off is the last one.
-  const auto known = std::max(last.value_or(0), written);
-  for (; offset < all.size(); offset += block_bytes)
-    if (const auto part = open_part(all.substr(offset), record_magic, id);
-        part && part->number > known)
-      return broken("is missing a record before record " + std::to_string(part->number));
   if (mark)
-    if (const auto wrong = missing_by(*mark, first, all.substr(block_bytes, block_bytes), behind);
+    if (const auto wrong = missing_by(*mark, first, written + out.size(),
+                                      all.substr(block_bytes, block_bytes), all.substr(end));
         !wrong.empty())
       return broken(wrong);
   return out;
 }
 
-result<redo_journal> redo_journal::open(fs::path file, std::uint64_t id, std::uint64_t written) {
-  file_descriptor descriptor{::open(file.c_str(), O_WRONLY | O_CLOEXEC)};
+result<redo_journal> redo_journal::open(fs::path file, std::uint64_t id, std::uint64_t written,
+                                        std::span<const journal_record> records) {
+  file_descriptor descriptor{::open(file.c_str(), O_RDWR | O_CLOEXEC)};
   struct stat facts {};
-  if (!descriptor || ::fstat(descriptor.get(), &facts) != 0)
+  if (!descriptor || ::fstat(descriptor.get(), &facts) != 0
+      || (!records.empty() && ::fdatasync(descriptor.get()) != 0))
     return failed(errno, "open", file);
-  return redo_journal{std::move(file), std::move(descriptor), id, written,
-                      static_cast<std::uint64_t>(facts.st_size)};
+  // Pages that were read ahead are large, and a small write would dirty all of one.
+  ::posix_fadvise(descriptor.get(), 0, 0, POSIX_FADV_RANDOM);
+  redo_journal out{std::move(file), std::move(descriptor), id, written,
+                   static_cast<std::uint64_t>(facts.st_size)};
+  for (const auto& record : records)
+    out.keep(record.extent);
+  return out;
 }
 
 redo_journal::redo_journal(fs::path file, file_descriptor descriptor, std::uint64_t id,
@@ -300,7 +315,7 @@ redo_journal::redo_journal(fs::path file, file_descriptor descriptor, std::uint6
     last_(last),
     bytes_(bytes) {}
 
-result<std::uint64_t> redo_journal::append(std::span<const write_batch* const> batches) {
+result<journal_extent> redo_journal::append(std::span<const write_batch* const> batches) {
   record_.assign(head_bytes, '\0');
   for (const auto* batch : batches) {
     const auto at = record_.size();
@@ -308,35 +323,99 @@ result<std::uint64_t> redo_journal::append(std::span<const write_batch* const> b
     batch->encode_to(record_);
     const auto size = record_.size() - at - length_bytes;
     if (size > std::numeric_limits<std::uint32_t>::max())
-      return 0;
+      return journal_extent{};
     write_number(record_.data() + at, static_cast<std::uint32_t>(size));
   }
   const auto taken = in_blocks(record_.size());
-  if (is_full_ || offset_ + taken > bytes_)
-    return 0;
-  seal_part(record_, record_magic, last_ + 1, id_);
+  const journal_extent extent{last_ + 1, is_full_ ? 0 : place_for(taken), taken};
+  refused_bytes_ = extent.offset == 0 ? taken : 0;
+  if (extent.offset == 0)
+    return journal_extent{};
+  seal_part(record_, record_magic, extent.number, id_);
   record_.resize(taken, unused);
-  auto error = write_all(descriptor_.get(), record_, offset_);
+  auto error = write_all(descriptor_.get(), record_, extent.offset);
   if (error == 0 && ::fdatasync(descriptor_.get()) != 0)
     error = errno;
-  ++last_;
   if (error == 0) {
-    first_ = offset_ == block_bytes ? last_ : first_;
-    offset_ += taken;
-    return last_;
+    keep(extent);
+    return extent;
   }
   // What is there of it bears a number that LMDB will have passed before the next record.
+  ++last_;
   auto why = system_error(error, "write to", file_);
   is_full_ = why.code == error_code::disk_full;
   if (is_full_)
-    return 0;
+    return journal_extent{};
   why.code = error_code::io_error;
   return tl::make_unexpected(std::move(why));
 }
 
-void redo_journal::begin_anew() noexcept {
-  offset_ = block_bytes;
-  is_full_ = false;
+std::uint64_t redo_journal::place_for(std::uint64_t bytes) const noexcept {
+  if (kept_.empty())
+    return bytes <= room_bytes() ? block_bytes : 0;
+  const auto oldest = kept_.front().offset;
+  const auto end = kept_.back().offset + kept_.back().bytes;
+  if (end <= oldest)
+    return end + bytes <= oldest ? end : 0;
+  if (end + bytes <= bytes_)
+    return end;
+  return may_wrap_ && block_bytes + bytes <= oldest ? block_bytes : 0;
+}
+
+void redo_journal::keep(const journal_extent& record) {
+  kept_.push_back(record);
+  used_ += record.bytes;
+  last_ = record.number;
+  first_ = record.offset == block_bytes ? last_ : first_;
+}
+
+std::vector<std::uint64_t> redo_journal::offsets_of(const journal_extent& record,
+                                                    std::span<const write_batch* const> batches) {
+  std::vector<std::uint64_t> out;
+  auto end = record.offset + head_bytes;
+  for (const auto* batch : batches) {
+    end += length_bytes + batch->encoded_bytes();
+    out.push_back(end - batch->size_bytes());
+  }
+  return out;
+}
+
+result<std::string> redo_journal::read_at(std::uint64_t offset, std::size_t bytes) const {
+  std::string out(bytes, '\0');
+  for (std::size_t done = 0; done < bytes;) {
+    const auto count = ::pread(descriptor_.get(), out.data() + done, bytes - done,
+                               static_cast<off_t>(offset + done));
+    if (count < 0 && errno == EINTR)
+      continue;
+    if (count <= 0)
+      return failed(count < 0 ? errno : EIO, "read", file_);
+    done += static_cast<std::size_t>(count);
+  }
+  return out;
+}
+
+std::uint64_t redo_journal::newest_beyond(std::uint64_t eighths) const noexcept {
+  std::uint64_t newest = 0;
+  auto left = used_;
+  for (auto at = kept_.begin(); left > room_bytes() * eighths / 8; left -= (at++)->bytes)
+    newest = at->number;
+  return newest;
+}
+
+std::uint64_t redo_journal::due_for_release() const noexcept {
+  // A quarter, in at most two pieces, is then free: enough for any record of up to an eighth.
+  constexpr std::uint64_t kept_eighths = 6;
+  const auto is_short_of_room = refused_bytes_ > (may_wrap_ ? room_bytes() / 8 : 0);
+  if (is_full_ || is_short_of_room)
+    return last_;
+  return may_wrap_ ? newest_beyond(kept_eighths) : 0;
+}
+
+void redo_journal::release(std::uint64_t number) noexcept {
+  for (; !kept_.empty() && kept_.front().number <= number; kept_.pop_front())
+    used_ -= kept_.front().bytes;
+  is_full_ = is_full_ && number < last_;
+  refused_bytes_ = 0;
 }
 
 } // namespace touchline::storage

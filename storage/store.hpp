@@ -100,18 +100,10 @@ public:
   /// blame one batch leave the store usable; all others are fatal for writing.
   virtual result<void> commit(std::span<const write_batch> batches) = 0;
 
-  /// Makes `batches`, which change what groups remember and nothing else, durable ahead of the
-  /// transaction that writes them: they cannot be read until they are committed, but are found
-  /// written when the store is opened anew. Returns the number of the journal's record that holds
-  /// them; 0 if the store keeps no journal, or it has no room: then they have to be committed.
+  /// Like `commit`, for batches that satisfy `write_batch::fits_journal`, but with one sync of one
+  /// write. False if the store keeps no journal, or it has no room: then they have to be committed.
   /// Fails with `io_error`, which is fatal for writing.
-  virtual result<std::uint64_t> journal(std::span<const write_batch* const> batches);
-
-  /// Says what the next commit makes of the journal, if it succeeds: everything in its records up
-  /// to `record` is written, in the order of the records. `all_records`: in all of them.
-  virtual void ends_journal(std::uint64_t record);
-
-  static constexpr std::uint64_t all_records = ~std::uint64_t{0};
+  virtual result<bool> journal(std::span<const write_batch* const> /*batches*/) { return false; }
 
   // -- reading ----------------------------------------------------------------
 
@@ -172,6 +164,10 @@ public:
   /// The first and last index of the log of `group`; nothing if it is empty.
   virtual result<std::optional<log_range>> log_bounds(std::string_view group) const = 0;
 
+  /// The last entry of the log of `group` that will soon have to leave the journal; 0 for none.
+  /// Entries that are erased by then are never written again.
+  virtual std::uint64_t expiring_log_index(std::string_view /*group*/) const { return 0; }
+
   /// What the replica of `group` remembers as `field`, if anything.
   virtual result<std::optional<std::string>> read_replica(std::string_view group,
                                                           std::string_view field) const = 0;
@@ -212,11 +208,5 @@ public:
   /// Gives memory that only mirrors the disk back to the system; later reads fetch it again.
   virtual void trim() noexcept {}
 };
-
-inline result<std::uint64_t> store::journal(std::span<const write_batch* const> /*batches*/) {
-  return 0;
-}
-
-inline void store::ends_journal(std::uint64_t /*record*/) {}
 
 } // namespace touchline::storage

@@ -212,6 +212,10 @@ std::string write_batch::encode() const {
   return out;
 }
 
+std::size_t write_batch::encoded_bytes() const noexcept {
+  return batch_header_bytes + operation_bytes * operations_.size() + bytes_.size();
+}
+
 void write_batch::encode_to(std::string& out) const {
   const auto start = out.size();
   const auto head = batch_header_bytes + operation_bytes * operations_.size();
@@ -239,10 +243,11 @@ result<void> write_batch::append_own(std::string_view bytes) {
   return append_checked(bytes, own_tables);
 }
 
-bool write_batch::changes_groups_only() const noexcept {
-  return std::ranges::all_of(operations_, [](const operation& x) {
-    return x.where == table::log || x.where == table::replicas;
-  });
+bool write_batch::fits_journal() const noexcept {
+  return !error_ && !operations_.empty()
+         && std::ranges::all_of(operations_, [](const operation& x) {
+              return x.where == table::log || (x.where == table::replicas && x.what == verb::put);
+            });
 }
 
 result<void> write_batch::append_checked(std::string_view bytes, std::span<const table> allowed) {

@@ -97,6 +97,9 @@ public:
   /// only, or nobody will decode it.
   std::string encode() const;
 
+  /// The length of `encode()`, which ends with the keys and values.
+  std::size_t encoded_bytes() const noexcept;
+
   /// Appends the batch as bytes to `out`.
   void encode_to(std::string& out) const;
 
@@ -105,11 +108,11 @@ public:
   result<void> append_encoded(std::string_view bytes);
 
   /// Adds the operations of a batch that this node encoded for itself. It changes what groups
-  /// remember (`changes_groups_only`), and is checked as those of `append_encoded` are.
+  /// remember (`fits_journal`), and is checked as those of `append_encoded` are.
   result<void> append_own(std::string_view bytes);
 
-  /// Whether all operations are about logs and about what replicas remember of themselves.
-  bool changes_groups_only() const noexcept;
+  /// Whether the batch is valid, and only changes logs and puts fields of replicas.
+  bool fits_journal() const noexcept;
 
   /// The batch that was encoded as `bytes`. Fails like `append_encoded`.
   static result<write_batch> decode(std::string_view bytes);

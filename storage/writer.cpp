@@ -53,14 +53,13 @@ writer::~writer() {
 submitted writer::submit(write_batch&& batch, commit_token token, urgency when) {
   bool wake = false;
   // What cannot be written is refused where others are not concerned.
-  if (when == urgency::journal
-      && (!options_.on_journaled || batch.error() || batch.empty() || !batch.changes_groups_only()))
+  if (when == urgency::journal && (!options_.on_journaled || !batch.fits_journal()))
     when = urgency::now;
   {
     const std::lock_guard lock{mutex_};
     if (stopping_ || statistics_.failed_for_good)
       return submitted::stopped;
-    const note x{token, lives_[source_of(token)], 0, when};
+    const note x{token, lives_[source_of(token)], when};
     if (has_source(token) && fenced_[source_of(token)]) {
       batch.clear();
       return submitted::queued;
@@ -86,8 +85,10 @@ submitted writer::submit(write_batch&& batch, commit_token token, urgency when) 
     if (wake)
       rest_ = rest::none;
   }
-  if (wake)
-    wake_.notify_one();
+  if (wake && options_.schedule_wake)
+    options_.schedule_wake([sleeper = wake_] { sleeper->notify_one(); });
+  else if (wake)
+    wake_->notify_one();
   return submitted::queued;
 }
 
@@ -101,7 +102,7 @@ void writer::stop() {
     const std::lock_guard lock{mutex_};
     stopping_ = true;
   }
-  wake_.notify_one();
+  wake_->notify_one();
   if (thread_.joinable())
     thread_.join();
   else
@@ -133,21 +134,12 @@ writer_statistics writer::statistics() const {
 
 void writer::run() {
   while (wait_for_work()) {
-    take_queued();
-    bool write = false;
-    {
-      const std::lock_guard lock{mutex_};
-      write = must_write();
-    }
-    if (!write && journal_waiting())
-      continue;
-    bool goes_on = true;
-    while (goes_on && next_ < batches_.size())
-      goes_on = commit_taken();
-    const std::lock_guard lock{mutex_};
-    // What is in the journal, and finds no room, is left to whoever opens the store next.
-    if (stopping_ && !goes_on && queued_batches_.empty())
-      return;
+    journal_next();
+    std::unique_lock lock{mutex_};
+    const auto writes = must_write();
+    lock.unlock();
+    if (writes)
+      commit_taken();
   }
 }
 
@@ -163,12 +155,12 @@ bool writer::wait_for_work() {
   while (!is_due()) {
     if (write_at_ == time_point::max() && rested) {
       rest_ = rest::deep;
-      wake_.wait(lock);
+      wake_->wait(lock);
       rested = false;
     } else {
       rest_ = rest::timed;
       const auto until = std::min(write_at_, std::chrono::steady_clock::now() + delay);
-      rested = wake_.wait_until(lock, until) == std::cv_status::timeout;
+      rested = wake_->wait_until(lock, until) == std::cv_status::timeout;
     }
     rest_ = rest::none;
   }
@@ -176,14 +168,15 @@ bool writer::wait_for_work() {
 }
 
 bool writer::is_due() const {
-  return stopping_ || queued_urgent_ > 0 || queued_for_journal_ > 0 || must_write();
+  return stopping_ || queued_urgent_ > 0 || queued_for_journal_ > 0 || journal_taken_
+         || must_write();
 }
 
 // True if what waits has to be written, and not only what is for the journal made durable.
 bool writer::must_write() const {
   return stopping_ || urgent_taken_
          || (statistics_.queued > 0
-             && ((!full_ && is_pressing()) || std::chrono::steady_clock::now() >= write_at_));
+             && (is_pressing() || std::chrono::steady_clock::now() >= write_at_));
 }
 
 // True if what waits fills a transaction, or so much of the queue that it must not wait longer.
@@ -193,7 +186,6 @@ bool writer::is_pressing() const {
               >= std::min(options_.max_transaction_operations, options_.max_queued_batches / 2);
 }
 
-// What was queued goes behind what is in the journal and not written yet.
 void writer::take_queued() {
   const auto written = static_cast<std::ptrdiff_t>(next_);
   batches_.erase(batches_.begin(), batches_.begin() + written);
@@ -210,35 +202,23 @@ void writer::take_queued() {
       queued_batches_.clear();
       queued_notes_.clear();
     }
-    urgent_taken_ = urgent_taken_ || queued_urgent_ > 0;
     queued_urgent_ = queued_for_journal_ = 0;
   }
   drop_outlived(0);
-  note_if_nothing_is_left();
 }
 
-void writer::note_if_nothing_is_left() {
+void writer::note_what_is_left() {
+  const auto has = [left = std::span{notes_}.subspan(next_)](urgency when) {
+    return std::ranges::find(left, when, &note::when) != left.end();
+  };
   const std::lock_guard lock{mutex_};
-  if (next_ < batches_.size())
+  urgent_taken_ = has(urgency::now);
+  journal_taken_ = has(urgency::journal);
+  if (has(urgency::later))
     return;
-  // What is counted and not taken is still queued.
-  assert(statistics_.queued == queued_batches_.size());
-  assert(waiting_bytes_ == 0 || !queued_batches_.empty());
-  urgent_taken_ = full_ = false;
   write_at_ = queued_batches_.empty() ? time_point::max()
                                       : std::chrono::steady_clock::now()
                                           + std::chrono::milliseconds{options_.max_delay_ms};
-}
-
-// What is in the journal is tried again later.
-void writer::note_if_no_room() {
-  const std::lock_guard lock{mutex_};
-  full_ = no_room_ && next_ < batches_.size() && !needs_transaction();
-  if (!full_)
-    return;
-  urgent_taken_ = false;
-  write_at_
-    = std::chrono::steady_clock::now() + std::chrono::milliseconds{options_.full_disk_delay_ms};
 }
 
 bool writer::has_source(commit_token token) const {
@@ -249,8 +229,8 @@ std::uint8_t writer::source_of(commit_token token) const {
   return has_source(token) ? options_.source_of(token) : std::uint8_t{0};
 }
 
-// Drops what a source submitted before it failed. What is in the journal counts. Returns where the
-// batch that was at `mark` is now, or the one behind it.
+// Drops what a source submitted before it failed. Returns where the batch
+// that was at `mark` is now, or the one behind it.
 std::size_t writer::drop_outlived(std::size_t mark) {
   const std::lock_guard lock{mutex_};
   if (!ever_fenced_)
@@ -259,7 +239,7 @@ std::size_t writer::drop_outlived(std::size_t mark) {
   auto place = mark;
   for (auto i = next_; i < batches_.size(); ++i) {
     const auto& x = notes_[i];
-    if (x.record == 0 && has_source(x.token) && x.life != lives_[source_of(x.token)]) {
+    if (has_source(x.token) && x.life != lives_[source_of(x.token)]) {
       waiting_bytes_ -= batches_[i].size_bytes();
       --statistics_.queued;
       ++statistics_.failed;
@@ -281,45 +261,47 @@ std::size_t writer::drop_outlived(std::size_t mark) {
 
 bool writer::journal_next() {
   take_queued();
-  return !urgent_taken_ && journal_waiting();
+  const auto journaled = journal_waiting();
+  note_what_is_left();
+  return journaled;
 }
 
-bool writer::needs_transaction() const {
-  return std::any_of(notes_.begin() + static_cast<std::ptrdiff_t>(next_), notes_.end(),
-                     [](const note& x) { return x.record == 0; });
-}
-
-// True if what waits for the journal is in it; false if nothing does, or all has to be written.
+// True if a record was written. What the journal does not take becomes urgent.
 bool writer::journal_waiting() {
+  std::array<bool, std::tuple_size_v<decltype(lives_)>> is_held_back{};
+  std::vector<std::size_t> places;
   std::vector<const write_batch*> wanted;
-  std::vector<note*> wanted_notes;
-  tokens_.clear();
-  for (auto i = next_; i < batches_.size(); ++i)
-    if (auto& x = notes_[i]; x.when == urgency::journal && x.record == 0) {
+  for (auto i = next_; i < batches_.size(); ++i) {
+    auto& held = is_held_back[source_of(notes_[i].token)];
+    held = held || notes_[i].when == urgency::now;
+    if (notes_[i].when == urgency::journal && !held) {
+      places.push_back(i);
       wanted.push_back(&batches_[i]);
-      wanted_notes.push_back(&x);
-      tokens_.push_back(x.token);
     }
-  if (wanted.empty() || fatal_)
-    return false;
-  const auto record = [&] {
-    const disk_call measured{*this};
-    return target_.journal(wanted);
-  }();
-  if (!record)
-    fatal_ = record.error();
-  if (!record || *record == 0)
-    return false;
-  for (auto* x : wanted_notes)
-    x->record = *record;
-  {
-    const std::lock_guard lock{mutex_};
-    ++statistics_.journal_records;
-    const std::chrono::milliseconds delay{full_ ? options_.full_disk_delay_ms
-                                                : options_.max_journal_delay_ms};
-    write_at_ = std::min(write_at_, std::chrono::steady_clock::now() + delay);
   }
-  options_.on_journaled(tokens_);
+  if (wanted.empty())
+    return false;
+  const auto taken = [&]() -> result<bool> {
+    const disk_call measured{*this};
+    return fatal_ ? false : target_.journal(wanted);
+  }();
+  if (!taken)
+    fatal_ = taken.error();
+  if (!taken || !*taken) {
+    // Those behind them as well, so that one transaction takes all.
+    for (auto& x : std::span{notes_}.subspan(next_))
+      x.when = x.when == urgency::journal ? urgency::now : x.when;
+    return false;
+  }
+  // To the front, where finish() takes them; the others keep their order.
+  auto last = next_;
+  for (const auto place : places) {
+    const auto from = static_cast<std::ptrdiff_t>(place);
+    const auto to = static_cast<std::ptrdiff_t>(last++);
+    std::rotate(batches_.begin() + to, batches_.begin() + from, batches_.begin() + from + 1);
+    std::rotate(notes_.begin() + to, notes_.begin() + from, notes_.begin() + from + 1);
+  }
+  finish(last, nullptr);
   return true;
 }
 
@@ -329,7 +311,7 @@ bool writer::journal_waiting() {
 void writer::fence(std::size_t last) {
   for (auto i = next_; i < last; ++i) {
     const auto& x = notes_[i];
-    if (!has_source(x.token) || x.record != 0)
+    if (!has_source(x.token))
       continue;
     const auto source = source_of(x.token);
     if (std::exchange(fenced_[source], true))
@@ -340,39 +322,29 @@ void writer::fence(std::size_t last) {
 }
 
 bool writer::commit_next() {
-  take_queued();
-  return commit_taken();
+  const auto journaled = journal_next();
+  return commit_taken() || journaled;
 }
 
-// Commits one transaction of what was taken from the queue; false if that was nothing, or nothing
-// but what is in the journal and finds no room.
+// Commits one transaction of what was taken from the queue, up to the first batch that is for the
+// journal; false if that was nothing.
 bool writer::commit_taken() {
   drop_outlived(next_);
-  note_if_nothing_is_left();
-  if (next_ >= batches_.size())
-    return false;
   std::size_t operations = 0;
   std::size_t bytes = 0;
-  auto last = next_;
-  do {
+  const auto first = next_;
+  auto last = first;
+  for (; last < batches_.size() && notes_[last].when != urgency::journal
+         && (last == first
+             || (operations < options_.max_transaction_operations
+                 && bytes < options_.max_transaction_bytes));
+       ++last) {
     operations += batches_[last].operations().size();
     bytes += batches_[last].size_bytes();
-    ++last;
-  } while (last < batches_.size() && operations < options_.max_transaction_operations
-           && bytes < options_.max_transaction_bytes);
-  const auto first = next_;
+  }
   commit_group(last);
-  note_if_nothing_is_left();
-  note_if_no_room();
-  return next_ > first;
-}
-
-// The last record of the journal of which nothing waits behind the batch before `last`.
-std::uint64_t writer::records_before(std::size_t last) const {
-  for (auto i = last; i < notes_.size(); ++i)
-    if (notes_[i].record != 0)
-      return notes_[i].record - 1;
-  return store::all_records;
+  note_what_is_left();
+  return last > first;
 }
 
 result<void> writer::write(std::span<const write_batch> group) {
@@ -385,23 +357,15 @@ result<void> writer::write(std::span<const write_batch> group) {
 void writer::commit_group(std::size_t last) {
   while (next_ < last) {
     const std::span group{batches_.data() + next_, last - next_};
-    target_.ends_journal(records_before(last));
     auto done = fatal_ ? tl::make_unexpected(*fatal_) : write(group);
     if (done) {
       finish(last, nullptr);
       return;
     }
     const auto& error = done.error();
-    const auto is_blamed
-      = error.batch && *error.batch < group.size() && notes_[next_ + *error.batch].record == 0;
-    if (!is_blamed) {
+    if (!error.batch || *error.batch >= group.size()) {
       if (error.code != error_code::disk_full && !fatal_)
         fatal_ = error;
-      // Nothing overtakes what is in the journal: what is behind it finds no room either.
-      const auto is_journaled = [](const note& x) { return x.record != 0; };
-      const auto front = notes_.begin() + static_cast<std::ptrdiff_t>(next_);
-      if (!fatal_ && std::any_of(front, notes_.end(), is_journaled))
-        last = batches_.size();
       finish(last, &error);
       return;
     }
@@ -415,44 +379,16 @@ void writer::commit_group(std::size_t last) {
   }
 }
 
-// Of the batches from next_ to `last`, which could not be written, those in the journal go behind
-// the others, and wait on. Returns where they begin.
-std::size_t writer::keep_journaled(std::size_t last) {
-  std::vector<write_batch> kept_batches;
-  std::vector<note> kept_notes;
-  auto end = next_;
-  for (auto i = next_; i < last; ++i) {
-    if (notes_[i].record != 0) {
-      kept_batches.push_back(std::move(batches_[i]));
-      kept_notes.push_back(notes_[i]);
-      continue;
-    }
-    if (end != i) {
-      batches_[end] = std::move(batches_[i]);
-      notes_[end] = notes_[i];
-    }
-    ++end;
-  }
-  std::ranges::move(kept_batches, batches_.begin() + static_cast<std::ptrdiff_t>(end));
-  std::ranges::copy(kept_notes, notes_.begin() + static_cast<std::ptrdiff_t>(end));
-  return end;
-}
-
-// Counts the batches from next_ to `last` as done, tells the listener, and frees them. What is in
-// the journal, and found no room, waits on.
+// Counts the batches from next_ to `last` as done, tells the listener, and frees them.
 void writer::finish(std::size_t last, const storage_error* error) {
-  if (error != nullptr && !fatal_)
-    last = keep_journaled(last);
+  const auto is_journaled = notes_[next_].when == urgency::journal;
   std::size_t operations = 0;
   std::size_t bytes = 0;
   tokens_.clear();
   for (auto i = next_; i < last; ++i) {
     operations += batches_[i].operations().size();
     bytes += batches_[i].size_bytes();
-    // Its listener was told that it is durable.
-    assert(error == nullptr || fatal_ || notes_[i].record == 0);
-    if (notes_[i].record == 0)
-      tokens_.push_back(notes_[i].token);
+    tokens_.push_back(notes_[i].token);
   }
   const auto count = last - next_;
   {
@@ -461,21 +397,22 @@ void writer::finish(std::size_t last, const storage_error* error) {
     assert(bytes <= waiting_bytes_ && count <= facts.queued);
     waiting_bytes_ -= bytes;
     facts.queued -= count;
-    no_room_ = error != nullptr && error->code == error_code::disk_full;
     if (error != nullptr) {
       facts.failed += count;
       fence(last);
       facts.last_error = error->text;
       facts.failed_for_good = fatal_.has_value();
     } else {
-      ++facts.transactions;
+      ++(is_journaled ? facts.journal_records : facts.transactions);
       facts.batches += count;
       facts.operations += operations;
       facts.bytes += bytes;
       facts.largest_group = std::max<std::uint64_t>(facts.largest_group, count);
     }
   }
-  if (listener_ && !tokens_.empty())
+  if (is_journaled)
+    options_.on_journaled(tokens_);
+  else if (listener_)
     listener_(tokens_, error);
   for (; next_ < last; ++next_)
     batches_[next_] = write_batch{};

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <span>
@@ -26,8 +27,8 @@ using commit_token = std::uint64_t;
 using commit_listener
   = std::function<void(std::span<const commit_token> tokens, const storage_error* error)>;
 
-/// Told once per record of the journal, on the writer's thread: all `tokens` are durable, and are
-/// not named again when they are written.
+/// Told once per record of the journal, on the writer's thread: all `tokens` are durable and can
+/// be read.
 using journal_listener = std::function<void(std::span<const commit_token> tokens)>;
 
 /// Bounds of a writer.
@@ -42,13 +43,11 @@ struct writer_options {
   std::size_t max_transaction_bytes = std::size_t{8} << 20;
   /// How long a batch that is not urgent waits at most for an urgent one.
   std::uint32_t max_delay_ms = 10;
-  /// How long what is in the journal waits at most to be written.
-  std::uint32_t max_journal_delay_ms = 100;
-  /// After a transaction that failed because the disk is full, what is in the journal is written
-  /// again after so long, or with the next urgent batch.
-  std::uint32_t full_disk_delay_ms = 1'000;
   /// Null: `urgency::journal` is `urgency::now`.
   journal_listener on_journaled;
+  /// Calls its argument, which wakes the writer's thread, now or soon. Waiting until the submitter
+  /// has nothing more to add lets its batches share a sync. Null: at once.
+  std::function<void(std::function<void()>)> schedule_wake;
   /// Says which source, 0 to 255, a token belongs to; null when sources do not matter. When a batch
   /// of a source fails, everything else that the source submitted before it is forgiven is dropped,
   /// and the listener does not hear of it: what follows from a lost write must not be written.
@@ -67,9 +66,9 @@ enum class urgency : std::uint8_t {
   /// when so much waits that it fills a transaction or half of the queue: for what need not be on
   /// disk soon, because it follows from what is.
   later,
-  /// Durable at once, as `now` is, and before what waits; written as `later` is. With a store that
-  /// keeps no journal, or whose journal has no room, and for batches that change more than what
-  /// groups remember, it is `now`.
+  /// At once, into the journal, and before everything that waits except its own source's `now`
+  /// batches. So a `later` batch must not change the same rows. It is `now` with a store that keeps
+  /// no journal or has no room in it, and for a batch that fails `write_batch::fits_journal`.
   journal,
 };
 
@@ -118,8 +117,7 @@ struct writer_statistics {
 /// their place in this order says, in the order of their own.
 ///
 /// A batch that is refused for its own fault fails alone. `disk_full` fails the batches of that
-/// transaction and the writer goes on; what is in the journal waits for room, and then everything
-/// behind it fails as well. Any other error ends all writing, because a failed sync
+/// transaction and the writer goes on. Any other error ends all writing, because a failed sync
 /// cannot be retried: what waits fails with it and `submit` returns `stopped` from then on.
 class writer {
 public:
@@ -147,18 +145,13 @@ public:
   /// for writers without a thread of their own.
   void discard();
 
-  /// Commits one transaction of what waits, urgent or not, on the calling thread; false if nothing
-  /// waited, or nothing but what is in the journal and finds no room. Only for writers without a
-  /// thread of their own.
+  /// Does `journal_next`, and commits one transaction of the rest, urgent or not, on the calling
+  /// thread; false if nothing waited. Only for writers without a thread of their own.
   bool commit_next();
 
-  /// Puts what waits for the journal into it, on the calling thread; false if nothing did, or there
-  /// is more to do than that: `commit_next` is. Only for writers without a thread of their own.
-  bool journal_next();
-
-  /// Whether something that was taken from the queue is neither written nor in the journal. Only
+  /// Puts what waits for the journal into it, on the calling thread; false if nothing went in. Only
   /// for writers without a thread of their own.
-  bool needs_transaction() const;
+  bool journal_next();
 
   /// The counters now. Thread safe.
   writer_statistics statistics() const;
@@ -169,8 +162,7 @@ private:
   /// What is known of a waiting batch.
   struct note {
     commit_token token = 0;
-    std::uint32_t life = 0;   // of its source when it was submitted
-    std::uint64_t record = 0; // of the journal, if it is in one
+    std::uint32_t life = 0; // of its source when it was submitted
     urgency when = urgency::now;
   };
 
@@ -190,17 +182,14 @@ private:
   bool must_write() const;
   bool is_pressing() const;
   void take_queued();
-  void note_if_nothing_is_left();
-  void note_if_no_room();
+  void note_what_is_left();
   std::size_t drop_outlived(std::size_t mark);
   bool journal_waiting();
   bool commit_taken();
   void fence(std::size_t last);
   result<void> write(std::span<const write_batch> group);
   void commit_group(std::size_t last);
-  std::uint64_t records_before(std::size_t last) const;
   void finish(std::size_t last, const storage_error* error);
-  std::size_t keep_journaled(std::size_t last);
   bool has_source(commit_token token) const;
   std::uint8_t source_of(commit_token token) const;
 
@@ -210,14 +199,15 @@ private:
 
   mutable std::mutex mutex_;
   time_point disk_since_ = time_point::max(); // of the call under way
-  std::condition_variable wake_;
+  // Shared with wake-ups that are scheduled and may outlive the writer.
+  const std::shared_ptr<std::condition_variable> wake_
+    = std::make_shared<std::condition_variable>();
   std::vector<write_batch> queued_batches_;
   std::vector<note> queued_notes_;
   std::size_t waiting_bytes_ = 0; // queued or not written yet
   std::size_t queued_urgent_ = 0; // since what was queued was taken
   std::size_t queued_for_journal_ = 0;
   time_point write_at_ = time_point::max(); // when what waits is to be written at the latest
-  bool full_ = false;                       // what waits is in the journal, and found no room
   rest rest_ = rest::none;
   bool stopping_ = false;
   writer_statistics statistics_;
@@ -232,7 +222,7 @@ private:
   std::vector<commit_token> tokens_; // that a listener is told
   std::size_t next_ = 0;             // the first of batches_ that is not written yet
   bool urgent_taken_ = false;        // something among them is to be written at once
-  bool no_room_ = false;             // for the last transaction
+  bool journal_taken_ = false;       // something among them is for the journal
   std::optional<storage_error> fatal_;
 
   std::thread thread_;

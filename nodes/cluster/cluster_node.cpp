@@ -1,5 +1,6 @@
 #include "nodes/cluster/cluster_node.hpp"
 
+#include "actors/runtime/end_of_turn.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/placement.hpp"
 #include "actors/runtime/storage_refusal.hpp"
@@ -280,6 +281,9 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   writer.source_of = [](storage::commit_token token) {
     return static_cast<uint8_t>(cluster::write_token::partition(token));
   };
+  writer.schedule_wake = [](std::function<void()> wake) {
+    actors::at_end_of_turn(actors::turn_stage::output, std::move(wake));
+  };
   if (config.cluster) {
     constexpr uint32_t effects_delay_ms = 100;
     writer.max_delay_ms = effects_delay_ms;
@@ -330,6 +334,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   x.time = &actors::system_clock();
   x.network = std::make_shared<cluster::peer_network>(peers_, replicas_);
   x.queues = queues_;
+  x.replicas = replicas_;
   x.partitions = config.runtime.partitions;
   x.self = consensus::server_id_of(self_->id(), self_->incarnation());
   x.seed = self_->id() * 7'919U + self_->incarnation();
@@ -377,8 +382,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
     load_.sample(now_ms);
     show_writer(*system_, writer_->statistics());
     if (auto facts = store_->statistics())
-      show_gauge(*system_, "journal-used-bytes",
-                 "Bytes in the journal that have not been written to LMDB yet.",
+      show_gauge(*system_, "journal-used-bytes", "Bytes of the journal that hold records.",
                  facts->journal_used_bytes);
   };
   if (setup.id != 0) {
@@ -567,7 +571,15 @@ void cluster_node::describe(cluster::NodeStatus& out) const {
   count("restarts", metrics.entity_restarts->value() + metrics.partition_restarts->value());
   count("dead-letters", metrics.dead_letters->value());
   count("redeliveries", metrics.redeliveries->value());
-  count("syncs", static_cast<int64_t>(writer_->statistics().transactions));
+  const auto written = writer_->statistics();
+  count("syncs", static_cast<int64_t>(written.transactions));
+  count("journal-syncs", static_cast<int64_t>(written.journal_records));
+  if (!system_->has_middleman())
+    return;
+  int64_t received = 0;
+  for (const auto& bucket : system_->middleman().metric_singletons.inbound_messages_size->buckets())
+    received += bucket.count.value();
+  count("messages-received", received);
 }
 
 } // namespace touchline::nodes

@@ -171,11 +171,10 @@ effects core::tick(uint64_t now_ms) {
   return out;
 }
 
-effects core::entries_persisted(uint64_t index, uint64_t term, uint64_t now_ms, bool readable) {
+effects core::entries_persisted(uint64_t index, uint64_t term, uint64_t now_ms) {
   effects out;
   auto& self = *impl_;
-  if (readable)
-    entries_readable(index, term);
+  self.log.note_readable(index, term);
   self.advance(now_ms);
   if (!self.usable() || self.offer || !self.writes.completed(index, term)
       || index <= self.library.last_stored || index > self.log.last()
@@ -189,10 +188,6 @@ effects core::entries_persisted(uint64_t index, uint64_t term, uint64_t now_ms, 
   self.settle(out);
   out.state_changed = before != outlook{self.library};
   return out;
-}
-
-void core::entries_readable(uint64_t index, uint64_t term) {
-  impl_->log.note_readable(index, term);
 }
 
 effects core::snapshot_installed(const snapshot_point& point, uint64_t now_ms) {
@@ -233,7 +228,7 @@ std::optional<snapshot_point> core::compact(uint64_t index, uint64_t trailing, u
   trailing = std::min<uint64_t>(trailing, std::numeric_limits<unsigned>::max());
   if (index <= trailing || index - trailing < self.log.first())
     return std::nullopt;
-  snapshot_point point{index, self.log.term_of(index), self.members.at(index)};
+  auto point = point_at(index);
   self.snapshot = point;
   self.log.compact(index, index - trailing + 1);
   self.members.compact(index);
@@ -407,6 +402,10 @@ uint64_t core::last_index() const {
 
 uint64_t core::term_of(uint64_t index) const {
   return index == 0 ? 0 : impl_->log.term_of(index);
+}
+
+snapshot_point core::point_at(uint64_t index) const {
+  return {index, impl_->log.term_of(index), impl_->members.at(index)};
 }
 
 const membership& core::members() const {

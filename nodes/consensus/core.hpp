@@ -46,13 +46,8 @@ public:
 
   /// The entries up to `index`, whose term was `term` when they were handed out, are durable: once
   /// for every `append`, in their order; several may be reported as the last of them. Ignored when
-  /// they were truncated or replaced since. `readable`: the `entry_reader` can give them, or will
-  /// be able to when `entries_readable` says so; until then they are kept in memory.
-  effects entries_persisted(uint64_t index, uint64_t term, uint64_t now_ms, bool readable = true);
-
-  /// The `entry_reader` can give the entries up to `index`, whose term was `term` when they were
-  /// handed out.
-  void entries_readable(uint64_t index, uint64_t term);
+  /// they were truncated or replaced since. The `entry_reader` must be able to give them.
+  effects entries_persisted(uint64_t index, uint64_t term, uint64_t now_ms);
 
   /// The state of an offer, or a later one, is durable and the log removed; `point` says as of
   /// when, with the membership that was in force then.
@@ -113,6 +108,8 @@ public:
   uint64_t last_index() const;
   /// Term of the entry at `index`; 0 when it is not known.
   uint64_t term_of(uint64_t index) const;
+  /// The snapshot point of a state that has everything up to `index`, which is in the log.
+  snapshot_point point_at(uint64_t index) const;
   /// The membership in force, committed or not, and the newest committed one.
   const membership& members() const;
   const membership& committed_members() const;

@@ -12,7 +12,6 @@ namespace {
 /// What a node would say of itself that came back with this disk.
 cluster::Life returned_with(const simulated_node& node, const storage::memory_store& disk) {
   auto tried = disk.image();
-  tried->reopen();
   auto out = cluster::begin_life(*tried, node.self(), 1, 0).value();
   cluster::log_reaches reaches;
   reaches.read(*tried);

@@ -125,7 +125,6 @@ simulated_node::~simulated_node() = default;
 
 bool simulated_node::start(bool accepts_loss) {
   disk_->set_journal(around_.journal_bytes);
-  disk_->reopen();
   birth();
   const auto mark = ++around_.last_mark;
   auto start = cluster::begin_life(*disk_, self(), mark, accepts_loss ? mark : 0);
@@ -255,6 +254,7 @@ void simulated_node::make_replicas() {
   environment->time = &clock_;
   environment->network = std::make_shared<network_of_node>(*this);
   environment->queues = life_->queues;
+  environment->replicas = life_->replicas;
   environment->options = around_.replica;
   if (around_.compares_histories) {
     environment->options.core.leader_mark = life_->start.mark();
@@ -381,19 +381,19 @@ void simulated_node::pump_disk() {
   if (!is_up() || life_->syncing || disk_is_idle())
     return;
   life_->syncing = true;
-  around_.time->after(
-    around_.chance->between(speed_.min_us, speed_.max_us), [this, of = std::weak_ptr{life_}] {
-      auto now = of.lock();
-      if (!now || now->ending)
-        return;
-      now->syncing = false;
-      // What is in the journal may wait for others.
-      constexpr uint64_t rarely = 4;
-      if (!now->writer->journal_next()
-          && (now->writer->needs_transaction() || around_.chance->between(1, rarely) == 1))
-        now->writer->commit_next();
-      around_.seen->add(uint64_t{place_} << 48 | disk_->transactions());
-    });
+  around_.time->after(around_.chance->between(speed_.min_us, speed_.max_us),
+                      [this, of = std::weak_ptr{life_}] {
+                        auto now = of.lock();
+                        if (!now || now->ending)
+                          return;
+                        now->syncing = false;
+                        // A transaction may follow the journal's record at once, or wait for the
+                        // next one.
+                        constexpr uint64_t rarely = 4;
+                        if (!now->writer->journal_next() || around_.chance->between(1, rarely) == 1)
+                          now->writer->commit_next();
+                        around_.seen->add(uint64_t{place_} << 48 | disk_->transactions());
+                      });
 }
 
 // -- traffic --------------------------------------------------------------------------------------

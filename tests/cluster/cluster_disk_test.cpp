@@ -66,7 +66,7 @@ private:
 /// Node 1 has the small disk.
 struct cluster_with_a_small_disk {
   static constexpr uint32_t full = 1;
-  real_cluster cluster;
+  real_cluster cluster{{.cluster_lines = "  limits {\n    journal-bytes = 8388608\n  }\n"}};
   small_disk disk{cluster.data_directory(full)};
   std::optional<recording_client> writer;
 

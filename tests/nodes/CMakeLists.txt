@@ -3,7 +3,7 @@ touchline_tests(nodes_tests
   TESTS audit_test authentication_test cluster_configuration_test cluster_map_test configuration_test content_marks_test content_transfer_test
     credential_issuer_test directory_life_test embedded_node_test forecast_queue_test host_port_test
     launcher_test log_conflicts_test log_extent_test log_settings_test member_steps_test minute_book_test operator_questions_test peer_actor_test peer_outbox_test program_rights_test pyramid_configuration_test pyramid_model_test
-    stored_flows_test table_format_test troubles_test wire_test
+    stored_flows_test table_format_test troubles_test wire_test proposal_rounds_test replica_state_test
   LINKS touchline_installed_league
   NEEDS touchline
   TIMEOUT 600)

@@ -98,4 +98,13 @@ BOOST_AUTO_TEST_CASE(of_large_entries_fewer_stay) {
   BOOST_TEST(kept(log_of(200, 2'000), 200) == 201u);
 }
 
+BOOST_AUTO_TEST_CASE(entries_that_leave_the_journal_are_cut_early_unless_somebody_needs_them) {
+  const auto log = log_of(40, 10);
+  BOOST_TEST(kept(log, 40) == 0U);
+  BOOST_TEST(log.first_kept(40, {}, 0, false, 20).value_or(0) == 21U);
+  BOOST_TEST(log.first_kept(40, {}, 0, false, 40).value_or(0) == 31U);
+  BOOST_TEST(log.first_kept(40, {5}, 0, false, 20).value_or(0) == 5U);
+  BOOST_TEST(log.first_kept(15, {}, 0, false, 20).value_or(0) == 6U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

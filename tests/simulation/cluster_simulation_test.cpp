@@ -370,7 +370,6 @@ BOOST_AUTO_TEST_CASE(a_node_that_gives_up_committed_entries_is_noticed) {
   x.cluster.isolate({2});
   x.cluster.crash(2);
   auto& disk = x.cluster.node(2).disk();
-  disk.reopen();
   const auto log = disk.log_bounds("0").value().value();
   storage::write_batch loss;
   loss.erase_log("0", log.first + 1, log.last);

@@ -72,7 +72,6 @@ int main(int argc, char** argv) {
   }
   writer_options bounds;
   bounds.max_queued_batches = 200;
-  bounds.max_journal_delay_ms = 20;
   if (journals)
     bounds.on_journaled
       = [](std::span<const commit_token> tokens) { acknowledge(tokens, nullptr); };

@@ -40,7 +40,7 @@ write_batch entry_batch(const std::string& group, std::uint64_t index, const std
   return batch;
 }
 
-std::uint64_t journal(store& target, const write_batch& batch) {
+bool journal(store& target, const write_batch& batch) {
   const auto* one = &batch;
   return value_of(target.journal({&one, 1}));
 }
@@ -66,6 +66,12 @@ void copy_files(const fs::path& from, const fs::path& to) {
     fs::copy_file(from / name, to / name, fs::copy_options::overwrite_existing);
 }
 
+void use_as_ring(store& target) {
+  write_batch batch;
+  batch.put_meta(ring_row, {});
+  value_of(commit(target, batch));
+}
+
 void flip_byte(const fs::path& file, std::uint64_t offset) {
   std::fstream bytes{file, std::ios::in | std::ios::out | std::ios::binary};
   bytes.seekg(static_cast<std::streamoff>(offset));
@@ -78,15 +84,16 @@ void flip_byte(const fs::path& file, std::uint64_t offset) {
 
 BOOST_AUTO_TEST_SUITE(redo_journal_)
 
-BOOST_AUTO_TEST_CASE(what_is_in_the_journal_cannot_be_read_before_it_is_found_written) {
+BOOST_AUTO_TEST_CASE(what_is_in_the_journal_can_be_read_at_once_and_after_a_restart) {
   const temporary_folder folder;
   {
     auto store = open_with_journal(folder.path());
-    BOOST_TEST(journal(*store, entry_batch("1", 1, "one")) == 1U);
+    BOOST_TEST(journal(*store, entry_batch("1", 1, "one")));
     write_batch vote;
     vote.put_replica("1", "vote", "of term 7");
-    BOOST_TEST(journal(*store, vote) == 2U);
-    BOOST_TEST(last_entry(*store, "1") == 0U);
+    BOOST_TEST(journal(*store, vote));
+    BOOST_TEST(entry(*store, "1", 1) == "one");
+    BOOST_TEST(value_of(store->groups()).size() == 1U);
     BOOST_TEST(value_of(store->statistics()).journal_used_bytes == 2U * redo_journal::block_bytes);
   }
   // With the journal or without one: it is the same store.
@@ -94,50 +101,69 @@ BOOST_AUTO_TEST_CASE(what_is_in_the_journal_cannot_be_read_before_it_is_found_wr
     auto store = open_with_journal(folder.path(), bytes);
     BOOST_TEST(entry(*store, "1", 1) == "one");
     BOOST_TEST(value_of(store->read_replica("1", "vote")).value_or("") == "of term 7");
-    BOOST_TEST(value_of(store->statistics()).journal_used_bytes == 0U);
+    BOOST_TEST(value_of(store->statistics()).log_rows == 0U);
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_transaction_that_writes_what_is_in_the_journal_makes_room_in_it) {
-  const temporary_folder folder;
-  auto store = open_with_journal(folder.path(), 4 * redo_journal::block_bytes);
-  std::vector<write_batch> batches;
-  for (std::uint64_t round = 0; round < 5; ++round) {
-    batches.clear();
-    for (std::uint64_t i = 1;; ++i) {
-      auto batch = entry_batch("1", round * 3 + i, "entry " + std::to_string(round * 3 + i));
-      if (journal(*store, batch) == 0)
-        break;
-      batches.push_back(std::move(batch));
-    }
-    BOOST_TEST(batches.size() == 3U);
-    store->ends_journal(store::all_records);
-    value_of(store->commit(batches));
+BOOST_AUTO_TEST_CASE(entries_that_are_still_needed_move_to_lmdb_when_the_journal_is_full) {
+  for (const auto is_ring : {false, true}) {
+    const temporary_folder folder;
+    auto store = open_with_journal(folder.path());
+    if (is_ring)
+      use_as_ring(*store);
+    for (std::uint64_t i = 1; i <= 50; ++i)
+      BOOST_TEST(journal(*store, entry_batch("1", i, "entry " + std::to_string(i))));
+    for (std::uint64_t i = 1; i <= 50; ++i)
+      BOOST_TEST(entry(*store, "1", i) == "entry " + std::to_string(i));
+    BOOST_TEST(value_of(store->statistics()).log_rows > 0U);
+    BOOST_TEST((store->expiring_log_index("1") > 0) == is_ring);
   }
-  BOOST_TEST(entry(*store, "1", 15) == "entry 15");
+}
+
+BOOST_AUTO_TEST_CASE(entries_that_are_cut_in_time_are_written_once) {
+  const temporary_folder folder;
+  auto store = open_with_journal(folder.path());
+  use_as_ring(*store);
+  for (std::uint64_t i = 1; i <= 100; ++i) {
+    auto batch = entry_batch("1", i, "x");
+    if (i > 5)
+      batch.erase_log("1", i - 5, i - 5);
+    BOOST_TEST(journal(*store, batch));
+    BOOST_TEST(value_of(store->statistics()).log_rows == 0U);
+  }
+  store.reset();
+  const auto bounds = value_of(open_with_journal(folder.path())->log_bounds("1"));
+  BOOST_TEST(bounds->first == 96U);
+  BOOST_TEST(bounds->last == 100U);
+}
+
+BOOST_AUTO_TEST_CASE(a_restart_does_not_undo_a_transaction_that_replaced_a_field) {
+  const temporary_folder folder;
+  auto store = open_with_journal(folder.path());
+  write_batch earlier;
+  earlier.put_replica("1", "snapshot", "earlier");
+  BOOST_TEST(journal(*store, earlier));
+  write_batch later;
+  later.put_replica("1", "snapshot", "later");
+  value_of(commit(*store, later));
+  store.reset();
+  store = open_with_journal(folder.path());
+  BOOST_TEST(value_of(store->read_replica("1", "snapshot")).value_or("") == "later");
+}
+
+BOOST_AUTO_TEST_CASE(a_journal_takes_a_new_size_and_keeps_its_entries) {
+  const temporary_folder folder;
+  BOOST_TEST(journal(*open_with_journal(folder.path()), entry_batch("1", 1, "one")));
+  const auto store = open_with_journal(folder.path(), 2 * journal_bytes);
+  BOOST_TEST(fs::file_size(folder.path() / "journal") == 2 * journal_bytes);
+  BOOST_TEST(entry(*store, "1", 1) == "one");
 }
 
 BOOST_AUTO_TEST_CASE(a_record_larger_than_the_journal_is_not_taken) {
   const temporary_folder folder;
   auto store = open_with_journal(folder.path());
-  BOOST_TEST(journal(*store, entry_batch("1", 1, std::string(journal_bytes, 'x'))) == 0U);
-  BOOST_TEST(journal(*store, entry_batch("1", 1, "small")) == 1U);
-}
-
-BOOST_AUTO_TEST_CASE(what_a_transaction_did_not_write_of_the_journal_is_found_written) {
-  const temporary_folder folder;
-  {
-    auto store = open_with_journal(folder.path());
-    const auto first = entry_batch("1", 1, "one");
-    BOOST_TEST(journal(*store, first) == 1U);
-    BOOST_TEST(journal(*store, entry_batch("1", 2, "two")) == 2U);
-    store->ends_journal(1);
-    value_of(commit(*store, first));
-    BOOST_TEST(journal(*store, entry_batch("1", 3, "three")) == 3U);
-  }
-  auto store = open_with_journal(folder.path());
-  BOOST_TEST(entry(*store, "1", 2) == "two");
-  BOOST_TEST(last_entry(*store, "1") == 3U);
+  BOOST_TEST(!journal(*store, entry_batch("1", 1, std::string(journal_bytes, 'x'))));
+  BOOST_TEST(journal(*store, entry_batch("1", 1, "small")));
 }
 
 // A writer's history, and the files as they are after each step.
@@ -147,21 +173,28 @@ BOOST_AUTO_TEST_CASE(after_a_power_cut_at_any_moment_everything_acknowledged_is_
     const temporary_folder folder;
     const temporary_folder after;
     auto store = open_with_journal(folder.path(), 16 * redo_journal::block_bytes);
+    if (history > 0)
+      use_as_ring(*store);
     std::map<std::string, std::uint64_t> acknowledged;
-    std::vector<write_batch> waiting;
-    for (int step = 0; step < 40; ++step) {
+    for (std::uint64_t step = 0, records = 0; step < 40; ++step) {
       const auto group = std::to_string(random() % 3);
-      const auto index = acknowledged[group] + 1;
-      auto batch = entry_batch(
-        group, index, group + ':' + std::to_string(index) + std::string(random() % 9'000, '.'));
-      if (journal(*store, batch) != 0) {
-        waiting.push_back(std::move(batch));
-        acknowledged[group] = index;
+      auto& index = acknowledged[group];
+      write_batch batch;
+      // A new leader replaces the last two entries by one.
+      if (index > 2 && random() % 5 == 0) {
+        batch.erase_log(group, index - 1, index);
+        index -= 2;
       }
-      if (random() % 7 == 0 || last_entry(*store, group) + 12 < index) {
-        store->ends_journal(store::all_records);
-        value_of(store->commit(waiting));
-        waiting.clear();
+      ++index;
+      batch.put_log(group, index,
+                    group + ':' + std::to_string(index) + std::string(random() % 9'000, '.'));
+      if (!journal(*store, batch))
+        value_of(commit(*store, batch));
+      if (random() % 7 == 0)
+        value_of(commit(*store, record_batch("team/a", ++records, "r")));
+      if (random() % 9 == 0) {
+        store.reset();
+        store = open_with_journal(folder.path(), 16 * redo_journal::block_bytes);
       }
       copy_files(folder.path(), after.path());
       auto found = open_with_journal(after.path());
@@ -187,7 +220,7 @@ BOOST_AUTO_TEST_CASE(a_record_that_was_cut_off_is_none_and_those_before_it_count
     auto found = open_with_journal(after.path());
     BOOST_TEST(last_entry(*found, "1") == 1U);
     // What comes next goes over it, and is not mixed up with it.
-    BOOST_TEST(journal(*found, entry_batch("1", 2, "another")) == 2U);
+    BOOST_TEST(journal(*found, entry_batch("1", 2, "another")));
     found.reset();
     BOOST_TEST(entry(*open_with_journal(after.path()), "1", 2) == "another");
   }
@@ -251,17 +284,17 @@ BOOST_AUTO_TEST_CASE(what_was_found_in_part_before_another_crash_is_found_again)
   {
     auto store = open_with_journal(folder.path(), size);
     for (std::uint64_t i = 1; i <= 30; ++i)
-      BOOST_TEST(journal(*store, entry_batch("1", i, std::string(500'000, 'x'))) == i);
+      BOOST_TEST(journal(*store, entry_batch("1", i, std::string(500'000, 'x'))));
   }
   copy_files(folder.path(), after.path());
-  open_with_journal(folder.path());
+  open_with_journal(folder.path(), size);
   // As if the crash had come between two transactions of the recovery, and before its end.
   fs::copy_file(after.path() / "journal", folder.path() / "journal",
                 fs::copy_options::overwrite_existing);
   for (const auto* path : {&folder, &after}) {
     auto store = open_with_journal(path->path());
     BOOST_TEST(last_entry(*store, "1") == 30U);
-    BOOST_TEST(journal(*store, entry_batch("1", 31, "x")) == 31U);
+    BOOST_TEST(journal(*store, entry_batch("1", 31, "x")));
   }
 }
 
@@ -273,7 +306,6 @@ BOOST_AUTO_TEST_CASE(a_journal_that_begins_behind_the_data_file_is_refused) {
   for (std::uint64_t i = 1; i <= 2; ++i) {
     const auto batch = entry_batch("1", i, "x");
     journal(*store, batch);
-    store->ends_journal(store::all_records);
     value_of(commit(*store, batch));
   }
   store.reset();
@@ -297,7 +329,6 @@ void write_rounds(const fs::path& path, int rounds) {
       batches.push_back(entry_batch("1", ++index, std::string(5'000, 'x')));
       journal(*store, batches.back());
     }
-    store->ends_journal(store::all_records);
     value_of(store->commit(batches));
   }
   for (int i = 0; i < 2; ++i)
@@ -316,7 +347,7 @@ void check_accepted(const fs::path& path, std::uint64_t last, const std::string&
     auto store = value_of(lmdb_store::open(options));
     BOOST_TEST(last_entry(*store, "1") == last);
     BOOST_TEST(value_of(store->meta(loss_row)).value_or("") == error.text);
-    BOOST_TEST(journal(*store, entry_batch("1", last + 1, "goes on")) == 1U);
+    BOOST_TEST(journal(*store, entry_batch("1", last + 1, "goes on")));
   }
   BOOST_TEST(last_entry(*open_with_journal(path), "1") == last + 1);
 }
@@ -360,11 +391,10 @@ BOOST_AUTO_TEST_CASE(a_journal_that_rests_for_a_while_goes_on_where_it_was) {
   for (std::uint64_t i = 1; i <= 3; ++i) {
     {
       auto store = open_with_journal(folder.path());
-      BOOST_TEST(journal(*store, entry_batch("1", i, "x")) == i);
+      BOOST_TEST(journal(*store, entry_batch("1", i, "x")));
     }
     auto without = open_store(folder.path());
     BOOST_TEST(last_entry(*without, "1") == i);
-    without->ends_journal(store::all_records);
     value_of(commit(*without, record_batch("team/a", i, "r")));
   }
 }
@@ -372,7 +402,7 @@ BOOST_AUTO_TEST_CASE(a_journal_that_rests_for_a_while_goes_on_where_it_was) {
 BOOST_AUTO_TEST_CASE(a_store_that_keeps_no_journal_takes_nothing_into_it) {
   const temporary_folder folder;
   auto store = open_store(folder.path());
-  BOOST_TEST(journal(*store, entry_batch("1", 1, "one")) == 0U);
+  BOOST_TEST(!journal(*store, entry_batch("1", 1, "one")));
   BOOST_TEST(!fs::exists(folder.path() / "journal"));
 }
 

@@ -165,12 +165,12 @@ BOOST_AUTO_TEST_CASE(without_room_for_a_journal_a_store_is_opened_without_one,
     write_batch entry;
     entry.put_log("1", 1, "one");
     const auto* one = &entry;
-    BOOST_TEST(value_of(store->journal({&one, 1})) == 0U);
+    BOOST_TEST(!value_of(store->journal({&one, 1})));
     BOOST_TEST(!fs::exists(disk.path() / "journal"));
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_a_journal_holds_is_found_written_when_there_is_room_for_it,
+BOOST_AUTO_TEST_CASE(what_a_journal_holds_can_be_read_on_a_full_disk,
                      *small_disk::needed() * boost::unit_test::label("storage_full_disk_test")) {
   const small_disk disk{"4m"};
   auto options = options_for(disk.path());
@@ -182,13 +182,9 @@ BOOST_AUTO_TEST_CASE(what_a_journal_holds_is_found_written_when_there_is_room_fo
       write_batch entry;
       entry.put_log("1", i, std::string(50'000, 'x'));
       const auto* one = &entry;
-      BOOST_TEST(value_of(store->journal({&one, 1})) == i);
+      BOOST_TEST(value_of(store->journal({&one, 1})));
     }
   }
-  const auto refused = lmdb_store::open(options);
-  BOOST_TEST_REQUIRE(!refused);
-  BOOST_TEST((refused.error().code == error_code::disk_full), refused.error().text);
-  disk.make_room();
   auto store = value_of(lmdb_store::open(options));
   BOOST_TEST(value_of(store->log_bounds("1"))->last == 10U);
 }

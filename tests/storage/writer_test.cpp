@@ -357,8 +357,7 @@ BOOST_AUTO_TEST_CASE(what_is_for_the_journal_is_durable_before_what_waits_and_is
   BOOST_TEST(x.writing->journal_next());
   BOOST_TEST(x.journaled == (std::vector<commit_token>{2, 3}), boost::test_tools::per_element());
   BOOST_TEST(x.told.order.empty());
-  BOOST_TEST(x.entries() == 0U);
-  BOOST_TEST(x.writing->needs_transaction());
+  BOOST_TEST(x.entries() == 2U);
   BOOST_TEST(!x.writing->journal_next());
   BOOST_TEST(x.writing->commit_next());
   BOOST_TEST(x.told.order == (std::vector<commit_token>{1}), boost::test_tools::per_element());
@@ -368,16 +367,16 @@ BOOST_AUTO_TEST_CASE(what_is_for_the_journal_is_durable_before_what_waits_and_is
   BOOST_TEST(x.writing->statistics().journal_records == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(an_urgent_batch_is_written_with_what_is_in_the_journal_before_it) {
+BOOST_AUTO_TEST_CASE(a_batch_for_the_journal_overtakes_urgent_ones_of_other_sources_only) {
   journaling x;
-  x.writing->submit(entry_batch(1), 1, urgency::journal);
-  BOOST_TEST(x.writing->journal_next());
-  x.writing->submit(entry_batch(2), 2, urgency::journal);
-  x.writing->submit(record_batch("a", 1, "r"), 3);
-  BOOST_TEST(!x.writing->journal_next()); // one sync for all of it
+  x.writing->submit(record_batch("a", 1, "r"), 101);
+  x.writing->submit(entry_batch(2), 102, urgency::journal);
+  x.writing->submit(entry_batch(1), 201, urgency::journal);
   BOOST_TEST(x.writing->commit_next());
-  BOOST_TEST(x.told.order == (std::vector<commit_token>{2, 3}), boost::test_tools::per_element());
-  BOOST_TEST(x.entries() == 2U);
+  BOOST_TEST(x.journaled == (std::vector<commit_token>{201}), boost::test_tools::per_element());
+  BOOST_TEST(x.told.order == (std::vector<commit_token>{101}), boost::test_tools::per_element());
+  BOOST_TEST(x.writing->journal_next());
+  BOOST_TEST(x.journaled.back() == 102U);
   BOOST_TEST(x.store.transactions() == 1U);
 }
 
@@ -399,49 +398,16 @@ BOOST_AUTO_TEST_CASE(a_batch_that_changes_more_than_groups_is_urgent_instead_of_
   BOOST_TEST(x.told.order.size() == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(on_a_full_disk_what_is_in_the_journal_waits_and_the_rest_fails) {
+BOOST_AUTO_TEST_CASE(on_a_full_disk_the_journal_takes_entries_and_the_rest_fails) {
   journaling x;
-  x.writing->submit(entry_batch(1), 101, urgency::journal);
-  BOOST_TEST(x.writing->journal_next());
   x.store.set_disk_full(true);
   x.writing->submit(record_batch("a", 1, "r"), 1);
+  x.writing->submit(entry_batch(1), 101, urgency::journal);
   BOOST_TEST(x.writing->commit_next());
   BOOST_TEST(x.told.failed.contains(1));
-  BOOST_TEST(!x.told.failed.contains(101));
-  BOOST_TEST(!x.writing->commit_next()); // nothing else waits, and there is no room for this
-  // The journal has its place.
-  x.writing->submit(entry_batch(2), 102, urgency::journal);
-  BOOST_TEST(x.writing->journal_next());
-  x.store.set_disk_full(false);
-  BOOST_TEST(x.writing->commit_next());
-  BOOST_TEST(x.entries() == 2U);
-  BOOST_TEST(x.journaled == (std::vector<commit_token>{101, 102}),
-             boost::test_tools::per_element());
+  BOOST_TEST(x.journaled == (std::vector<commit_token>{101}), boost::test_tools::per_element());
+  BOOST_TEST(x.entries() == 1U);
   BOOST_TEST(x.writing->statistics().queued == 0U);
-}
-
-BOOST_AUTO_TEST_CASE(on_a_full_disk_everything_behind_the_journal_fails_however_much_is_in_it) {
-  memory_store store;
-  store.set_journal(1'000'000);
-  outcomes told;
-  auto options = without_thread();
-  options.max_transaction_operations = 4;
-  options.on_journaled = [](std::span<const commit_token>) {};
-  writer writing{store, told.listener(), options};
-  for (std::uint64_t i = 1; i <= 9; ++i)
-    writing.submit(entry_batch(i), i, urgency::journal);
-  BOOST_TEST(writing.journal_next());
-  store.set_disk_full(true);
-  for (std::uint64_t i = 1; i <= 9; ++i)
-    writing.submit(record_batch("a", i, "r"), 100 + i);
-  while (writing.commit_next()) {
-  }
-  BOOST_TEST(told.failed.size() == 9U);
-  BOOST_TEST(writing.statistics().queued == 9U);
-  store.set_disk_full(false);
-  while (writing.commit_next()) {
-  }
-  BOOST_TEST(value_of(store.log_bounds("1"))->last == 9U);
 }
 
 BOOST_AUTO_TEST_CASE(a_batch_that_cannot_be_written_is_not_journaled) {
@@ -535,7 +501,7 @@ BOOST_AUTO_TEST_CASE(a_broken_journal_ends_all_writing) {
   BOOST_TEST((x.writing->submit(entry_batch(2), 2, urgency::journal) == submitted::stopped));
 }
 
-BOOST_AUTO_TEST_CASE(a_writer_with_a_thread_journals_at_once_and_writes_a_moment_later) {
+BOOST_AUTO_TEST_CASE(a_writer_with_a_thread_journals_at_once_and_needs_no_transaction) {
   const temporary_folder folder;
   auto store_options = options_for(folder.path());
   store_options.journal_bytes = 1'000'000;
@@ -543,7 +509,6 @@ BOOST_AUTO_TEST_CASE(a_writer_with_a_thread_journals_at_once_and_writes_a_moment
   std::promise<void> told;
   writer_options options;
   options.max_delay_ms = an_hour_ms;
-  options.max_journal_delay_ms = 1;
   options.on_journaled = [&](std::span<const commit_token> tokens) {
     if (tokens.back() == 50)
       told.set_value();
@@ -552,29 +517,9 @@ BOOST_AUTO_TEST_CASE(a_writer_with_a_thread_journals_at_once_and_writes_a_moment
   for (std::uint64_t i = 1; i <= 50; ++i)
     writing.submit(entry_batch(i), i, urgency::journal);
   told.get_future().wait();
-  // Nobody asks for it; there is no way to hear of it but to look.
-  while (writing.statistics().queued > 0)
-    std::this_thread::yield();
+  BOOST_TEST(writing.statistics().transactions == 0U);
   BOOST_TEST(value_of(store->log_bounds("1"))->last == 50U);
   BOOST_TEST(writing.statistics().journal_records >= 1U);
-}
-
-BOOST_AUTO_TEST_CASE(a_writer_that_stops_on_a_full_disk_leaves_the_journal_to_the_next_one) {
-  memory_store store;
-  store.set_journal(1'000'000);
-  std::promise<void> told;
-  writer_options options;
-  options.max_journal_delay_ms = an_hour_ms;
-  options.on_journaled = [&](std::span<const commit_token>) { told.set_value(); };
-  {
-    writer writing{store, {}, options};
-    writing.submit(entry_batch(1), 1, urgency::journal);
-    told.get_future().wait();
-    store.set_disk_full(true);
-  }
-  BOOST_TEST(!value_of(store.log_bounds("1")));
-  store.reopen();
-  BOOST_TEST(value_of(store.log_bounds("1"))->last == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(a_writer_without_a_thread_takes_everything) {

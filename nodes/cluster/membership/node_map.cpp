@@ -1,6 +1,9 @@
 // node_actor: loads the newest cluster map and follows it.
 #include "nodes/cluster/membership/node_actor.hpp"
 
+#include "messages/runtime/revision.hpp"
+#include "storage/lmdb_store.hpp"
+
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "storage/writer.hpp"
 
@@ -45,6 +48,10 @@ void node_actor::take_map(ClusterMap map) {
     environment_->runtime->routes().set_revision(revision_in_use(map_));
   storage::write_batch batch;
   batch.put_meta(map_row, map_.SerializeAsString());
+  // Until the upgrade is finished, release 0.2.0 must be able to take the data directory back.
+  constexpr uint32_t revision_with_ring = 3;
+  if (!environment_->alone && runtime_revision_of(revision_in_use(map_)) >= revision_with_ring)
+    batch.put_meta(storage::ring_row, {});
   environment_->replicas_of->writer->submit(std::move(batch), 0, storage::urgency::later);
   act_by_map();
   answer_wishes();

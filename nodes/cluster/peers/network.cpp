@@ -3,8 +3,10 @@
 #include "messages/runtime/type_id_block.hpp"
 #include "nodes/cluster/peers/client_actor.hpp"
 
+#include "actors/runtime/event_loop.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "nodes/cluster/admin/store_reader.hpp"
+#include "nodes/cluster/peers/socket_loop.hpp"
 #include "nodes/cluster/peers/tls_sessions.hpp"
 
 #include <caf/init_global_meta_objects.hpp>
@@ -102,6 +104,11 @@ void set_scheduler(caf::actor_system_config& out, size_t processes) {
   out.set("caf.scheduler.max-throughput", messages_in_a_row);
 }
 
+/// The policy "sharing" is Touchline's event loop; "stealing" is CAF's scheduler.
+bool uses_event_loop(const configuration& config) {
+  return caf::get_or(config.caf, "scheduler.policy", "sharing") == "sharing";
+}
+
 /// The nodes that share a machine with node `id`, as far as the file tells.
 size_t nodes_beside(const configuration& config, uint32_t id) {
   const auto* self = config.cluster ? config.cluster->find(id) : nullptr;
@@ -117,7 +124,10 @@ class network_config : public caf::actor_system_config {
 public:
   network_config(const configuration& config, const tls_files& files,
                  cluster::tls_failures failures, size_t processes) {
-    load<caf::io::middleman>();
+    if (uses_event_loop(config))
+      load<actors::event_loop>().load<caf::io::middleman, cluster::socket_loop>();
+    else
+      load<caf::io::middleman>();
     load<caf::openssl::manager>();
     set_scheduler(*this, processes);
     set("caf.middleman.workers", 0);
@@ -138,6 +148,8 @@ std::unique_ptr<caf::actor_system_config> make_caf_config(const configuration& c
                                                           uint32_t id) {
   if (id == 0) {
     auto out = std::make_unique<caf::actor_system_config>();
+    if (uses_event_loop(config))
+      out->load<actors::event_loop>();
     set_scheduler(*out, 1);
     add(out->content["caf"].as_dictionary(), config.caf);
     return out;

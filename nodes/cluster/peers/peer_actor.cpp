@@ -1,5 +1,6 @@
 #include "nodes/cluster/peers/peer_actor.hpp"
 
+#include "actors/runtime/end_of_turn.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
@@ -259,7 +260,8 @@ void peer_actor::added() {
   if (outbox_.is_full())
     flush();
   else if (!std::exchange(flush_queued_, true))
-    send(caf::actor{this}, flush_peer{});
+    actors::at_end_of_turn(actors::turn_stage::output,
+                           [self = caf::actor{this}] { caf::anon_send(self, flush_peer{}); });
 }
 
 void peer_actor::flush() {

@@ -152,7 +152,7 @@ transfer_step content_transfer::last_step(const unpacking& x) const {
   transfer_step out{transfer_next::finished, {}};
   if (x.dissolves) {
     for (auto field : {vote_field, snapshot_field, applied_field, install_field, probe_field,
-                       committed_field, history_field})
+                       committed_field, history_field, applied_point_field})
       out.batch.erase_replica(group_, field);
   } else {
     out.batch.put_replica(group_, applied_field, encode_applied(x.what.applied));

@@ -43,15 +43,30 @@ void log_extent::cut(uint64_t index) {
   assert(bytes_ == bytes_from(first_));
 }
 
+uint64_t log_extent::first_of_trailing_bytes(uint64_t applied) const {
+  auto from = std::min(applied + 1, end());
+  for (size_t bytes = 0; from > first_; --from)
+    if ((bytes += entry_bytes_[from - 1 - first_]) > options_.trailing_bytes)
+      break;
+  return from;
+}
+
 std::optional<uint64_t> log_extent::first_kept(uint64_t applied,
                                                const std::vector<uint64_t>& wanted,
-                                               uint64_t offered, bool at_once) const {
-  if (applied < first_
-      || (!at_once && applied - first_ + 1 <= options_.max_log_entries
-          && bytes_ <= options_.max_log_bytes))
+                                               uint64_t offered, bool at_once,
+                                               uint64_t expiring) const {
+  if (applied < first_)
+    return std::nullopt;
+  const auto is_due
+    = at_once || applied - first_ + 1 > options_.max_log_entries || bytes_ > options_.max_log_bytes;
+  if (!is_due && expiring < first_)
     return std::nullopt;
   auto last_of = [applied](uint64_t entries) { return applied - std::min(applied, entries) + 1; };
   auto from = last_of(std::min(options_.trailing_entries, options_.max_kept_entries));
+  if (expiring >= first_) {
+    const auto early = std::min(expiring + 1, std::max(from, first_of_trailing_bytes(applied)));
+    from = is_due ? std::max(from, early) : early;
+  }
   auto least = std::max(first_, last_of(options_.max_kept_entries));
   for (auto index : wanted)
     if (index < from && index >= least && bytes_from(index) <= options_.max_kept_log_bytes)
@@ -64,7 +79,7 @@ std::optional<uint64_t> log_extent::first_kept(uint64_t applied,
       && bytes_from(offered) <= options_.max_offered_log_bytes)
     from = std::max(first_, offered);
   // Little is not worth a transaction.
-  if (from <= first_ + (at_once ? 0 : options_.trailing_entries / 4))
+  if (from <= first_ + (at_once || expiring >= first_ ? 0 : options_.trailing_entries / 4))
     return std::nullopt;
   return from;
 }

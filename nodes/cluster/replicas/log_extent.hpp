@@ -41,10 +41,14 @@ public:
   /// The first entry to keep when the log is to be cut now. The content has everything up to
   /// `applied`; `wanted` are entries from which on others may still ask for the log. Whoever copies
   /// the content will ask from `offered` on; 0 for nobody. `at_once`: also when it is not too long.
+  /// The entries up to `expiring` are about to leave the journal; 0 for none.
   std::optional<uint64_t> first_kept(uint64_t applied, const std::vector<uint64_t>& wanted,
-                                     uint64_t offered, bool at_once) const;
+                                     uint64_t offered, bool at_once, uint64_t expiring = 0) const;
 
 private:
+  /// The first of the entries up to `applied` that fit into `trailing_bytes`.
+  uint64_t first_of_trailing_bytes(uint64_t applied) const;
+
   replica_options options_;
   uint64_t first_ = 1;
   std::deque<uint32_t> entry_bytes_;

@@ -1,5 +1,6 @@
 #include "nodes/cluster/replicas/replica_actor.hpp"
 
+#include "actors/runtime/end_of_turn.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/storage_refusal.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
@@ -57,7 +58,14 @@ caf::behavior replica_actor::make_behavior() {
   plan_upkeep();
   return {[this](proposal& x) { take_proposal(x); },
           [this](propose_now) {
-            proposes_soon_ = false;
+            round_ = round_state::granted;
+            is_in_round_ = true;
+            settle();
+          },
+          [this](round_overdue) {
+            has_round_timer_ = false;
+            if (round_ == round_state::awaited)
+              round_ = round_state::none;
             settle();
           },
           [this](const consensus_input& x) { receive(x.bytes); },
@@ -144,6 +152,8 @@ void replica_actor::clean_up(const replica_state& state) {
   storage::write_batch batch;
   if (state.leftover_from != 0)
     erase_entries(batch, group_, state.leftover_from, state.leftover_to + 1);
+  if (state.lost_log)
+    batch.put_replica(group_, snapshot_field, encode_snapshot(*state.stored.snapshot));
   if (!state.install)
     for (uint64_t piece = 1;; ++piece) {
       auto there = environment_->store->read_staged(group_, piece);
@@ -159,6 +169,8 @@ void replica_actor::clean_up(const replica_state& state) {
 void replica_actor::start_core(consensus::stored_state stored) {
   auto options = options_.core;
   options.id = environment_->self;
+  // See schedule.
+  options.heartbeat_ms = std::max(options.heartbeat_ms / 2, 1U);
   options.seed = environment_->seed * 2'654'435'761u + partition_ * 40'503u + 1;
   core_ = std::make_unique<consensus::core>(
     options,
@@ -181,6 +193,7 @@ void replica_actor::leave_core(const refusal& why) {
   pending_.clear();
   own_entries_.clear();
   own_committed_.clear();
+  leave_round_if_done();
   transfer_.clear();
   reach_ = {};
   for (auto& reader : std::exchange(readers_, {}))
@@ -253,12 +266,10 @@ void replica_actor::perform(effects fx) {
   }
   if (!batch.empty()) {
     add_commit_index(batch);
-    what.of_log = true;
-    what.since_ms = environment_->time->steady_ms();
     // Until content has been put in place, the log on disk is the one before.
     if (!core_->installing())
       what.reach = {core_->term(), core_->term_of(core_->last_index()), core_->last_index()};
-    write(std::move(batch), urgency::journal, what);
+    write_log(std::move(batch), what);
     // Refused: nothing of this may be said.
     if (!core_)
       return;
@@ -281,15 +292,17 @@ void replica_actor::send_messages(std::vector<consensus::outgoing> messages) {
 }
 
 void replica_actor::settle() {
-  if (!core_)
-    return;
-  notice_role();
-  publish_new_leadership();
-  propose_queued();
+  if (core_) {
+    notice_role();
+    publish_new_leadership();
+    propose_queued();
+  }
   if (core_)
     apply();
   if (core_)
     schedule();
+  leave_round_if_done();
+  ask_for_round();
 }
 
 void replica_actor::notice_role() {
@@ -335,9 +348,13 @@ void replica_actor::tell() {
   environment_->tell(news);
 }
 
-/// One tick is under way at a time; an earlier one replaces it.
+/// One tick is under way at a time; an earlier one replaces it. All leaders on a node tick at the
+/// same multiples of the heartbeat interval, so their heartbeats share a message. The core wants
+/// one after half an interval of silence, which is therefore always due by then.
 void replica_actor::schedule() {
   auto at = core_->next_timeout_ms();
+  if (const uint64_t interval = options_.core.heartbeat_ms; leading_ && at % interval != 0)
+    at = std::max(at, at - at % interval + interval);
   auto time = now();
   if (tick_at_ms_ > time && tick_at_ms_ <= at)
     return;
@@ -361,9 +378,38 @@ void replica_actor::take_proposal(proposal& x) {
     return;
   }
   queue_.push_back(std::move(x));
-  // What has come by then shares an entry.
-  if (!std::exchange(proposes_soon_, true))
-    send(caf::actor{this}, propose_now{});
+  ask_for_round();
+}
+
+void replica_actor::ask_for_round() {
+  if (queue_.empty() || round_ != round_state::none)
+    return;
+  round_ = round_state::awaited;
+  // Without other members there is no message to share, and the writer groups the syncs.
+  const auto called = environment_->queues->at[partition_].is_shared
+                        ? environment_->rounds->join(partition_, environment_->time->steady_ms())
+                        : proposal_rounds::partitions{partition_};
+  call_to_round(called);
+  if (called.empty() && !std::exchange(has_round_timer_, true))
+    delayed_send(caf::actor{this}, std::chrono::milliseconds{proposal_rounds::max_wait_ms},
+                 round_overdue{});
+}
+
+void replica_actor::leave_round_if_done() {
+  if (queue_.empty())
+    round_ = round_state::none;
+  if (own_entries_.empty() && std::exchange(is_in_round_, false))
+    call_to_round(environment_->rounds->leave(partition_));
+}
+
+/// What has arrived by the end of the turn shares an entry.
+void replica_actor::call_to_round(const proposal_rounds::partitions& called) {
+  for (const auto partition : called)
+    if (auto replica
+        = partition == partition_ ? caf::actor{this} : environment_->replicas->at(partition))
+      actors::at_end_of_turn(actors::turn_stage::propose, [replica = std::move(replica)] {
+        caf::anon_send(replica, propose_now{});
+      });
 }
 
 void replica_actor::take_map(map_proposal& x) {
@@ -394,7 +440,8 @@ void replica_actor::left_queue(const proposal& x) {
 }
 
 void replica_actor::propose_queued() {
-  while (leading_ && !queue_.empty() && own_entries_.size() < options_.pipeline) {
+  while (leading_ && round_ == round_state::granted && !queue_.empty()
+         && own_entries_.size() < options_.pipeline) {
     auto content = std::make_shared<std::string>();
     size_t taken = 0;
     auto barrier = false;
@@ -416,6 +463,10 @@ void replica_actor::propose_queued() {
     }
     assert(own_entries_.empty() || own_entries_.back().index < index);
     own_entries_.push_back({index, token});
+    if (environment_->queues->at[partition_].is_shared) {
+      environment_->rounds->start(partition_, environment_->time->steady_ms());
+      is_in_round_ = true;
+    }
     if (barrier)
       awaited_ = index;
     perform(std::move(*proposed));
@@ -489,7 +540,7 @@ void replica_actor::maintain_history() {
   storage::write_batch batch;
   add_commit_index(batch);
   if (!batch.empty())
-    write(std::move(batch), urgency::later, {});
+    write_log(std::move(batch), {});
 }
 
 bool replica_actor::obey_conflicts() {
@@ -530,6 +581,12 @@ void replica_actor::write(storage::write_batch batch, urgency when, pending_writ
     }
   }
   backlog_.push_back({token, std::move(batch), when});
+}
+
+void replica_actor::write_log(storage::write_batch batch, pending_write what) {
+  what.of_log = true;
+  what.since_ms = environment_->time->steady_ms();
+  write(std::move(batch), urgency::journal, what);
 }
 
 void replica_actor::flush_backlog() {
@@ -575,11 +632,10 @@ void replica_actor::written(const written_notice& notice) {
   if (!notice.journaled)
     durable_write_ = std::max(durable_write_, notice.number);
   assert(durable_write_ <= logged_write_);
-  while (!pending_.empty() && pending_.front().number <= durable_write_) {
+  while (!pending_.empty()
+         && (pending_.front().is_durable || pending_.front().number <= durable_write_)) {
     auto x = pending_.front();
     pending_.pop_front();
-    if (core_ && x.entries_to > 0)
-      core_->entries_readable(x.entries_to, x.entries_term);
     applied_ = std::max(applied_, x.applied);
     assert(applied_ <= applying_ && x.effect_bytes <= applying_bytes_);
     applying_bytes_ -= x.effect_bytes;
@@ -591,7 +647,7 @@ void replica_actor::written(const written_notice& notice) {
     }
   }
   if (core_ && entries_to > 0)
-    perform(core_->entries_persisted(entries_to, entries_term, now(), false));
+    perform(core_->entries_persisted(entries_to, entries_term, now()));
   while (core_ && !held_.empty() && held_.front().number <= logged_write_) {
     send_messages(std::move(held_.front().messages));
     held_.pop_front();
@@ -655,6 +711,8 @@ void replica_actor::apply() {
     // After a restart the content may be ahead of this index; what is added to it is not.
     assert(applying_ <= core_->commit_index());
     batch.put_replica(group_, applied_field, encode_applied(applying_));
+    if (keeps_history())
+      batch.put_replica(group_, applied_point_field, encode_snapshot(core_->point_at(applying_)));
     pending_write what;
     what.applied = applying_;
     what.effect_bytes = batch.size_bytes();
@@ -746,11 +804,23 @@ uint64_t replica_actor::offered_entry() const {
   return out;
 }
 
+/// The last entry that is about to leave the journal. While a member is away the log keeps its
+/// usual length, so that the member needs no snapshot.
+uint64_t replica_actor::expiring_entry() const {
+  const auto is_there = [this](const consensus::server& x) {
+    return x.id == environment_->self || environment_->network->connected(consensus::node_of(x.id));
+  };
+  return std::ranges::all_of(core_->members().servers, is_there)
+           ? environment_->store->expiring_log_index(group_)
+           : 0;
+}
+
 /// The content is the snapshot: what has been applied may go from the log.
 void replica_actor::compact(bool at_once) {
   if (!core_ || core_->installing() || transfer_.is_unpacking())
     return;
-  auto from = log_.first_kept(applied_, wanted_entries(), offered_entry(), at_once);
+  auto from
+    = log_.first_kept(applied_, wanted_entries(), offered_entry(), at_once, expiring_entry());
   if (!from)
     return;
   effects fx;
@@ -767,7 +837,7 @@ void replica_actor::compact(bool at_once) {
     batch.put_replica(group_, history_field, encode_history(core_->history()));
   erase_entries(batch, group_, log_.first(), first);
   log_.cut(first);
-  write(std::move(batch), urgency::later, {});
+  write_log(std::move(batch), {});
 }
 
 void replica_actor::begin_fetch(const consensus::snapshot_offer& offer) {

@@ -16,6 +16,7 @@
 #include "nodes/cluster/replicas/log_histories.hpp"
 #include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/member_steps.hpp"
+#include "nodes/cluster/replicas/proposal_rounds.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/replicas/replica_options.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
@@ -62,6 +63,8 @@ struct replica_environment {
   const actors::clock* time = nullptr;
   std::shared_ptr<replica_network> network;
   std::shared_ptr<proposal_queues> queues;
+  std::shared_ptr<const replica_table> replicas;
+  std::shared_ptr<proposal_rounds> rounds = std::make_shared<proposal_rounds>();
   replica_options options;
   uint32_t partitions = 1;
   consensus::server_id self = 0;
@@ -149,6 +152,9 @@ private:
   void tell();
   void schedule();
   void tick(uint64_t number);
+  void ask_for_round();
+  void leave_round_if_done();
+  void call_to_round(const proposal_rounds::partitions& called);
   void propose_queued();
   void take_proposal(proposal& x);
   void take_map(map_proposal& x);
@@ -170,6 +176,7 @@ private:
   // -- writing ------------------------------------------------------------------------------------
 
   void write(storage::write_batch batch, storage::urgency when, pending_write what);
+  void write_log(storage::write_batch batch, pending_write what);
   void flush_backlog();
   void written(const written_notice& notice);
 
@@ -186,6 +193,7 @@ private:
   void compact(bool at_once = false);
   std::vector<uint64_t> wanted_entries() const;
   uint64_t offered_entry() const;
+  uint64_t expiring_entry() const;
   void begin_fetch(const consensus::snapshot_offer& offer);
   void go_on_fetching();
   void ask_piece();
@@ -241,12 +249,14 @@ private:
   uint64_t tick_at_ms_ = 0;
 
   std::deque<proposal> queue_;
-  bool proposes_soon_ = false;
+  /// `round_`: of the records in the queue. `is_in_round_`: until its entries are committed.
+  enum class round_state : uint8_t { none, awaited, granted } round_ = round_state::none;
+  bool is_in_round_ = false;
+  bool has_round_timer_ = false;
   std::deque<own_entry> own_entries_;
   std::deque<own_entry> own_committed_;
 
-  /// Writes up to `durable_write_` are durable and can be read; those of the log up to
-  /// `logged_write_` are durable.
+  /// Writes up to `durable_write_` are durable, and so are those of the log up to `logged_write_`.
   uint64_t last_write_ = 0;
   uint64_t durable_write_ = 0;
   uint64_t logged_write_ = 0;

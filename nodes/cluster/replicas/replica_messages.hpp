@@ -55,8 +55,11 @@ struct replica_tick {
 
 struct upkeep_tick {};
 
-/// To a replica, from itself: propose what has come meanwhile.
+/// To a replica: its round has come, so it proposes what waits.
 struct propose_now {};
+
+/// To a replica, from itself: it may have waited long enough for its round.
+struct round_overdue {};
 
 /// The disk may have room again.
 struct try_again {};
@@ -163,6 +166,7 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_replica, first_custom_type_id + 300)
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::Reply))
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::ReplicaStatus))
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::refusal))
+  CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::round_overdue))
 CAF_END_TYPE_ID_BLOCK(touchline_replica)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::proposal)
@@ -189,3 +193,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::disk_failure)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::Reply)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::ReplicaStatus)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::refusal)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::round_overdue)

@@ -30,6 +30,9 @@ struct replica_options {
   /// The same for a member that fetches the content, until it has all of it.
   uint64_t max_offered_entries = 1'048'576;
   size_t max_offered_log_bytes = size_t{2} << 30;
+  /// Entries that are about to leave the journal are cut early, except for so many bytes of the
+  /// trailing ones.
+  size_t trailing_bytes = size_t{1} << 20;
   /// Bytes of one piece of content.
   size_t piece_bytes = size_t{1} << 20;
   /// Effects that wait for the writer; more stay in the log until they do.

@@ -189,8 +189,10 @@ std::optional<consensus::log_history> to_history(const LogHistory& x) {
   return out;
 }
 
-storage::result<replica_state> read_replica_state(const storage::store& from,
-                                                  const std::string& group) {
+namespace {
+
+storage::result<replica_state> read_rows_and_log(const storage::store& from,
+                                                 const std::string& group) {
   replica_state out;
   if (auto read = read_rows(from, group, out); !read)
     return tl::make_unexpected(read.error());
@@ -242,6 +244,33 @@ storage::result<replica_state> read_replica_state(const storage::store& from,
     stored.entries.clear();
     out.entry_bytes.clear();
     stored.first_index = snapshot_index + 1;
+  }
+  return out;
+}
+
+} // namespace
+
+storage::result<replica_state> read_replica_state(const storage::store& from,
+                                                  const std::string& group) {
+  auto out = read_rows_and_log(from, group);
+  if (!out || out->install || out->applied < out->stored.first_index + out->stored.entries.size())
+    return out;
+  const auto row = from.read_replica(group, applied_point_field);
+  const auto bounds = from.log_bounds(group);
+  if (!row || !bounds)
+    return tl::make_unexpected(!row ? row.error() : bounds.error());
+  auto point = *row ? decode_snapshot(**row) : std::nullopt;
+  // An installed snapshot may be ahead of its log as well, but has no such point.
+  if (!point || point->index != out->applied)
+    return out;
+  out->lost_log = true;
+  out->stored.first_index = point->index + 1;
+  out->stored.snapshot = std::move(point);
+  out->stored.entries.clear();
+  out->entry_bytes.clear();
+  if (*bounds) {
+    out->leftover_from = (*bounds)->first;
+    out->leftover_to = (*bounds)->last;
   }
   return out;
 }

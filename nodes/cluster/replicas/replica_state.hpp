@@ -18,6 +18,8 @@ namespace touchline::cluster {
 inline constexpr std::string_view vote_field = "vote";
 inline constexpr std::string_view snapshot_field = "snapshot";
 inline constexpr std::string_view applied_field = "applied";
+/// The applied index as a snapshot point. It takes the place of the log if the journal is lost.
+inline constexpr std::string_view applied_point_field = "applied-point";
 inline constexpr std::string_view install_field = "install";
 /// The last entry of the log that is known to be committed; encoded like the applied index.
 inline constexpr std::string_view committed_field = "committed";
@@ -71,6 +73,8 @@ struct replica_state {
   /// Entries behind a gap, which nobody was told of: to be removed.
   uint64_t leftover_from = 0;
   uint64_t leftover_to = 0;
+  /// The log ended before the content, so `stored.snapshot` is the applied point: to be stored.
+  bool lost_log = false;
 };
 
 /// Reads what the store keeps of a group. Fails with `damaged` when it contradicts itself. Only

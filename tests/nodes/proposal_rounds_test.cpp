@@ -1,0 +1,43 @@
+// When the leaders on a node may propose.
+#define BOOST_TEST_DYN_LINK
+#include <boost/test/unit_test.hpp>
+
+#include "nodes/cluster/replicas/proposal_rounds.hpp"
+
+using touchline::cluster::proposal_rounds;
+using partitions = proposal_rounds::partitions;
+
+BOOST_AUTO_TEST_SUITE(proposal_rounds_)
+
+BOOST_AUTO_TEST_CASE(a_lone_command_never_waits) {
+  proposal_rounds rounds;
+  for (const auto partition : {1U, 2U, 1U}) {
+    BOOST_TEST(rounds.join(partition, 0) == partitions{partition});
+    rounds.start(partition, 0);
+    BOOST_TEST(rounds.leave(partition).empty());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(what_arrives_during_a_round_shares_the_next_one) {
+  proposal_rounds rounds;
+  BOOST_TEST(rounds.join(1, 0) == partitions{1});
+  BOOST_TEST(rounds.join(2, 0) == partitions{2});
+  rounds.start(1, 0);
+  rounds.start(2, 0);
+  BOOST_TEST(rounds.join(3, 1).empty());
+  BOOST_TEST(rounds.join(1, 1).empty());
+  BOOST_TEST(rounds.leave(1).empty());
+  BOOST_TEST(rounds.leave(2) == (partitions{1, 3}));
+}
+
+BOOST_AUTO_TEST_CASE(a_partition_without_a_quorum_holds_up_the_others_only_once) {
+  proposal_rounds rounds;
+  rounds.start(1, 0);
+  BOOST_TEST(rounds.join(2, proposal_rounds::max_wait_ms - 1).empty());
+  BOOST_TEST(rounds.join(2, proposal_rounds::max_wait_ms) == partitions{2});
+  rounds.start(2, proposal_rounds::max_wait_ms);
+  rounds.leave(2);
+  BOOST_TEST(rounds.join(3, proposal_rounds::max_wait_ms) == partitions{3});
+}
+
+BOOST_AUTO_TEST_SUITE_END()
