@@ -236,7 +236,7 @@ result<void> lmdb_store::open_journal(const lmdb_options& options) {
   if (options.journal_bytes == 0)
     return {};
   // Without a journal, or with the old one, everything works, only slower.
-  const auto made = resize_journal(options.journal_bytes);
+  auto made = resize_journal(options.journal_bytes);
   if (!made && made.error().code != error_code::disk_full)
     return made;
   self.appends = self.journal.has_value();
@@ -306,7 +306,7 @@ result<void> lmdb_store::recover_journal(const lmdb_options& options) {
     // One that an older program made has zeros in it.
     if (auto done = replay(std::exchange(*records, {})); !done)
       return done;
-    const auto cleaned = redo_journal::clean(file);
+    auto cleaned = redo_journal::clean(file);
     if (!cleaned && cleaned.error().code != error_code::disk_full)
       return cleaned;
     write_batch marked;

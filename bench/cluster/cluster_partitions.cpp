@@ -39,10 +39,8 @@ costs idle_costs_per_second(std::chrono::seconds duration) {
 int main(int argc, char** argv) {
   constexpr uint32_t many = 24;
   constexpr double us_per_percent = 10'000;
-  const std::chrono::seconds duration{argc > 1 ? std::atoi(argv[1]) : 8};
-  const auto runs = argc > 2 ? std::atoi(argv[2]) : 1;
-  if (duration.count() < 1 || runs < 1)
-    give_up("Usage: bench_cluster_partitions [SECONDS [RUNS]]");
+  const std::chrono::seconds duration{count_argument(argc, argv, 1, 8)};
+  const auto runs = count_argument(argc, argv, 2, 1);
   report out;
   for (int run = 0; run < runs; ++run) {
     const auto with_one = rate_with(1, duration);

@@ -133,11 +133,10 @@ void compare(report& out, const figures_by_clients& ours, const std::string& pee
 } // namespace
 
 int main(int argc, char** argv) {
-  const std::chrono::seconds duration{argc > 1 ? std::atoi(argv[1]) : 8};
+  const std::chrono::seconds duration{count_argument(argc, argv, 1, 8)};
   const std::string peers = argc > 2 ? argv[2] : "all";
-  const auto runs = argc > 3 ? std::atoi(argv[3]) : 1;
-  if (duration.count() < 1 || runs < 1
-      || (peers != "touchline" && peers != "etcd" && peers != "postgres" && peers != "all"))
+  const auto runs = count_argument(argc, argv, 3, 1);
+  if (peers != "touchline" && peers != "etcd" && peers != "postgres" && peers != "all")
     give_up("Usage: bench_cluster_throughput [SECONDS [touchline|etcd|postgres|all [RUNS]]]");
   report out;
   for (int run = 0; run < runs; ++run) {

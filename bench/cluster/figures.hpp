@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <charconv>
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
@@ -78,6 +79,18 @@ private:
 [[noreturn]] inline void give_up(const std::string& why) {
   std::fprintf(stderr, "%s\n", why.c_str());
   std::exit(1);
+}
+
+/// The argument at `index`, which must be a positive number, or `otherwise` if there is none.
+inline int count_argument(int argc, char** argv, int index, int otherwise) {
+  if (index >= argc)
+    return otherwise;
+  const std::string text = argv[index];
+  int count = 0;
+  const auto* end = text.data() + text.size();
+  if (std::from_chars(text.data(), end, count).ptr != end || count < 1)
+    give_up("The argument \"" + text + "\" must be a positive number.");
+  return count;
 }
 
 /// Of a program that was built without gRPC, which etcd speaks.

@@ -9,6 +9,7 @@
 namespace touchline::cluster {
 
 using caf::io::network::rw_state;
+using caf::policy::tcp;
 
 rw_state buffered_socket::read_ahead::read_some(size_t& count,
                                                 caf::io::network::native_socket socket, void* into,

@@ -37,8 +37,10 @@ public:
 
 private:
   /// Serves CAF's small reads from one large one.
-  class read_ahead : public caf::policy::tcp {
+  class read_ahead {
   public:
+    static constexpr auto write_some = caf::policy::tcp::write_some;
+
     caf::io::network::rw_state read_some(size_t& count, caf::io::network::native_socket socket,
                                          void* into, size_t wanted);
     bool must_read_more(caf::io::network::native_socket /*socket*/, size_t /*wanted*/) const {

@@ -45,9 +45,11 @@ void log_extent::cut(uint64_t index) {
 
 uint64_t log_extent::first_of_trailing_bytes(uint64_t applied) const {
   auto from = std::min(applied + 1, end());
-  for (size_t bytes = 0; from > first_; --from)
-    if ((bytes += entry_bytes_[from - 1 - first_]) > options_.trailing_bytes)
+  for (size_t bytes = 0; from > first_; --from) {
+    bytes += entry_bytes_[from - 1 - first_];
+    if (bytes > options_.trailing_bytes)
       break;
+  }
   return from;
 }
 
