@@ -35,22 +35,12 @@ if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
   target_compile_options(touchline_warnings INTERFACE -Werror)
 endif()
 
-# touchline_optimized(TARGET EFFORT): how hard Clang optimizes, which is half of its time. Unlike -Os, none of these needs
-# precompiled headers of its own.
-#
-#   most     -O2: for loops over numbers and bytes, and for what every command passes
-#   some     -O2, but inlining as much as at -Os
-#   little   the same at -O1: for what has little share in the time of a command
-#
-# Less than that slows everything: of a template that many sources have, the linker takes the first.
-function(touchline_optimized target effort)
-  if(NOT CMAKE_CXX_COMPILER_ID STREQUAL Clang OR effort STREQUAL most)
-    return()
-  endif()
-  target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=50")
-  # Later versions refuse headers that were precompiled at another level.
-  if(effort STREQUAL little AND CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+# touchline_quick_to_compile(TARGET): -O1 with less inlining, which halves Clang's time. Unlike -Os, it needs no precompiled
+# headers of its own. Not for a library: of a template that many sources have, the linker takes the first.
+function(touchline_quick_to_compile target)
+  # Later versions of Clang refuse headers that were precompiled at another level.
+  if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
+    target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=50" $<$<CONFIG:Release>:-O1>)
   endif()
 endfunction()
 
@@ -69,18 +59,17 @@ function(touchline_protos name)
     target_compile_options(touchline_${name} PRIVATE -fno-sanitize=all)
   else()
     touchline_precompiled(touchline_${name} protobuf)
-    touchline_optimized(touchline_${name} some)
   endif()
 endfunction()
 
-# touchline_library(NAME HEADERS SET OPTIMIZED EFFORT [FOLDERS ...] [EXCEPT REGEX] [HOT ...] [ALONE ...] LINKS ...): the static library
+# touchline_library(NAME HEADERS SET [FOLDERS ...] [EXCEPT REGEX] [ALONE ...] LINKS ...): the static library
 # touchline_NAME of every source in and below the current folder, or FOLDERS. Headers are included by their path from the project's
-# root. SET is one of cmake/precompiled.cmake, EFFORT one of touchline_optimized; sources under HOT are optimized most.
+# root. SET is one of cmake/precompiled.cmake.
 #
 # The sources of a folder are compiled as one, in alphabetical order, because most of a source's time goes to headers that its
 # neighbours need too. Their private names must therefore differ. Sources under ALONE are compiled separately.
 function(touchline_library name)
-  cmake_parse_arguments(library "" "HEADERS;OPTIMIZED;EXCEPT" "FOLDERS;HOT;ALONE;LINKS" ${ARGN})
+  cmake_parse_arguments(library "" "HEADERS;EXCEPT" "FOLDERS;ALONE;LINKS" ${ARGN})
   set(patterns *.cpp)
   if(library_FOLDERS)
     list(TRANSFORM library_FOLDERS APPEND /*.cpp OUTPUT_VARIABLE patterns)
@@ -96,22 +85,11 @@ function(touchline_library name)
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
   endforeach()
   set_source_files_properties(${library_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON UNITY_GROUP "")
-  list(REMOVE_ITEM sources ${library_HOT} "")
 
   add_library(touchline_${name} STATIC ${sources} ${library_ALONE})
   set_property(GLOBAL APPEND PROPERTY TOUCHLINE_LIBRARIES touchline_${name})
-  touchline_optimized(touchline_${name} ${library_OPTIMIZED})
-  set(parts touchline_${name})
-  if(library_HOT)
-    list(SORT library_HOT)
-    add_library(touchline_${name}_hot OBJECT ${library_HOT})
-    target_sources(touchline_${name} PRIVATE $<TARGET_OBJECTS:touchline_${name}_hot>)
-    list(APPEND parts touchline_${name}_hot)
-  endif()
-  foreach(part IN LISTS parts)
-    target_include_directories(${part} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-    target_link_libraries(${part} PUBLIC ${library_LINKS} PRIVATE $<BUILD_INTERFACE:touchline_warnings>)
-    touchline_precompiled(${part} ${library_HEADERS})
-    set_target_properties(${part} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-  endforeach()
+  target_include_directories(touchline_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+  target_link_libraries(touchline_${name} PUBLIC ${library_LINKS} PRIVATE $<BUILD_INTERFACE:touchline_warnings>)
+  touchline_precompiled(touchline_${name} ${library_HEADERS})
+  set_target_properties(touchline_${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 endfunction()

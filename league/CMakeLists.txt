@@ -1,43 +1,7 @@
 # The rules of football, pure: no CAF, no LMDB, no I/O, no clock.
-touchline_library(league HEADERS standard OPTIMIZED little
-  HOT
-    club_fortunes.cpp
-    counter_draw.cpp
-    exact_functions.cpp
-    fixture_list.cpp
-    generator.cpp
-    match_model.cpp
-    play_offs.cpp
-    scoreline_probabilities.cpp
-    squad_life.cpp
-    table.cpp
-    forecast/club_strengths.cpp
-    forecast/evaluation.cpp
-    forecast/forecaster.cpp
-    forecast/goal_draws.cpp
-    forecast/match_odds.cpp
-    forecast/plain_fit.cpp
-    forecast/possible_places.cpp
-    forecast/season_forecast.cpp
-    forecast/season_history.cpp
-    forecast/season_outlook.cpp
-    forecast/strength_sampler.cpp
-    scheduling/draft_board.cpp
-    scheduling/draft_moves.cpp
-    scheduling/draft_search.cpp
-    scheduling/match_diary.cpp
-    timetable/annealing.cpp
-    timetable/board.cpp
-    timetable/contradiction.cpp
-    timetable/first_timetable.cpp
-    timetable/hard_weights.cpp
-    timetable/match_grid.cpp
-    timetable/missing_meetings.cpp
-    timetable/neighbourhoods.cpp
-    timetable/relaxed_annealing.cpp
-    timetable/rule_tables.cpp
-    timetable/score.cpp
+touchline_library(league HEADERS standard
   ALONE
     files/table_layouts.cpp
+    team_names.cpp
   LINKS touchline_text tl::expected nlohmann_json::nlohmann_json pugixml::pugixml PkgConfig::icu PkgConfig::libzip PkgConfig::libxml2
     ${TOUCHLINE_CSV_LIBRARY})

@@ -7,7 +7,7 @@ file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPEND
 list(FILTER page_files EXCLUDE REGEX "^(components|operator|vendor)/")
 touchline_page(page_content FUNCTION league_page_files INDEX index.html PACKED FILES ${page_files})
 
-touchline_library(server HEADERS actor OPTIMIZED little EXCEPT ^main\\.cpp$ ALONE history/tenant_entries.cpp ${page_content}
+touchline_library(server HEADERS actor EXCEPT ^main\\.cpp$ ALONE history/tenant_entries.cpp ${page_content}
   LINKS touchline_contexts touchline_command_line date::date-tz)
 set_source_files_properties(league_application.cpp PROPERTIES COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")
 

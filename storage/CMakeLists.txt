@@ -1,6 +1,6 @@
 # storage/: LMDB, streams, snapshots, one group-committing writer. It knows opaque bytes only.
 # lmdb.h stays inside the lmdb_*.cpp files.
-touchline_library(storage HEADERS standard OPTIMIZED most
+touchline_library(storage HEADERS standard
   ALONE
     ordered_store.cpp
     overlaid_store.cpp

@@ -4,7 +4,7 @@ add_library(touchline_bench_cluster STATIC child_process.cpp costs.cpp postgres_
 target_compile_definitions(touchline_bench_cluster PRIVATE TOUCHLINE_PROGRAM="${CMAKE_BINARY_DIR}/touchline")
 target_link_libraries(touchline_bench_cluster PUBLIC touchline_installed_league PRIVATE touchline_warnings)
 touchline_precompiled(touchline_bench_cluster actor)
-touchline_optimized(touchline_bench_cluster little)
+touchline_quick_to_compile(touchline_bench_cluster)
 touchline_joined(touchline_bench_cluster)
 
 pkg_check_modules(grpc QUIET IMPORTED_TARGET grpc++)

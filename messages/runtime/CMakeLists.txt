@@ -8,8 +8,8 @@ set_target_properties(touchline_catalogue_generator PROPERTIES OUTPUT_NAME touch
 target_include_directories(touchline_catalogue_generator PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(touchline_catalogue_generator PRIVATE touchline_runtime_protos touchline_warnings)
 touchline_precompiled(touchline_catalogue_generator protobuf)
-touchline_optimized(touchline_catalogue_generator little)
+touchline_quick_to_compile(touchline_catalogue_generator)
 
 touchline_run_generator(table messages/runtime/runtime_messages ${PROJECT_SOURCE_DIR} ${touchline_generated} ${own_messages})
-touchline_library(runtime_messages HEADERS protobuf OPTIMIZED most EXCEPT ^generator/ ALONE ${table}
+touchline_library(runtime_messages HEADERS protobuf EXCEPT ^generator/ ALONE ${table}
   LINKS touchline_runtime_protos touchline_text CAF::core PkgConfig::xxhash)

@@ -1,2 +1,2 @@
 # nodes/application/: the application that this process runs.
-touchline_library(application HEADERS actor OPTIMIZED little LINKS touchline_actors touchline_built_in_contexts)
+touchline_library(application HEADERS actor LINKS touchline_actors touchline_built_in_contexts)

@@ -1,6 +1,6 @@
 # nodes/backup/: backups, and leagues that are made of them, or of what is left of a cluster.
 touchline_protos(backup_protos nodes/backup/backup.proto)
 
-touchline_library(backup HEADERS actor OPTIMIZED little
+touchline_library(backup HEADERS actor
   LINKS touchline_access touchline_backup_protos PkgConfig::curl PkgConfig::sodium PkgConfig::xxhash
     OpenSSL::Crypto pugixml::pugixml)

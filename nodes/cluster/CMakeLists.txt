@@ -4,5 +4,5 @@
 touchline_protos(node_protos nodes/cluster/cluster.proto nodes/cluster/replica.proto nodes/cluster/store_query.proto)
 target_link_libraries(touchline_node_protos PUBLIC touchline_runtime_protos)
 
-touchline_library(cluster HEADERS actor OPTIMIZED some
+touchline_library(cluster HEADERS actor
   LINKS touchline_consensus touchline_security touchline_records touchline_telemetry touchline_node_protos CAF::io CAF::openssl)

@@ -6,7 +6,7 @@ set(web ${PROJECT_SOURCE_DIR}/web)
 file(GLOB_RECURSE page_files RELATIVE ${web} CONFIGURE_DEPENDS ${web}/components/* ${web}/operator/* ${web}/vendor/*)
 touchline_page(page_content FUNCTION operator_page_files INDEX operator/index.html FILES ${page_files})
 
-touchline_library(front HEADERS actor OPTIMIZED little
+touchline_library(front HEADERS actor
   ALONE
     http/http_reading.cpp
     http/http_server.cpp

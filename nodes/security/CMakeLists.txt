@@ -1,3 +1,3 @@
 # nodes/security/: accounts, passwords, tokens, certificates.
-touchline_library(security HEADERS actor OPTIMIZED little
+touchline_library(security HEADERS actor
   LINKS touchline_configuration OpenSSL::SSL OpenSSL::Crypto PkgConfig::sodium)

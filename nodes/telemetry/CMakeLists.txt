@@ -1,3 +1,3 @@
 # nodes/telemetry/: metrics, traces, and what the process itself costs.
-touchline_library(telemetry HEADERS actor OPTIMIZED little
+touchline_library(telemetry HEADERS actor
   LINKS touchline_configuration PkgConfig::curl nlohmann_json::nlohmann_json)
