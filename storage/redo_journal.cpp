@@ -162,6 +162,24 @@ std::map<std::uint64_t, std::pair<journal_extent, std::string_view>> records_in(
   return out;
 }
 
+/// Fewer bytes where the file ends before them.
+result<std::string> read_range(int descriptor, const fs::path& file, std::uint64_t offset,
+                               std::size_t size) {
+  std::string bytes(size, '\0');
+  for (std::size_t done = 0; done < bytes.size();) {
+    const auto count = ::pread(descriptor, bytes.data() + done, bytes.size() - done,
+                               static_cast<off_t>(offset + done));
+    if (count < 0 && errno == EINTR)
+      continue;
+    if (count < 0)
+      return failed(errno, "read", file);
+    if (count == 0)
+      bytes.resize(done);
+    done += static_cast<std::size_t>(count);
+  }
+  return bytes;
+}
+
 result<std::string> read_file(const fs::path& file) {
   file_descriptor in{::open(file.c_str(), O_RDONLY | O_CLOEXEC)};
   if (!in)
@@ -169,19 +187,7 @@ result<std::string> read_file(const fs::path& file) {
   struct stat facts {};
   if (::fstat(in.get(), &facts) != 0)
     return failed(errno, "read", file);
-  std::string bytes(static_cast<std::size_t>(facts.st_size), '\0');
-  for (std::size_t offset = 0; offset < bytes.size();) {
-    const auto count
-      = ::pread(in.get(), bytes.data() + offset, bytes.size() - offset, static_cast<off_t>(offset));
-    if (count < 0 && errno == EINTR)
-      continue;
-    if (count < 0)
-      return failed(errno, "read", file);
-    if (count == 0)
-      bytes.resize(offset);
-    offset += static_cast<std::size_t>(count);
-  }
-  return bytes;
+  return read_range(in.get(), file, 0, static_cast<std::size_t>(facts.st_size));
 }
 
 result<std::vector<write_batch>> batches_of(std::string_view payload) {
@@ -381,16 +387,9 @@ std::vector<std::uint64_t> redo_journal::offsets_of(const journal_extent& record
 }
 
 result<std::string> redo_journal::read_at(std::uint64_t offset, std::size_t bytes) const {
-  std::string out(bytes, '\0');
-  for (std::size_t done = 0; done < bytes;) {
-    const auto count = ::pread(descriptor_.get(), out.data() + done, bytes - done,
-                               static_cast<off_t>(offset + done));
-    if (count < 0 && errno == EINTR)
-      continue;
-    if (count <= 0)
-      return failed(count < 0 ? errno : EIO, "read", file_);
-    done += static_cast<std::size_t>(count);
-  }
+  auto out = read_range(descriptor_.get(), file_, offset, bytes);
+  if (out && out->size() < bytes)
+    return failed(EIO, "read", file_);
   return out;
 }
 

@@ -324,10 +324,16 @@ void write_batch::add(verb what, table where, std::string_view name, std::string
     return;
   const auto offset = bytes_.size();
   const key_buffer key{name, suffix};
-  std::size_t value_bytes = 0;
+  const auto value_bytes
+    = what == verb::erase ? 0 : value_header_bytes + payload_head.size() + payload.size();
+  // Room for the operations of a typical command, in one allocation each.
+  constexpr std::size_t typical_operations = 4;
+  constexpr std::size_t typical_bytes = 768;
+  operations_.reserve(typical_operations);
+  if (const auto needed = offset + key.view().size() + value_bytes; needed > bytes_.capacity())
+    bytes_.reserve(std::max({needed, typical_bytes, 2 * offset}));
   bytes_ += key.view();
   if (what != verb::erase) {
-    value_bytes = value_header_bytes + payload_head.size() + payload.size();
     bytes_.append(value_header_bytes, '\0').append(payload_head).append(payload);
     seal_value(where, key.view(), bytes_.data() + offset + key.view().size(), value_bytes);
   }

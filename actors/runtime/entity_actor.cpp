@@ -22,6 +22,9 @@ namespace {
 /// a partition admits.
 constexpr size_t max_remembered_commands = 8'192;
 
+/// After so many more answers, the store is asked which of them it has.
+constexpr size_t answers_between_checks = 16;
+
 /// Messages that one decision may send, all receivers counted: their place in the record has 16
 /// bits.
 constexpr size_t max_messages_per_record = 65'535;
@@ -586,13 +589,27 @@ void entity_actor::respond(outcome_kind kind, answer reply) {
 }
 
 void entity_actor::remember(const std::string& id, answered_command command) {
-  if (recent_order_.size() == max_remembered_commands) {
-    recent_.erase(recent_.find(*recent_order_.front()));
-    recent_order_.pop_front();
-  }
+  if (recent_order_.size() == max_remembered_commands)
+    forget_oldest();
+  else if (!recent_order_.empty() && recent_order_.size() % answers_between_checks == 0)
+    forget_stored();
   auto [at, added] = recent_.insert_or_assign(id, std::move(command));
   if (added)
     recent_order_.push_back(&at->first);
+}
+
+void entity_actor::forget_oldest() {
+  recent_.erase(recent_.find(*recent_order_.front()));
+  recent_order_.pop_front();
+}
+
+/// A record is stored together with its command ids, and after the records before it.
+void entity_actor::forget_stored() {
+  const auto position = recent_.at(*recent_order_[recent_order_.size() / 2]).position;
+  if (const auto record = environment_->store->read_record(address_, position); !record || !*record)
+    return;
+  while (!recent_order_.empty() && recent_.at(*recent_order_.front()).position <= position)
+    forget_oldest();
 }
 
 } // namespace touchline::actors

@@ -105,6 +105,8 @@ private:
                         std::vector<delivery>& out) const;
   void respond(outcome_kind kind, answer reply);
   void remember(const std::string& id, answered_command command);
+  void forget_oldest();
+  void forget_stored();
 
   std::shared_ptr<const entity_environment> environment_;
   const entity_kind& kind_;

@@ -30,6 +30,15 @@ const state::Deal* find_deal(const state& now, const std::string& sponsor) {
 
 constexpr field_name deal_subject{"sponsor.deal", "The deal with this sponsor"};
 
+/// A deal's revision is a hash of all of it, so it is computed only for a message that has one.
+template <class Message>
+std::optional<refusal> check_deal_revision(const sponsor_manager::state& now,
+                                           const Message& message) {
+  if (!message.has_revision())
+    return std::nullopt;
+  return check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject);
+}
+
 // -- what a deal may be ---------------------------------------------------------------------------
 
 std::optional<phrase> check_money(const Money& x) {
@@ -501,8 +510,7 @@ std::vector<int64_t> shares_by_position(int64_t amount, int teams) {
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorCreate& message,
                                        const header&) {
-  if (auto stale
-      = check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject))
+  if (auto stale = check_deal_revision(now, message))
     return tl::unexpected{*stale};
   event fact;
   auto& deal = *fact.mutable_created();
@@ -532,8 +540,7 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorCreate& me
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& message,
                                        const header&) {
-  if (auto stale
-      = check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject))
+  if (auto stale = check_deal_revision(now, message))
     return tl::unexpected{*stale};
   auto known = find_known(now, message);
   if (!known)
@@ -565,8 +572,7 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorUpdate& me
 
 decided<event> sponsor_manager::decide(const state& now, const SponsorRemove& message,
                                        const header&) {
-  if (auto stale
-      = check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject))
+  if (auto stale = check_deal_revision(now, message))
     return tl::unexpected{*stale};
   auto known = find_known(now, message);
   if (!known)

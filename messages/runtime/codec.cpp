@@ -11,9 +11,11 @@
 #include <caf/detail/stringification_inspector.hpp>
 #include <caf/serializer.hpp>
 
+#include <array>
 #include <cassert>
 #include <new>
 #include <ranges>
+#include <span>
 #include <vector>
 
 #include <google/protobuf/io/coded_stream.h>
@@ -73,6 +75,14 @@ void stringify_at(std::string& out, const void* place) {
   static_cast<void>(inspect_at(f, place));
 }
 
+/// `into` has the size that `x.ByteSizeLong()` has just returned.
+void write_stable(const google::protobuf::Message& x, std::span<char> into) {
+  google::protobuf::io::ArrayOutputStream stream{into.data(), static_cast<int>(into.size())};
+  google::protobuf::io::CodedOutputStream coded{&stream};
+  coded.SetSerializationDeterministic(true);
+  x.SerializeWithCachedSizes(&coded);
+}
+
 } // namespace
 
 void register_catalogue_types() {
@@ -116,18 +126,19 @@ caf::message to_caf_message(header head, uint32_t number, const google::protobuf
 }
 
 std::string stable_bytes(const google::protobuf::Message& x) {
-  std::string out;
-  {
-    google::protobuf::io::StringOutputStream stream{&out};
-    google::protobuf::io::CodedOutputStream coded{&stream};
-    coded.SetSerializationDeterministic(true);
-    x.SerializeToCodedStream(&coded);
-  }
+  std::string out(x.ByteSizeLong(), '\0');
+  write_stable(x, out);
   return out;
 }
 
 uint64_t content_hash(uint32_t number, const google::protobuf::Message& body) {
-  auto bytes = stable_bytes(body);
+  // Most commands fit, and need no allocation.
+  constexpr size_t small_bytes = 1'024;
+  std::array<char, small_bytes> small; // NOLINT(cppcoreguidelines-pro-type-member-init)
+  const auto size = body.ByteSizeLong();
+  std::string large(size > small.size() ? size : 0, '\0');
+  const std::span bytes{large.empty() ? small.data() : large.data(), size};
+  write_stable(body, bytes);
   return XXH3_64bits_withSeed(bytes.data(), bytes.size(), number);
 }
 

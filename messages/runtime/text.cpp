@@ -4,6 +4,7 @@
 #include <google/protobuf/message.h>
 
 #include <algorithm>
+#include <cstring>
 #include <vector>
 
 namespace touchline {
@@ -40,6 +41,18 @@ bool second_byte_fits(unsigned char lead, unsigned char second) {
   }
 }
 
+/// The length of a prefix of `text` that is ASCII, in whole words of eight bytes.
+size_t ascii_prefix(std::string_view text) {
+  constexpr uint64_t high_bits = 0x8080'8080'8080'8080;
+  size_t length = 0;
+  for (uint64_t word = 0; length + sizeof word <= text.size(); length += sizeof word) {
+    std::memcpy(&word, text.data() + length, sizeof word);
+    if ((word & high_bits) != 0)
+      break;
+  }
+  return length;
+}
+
 bool is_control(char c) {
   return static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
 }
@@ -69,8 +82,8 @@ std::optional<std::string> check_field(const google::protobuf::Message& message,
 } // namespace
 
 std::optional<size_t> count_code_points(std::string_view text) {
-  size_t result = 0;
-  for (size_t i = 0; i < text.size(); ++result) {
+  auto result = ascii_prefix(text);
+  for (auto i = result; i < text.size(); ++result) {
     auto lead = static_cast<unsigned char>(text[i]);
     auto length = sequence_length(lead);
     if (length == 0 || i + length > text.size())

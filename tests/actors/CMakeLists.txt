@@ -8,6 +8,8 @@ touchline_tests(contexts_tests BATCH 12
 # Tells Boost.Test how to compare, which cannot be said within a namespace.
 touchline_test(transfer_saga_test SOURCES transfer_saga_test.cpp LINKS touchline_installed_league)
 
+touchline_test(event_loop_test SOURCES event_loop_test.cpp LINKS touchline_installed_league)
+
 touchline_test(revision_test SOURCES revision_test.cpp LINKS touchline_installed_league)
 
 # A season with its match desk.

@@ -114,6 +114,24 @@ BOOST_AUTO_TEST_CASE(the_same_command_again_gets_its_first_answer_and_has_no_sec
   BOOST_TEST(node.records("team-manager/en").size() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(every_one_of_many_commands_keeps_its_first_answer) {
+  test_node node;
+  const auto create = [&node](size_t i) {
+    return node.ask(std::to_string(i), team_create("Team " + std::to_string(i)));
+  };
+  std::vector<answer> first;
+  for (size_t i = 0; i < 60; ++i) {
+    first.push_back(create(i));
+    BOOST_TEST_REQUIRE(first.back().ok());
+    for (const auto earlier : {size_t{0}, i / 2, i - i / 8, i}) {
+      const auto again = create(earlier);
+      BOOST_TEST(again.repeated);
+      BOOST_TEST(again.position == first[earlier].position);
+      BOOST_TEST(again.body == first[earlier].body);
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(another_command_under_a_used_id_is_refused) {
   test_node node;
   node.ask("1", team_create("Arsenal"));

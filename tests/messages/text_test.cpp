@@ -15,6 +15,16 @@ BOOST_AUTO_TEST_CASE(code_points_are_counted_and_bytes_that_are_not_utf8_are_not
     BOOST_TEST(!count_code_points(wrong).has_value());
 }
 
+BOOST_AUTO_TEST_CASE(a_character_that_is_not_ascii_is_noticed_at_every_position) {
+  for (size_t before = 0; before <= 24; ++before) {
+    const auto around = [before](const char* middle) {
+      return std::string(before, 'a') + middle + std::string(24 - before, 'z');
+    };
+    BOOST_TEST(count_code_points(around("é")).value() == 25u);
+    BOOST_TEST(!count_code_points(around("\x80")).has_value());
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_name_has_1_to_100_characters_and_no_control_characters) {
   BOOST_TEST(!check_name("The name", "Málaga CF").has_value());
   BOOST_TEST(!check_name("The name", std::string(100, 'x')).has_value());

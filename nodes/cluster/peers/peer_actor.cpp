@@ -4,6 +4,7 @@
 #include "actors/runtime/local_messages.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/parsed_message.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/application_name.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
@@ -464,11 +465,12 @@ void peer_actor::take_message(wire_message& x) {
     x.head.sequence = x.head.previous = 0;
   }
   const auto* info = catalogue_data::find(x.number);
-  auto body = info ? parse_message(x.number, x.body) : nullptr;
-  if (!info || !body) {
+  auto parsed = parsed_message::parse(x.number, x.body);
+  if (!info || !parsed) {
     refuse_other_end(x.head, {INVALID_ARGUMENT, "The message is not in this version's catalogue."});
     return;
   }
+  auto& body = parsed->body();
   if (auto wrong = is_program ? check_sender(x.head, *info) : std::nullopt) {
     refuse_other_end(x.head, *wrong);
     return;
@@ -480,11 +482,11 @@ void peer_actor::take_message(wire_message& x) {
       refuse_other_end(x.head, {OVERLOADED, "This node is overloaded. Retry in a few seconds."});
     return;
   }
-  if (auto wrong = is_program ? rights_.check_message(x.head, *info, *body) : std::nullopt) {
+  if (auto wrong = is_program ? rights_.check_message(x.head, *info, body) : std::nullopt) {
     refuse_other_end(x.head, *wrong);
     return;
   }
-  x.head.by = take_origin(*body);
+  x.head.by = take_origin(body);
   if (is_program)
     x.head.by = origin_of_program(x.head.by, rights_.grant(), rights_.may_do_all());
   auto* routes = environment_->routes;
@@ -499,7 +501,7 @@ void peer_actor::take_message(wire_message& x) {
                                        "is in progress or the partition has lost its quorum."});
     return;
   }
-  if (is_program && !view_.ask(x.head, *info, *body, now_ms())) {
+  if (is_program && !view_.ask(x.head, *info, body, now_ms())) {
     refuse_other_end(x.head, {OVERLOADED, "This node is overloaded. Retry in a few seconds."});
     return;
   }
@@ -507,7 +509,7 @@ void peer_actor::take_message(wire_message& x) {
     monitor(to);
   // Entities are answered with acknowledgements, to their partition.
   auto answer_to = x.head.from_outside() ? caf::actor_cast<caf::strong_actor_ptr>(ctrl()) : nullptr;
-  pass_on(to, answer_to, to_caf_message(std::move(x.head), x.number, *body), context());
+  pass_on(to, answer_to, std::move(*parsed).with_header(std::move(x.head)), context());
 }
 
 void peer_actor::refuse_other_end(const header& head, const refusal& why) {

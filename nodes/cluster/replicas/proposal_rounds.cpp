@@ -1,5 +1,6 @@
 #include "nodes/cluster/replicas/proposal_rounds.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace touchline::cluster {
@@ -11,7 +12,10 @@ proposal_rounds::partitions proposal_rounds::join(uint32_t partition, int64_t no
     return {partition};
   }
   next_.insert(partition);
-  return now_ms - since_ms_ >= max_wait_ms ? open_next() : partitions{};
+  if (now_ms - since_ms_ < max_wait_ms)
+    return {};
+  ++overdue_;
+  return open_next();
 }
 
 void proposal_rounds::start(uint32_t partition, int64_t now_ms) {
@@ -24,6 +28,16 @@ void proposal_rounds::start(uint32_t partition, int64_t now_ms) {
 proposal_rounds::partitions proposal_rounds::leave(uint32_t partition) {
   const std::lock_guard guard{mutex_};
   return current_.erase(partition) > 0 && current_.empty() ? open_next() : partitions{};
+}
+
+int64_t proposal_rounds::time_left_ms(int64_t now_ms) {
+  const std::lock_guard guard{mutex_};
+  return std::clamp(since_ms_ + max_wait_ms - now_ms, int64_t{1}, max_wait_ms);
+}
+
+uint64_t proposal_rounds::take_overdue() {
+  const std::lock_guard guard{mutex_};
+  return std::exchange(overdue_, 0);
 }
 
 proposal_rounds::partitions proposal_rounds::open_next() {

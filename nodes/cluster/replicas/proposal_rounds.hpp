@@ -20,7 +20,7 @@ public:
   using partitions = std::vector<uint32_t>;
 
   /// A partition has records to propose. Returns the partitions that may propose now. If it is not
-  /// among them, `leave` names it later, and it should ask again after `max_wait_ms`.
+  /// among them, `leave` names it later, and it should ask again after `time_left_ms`.
   partitions join(uint32_t partition, int64_t now_ms);
 
   /// A partition has proposed, which closes the round to others.
@@ -30,6 +30,12 @@ public:
   /// partitions that may propose now.
   partitions leave(uint32_t partition);
 
+  /// How long the current round may still hold up the next one; at least 1.
+  int64_t time_left_ms(int64_t now_ms);
+
+  /// How many rounds were not waited for to their end, since the last call.
+  uint64_t take_overdue();
+
 private:
   partitions open_next();
 
@@ -38,6 +44,7 @@ private:
   std::set<uint32_t> next_;
   bool is_closed_ = false;
   int64_t since_ms_ = 0;
+  uint64_t overdue_ = 0;
 };
 
 } // namespace touchline::cluster

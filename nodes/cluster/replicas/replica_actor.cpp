@@ -56,7 +56,10 @@ caf::behavior replica_actor::make_behavior() {
   load();
   show_gauges();
   plan_upkeep();
-  return {[this](proposal& x) { take_proposal(x); },
+  return {[this](const proposals_waiting& x) {
+            for (auto& next : x.group->take())
+              take_proposal(next);
+          },
           [this](propose_now) {
             round_ = round_state::granted;
             is_in_round_ = true;
@@ -390,9 +393,10 @@ void replica_actor::ask_for_round() {
                         ? environment_->rounds->join(partition_, environment_->time->steady_ms())
                         : proposal_rounds::partitions{partition_};
   call_to_round(called);
-  if (called.empty() && !std::exchange(has_round_timer_, true))
-    delayed_send(caf::actor{this}, std::chrono::milliseconds{proposal_rounds::max_wait_ms},
-                 round_overdue{});
+  if (called.empty() && !std::exchange(has_round_timer_, true)) {
+    const auto wait_ms = environment_->rounds->time_left_ms(environment_->time->steady_ms());
+    delayed_send(caf::actor{this}, std::chrono::milliseconds{wait_ms}, round_overdue{});
+  }
 }
 
 void replica_actor::leave_round_if_done() {
@@ -443,6 +447,12 @@ void replica_actor::propose_queued() {
   while (leading_ && round_ == round_state::granted && !queue_.empty()
          && own_entries_.size() < options_.pipeline) {
     auto content = std::make_shared<std::string>();
+    // Enough for each frame's length.
+    constexpr size_t frame_room = 8;
+    size_t expected = 0;
+    for (auto at = queue_.begin(); at != queue_.end() && expected < options_.max_entry_bytes; ++at)
+      expected += at->batch.size() + frame_room;
+    content->reserve(expected);
     size_t taken = 0;
     auto barrier = false;
     for (; taken < queue_.size(); ++taken) {
@@ -956,6 +966,9 @@ void replica_actor::show_gauges(bool is_gone) const {
        core_ ? core_->commit_index() : 0);
   show("replica-applied-index", "Index of the last log entry applied on this replica.", applied_);
   show("replica-log-bytes", "Size of the retained log in bytes.", log_.bytes());
+  nodes::add_to_total(system(), "overdue-rounds",
+                      "Rounds of proposals that began before the previous one was committed.",
+                      environment_->rounds->take_overdue());
 }
 
 Reply replica_actor::give_content(const ContentQuery& query) {

@@ -3,6 +3,7 @@
 
 #include "messages/runtime/error.hpp"
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/replicas/proposal_group.hpp"
 #include "nodes/consensus/core.hpp"
 #include "storage/error.hpp"
 
@@ -10,20 +11,16 @@
 #include <caf/type_id.hpp>
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace touchline::cluster {
 
-/// From a partition's entities, by way of replicated_log: one batch to be decided.
-struct proposal {
-  /// The leadership in which its partition lives.
-  uint64_t epoch = 0;
-  /// See actors::commit_ticket.
-  uint64_t token = 0;
-  /// Empty for a barrier.
-  std::string batch;
+/// From replicated_log.
+struct proposals_waiting {
+  std::shared_ptr<proposal_group> group;
 };
 
 /// From the controller: a batch of the cluster's own, to be decided if this replica leads.
@@ -142,7 +139,7 @@ struct replica_news {
 } // namespace touchline::cluster
 
 CAF_BEGIN_TYPE_ID_BLOCK(touchline_replica, first_custom_type_id + 300)
-  CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::proposal))
+  CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::proposals_waiting))
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::consensus_input))
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::written_notice))
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::replica_tick))
@@ -169,7 +166,7 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_replica, first_custom_type_id + 300)
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::round_overdue))
 CAF_END_TYPE_ID_BLOCK(touchline_replica)
 
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::proposal)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::proposals_waiting)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::consensus_input)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::written_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::replica_tick)

@@ -32,7 +32,15 @@ storage::submitted replicated_log::submit(uint64_t epoch, storage::write_batch&&
   ++waiting.batches;
   waiting.bytes += x.batch.size();
   batch.clear();
-  caf::anon_send(replica, std::move(x));
+  auto& sent = sent_.at(partition);
+  const std::lock_guard guard{sent.mutex};
+  if (const auto open = sent.group.lock(); open && sent.replica == replica.id() && open->try_add(x))
+    return storage::submitted::queued;
+  auto group = std::make_shared<proposal_group>();
+  group->try_add(x);
+  sent.replica = replica.id();
+  sent.group = group;
+  caf::anon_send(replica, proposals_waiting{std::move(group)});
   return storage::submitted::queued;
 }
 

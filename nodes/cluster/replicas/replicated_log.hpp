@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/runtime/commit_log.hpp"
+#include "nodes/cluster/replicas/proposal_group.hpp"
 #include "nodes/cluster/replicas/replica_options.hpp"
 #include "storage/writer.hpp"
 
@@ -69,6 +70,14 @@ private:
   std::shared_ptr<const replica_table> replicas_;
   std::shared_ptr<proposal_queues> queues_;
   replica_options options_;
+
+  /// The last group that was sent for a partition, and to which replica.
+  struct sent_group {
+    std::mutex mutex;
+    caf::actor_id replica = 0;
+    std::weak_ptr<proposal_group> group;
+  };
+  std::array<sent_group, max_partitions> sent_;
 };
 
 /// The token of a replica's write.

@@ -1,0 +1,114 @@
+// The event loop and its timers, without a node.
+#define BOOST_TEST_DYN_LINK
+#include <boost/test/unit_test.hpp>
+
+#include "actors/runtime/event_loop.hpp"
+
+#include <caf/actor_system_config.hpp>
+#include <caf/event_based_actor.hpp>
+#include <caf/init_global_meta_objects.hpp>
+#include <caf/send.hpp>
+
+#include <future>
+#include <string>
+
+namespace {
+
+using namespace std::chrono_literals;
+using touchline::actors::at_end_of_turn;
+using touchline::actors::event_loop;
+using touchline::actors::timer_queue;
+using touchline::actors::turn_stage;
+
+constexpr timer_queue::time_point start{1h};
+
+struct loop_config : caf::actor_system_config {
+  explicit loop_config(size_t workers) {
+    caf::core::init_global_meta_objects();
+    set("caf.scheduler.max-threads", workers);
+    load<event_loop>();
+  }
+};
+
+template <class T>
+bool arrives(std::promise<T>& promise) {
+  return promise.get_future().wait_for(60s) == std::future_status::ready;
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(timers_fire_in_order_and_never_early) {
+  timer_queue timers;
+  std::string fired;
+  timers.add(start, start + 20ms, caf::make_action([&] { fired += 'b'; }), {});
+  timers.add(start, start + 10ms, caf::make_action([&] { fired += 'a'; }), {});
+  BOOST_TEST(timers.take_due(start + 10ms - 1ns).empty());
+  for (auto& timer : timers.take_due(start + 20ms))
+    timer.action.run();
+  BOOST_TEST(fired == "ab");
+  BOOST_TEST((timers.next_wake() == timer_queue::time_point::max()));
+}
+
+BOOST_AUTO_TEST_CASE(timers_that_are_due_close_together_share_a_wake_up) {
+  timer_queue timers;
+  for (const auto delay : {40ms, 44ms, 1'000ms})
+    timers.add(start, start + delay, caf::make_action([] {}), {});
+  BOOST_TEST((timers.next_wake() == start + 45ms));
+  BOOST_TEST(timers.take_due(timers.next_wake()).size() == 2U);
+  BOOST_TEST((timers.next_wake() == start + 1'010ms));
+}
+
+BOOST_AUTO_TEST_CASE(cancelled_timers_do_not_pile_up) {
+  timer_queue timers;
+  timers.add(start, start + 1h, caf::make_action([] {}), {});
+  for (int i = 0; i < 10'000; ++i) {
+    auto action = caf::make_action([] {});
+    timers.add(start, start + 1h, action, {});
+    action.dispose();
+    timers.take_due(start);
+  }
+  BOOST_TEST(timers.size() < 2'000U);
+  BOOST_TEST((timers.next_wake() == start + 1h + 10ms));
+}
+
+BOOST_AUTO_TEST_CASE(output_follows_the_handler_and_its_proposals) {
+  std::string steps;
+  std::promise<void> done;
+  loop_config config{1};
+  caf::actor_system system{config};
+  system.spawn([&] {
+    at_end_of_turn(turn_stage::output, [&] {
+      steps += " output";
+      done.set_value();
+    });
+    at_end_of_turn(turn_stage::propose, [&] { steps += " propose"; });
+    steps += "handler";
+  });
+  BOOST_TEST_REQUIRE(arrives(done));
+  BOOST_TEST(steps == "handler propose output");
+}
+
+BOOST_AUTO_TEST_CASE(a_spare_worker_takes_over_from_a_handler_that_blocks) {
+  std::promise<void> other_ran;
+  std::promise<bool> outcome;
+  loop_config config{2};
+  caf::actor_system system{config};
+  system.spawn([&] {
+    system.spawn([&] { other_ran.set_value(); });
+    outcome.set_value(arrives(other_ran));
+  });
+  BOOST_TEST(outcome.get_future().get());
+}
+
+BOOST_AUTO_TEST_CASE(timers_fire_while_the_only_worker_blocks) {
+  std::promise<void> fired;
+  std::promise<bool> outcome;
+  loop_config config{1};
+  caf::actor_system system{config};
+  system.spawn([&] {
+    system.clock().schedule(system.clock().now() + 1ms,
+                            caf::make_action([&] { fired.set_value(); }));
+    outcome.set_value(arrives(fired));
+  });
+  BOOST_TEST(outcome.get_future().get());
+}
