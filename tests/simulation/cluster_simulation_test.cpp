@@ -368,6 +368,9 @@ BOOST_AUTO_TEST_CASE(a_node_that_gives_up_committed_entries_is_noticed) {
   played_cluster x;
   x.cluster.run_for(3 * second);
   x.cluster.isolate({2});
+  // The check looks at a log only while its disk is idle.
+  x.cluster.run_for(second);
+  BOOST_TEST_REQUIRE(x.cluster.problems().empty());
   x.cluster.crash(2);
   auto& disk = x.cluster.node(2).disk();
   const auto log = disk.log_bounds("0").value().value();
