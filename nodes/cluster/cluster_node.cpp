@@ -432,7 +432,6 @@ tl::expected<void, refusal> cluster_node::listen(const cluster_node_setup& setup
   environment_->connect_to
     = [this](std::vector<cluster::node_address> others) { connector_->connect_to(others); };
   start_node();
-  peer_environment_->owner = node_;
   const auto where = config.find(setup.id)->listens_on();
   auto port = tls_ ? caf::openssl::publish(node_, where.port, where.host.c_str(), true)
                    : caf::io::publish(node_, where.port, where.host.c_str(), true);

@@ -14,10 +14,12 @@ node_actor::node_actor(caf::actor_config& config, std::shared_ptr<node_environme
     directory_{this, environment_},
     former_peers_{environment_->peer_files, environment_->cluster, environment_->founders},
     leaders_(environment_->partitions),
-    watch_{environment_->certificates} {}
+    watch_{environment_->certificates} {
+  // Before `spawn` returns: the caller may open connections at once.
+  environment_->connections->owner = caf::actor{this};
+}
 
 caf::behavior node_actor::make_behavior() {
-  environment_->connections->owner = caf::actor{this};
   environment_->replicas_of->tell
     = [self = caf::actor_cast<caf::weak_actor_ptr>(ctrl())](const replica_news& x) {
         if (auto node = self.lock())
