@@ -246,7 +246,7 @@ result<void> lmdb_store::open_journal(const lmdb_options& options) {
 result<void> lmdb_store::resize_journal(std::uint64_t bytes) {
   auto& self = *impl_;
   if (self.journal) {
-    const auto blocks = std::max<std::uint64_t>(bytes / redo_journal::block_bytes, 2);
+    const auto blocks = redo_journal::blocks_for(bytes);
     if (self.journal->room_bytes() == (blocks - 1) * redo_journal::block_bytes
         || !self.env.directory().has_room_for(bytes + self.journal->used_bytes()))
       return {};

@@ -109,12 +109,10 @@ std::string in_words(std::int64_t time_ms) {
 
 tl::unexpected<storage_error> damaged(const fs::path& file, const std::string& what,
                                       const journal_mark* mark = nullptr) {
-  // Replicas apply an entry about a second after it was committed.
-  constexpr std::int64_t apply_lag_ms = 2'000;
   return tl::make_unexpected(
     storage_error{error_code::damaged,
                   "the journal " + file.string() + ' ' + what + ", so "
-                    + (mark ? "writes acknowledged after " + in_words(mark->time_ms - apply_lag_ms)
+                    + (mark ? "writes acknowledged since shortly before " + in_words(mark->time_ms)
                             : "the last acknowledged writes")
                     + " may be lost; restore it and data.mdb from the same point in time, "
                       "or empty the data directory"});
@@ -207,7 +205,7 @@ result<std::vector<write_batch>> batches_of(std::string_view payload) {
 } // namespace
 
 result<void> redo_journal::create(const fs::path& file, std::uint64_t id, std::uint64_t bytes) {
-  const auto blocks = std::max<std::uint64_t>(bytes / block_bytes, 2);
+  const auto blocks = blocks_for(bytes);
   file_descriptor out{
     ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, private_file_mode)};
   if (!out)

@@ -5,6 +5,7 @@
 #include "storage/file_descriptor.hpp"
 #include "storage/write_batch.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -54,8 +55,13 @@ public:
   /// Records, and the file, are multiples of this long.
   static constexpr std::size_t block_bytes = 4'096;
 
-  /// Makes the journal `file`, of `bytes` (rounded down to blocks, at least two), for the store
-  /// `id`. In place of what may be there. Fails with `disk_full`, `unwritable` or `io_error`.
+  /// The length of a journal of about `bytes`: rounded down, but with a block for records.
+  static constexpr std::uint64_t blocks_for(std::uint64_t bytes) noexcept {
+    return std::max<std::uint64_t>(bytes / block_bytes, 2);
+  }
+
+  /// Makes the journal `file`, of `blocks_for(bytes)`, for the store `id`. In place of what may be
+  /// there. Fails with `disk_full`, `unwritable` or `io_error`.
   static result<void> create(const std::filesystem::path& file, std::uint64_t id,
                              std::uint64_t bytes);
 

@@ -429,7 +429,8 @@ std::optional<refusal> check_restore(const state& season, const SeasonRestore& m
     return refusal{TOO_LARGE, phrase("match.too-many-to-restore",
                                      "At most {most} matches can be restored at once.",
                                      {{"most", max_restored_matches}})};
-  if (auto stale = check_seen_revision(message, rules_revision(season), season.league_name()))
+  if (auto stale = check_seen_revision(
+        message, [&] { return rules_revision(season); }, season.league_name()))
     return stale;
   if (message.has_reopen())
     return season.next_season().empty() ? std::nullopt : check_decidable(season);

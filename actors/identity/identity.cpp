@@ -425,7 +425,8 @@ decided<event> identity::decide(const state& now, const AccountCreate& message, 
 decided<event> identity::decide(const state& now, const AccountUpdate& message, const header&) {
   if (!exists(now))
     return tl::unexpected{no_such_account(message.account())};
-  if (auto stale = check_seen_revision(message, content_revision(now.rights()), account_subject))
+  if (auto stale = check_seen_revision(
+        message, [&] { return content_revision(now.rights()); }, account_subject))
     return tl::unexpected{*stale};
   auto rights = now.rights();
   if (!message.name().empty())

@@ -313,7 +313,8 @@ decided<event> match_desk::decide(const state& now, const DeskUpdate& message, c
     return wait_for_season(now, message, head);
   static constexpr field_name desk_options{"report.options",
                                            "An option for match reports, cards and referees"};
-  if (auto stale = check_seen_revision(message, content_revision(rules_of(now)), desk_options))
+  if (auto stale = check_seen_revision(
+        message, [&] { return content_revision(rules_of(now)); }, desk_options))
     return tl::unexpected{*stale};
   decision<event> result;
   if (is_inherited && now.has_rules())

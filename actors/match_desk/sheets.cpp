@@ -307,7 +307,8 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   if (!now.known() && !is_inherited)
     return wait_for_season(now, message, head);
   static constexpr field_name a_suspension{"sheet.a-suspension", "A suspension"};
-  if (auto stale = check_seen_revision(message, suspensions_revision(now), a_suspension))
+  if (auto stale = check_seen_revision(
+        message, [&] { return suspensions_revision(now); }, a_suspension))
     return tl::unexpected{*stale};
   if (auto wrong = check_person(message.player(), message.name()))
     return refuse(INVALID_ARGUMENT, *wrong);

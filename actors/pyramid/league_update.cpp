@@ -211,7 +211,8 @@ decided<PyramidEvent> pyramid::decide(const state& now, const PyramidUpdate& mes
       && league.revision() > 0)
     return tl::unexpected{league_exists(message.pyramid())};
   constexpr field_name subject{"league.subject", "The league"};
-  if (auto wrong = check_seen_revision(message, league.revision(), subject))
+  if (auto wrong = check_seen_revision(
+        message, [&] { return league.revision(); }, subject))
     return tl::unexpected{*wrong};
   if (auto checked = updated_league(league, message, {}); !checked)
     return tl::unexpected{checked.error()};

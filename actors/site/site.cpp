@@ -95,7 +95,8 @@ std::optional<phrase> check_person(const PersonHide& x) {
 template <class Message>
 std::optional<refusal> check_site_seen(const state& now, const Message& message) {
   static constexpr field_name subject{"site.subject", "The public site"};
-  return check_seen_revision(message, content_revision(now), subject);
+  return check_seen_revision(
+    message, [&] { return content_revision(now); }, subject);
 }
 
 PeopleRules rules_of(const state& now) {

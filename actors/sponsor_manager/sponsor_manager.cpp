@@ -30,13 +30,11 @@ const state::Deal* find_deal(const state& now, const std::string& sponsor) {
 
 constexpr field_name deal_subject{"sponsor.deal", "The deal with this sponsor"};
 
-/// A deal's revision is a hash of all of it, so it is computed only for a message that has one.
 template <class Message>
 std::optional<refusal> check_deal_revision(const sponsor_manager::state& now,
                                            const Message& message) {
-  if (!message.has_revision())
-    return std::nullopt;
-  return check_seen_revision(message, deal_revision(now, message.sponsor()), deal_subject);
+  return check_seen_revision(
+    message, [&] { return deal_revision(now, message.sponsor()); }, deal_subject);
 }
 
 // -- what a deal may be ---------------------------------------------------------------------------

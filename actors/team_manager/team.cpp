@@ -272,7 +272,7 @@ decided<event> team::decide(const state& now, const TeamFine& message, const hea
     return decision<event>{};
   if (details.team().empty())
     return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
-  if (is_out_of_date(message, ledger_revision(details)))
+  if (is_out_of_date(message, [&] { return ledger_revision(details); }))
     return tl::unexpected{changed_since_seen(
       phrase("team.balance-subject", "{team}'s balance", {{"team", details.name()}}))};
   auto amount = message.amount();

@@ -353,7 +353,8 @@ decided<event> team_manager::decide(const state& now, const TeamUpdate& message,
   auto known = find_in(now, message.league(), message.team());
   if (!known)
     return tl::unexpected{known.error()};
-  if (auto stale = check_seen_revision(message, (*known)->revision(), (*known)->name()))
+  if (auto stale = check_seen_revision(
+        message, [&] { return (*known)->revision(); }, (*known)->name()))
     return tl::unexpected{*stale};
   event fact;
   auto& entry = *fact.mutable_updated();
@@ -467,7 +468,8 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
 decided<event> team_manager::decide(const state& now, const LeagueConfigure& message,
                                     const header&) {
   constexpr field_name subject{"league.configuration", "The league's configuration"};
-  if (auto stale = check_seen_revision(message, now.rules().revision(), subject))
+  if (auto stale = check_seen_revision(
+        message, [&] { return now.rules().revision(); }, subject))
     return tl::unexpected{*stale};
   auto rules = message.rules();
   if (!rules.has_disclosure() && now.rules().has_disclosure())

@@ -71,7 +71,7 @@ decision<event> answer_yes(const Message& message, int change, const Player& pla
 
 template <class Message>
 std::optional<refusal> check_squad_revision(const TeamDetails& team, const Message& message) {
-  if (!is_out_of_date(message, squad_revision(team)))
+  if (!is_out_of_date(message, [&] { return squad_revision(team); }))
     return std::nullopt;
   return changed_since_seen(phrase("squad.subject", "{team}'s squad", {{"team", team.name()}}));
 }

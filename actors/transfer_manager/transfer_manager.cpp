@@ -344,7 +344,8 @@ decided<event> transfer_manager::decide(const state& now, const TransferIn& mess
                              check_new_shirt_number(player.shirt_number()),
                              from_outside ? check_newcomer(player) : check_moving(player)}))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto stale = check_seen_revision(message, transfers_revision(now), transfers_subject))
+  if (auto stale = check_seen_revision(
+        message, [&] { return transfers_revision(now); }, transfers_subject))
     return tl::unexpected{*stale};
   auto x = transfer_of(message, head);
   x.mutable_details()->set_to_team(message.team());
@@ -367,7 +368,8 @@ decided<event> transfer_manager::decide(const state& now, const TransferOut& mes
                                            : check_key(field_names::player_key, message.player()),
                   check_new_shirt_number(message.new_shirt_number())}))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto stale = check_seen_revision(message, transfers_revision(now), transfers_subject))
+  if (auto stale = check_seen_revision(
+        message, [&] { return transfers_revision(now); }, transfers_subject))
     return tl::unexpected{*stale};
   auto x = transfer_of(message, head);
   x.mutable_details()->set_from_team(message.team());

@@ -3,6 +3,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/inspect_protobuf.hpp"
 #include "messages/runtime/message_type.hpp"
+#include "messages/runtime/parsed_message.hpp"
 
 #include <caf/binary_deserializer.hpp>
 #include <caf/binary_serializer.hpp>
@@ -75,6 +76,16 @@ void stringify_at(std::string& out, const void* place) {
   static_cast<void>(inspect_at(f, place));
 }
 
+caf::message make_message(header head, const message_info& info,
+                          const google::protobuf::Message& body) {
+  assert(typeid(body) == typeid(*info.type.prototype));
+  auto data = caf::detail::message_data::make_uninitialized(
+    caf::type_id_list{types_with_header(info.number).data()});
+  info.type.copy(data->stepwise_init(data->storage(), std::move(head)), &body);
+  data->inc_constructed_elements();
+  return caf::message{caf::message::data_ptr{data.release(), false}};
+}
+
 /// `into` has the size that `x.ByteSizeLong()` has just returned.
 void write_stable(const google::protobuf::Message& x, std::span<char> into) {
   google::protobuf::io::ArrayOutputStream stream{into.data(), static_cast<int>(into.size())};
@@ -116,13 +127,24 @@ std::unique_ptr<google::protobuf::Message> parse_message(uint32_t number, std::s
 }
 
 caf::message to_caf_message(header head, uint32_t number, const google::protobuf::Message& body) {
-  const auto& type = *find_type(number);
-  assert(typeid(body) == typeid(*type.prototype));
-  auto data = caf::detail::message_data::make_uninitialized(
-    caf::type_id_list{types_with_header(number).data()});
-  type.copy(data->stepwise_init(data->storage(), std::move(head)), &body);
-  data->inc_constructed_elements();
-  return caf::message{caf::message::data_ptr{data.release(), false}};
+  return make_message(std::move(head), *catalogue_data::find(number), body);
+}
+
+std::optional<parsed_message> parsed_message::parse(const message_info& info,
+                                                    std::string_view bytes) {
+  parsed_message out{make_message({}, info, *info.type.prototype)};
+  if (!out.body().ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+    return std::nullopt;
+  return out;
+}
+
+google::protobuf::Message& parsed_message::body() {
+  return body_at(content_.data().at(1));
+}
+
+caf::message parsed_message::with_header(header head) && {
+  content_.get_mutable_as<header>(0) = std::move(head);
+  return std::move(content_);
 }
 
 std::string stable_bytes(const google::protobuf::Message& x) {

@@ -1,11 +1,11 @@
 // A message from the wire, parsed directly into the CAF message that will carry it.
 #pragma once
 
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
 
 #include <caf/message.hpp>
 
-#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -18,8 +18,8 @@ namespace touchline {
 /// The same as `parse_message` followed by `to_caf_message`, without the copy.
 class parsed_message {
 public:
-  /// Nothing for an unknown number, or for bytes that are not such a message.
-  static std::optional<parsed_message> parse(uint32_t number, std::string_view bytes);
+  /// Nothing for bytes that are not such a message.
+  static std::optional<parsed_message> parse(const message_info& info, std::string_view bytes);
 
   google::protobuf::Message& body();
 

@@ -17,10 +17,11 @@ inline uint32_t content_revision(const google::protobuf::Message& value) {
   return static_cast<uint32_t>(content_hash(0, value));
 }
 
-/// Whether `message` has a revision and it is not the `current` one.
-template <class Message>
-bool is_out_of_date(const Message& message, uint32_t current) {
-  return message.has_revision() && message.revision() != current;
+/// Whether `message` has a revision and it is not the one that `current` returns. That is often a
+/// hash, so it is computed only for a message that has a revision.
+template <class Message, std::invocable Revision>
+bool is_out_of_date(const Message& message, const Revision& current) {
+  return message.has_revision() && message.revision() != current();
 }
 
 /// The refusal of such a message. `subject` begins the sentence: "This account".
@@ -31,8 +32,8 @@ inline refusal changed_since_seen(const phrase& subject) {
 }
 
 /// CONFLICT if `message` is out of date. `subject` is a field_name, a phrase or a plain text.
-template <class Message, class Subject>
-std::optional<refusal> check_seen_revision(const Message& message, uint32_t current,
+template <class Message, std::invocable Revision, class Subject>
+std::optional<refusal> check_seen_revision(const Message& message, const Revision& current,
                                            const Subject& subject) {
   if (!is_out_of_date(message, current))
     return std::nullopt;

@@ -381,6 +381,9 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
       stall_watch_->beat();
     load_.sample(now_ms);
     show_writer(*system_, writer_->statistics());
+    show_total(*system_, "overdue-rounds",
+               "Rounds of proposals that began before the previous one was committed.",
+               replica_environment_->rounds->overdue());
     if (auto facts = store_->statistics())
       show_gauge(*system_, "journal-used-bytes", "Bytes of the journal that hold records.",
                  facts->journal_used_bytes);

@@ -35,13 +35,6 @@ void show_total(caf::actor_system& system, std::string_view name, std::string_vi
     x->inc(more);
 }
 
-void add_to_total(caf::actor_system& system, std::string_view name, std::string_view help,
-                  uint64_t amount) {
-  auto* x = system.metrics().counter_singleton("touchline", name, help, "1", true);
-  if (amount > 0)
-    x->inc(static_cast<int64_t>(amount));
-}
-
 void show_writer(caf::actor_system& system, const storage::writer_statistics& x) {
   show_total(system, "syncs", "LMDB transactions written to disk, each with one sync.",
              x.transactions);

@@ -28,10 +28,6 @@ void show_trouble(caf::actor_system& system, std::string_view kind, int64_t coun
 void show_total(caf::actor_system& system, std::string_view name, std::string_view help,
                 uint64_t value);
 
-/// Adds to a counter. Thread safe.
-void add_to_total(caf::actor_system& system, std::string_view name, std::string_view help,
-                  uint64_t amount);
-
 /// What a node's writer has done. For one thread at a time.
 void show_writer(caf::actor_system& system, const storage::writer_statistics& x);
 

@@ -46,10 +46,9 @@ BOOST_AUTO_TEST_CASE(the_wait_is_counted_from_the_start_of_the_round) {
   rounds.start(1, 100);
   BOOST_TEST(rounds.join(2, 107).empty());
   BOOST_TEST(rounds.time_left_ms(107) == 3);
-  BOOST_TEST(rounds.take_overdue() == 0U);
+  BOOST_TEST(rounds.overdue() == 0U);
   BOOST_TEST(rounds.join(2, 110) == partitions{2});
-  BOOST_TEST(rounds.take_overdue() == 1U);
-  BOOST_TEST(rounds.take_overdue() == 0U);
+  BOOST_TEST(rounds.overdue() == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(a_group_takes_proposals_in_order_until_the_replica_has_it) {

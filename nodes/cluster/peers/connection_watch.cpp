@@ -89,9 +89,15 @@ public:
     speechless_ = std::move(still);
   }
 
-  milliseconds interval() const { return milliseconds{options_.heartbeat_ms}; }
+  /// The next multiple of the interval. Replicas send their heartbeats then too, so both share a
+  /// wake-up and a packet.
+  time_point next_look(time_point now) const {
+    return now - now.time_since_epoch() % interval() + interval();
+  }
 
 private:
+  milliseconds interval() const { return milliseconds{options_.heartbeat_ms}; }
+
   watch_options options_;
   time_point last_;
   time_point moved_;
@@ -102,9 +108,9 @@ private:
 caf::behavior watch(caf::io::broker* self, const watch_options& options,
                     const std::shared_ptr<const far_ends>& ends) {
   auto state = std::make_shared<watch_state>(options, self->clock().now());
-  self->delayed_send(self, state->interval(), caf::tick_atom_v);
+  self->scheduled_send(self, state->next_look(self->clock().now()), caf::tick_atom_v);
   return {[self, state, ends](caf::tick_atom) {
-    self->delayed_send(self, state->interval(), caf::tick_atom_v);
+    self->scheduled_send(self, state->next_look(self->clock().now()), caf::tick_atom_v);
     if (auto* all = connections_of(self->system()))
       state->look(*all, self->context(), self->clock().now(), *ends);
   }};

@@ -7,6 +7,7 @@
 #include <caf/openssl/manager.hpp>
 #include <caf/openssl/middleman_actor.hpp>
 #include <caf/scoped_actor.hpp>
+#include <caf/send.hpp>
 
 #include <spdlog/spdlog.h>
 
@@ -122,6 +123,8 @@ connector::~connector() {
     std::lock_guard guard{mutex_};
     stopping_ = true;
     targets = std::move(targets_);
+    for (const auto& x : targets)
+      end_if_unwanted(*x);
   }
   changed_.notify_all();
   for (auto& x : targets)
@@ -131,8 +134,10 @@ connector::~connector() {
 void connector::connect_to(const std::vector<node_address>& addresses) {
   {
     std::lock_guard guard{mutex_};
-    for (auto& x : targets_)
+    for (auto& x : targets_) {
       x->wanted = std::ranges::find(addresses, x->where) != addresses.end();
+      end_if_unwanted(*x);
+    }
   }
   for (auto& address : addresses)
     add(address);
@@ -215,7 +220,7 @@ void connector::hold(target& x) {
 }
 
 /// Connects and stays until the connection has ended; false when there was none.
-bool connector::try_once(const target& x, const caf::io::middleman_actor& caller) {
+bool connector::try_once(target& x, const caf::io::middleman_actor& caller) {
   // A process that hangs takes connections and says nothing: nobody's end waits for that.
   auto gateway = reach(system_, x.where, options_, caller, [this] {
     const std::scoped_lock guard{mutex_};
@@ -228,21 +233,21 @@ bool connector::try_once(const target& x, const caf::io::middleman_actor& caller
   caf::scoped_actor self{system_};
   auto peer = self->spawn<peer_actor, caf::monitored>(environment_, hello_, std::move(*gateway),
                                                       x.where.host);
-  for (bool ended = false; !ended;) {
-    constexpr std::chrono::milliseconds step{100};
-    self->receive(
-      [&](const caf::down_msg& down) {
-        ended = true;
-        note(x.where, to_string(down.reason));
-      },
-      caf::after(step) >> [] {});
-    std::unique_lock guard{mutex_};
-    if (stopping_ || !x.wanted) {
-      guard.unlock();
-      self->send_exit(peer, caf::exit_reason::user_shutdown);
-    }
-  }
+  const auto set_peer = [&](caf::actor value) {
+    const std::scoped_lock guard{mutex_};
+    x.peer = std::move(value);
+    end_if_unwanted(x);
+  };
+  set_peer(peer);
+  self->receive([&](const caf::down_msg& down) { note(x.where, to_string(down.reason)); });
+  set_peer(nullptr);
   return true;
+}
+
+/// The caller holds the mutex.
+void connector::end_if_unwanted(const target& x) const {
+  if (x.peer && (stopping_ || !x.wanted))
+    caf::anon_send_exit(x.peer, caf::exit_reason::user_shutdown);
 }
 
 } // namespace touchline::cluster

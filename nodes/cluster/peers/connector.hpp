@@ -71,12 +71,15 @@ private:
     node_address where;
     bool wanted = true;
     bool failed = false;
+    /// The connection, while there is one.
+    caf::actor peer;
     std::thread thread;
   };
 
   void hold(target& x);
   caf::io::middleman_actor own_caller() const;
-  bool try_once(const target& x, const caf::io::middleman_actor& caller);
+  bool try_once(target& x, const caf::io::middleman_actor& caller);
+  void end_if_unwanted(const target& x) const;
   bool pause(const target& x, int64_t ms);
   void note(const node_address& where, const std::string& error);
 

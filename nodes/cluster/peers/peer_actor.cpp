@@ -465,7 +465,7 @@ void peer_actor::take_message(wire_message& x) {
     x.head.sequence = x.head.previous = 0;
   }
   const auto* info = catalogue_data::find(x.number);
-  auto parsed = parsed_message::parse(x.number, x.body);
+  auto parsed = info ? parsed_message::parse(*info, x.body) : std::nullopt;
   if (!info || !parsed) {
     refuse_other_end(x.head, {INVALID_ARGUMENT, "The message is not in this version's catalogue."});
     return;

@@ -35,9 +35,9 @@ int64_t proposal_rounds::time_left_ms(int64_t now_ms) {
   return std::clamp(since_ms_ + max_wait_ms - now_ms, int64_t{1}, max_wait_ms);
 }
 
-uint64_t proposal_rounds::take_overdue() {
+uint64_t proposal_rounds::overdue() {
   const std::lock_guard guard{mutex_};
-  return std::exchange(overdue_, 0);
+  return overdue_;
 }
 
 proposal_rounds::partitions proposal_rounds::open_next() {

@@ -33,8 +33,8 @@ public:
   /// How long the current round may still hold up the next one; at least 1.
   int64_t time_left_ms(int64_t now_ms);
 
-  /// How many rounds were not waited for to their end, since the last call.
-  uint64_t take_overdue();
+  /// How many rounds were not waited for to their end.
+  uint64_t overdue();
 
 private:
   partitions open_next();

@@ -446,20 +446,19 @@ void replica_actor::left_queue(const proposal& x) {
 void replica_actor::propose_queued() {
   while (leading_ && round_ == round_state::granted && !queue_.empty()
          && own_entries_.size() < options_.pipeline) {
-    auto content = std::make_shared<std::string>();
-    // Enough for each frame's length.
-    constexpr size_t frame_room = 8;
-    size_t expected = 0;
-    for (auto at = queue_.begin(); at != queue_.end() && expected < options_.max_entry_bytes; ++at)
-      expected += at->batch.size() + frame_room;
-    content->reserve(expected);
     size_t taken = 0;
-    auto barrier = false;
+    size_t bytes = 0;
     for (; taken < queue_.size(); ++taken) {
-      if (taken > 0 && content->size() + queue_[taken].batch.size() > options_.max_entry_bytes)
+      if (taken > 0 && bytes + queue_[taken].batch.size() > options_.max_entry_bytes)
         break;
-      add_frame(*content, queue_[taken].batch);
-      barrier = barrier || queue_[taken].batch.empty();
+      bytes += frame_length_bytes + queue_[taken].batch.size();
+    }
+    auto content = std::make_shared<std::string>();
+    content->reserve(bytes);
+    auto barrier = false;
+    for (size_t i = 0; i < taken; ++i) {
+      add_frame(*content, queue_[i].batch);
+      barrier = barrier || queue_[i].batch.empty();
     }
     auto index = core_->last_index() + 1;
     auto token = queue_[taken - 1].token;
@@ -966,9 +965,6 @@ void replica_actor::show_gauges(bool is_gone) const {
        core_ ? core_->commit_index() : 0);
   show("replica-applied-index", "Index of the last log entry applied on this replica.", applied_);
   show("replica-log-bytes", "Size of the retained log in bytes.", log_.bytes());
-  nodes::add_to_total(system(), "overdue-rounds",
-                      "Rounds of proposals that began before the previous one was committed.",
-                      environment_->rounds->take_overdue());
 }
 
 Reply replica_actor::give_content(const ContentQuery& query) {

@@ -315,19 +315,18 @@ void add_frame(std::string& entry, std::string_view encoded_batch) {
 }
 
 storage::result<void> append_frames(std::string_view entry, storage::write_batch& out) {
-  constexpr size_t length_bytes = 4;
   while (!entry.empty()) {
     uint32_t size = 0;
-    for (size_t i = 0; i < length_bytes && i < entry.size(); ++i)
+    for (size_t i = 0; i < frame_length_bytes && i < entry.size(); ++i)
       size |= uint32_t{static_cast<unsigned char>(entry[i])} << (8 * i);
-    if (entry.size() < length_bytes || entry.size() - length_bytes < size)
+    if (entry.size() < frame_length_bytes || entry.size() - frame_length_bytes < size)
       return tl::make_unexpected(storage::storage_error{
         storage::error_code::damaged, "a log entry ends in the middle of a batch"});
     // A barrier has nothing in it.
     if (size > 0)
-      if (auto done = out.append_encoded(entry.substr(length_bytes, size)); !done)
+      if (auto done = out.append_encoded(entry.substr(frame_length_bytes, size)); !done)
         return done;
-    entry.remove_prefix(length_bytes + size);
+    entry.remove_prefix(frame_length_bytes + size);
   }
   return {};
 }

@@ -94,6 +94,8 @@ storage::write_batch newborn_rows(const std::string& group,
 void erase_entries(storage::write_batch& from, const std::string& group, uint64_t first,
                    uint64_t end);
 
+inline constexpr size_t frame_length_bytes = 4;
+
 /// Batches of entities as the content of one entry: each with its length before it.
 void add_frame(std::string& entry, std::string_view encoded_batch);
 
