@@ -222,10 +222,6 @@ void simulated_cluster::send(uint32_t node, header head, uint32_t number,
 void simulated_cluster::heard(uint32_t node, const cluster::replica_news& news) {
   spdlog::info("{} us: node {} sees partition {} led by node {} in term {}{}", now_us(), node,
                news.partition, consensus::node_of(news.leader), news.term, news.failure);
-  if (news.expelled)
-    strangers_.emplace(node, news.partition);
-  else
-    strangers_.erase({node, news.partition});
   if (!logs_may_diverge_ && is_up(node) && around_.nodes[node]->is_stopped(news.partition))
     report("Node " + std::to_string(node) + " has stopped partition "
            + std::to_string(news.partition) + ", although no committed entry was lost.");
@@ -337,7 +333,7 @@ bool simulated_cluster::is_whole() {
     // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its callable
     for (uint32_t i = 0; i < partitions(); ++i) {
       // Who has a new disk is a voter under its new name when its group knows that.
-      if (!is_up(node) || around_.nodes[node]->has_old_disk() || strangers_.contains({node, i}))
+      if (!is_up(node) || around_.nodes[node]->has_old_disk() || !around_.nodes[node]->is_member(i))
         return false;
       around_.nodes[node]->ask_status(i, [whole, all = nodes()](const cluster::ReplicaStatus& x) {
         auto voters = static_cast<uint32_t>(x.voters_size());

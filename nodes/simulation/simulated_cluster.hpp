@@ -11,7 +11,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -160,8 +159,6 @@ private:
   std::map<std::pair<uint32_t, uint32_t>, uint64_t> compared_;
   /// By member and partition: the last entry that it was seen to have of those that are committed.
   std::map<std::pair<consensus::server_id, uint32_t>, uint64_t> kept_;
-  /// Nodes and partitions whose group, as far as the node knows, does not have it as a member.
-  std::set<std::pair<uint32_t, uint32_t>> strangers_;
 };
 
 } // namespace touchline::simulated

@@ -348,6 +348,10 @@ void simulated_node::heard(const cluster::replica_news& news) {
   auto leader = consensus::node_of(news.leader);
   life_->runtime->routes().set_elsewhere(
     news.partition, leader == 0 || leader == id_ ? nullptr : life_->links[leader]);
+  if (news.expelled)
+    expelled_from_.insert(news.partition);
+  else
+    expelled_from_.erase(news.partition);
   around_.heard(id_, news);
 }
 

@@ -95,6 +95,9 @@ public:
   /// Whether its disk may lack what it had acknowledged: until it begins anew with an empty one.
   bool has_old_disk() const noexcept { return has_old_disk_; }
 
+  /// Whether the partition's group has this node as a member, as far as this node knows.
+  bool is_member(uint32_t partition) const { return !expelled_from_.contains(partition); }
+
   /// Counts the old disk as the node's own: nobody may be able to tell that it is old.
   void trust_disk() noexcept { has_old_disk_ = false; }
 
@@ -204,6 +207,7 @@ private:
   uint32_t incarnation_ = 1;
   std::unique_ptr<storage::memory_store> disk_ = std::make_unique<storage::memory_store>();
   bool has_old_disk_ = false;
+  std::set<uint32_t> expelled_from_;
   simulated_clock clock_;
   disk_speed speed_;
   uint64_t lives_ = 0;

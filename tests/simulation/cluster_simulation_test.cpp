@@ -152,6 +152,11 @@ BOOST_AUTO_TEST_CASE(an_old_leader_refuses_nothing_by_a_state_of_the_past) {
     run_seeds(seed, seed, 3);
 }
 
+BOOST_AUTO_TEST_CASE(a_duplicate_that_is_no_member_does_not_make_the_real_node_look_unhealthy) {
+  // The duplicate starts from an image of a new disk, taken before every group had admitted it.
+  run_seeds(9'432, 9'432, 3);
+}
+
 BOOST_AUTO_TEST_CASE(a_majority_that_is_not_there_acknowledges_nothing) {
   played_cluster x;
   x.cluster.run_for(300 * millisecond);
