@@ -309,8 +309,8 @@ void erase_entries(storage::write_batch& from, const std::string& group, uint64_
 
 void add_frame(std::string& entry, std::string_view encoded_batch) {
   auto size = static_cast<uint32_t>(encoded_batch.size());
-  for (int shift = 0; shift < 32; shift += 8)
-    entry += static_cast<char>(size >> shift & 0xff);
+  for (size_t i = 0; i < frame_length_bytes; ++i)
+    entry += static_cast<char>(size >> (8 * i) & 0xff);
   entry += encoded_batch;
 }
 
