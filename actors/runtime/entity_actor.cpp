@@ -237,7 +237,8 @@ void entity_actor::handle(const header& head, uint32_t number,
   }
   if (environment_->before_decision)
     environment_->before_decision(head, number);
-  auto decided = decide(head, number, body);
+  const auto is_cached = std::ranges::find(kind_.cached_reads, number) != kind_.cached_reads.end();
+  auto decided = is_cached ? decide_cached(head, number, body) : decide(head, number, body);
   if (!decided && head.from_outside() && head.dead_letter.empty() && !as_timer(number, body))
     respond(outcome_kind::answered, refused(decided.error(), position_));
   else if (!decided)
@@ -246,6 +247,21 @@ void entity_actor::handle(const header& head, uint32_t number,
     respond(outcome_kind::answered, {{}, OK, {}, std::move(decided->reply), position_, false});
   else
     record(head, number, body, std::move(*decided));
+}
+
+tl::expected<encoded_decision, refusal> entity_actor::decide_cached(
+  const header& head, uint32_t number, const google::protobuf::Message& body) {
+  read_key key{number, stable_bytes(body), position_, environment_->routes->revision()};
+  if (const auto* reply = cached_.find(key)) {
+    environment_->metrics->cached_reads->inc();
+    encoded_decision repeated;
+    repeated.reply = *reply;
+    return repeated;
+  }
+  auto decided = decide(head, number, body);
+  if (decided)
+    cached_.put(std::move(key), decided->reply);
+  return decided;
 }
 
 tl::expected<encoded_decision, refusal> entity_actor::decide(

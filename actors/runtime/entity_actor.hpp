@@ -7,7 +7,9 @@
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/options.hpp"
 #include "actors/runtime/outbox.hpp"
+#include "actors/runtime/read_cache.hpp"
 #include "actors/runtime/router.hpp"
+#include "actors/runtime/runtime_metrics.hpp"
 #include "actors/runtime/span.hpp"
 #include "actors/runtime/timer_table.hpp"
 #include "messages/runtime/operations.hpp"
@@ -31,6 +33,7 @@ struct entity_environment {
   const entity_kinds* kinds = nullptr;
   const clock* time = nullptr;
   const router* routes = nullptr;
+  runtime_metrics* metrics = nullptr;
   runtime_options options;
   /// Called before each decision; a test makes it throw, as a defect in a handler would.
   std::function<void(const header&, uint32_t number)> before_decision;
@@ -80,6 +83,8 @@ private:
   // -- handling -----------------------------------------------------------------------------------
 
   void handle(const header& head, uint32_t number, const google::protobuf::Message& body);
+  tl::expected<encoded_decision, refusal> decide_cached(const header& head, uint32_t number,
+                                                        const google::protobuf::Message& body);
   tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
                                                  const google::protobuf::Message& body);
   const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
@@ -117,6 +122,7 @@ private:
 
   std::unique_ptr<entity> entity_;
   timer_table timers_;
+  read_cache cached_;
   uint64_t position_ = 0;
   uint64_t snapshot_position_ = 0;
   /// The deadline that is on disk.

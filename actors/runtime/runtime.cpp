@@ -29,6 +29,7 @@ void runtime::host(runtime_setup setup, replicated_storage storage) {
   entities->kinds = &kinds_;
   entities->time = setup.time;
   entities->routes = routes_.get();
+  entities->metrics = metrics_.get();
   entities->options = setup.options;
   entities->node = std::move(setup.node);
   entities->spans = setup.spans;

@@ -30,6 +30,7 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
   records = counter("records", "Records committed.");
   duplicates = counter("duplicates", "Duplicate messages, which had already been handled.");
   redeliveries = counter("redeliveries", "Messages delivered again.");
+  cached_reads = counter("cached-reads", "Reads that an entity answered from its cache.");
   early_answers
     = counter("early-answers",
               "HTTP commands that were answered before their result was visible to all readers.");

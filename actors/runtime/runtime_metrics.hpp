@@ -31,6 +31,8 @@ struct runtime_metrics {
   /// came twice.
   caf::telemetry::int_counter* duplicates;
   caf::telemetry::int_counter* redeliveries;
+  /// Reads that an entity answered from its cache.
+  caf::telemetry::int_counter* cached_reads;
   /// Answers that were held for `max_held_answer_ms` in vain.
   caf::telemetry::int_counter* early_answers;
   /// Commands from outside that were refused because too much was under way.

@@ -37,6 +37,7 @@ struct stats_manager {
                    InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet, StatsGet,
                    GoalList, ForecastGet, ForecastQualityGet, LeagueTableCheck>;
+  using cached_reads = message_list<LeagueTableGet, StatsGet>;
 
   /// A team has its fixtures: gives it a row.
   static decided<event> decide(const state&, const InfoFixtureListGenerated&, const header&);

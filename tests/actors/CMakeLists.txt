@@ -20,5 +20,5 @@ touchline_tests(match_desk_tests
 # On a node.
 touchline_tests(actors_tests
   TESTS dead_letter_test deferred_answers_test every_message_test flows_test identity_test players_test pyramid_seasons_test
-    runtime_test season_node_test transfers_test
+    read_cache_test runtime_test season_node_test transfers_test
   LINKS touchline_installed_league PkgConfig::lmdb)

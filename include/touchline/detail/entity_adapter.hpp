@@ -80,6 +80,8 @@ struct entity_kind {
   std::function<std::unique_ptr<entity>()> create;
   /// Whether it handles `timer_fired`.
   bool has_timers = false;
+  /// Numbers of the reads whose answers may be repeated until the state changes.
+  std::vector<uint32_t> cached_reads = {};
 
   bool can_handle(uint32_t number) const;
 };
@@ -96,6 +98,8 @@ concept decides_on
 ///     in place of timers: when it wants to handle deadline.passed; 0 for never
 ///   static void add_consequences(const state&, decision<event>&)
 ///     adds to each decision what follows from its events; the state is the one before them
+///   using cached_reads = message_list<...>
+///     reads whose answers do not depend on the header; the last answer is kept for the next reader
 template <class Context>
 class context_entity final : public entity {
 public:
@@ -224,6 +228,14 @@ struct handlers<Entity, message_list<Messages...>> {
   static std::vector<uint32_t> numbers() { return {number_of<Messages>...}; }
 };
 
+template <class Entity>
+std::vector<uint32_t> cached_reads_of() {
+  if constexpr (requires { typename Entity::cached_reads; })
+    return handlers<Entity, typename Entity::cached_reads>::numbers();
+  else
+    return {};
+}
+
 /// The kind of an entity type. A mistake in the type gives one error, and nothing that would fail
 /// because of it is instantiated.
 template <class Entity>
@@ -240,7 +252,7 @@ entity_kind kind_of_context() {
   } else if constexpr (handlers<Entity, typename Entity::messages>::are_complete) {
     return {std::string{Entity::kind}, handlers<Entity, typename Entity::messages>::numbers(),
             [] { return std::make_unique<context_entity<Entity>>(); },
-            decides_on<Entity, timer_fired>};
+            decides_on<Entity, timer_fired>, cached_reads_of<Entity>()};
   }
   return {};
 }
