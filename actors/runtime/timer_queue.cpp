@@ -7,11 +7,14 @@ namespace touchline::actors {
 
 timer_queue::time_point timer_queue::add(time_point now, time_point due, caf::action action,
                                          duration period) {
-  constexpr duration max_slack = std::chrono::milliseconds{10};
-  const auto slack = std::clamp((due - now) / 8, duration::zero(), max_slack);
+  const auto slack = std::clamp((due - now) / slack_divisor, duration::zero(), max_slack);
   const auto latest = std::min(due, time_point::max() - slack) + slack;
   timers_.emplace(due, timer{std::move(action), period, latest});
   return latest;
+}
+
+timer_queue::duration timer_queue::delay_to_fire_within(duration limit) {
+  return std::max(limit - max_slack, limit / (slack_divisor + 1) * slack_divisor);
 }
 
 timer_queue::time_point timer_queue::next_wake() const {

@@ -4,6 +4,7 @@
 #include <caf/action.hpp>
 #include <caf/actor_clock.hpp>
 
+#include <chrono>
 #include <cstddef>
 #include <map>
 #include <vector>
@@ -27,6 +28,10 @@ public:
   /// Returns the latest time at which the timer must fire.
   time_point add(time_point now, time_point due, caf::action action, duration period);
 
+  /// The delay to ask for if a timer must not fire later than after `limit`. It may then fire
+  /// before the limit, and its owner sets another for the rest.
+  static duration delay_to_fire_within(duration limit);
+
   /// When the owner must wake up; `time_point::max()` without timers.
   time_point next_wake() const;
 
@@ -37,6 +42,8 @@ public:
   std::size_t size() const noexcept { return timers_.size(); }
 
 private:
+  static constexpr int slack_divisor = 8;
+  static constexpr duration max_slack = std::chrono::milliseconds{10};
   static constexpr std::size_t min_sweep_size = 1'024;
 
   std::multimap<time_point, timer> timers_;

@@ -58,6 +58,16 @@ BOOST_AUTO_TEST_CASE(timers_that_are_due_close_together_share_a_wake_up) {
   BOOST_TEST((timers.next_wake() == start + 1'010ms));
 }
 
+BOOST_AUTO_TEST_CASE(a_timer_can_be_set_so_that_it_is_not_late) {
+  for (const auto limit : {1ms, 8ms, 50ms, 89ms, 90ms, 91ms, 400ms, 60'000ms}) {
+    timer_queue timers;
+    const auto delay = timer_queue::delay_to_fire_within(limit);
+    timers.add(start, start + delay, caf::make_action([] {}), {});
+    BOOST_TEST((timers.next_wake() <= start + limit));
+    BOOST_TEST((timers.next_wake() > start + limit - 1us));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(cancelled_timers_do_not_pile_up) {
   timer_queue timers;
   timers.add(start, start + 1h, caf::make_action([] {}), {});

@@ -3,6 +3,7 @@
 #include "actors/runtime/end_of_turn.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/timer_queue.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 
@@ -362,7 +363,13 @@ void replica_actor::schedule() {
   if (tick_at_ms_ > time && tick_at_ms_ <= at)
     return;
   tick_at_ms_ = std::max(at, time + 1);
-  delayed_send(caf::actor{this}, std::chrono::milliseconds{tick_at_ms_ - time},
+  std::chrono::milliseconds delay{tick_at_ms_ - time};
+  // An election timer must not be late: the other follower's request for a vote would wake this
+  // node, both would stand at once, and the vote would be split.
+  if (!leading_)
+    delay = std::chrono::floor<std::chrono::milliseconds>(
+      actors::timer_queue::delay_to_fire_within(delay));
+  delayed_send(caf::actor{this}, std::max(delay, std::chrono::milliseconds{1}),
                replica_tick{++tick_number_});
 }
 
