@@ -401,6 +401,30 @@ BOOST_AUTO_TEST_CASE(a_stream_without_chunks_is_for_old_clients) {
   BOOST_TEST(client.rest() == "data: last\n\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_reply_that_was_sent_does_not_keep_its_connection) {
+  std::promise<reply_function> asked;
+  auto server = serve({}, [&](const http_request&, const reply_function& reply) {
+    reply({});
+    asked.set_value(reply);
+  });
+  http_client{server->port()}.ask("GET", "/");
+  // Otherwise the thread that drops this copy would destroy the connection.
+  const auto kept = asked.get_future().get();
+  BOOST_TEST(eventually([&] { return server->statistics().open == 0; }));
+}
+
+BOOST_AUTO_TEST_CASE(a_reply_that_another_thread_drops_closes_its_connection) {
+  std::promise<std::unique_ptr<reply_function>> asked;
+  auto server = serve({}, [&](const http_request&, reply_function reply) {
+    asked.set_value(std::make_unique<reply_function>(std::move(reply)));
+  });
+  http_client client{server->port()};
+  client.send("GET / HTTP/1.1\r\nHost: a\r\n\r\n");
+  asked.get_future().get().reset();
+  BOOST_TEST(client.rest().empty());
+  BOOST_TEST(eventually([&] { return server->statistics().open == 0; }));
+}
+
 BOOST_AUTO_TEST_CASE(a_client_that_goes_ends_its_stream) {
   streaming_server x;
   auto client = std::make_unique<http_client>(x.server->port());

@@ -195,7 +195,7 @@ public:
 
   // -- a response that goes on --------------------------------------------------------------------
 
-  auto executor() { return beast::get_lowest_layer(stream_).get_executor(); }
+  executor_type executor() { return beast::get_lowest_layer(stream_).get_executor(); }
   const std::shared_ptr<stream_facts>& facts() const { return facts_; }
 
   void stream_write(std::string bytes) {
@@ -437,14 +437,38 @@ private:
     version_ = message.version();
     is_head_ = message.method() == http::verb::head;
     // Nobody waits for the socket meanwhile; the handler bounds the time.
-    environment_.handler(
-      to_request(std::move(message), peer_), [self = this->shared_from_this()](http_response out) {
-        // The session must not end on another thread.
-        auto executor = self->stream_.get_executor();
-        net::post(executor,
-                  [self, out = std::move(out)]() mutable { self->respond(std::move(out)); });
-      });
+    environment_.handler(to_request(std::move(message), peer_),
+                         [waiting = std::make_shared<waiting_session>(this->shared_from_this())](
+                           http_response out) { waiting->respond(std::move(out)); });
   }
+
+  /// Holds a session until its response comes. Any thread may answer or drop it, but only the
+  /// server's thread may destroy the session, so both hand the session back to that thread.
+  class waiting_session {
+  public:
+    explicit waiting_session(std::shared_ptr<session> held) : held_{std::move(held)} {}
+    waiting_session(const waiting_session&) = delete;
+    waiting_session& operator=(const waiting_session&) = delete;
+    ~waiting_session() {
+      hand_back([](session&) {});
+    }
+
+    void respond(http_response out) {
+      hand_back([out = std::move(out)](session& to) mutable { to.respond(std::move(out)); });
+    }
+
+  private:
+    template <class Step>
+    void hand_back(Step step) {
+      if (!held_)
+        return;
+      const auto executor = held_->executor();
+      net::post(executor,
+                [held = std::move(held_), step = std::move(step)]() mutable { step(*held); });
+    }
+
+    std::shared_ptr<session> held_;
+  };
 
   /// Sends the head; what follows is written by the one who takes the stream.
   void begin_stream(http_response out) {
