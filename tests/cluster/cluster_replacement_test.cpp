@@ -35,7 +35,9 @@ private:
   void run(const real_cluster& cluster) {
     constexpr int leagues = 32;
     auto access = nodes::connect_access(cluster.connection(), {});
-    BOOST_TEST_REQUIRE(access.has_value());
+    // Assertions are not thread safe. The test fails because nothing is acknowledged.
+    if (!access)
+      return;
     actors::client client{(*access)->system(), (*access)->routes(), actors::system_clock()};
     auto league_of = [](int i) { return "busy-" + std::to_string(i); };
     for (int i = 0; i < leagues; ++i) {

@@ -11,6 +11,8 @@
 #include "nodes/command_line/run_node.hpp"
 #include "server/league_application.hpp"
 
+#include <spdlog/spdlog.h>
+
 #include <atomic>
 #include <cstdlib>
 #include <ctime>
@@ -57,6 +59,8 @@ int main(int argc, char** argv) {
   using namespace touchline::nodes;
   if (auto mistake = install(touchline::league_application().version("99.0.0")))
     return fail(*mistake);
+  // Creates the logger before other threads exist; ThreadSanitizer cannot see spdlog's own guard.
+  spdlog::default_logger_raw();
   ahead_s = number_in("TOUCHLINE_CLOCK_AHEAD_S");
   sync_ms = number_in("TOUCHLINE_SYNC_MS");
   slow_with = std::getenv("TOUCHLINE_SLOW_WITH"); // NOLINT(concurrency-mt-unsafe): one thread

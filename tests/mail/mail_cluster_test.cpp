@@ -38,14 +38,15 @@ http_reply send(const served_cluster& x, const std::string& token, const std::st
                 const std::string& target, const std::string& id, const json& body) {
   http_reply reply;
   const header_list headers{{"Authorization", "Bearer " + token}, {"Idempotency-Key", id}};
-  BOOST_TEST(eventually([&] {
+  // Callers check the status.
+  std::ignore = eventually([&] {
     for (uint32_t node = 1; node <= served_cluster::node_count; ++node) {
       reply = ask(x.port(node), method, target, headers, body.dump());
       if (reply.status != 0 && reply.status < 500 && reply.status != 429)
         return true;
     }
     return false;
-  }));
+  });
   return reply;
 }
 
@@ -107,19 +108,20 @@ BOOST_AUTO_TEST_CASE(the_mail_of_a_weekend_arrives_once_although_nodes_are_kille
   // Invitations, and a letter to both clubs of each match.
   constexpr size_t expected = clubs + 2 * moved;
   std::atomic<bool> is_over = false;
+  std::vector<http_reply> replies;
   std::thread league{[&] {
-    for (int number = 1; number <= moved; ++number) {
-      const auto reply
-        = send(x, token, "PATCH", season + "/fixtures/" + std::to_string(number),
-               "move/" + std::to_string(number), {{"date", "2027-06-05"}, {"reason", "snow"}});
-      BOOST_TEST(reply.status == 200, reply.body);
-    }
+    for (int number = 1; number <= moved; ++number)
+      replies.push_back(send(x, token, "PATCH", season + "/fixtures/" + std::to_string(number),
+                             "move/" + std::to_string(number),
+                             {{"date", "2027-06-05"}, {"reason", "snow"}}));
     is_over
       = eventually([&] { return server.letters().size() >= expected; }, std::chrono::seconds{240});
     is_over = true;
   }};
   const auto kills = kill_at_random(x.cluster, seed, [&is_over] { return !is_over; });
   league.join();
+  for (const auto& reply : replies)
+    BOOST_TEST(reply.status == 200, reply.body);
   std::map<std::string, int> times;
   std::set<std::string> contents;
   for (auto& letter : server.letters()) {
