@@ -371,20 +371,20 @@ BOOST_AUTO_TEST_CASE(the_image_of_a_running_node_loses_commands_unless_histories
 /// Or the seeds would not show that members keep what others count on.
 BOOST_AUTO_TEST_CASE(a_node_that_gives_up_committed_entries_is_noticed) {
   played_cluster x;
+  auto early_disk = x.cluster.node(2).disk().image();
   x.cluster.run_for(3 * second);
   x.cluster.isolate({2});
   // The check looks at a log only while its disk is idle.
   x.cluster.run_for(second);
   BOOST_TEST_REQUIRE(x.cluster.problems().empty());
   x.cluster.crash(2);
-  auto& disk = x.cluster.node(2).disk();
-  const auto log = disk.log_bounds("0").value().value();
-  storage::write_batch loss;
-  loss.erase_log("0", log.first + 1, log.last);
-  BOOST_TEST_REQUIRE(disk.commit({&loss, 1}).has_value());
+  // Erasing the log would not do: entries that were applied are not lost with it.
+  x.cluster.node(2).put_in(std::move(early_disk));
+  x.cluster.node(2).trust_disk();
   x.cluster.start(2);
   x.cluster.run_for(second);
-  BOOST_TEST(!x.cluster.problems().empty());
+  BOOST_TEST_REQUIRE(!x.cluster.problems().empty());
+  BOOST_TEST(x.cluster.problems().front().find("Node 2 has discarded entry") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_node_that_lost_its_disk_gets_everything_from_the_others) {
