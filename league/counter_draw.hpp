@@ -29,6 +29,7 @@ enum class draw_purpose : std::uint64_t {
   youth = 9,
   transfers = 10,
   timetable = 11,
+  cup_draw = 12,
 };
 
 /// A family of random numbers without a state: each number is a pure function of the seed, the

@@ -16,8 +16,12 @@ bool is_scheduled(const Fixture& match) {
   return !match.has_score() && match.state() == SCHEDULED;
 }
 
+bool is_knockout(const Fixture& match) {
+  return match.play_off() || match.tie() > 0;
+}
+
 bool is_league_match(const Fixture& match) {
-  return !match.play_off() && !match.decider();
+  return !is_knockout(match) && !match.decider();
 }
 
 bool is_expelled(const SeasonRules& rules, const std::string& team) {
@@ -42,7 +46,8 @@ bool has_shoot_out(const Score& score) {
 
 bool is_same_score(const Score& a, const Score& b) {
   return a.home() == b.home() && a.away() == b.away() && a.award() == b.award()
-         && a.shootout_home() == b.shootout_home() && a.shootout_away() == b.shootout_away();
+         && a.shootout_home() == b.shootout_home() && a.shootout_away() == b.shootout_away()
+         && a.extra_time() == b.extra_time();
 }
 
 bool has_same_score(const Fixture& a, const Fixture& b) {
@@ -60,6 +65,8 @@ std::string score_text(const Score& score, std::string_view separator) {
     text += " (away walkover)";
   if (score.award() == TO_NOBODY)
     text += " (lost by both)";
+  if (score.extra_time())
+    text += " (a.e.t.)";
   if (has_shoot_out(score))
     text += " (" + both(score.shootout_home(), score.shootout_away()) + " on penalties)";
   return text;
@@ -125,6 +132,7 @@ SeasonRules with_decisions_from(const SeasonRules& decided, SeasonRules rules) {
   *rules.mutable_moved() = decided.moved();
   *rules.mutable_mergers() = decided.mergers();
   *rules.mutable_fair_play() = decided.fair_play();
+  rules.set_cup(decided.cup());
   rules.set_ending(decided.ending());
   rules.set_ending_reason(decided.ending_reason());
   if (decided.has_split() && rules.has_split())

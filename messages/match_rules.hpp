@@ -21,7 +21,11 @@ bool is_open(const Fixture& match);
 /// Open, and has a date on which it will be played.
 bool is_scheduled(const Fixture& match);
 
-/// Part of the regular season, whatever its state: neither a play-off nor a decider.
+/// Part of a knock-out tie: in a cup, or in a division's promotion play-offs.
+bool is_knockout(const Fixture& match);
+
+/// Part of a division's regular season or of a cup's group, whatever its state: neither a knock-out
+/// match nor a decider.
 bool is_league_match(const Fixture& match);
 
 /// Whether a team's results count for nobody: it was expelled, withdrew without its results
@@ -38,14 +42,15 @@ bool counts_in_table(const SeasonRules& rules, const Fixture& match);
 /// Whether a score includes a penalty shoot-out.
 bool has_shoot_out(const Score& score);
 
-/// Whether goals, award and shoot-out are the same.
+/// Whether goals, award, extra time and shoot-out are the same.
 bool is_same_score(const Score& a, const Score& b);
 
 /// Whether two matches have the same result, or both have none.
 bool has_same_score(const Fixture& a, const Fixture& b);
 
-/// "2-1", "3-0 (home walkover)", "0-0 (away walkover)", "0-0 (lost by both)", or
-/// "1-1 (4-2 on penalties)". Calendars contain this text, and the importer reads it back.
+/// "2-1", "3-0 (home walkover)", "0-0 (away walkover)", "0-0 (lost by both)",
+/// "2-1 (a.e.t.)" or "1-1 (4-2 on penalties)". Calendars contain this text, and the importer reads
+/// it back.
 std::string score_text(const Score& score, std::string_view separator = "-");
 
 /// The score of a match or why it has none: "2-1", "1-0 (abandoned)", "2-1 (does not count)",

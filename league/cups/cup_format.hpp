@@ -1,0 +1,103 @@
+// The rounds of a cup, and how the missing ones are planned.
+#pragma once
+
+#include "league/cups/tie.hpp"
+#include "touchline/phrase.hpp"
+
+#include <tl/expected.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace touchline::cups {
+
+/// A team's place in the cup's list of teams, from 0.
+using team = int;
+inline constexpr team no_team = -1;
+
+inline constexpr std::size_t max_cup_teams = 256;
+/// The most rounds of a cup, including its third-place match and plate.
+inline constexpr std::size_t max_cup_rounds = 32;
+/// The most matches of one group stage.
+inline constexpr std::size_t max_group_matches = 2'048;
+
+/// As DrawMethod in the catalogue.
+enum class draw_method : std::uint8_t { each_round, drawn_bracket, seeded_bracket, reseeded };
+
+enum class cup_section : std::uint8_t { main, third_place, plate };
+
+struct group_rules {
+  /// 0 for a knock-out round.
+  std::size_t count = 0;
+  std::size_t advance = 0;
+  /// Further teams that qualify from position `advance + 1`.
+  std::size_t best_placed = 0;
+  std::size_t meetings = 1;
+};
+
+struct round_plan {
+  cup_section section = cup_section::main;
+  group_rules groups{};
+  /// The round's other teams have byes. `plan_rounds` replaces 0 in a knock-out round.
+  std::size_t ties = 0;
+  tie_rules rules{};
+  /// Best seed first.
+  std::vector<team> entrants{};
+  /// Lucky losers: teams that were knocked out and return.
+  std::vector<team> reinstated{};
+  /// Overrides the tie-breaks between teams that are level on points, highest first.
+  std::vector<team> order{};
+  /// Set by `plan_rounds`: how many teams the round has, including those with byes.
+  std::size_t teams = 0;
+
+  bool has_groups() const { return groups.count > 0; }
+
+  /// How many teams reach the next round.
+  std::size_t survivors() const {
+    return has_groups() ? groups.count * groups.advance + groups.best_placed : teams - ties;
+  }
+};
+
+struct cup_format {
+  draw_method draw = draw_method::each_round;
+  /// The main draw, then the third-place match, then the plate.
+  std::vector<round_plan> rounds{};
+  bool has_preliminary_round = false;
+  bool has_third_place = false;
+  bool has_plate = false;
+  /// Sets of teams that a random draw keeps apart.
+  std::vector<std::vector<team>> keep_apart{};
+};
+
+/// Completes a format whose first round has its entrants: adds knock-out rounds until one team is
+/// left, the third-place match and the plate, and sizes every round. The rounds that are given keep
+/// their places within their section. Byes go to the earliest possible round.
+tl::expected<cup_format, phrase> plan_rounds(cup_format format);
+
+/// The number of rounds in the main draw.
+std::size_t main_rounds(const cup_format& format);
+
+/// Whether the first round is a preliminary round: the format asks for one, and it has byes.
+bool starts_with_preliminary_round(const cup_format& format);
+
+/// The rounds whose losers play for the plate.
+std::vector<std::size_t> plate_sources(const cup_format& format);
+
+/// The rounds that a round's teams come from. Empty for the first round.
+std::vector<std::size_t> source_rounds(const cup_format& format, std::size_t round);
+
+/// Whether a round is the last of its section.
+bool is_last_round(const cup_format& format, std::size_t round);
+
+/// Whether a round's pairings come from a draw, rather than from the bracket or the seeding.
+bool needs_draw(const cup_format& format, std::size_t round);
+
+/// "Preliminary round", "Round 2", "Semi-finals", "Plate final", "Group stage".
+phrase round_name(const cup_format& format, std::size_t round);
+
+/// "Group A" for 0, and "Group 27" after "Group Z".
+phrase group_name(std::size_t group);
+
+} // namespace touchline::cups
