@@ -1,7 +1,7 @@
 // What a match's state and score mean. messages/match_rules.hpp is the server's version;
 // tests/data/match_rules.json holds the cases on which both must agree.
 
-/** @typedef {{home: number, away: number, award?: string, shootout_home?: number, shootout_away?: number}} Score */
+/** @typedef {{home: number, away: number, award?: string, shootout_home?: number, shootout_away?: number, extra_time?: boolean}} Score */
 
 /** Void, or deleted from the list. */
 export const isVoid = match => ['VOID', 'REMOVED'].includes(match.state);
@@ -9,8 +9,19 @@ export const isVoid = match => ['VOID', 'REMOVED'].includes(match.state);
 /** Whether a match still has to be played, with or without a date. */
 export const isOpen = match => !match.score && !isVoid(match);
 
+/** Part of a knock-out tie: in a cup, or in a division's promotion play-offs. */
+export const isKnockout = match => Boolean(match.play_off || match.tie > 0);
+
+/** Whether a cup match is still waiting for its first date. Its state is POSTPONED until then. */
+export const isUnarranged = match =>
+  match.stage > 0 && match.state === 'POSTPONED' && !match.postponed_from;
+
+/** Whether a cup match was cancelled because an earlier result or the draw changed. */
+export const isSuperseded = match => isVoid(match) && match.cause === 'BRACKET_CHANGED';
+
 /** Whether a match is open and has not been postponed. */
-export const takesResult = match => isOpen(match) && match.state !== 'POSTPONED';
+export const takesResult = match =>
+  isOpen(match) && (match.state !== 'POSTPONED' || isUnarranged(match));
 
 /** Whether a match is open but has no date to be played on. An abandoned one keeps its old date. */
 export const needsDate = match => isOpen(match) && (!match.date || match.state === 'ABANDONED');
@@ -36,7 +47,7 @@ export const isStruck = (match, rules) =>
 
 /** Whether a match's result counts in the table, or will once it has one. */
 export const countsInTable = (match, rules) =>
-  !match.play_off && !match.decider && !isVoid(match) && !isStruck(match, rules);
+  !isKnockout(match) && !match.decider && !isVoid(match) && !isStruck(match, rules);
 
 /**
  * Whether goals decided a result, and not the league.
@@ -50,7 +61,7 @@ export const hasShootout = score => Boolean(score.shootout_home || score.shootou
 /** Whether a level match may be decided by a shoot-out under a season's rules. */
 export const allowsShootout = (match, rules) =>
   Boolean(
-    match.play_off || match.decider || rules?.points?.shootout_win || rules?.points?.shootout_loss
+    isKnockout(match) || match.decider || rules?.points?.shootout_win || rules?.points?.shootout_loss
   );
 
 /**
@@ -59,6 +70,7 @@ export const allowsShootout = (match, rules) =>
  */
 export const isSameScore = (x, y) =>
   (x.award ?? 'BY_GOALS') === (y.award ?? 'BY_GOALS') &&
+  Boolean(x.extra_time) === Boolean(y.extra_time) &&
   ['home', 'away', 'shootout_home', 'shootout_away'].every(
     part => (x[part] ?? 0) === (y[part] ?? 0)
   );

@@ -71,13 +71,24 @@ export const money = amount => {
 };
 
 /**
- * "2–1", or "1–1 (4–3 pens)".
+ * What follows the goals: "a.e.t.", "4–3 pens", both, or nothing.
+ * @param {import('./match_rules.js').Score} score
+ */
+export const scoreNote = score =>
+  [
+    score.extra_time && texts.match.extraTime,
+    hasShootout(score) && texts.match.penalties(score.shootout_home ?? 0, score.shootout_away ?? 0)
+  ]
+    .filter(Boolean)
+    .join(', ');
+
+/**
+ * "2–1", "2–1 (a.e.t.)" or "1–1 (4–3 pens)".
  * @param {import('./match_rules.js').Score} score
  */
 export function scoreText(score) {
   const goals = `${score.home}${texts.dash}${score.away}`;
-  if (!hasShootout(score)) return goals;
-  return `${goals} (${texts.match.penalties(score.shootout_home ?? 0, score.shootout_away ?? 0)})`;
+  return scoreNote(score) ? `${goals} (${scoreNote(score)})` : goals;
 }
 
 /** "Ash Rovers v Elm Town". */

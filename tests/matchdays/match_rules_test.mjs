@@ -34,6 +34,19 @@ test('an abandoned match needs a date for its replay', () => {
   );
 });
 
+test('a knock-out match can have a shoot-out, but a group match cannot', () => {
+  const allows = match => page.allowsShootout(match, {});
+  assert.deepEqual([allows({ stage: 1, tie: 1 }), allows({ stage: 1, group: 1 })], [true, false]);
+});
+
+test('a cup match that never had a date takes a result, unlike a postponed one', () => {
+  const takes = match => page.takesResult({ state: 'POSTPONED', ...match });
+  assert.deepEqual(
+    [takes({ stage: 1 }), takes({ stage: 1, postponed_from: '2026-10-04' }), takes({})],
+    [true, false, false]
+  );
+});
+
 test('scores are the same as on the server', () => {
   assert.ok(scores.length > 0);
   for (const { a, b, same } of scores)

@@ -34,6 +34,7 @@ test('a score is written home first, also in a shoot-out', () => {
   useLanguage('en');
   assert.equal(scoreText({ home: 12, away: 0 }), '12–0');
   assert.equal(scoreText({ home: 1, away: 1, shootout_away: 3 }), '1–1 (0–3 pens)');
+  assert.equal(scoreText({ home: 2, away: 1, extra_time: true }), '2–1 (a.e.t.)');
 });
 
 test('scores, pairings and weekdays follow the language', () => {

@@ -164,6 +164,7 @@ export const english = {
     decider: 'Decider',
     struck: 'Does not count',
     awarded: 'awarded',
+    extraTime: 'a.e.t.',
     penalties: (home, away) => `${home}–${away} pens`,
     states: {
       POSTPONED: 'Postponed',

@@ -187,6 +187,7 @@ export const german = {
     decider: 'Entscheidungsspiel',
     struck: 'Ohne Wertung',
     awarded: 'gewertet',
+    extraTime: 'n. V.',
     penalties: (home, away) => `${home}:${away} i. E.`,
     states: {
       POSTPONED: 'Abgesetzt',
