@@ -1,4 +1,4 @@
-// A whole league, as the admin pages read it: its divisions, clubs, grounds and calendar.
+// A whole league, as the admin pages read it: its competitions, clubs, grounds and calendar.
 import { read } from '../components/data.js';
 import { leagueEntry, pyramidFor, pyramidPath, teamId } from '../league_data.js';
 
@@ -7,10 +7,11 @@ export { pyramidFor, pyramidPath, teamId };
 /** @typedef {{league: string, season: string}} Where A division and a season. */
 
 /**
- * One division in one season.
+ * One division or cup in one season.
  * @typedef {object} DivisionView
  * @property {Where} where For calls about the division.
  * @property {string} name
+ * @property {boolean} isCup
  * @property {any} entry Its LeagueSeason.Entry.
  * @property {any[]} teams Without those that have moved to another division.
  * @property {any[]} fixtures
@@ -36,19 +37,24 @@ export function readLeagueSeason(where) {
 }
 
 /**
- * The divisions of a LeagueSeason, in the league's order.
+ * The divisions of a LeagueSeason in the league's order, and then its cups.
  * @returns {DivisionView[]}
  */
-export const divisionsOf = season =>
+export const competitionsOf = season =>
   season.divisions.map(entry => {
     const { league, name } = entry.division;
     const teams = entry.list?.teams ?? [];
     return {
       where: { league: entry.list?.league || league, season: season.season },
       name: name || leagueEntry(league)?.name || league,
+      isCup: Boolean(entry.division.cup),
       entry,
       teams: teams.filter(x => !entry.list.rules?.moved?.includes(x.team)),
       fixtures: entry.list?.fixtures ?? [],
       names: new Map(teams.map(x => [x.team, x.name]))
     };
   });
+
+export const divisionsOf = season => competitionsOf(season).filter(x => !x.isCup);
+
+export const cupsOf = season => competitionsOf(season).filter(x => x.isCup);
