@@ -2,13 +2,13 @@
 import { code, details, p, summary } from './components/elements.js';
 import { texts } from './components/language.js';
 
-/** `path` is behind the league: "table", or "fixtures?team=ash-rovers". */
+/** `path` is behind the league: "table", "bracket", "groups" or "fixtures?team=ash-rovers". */
 export function EmbedHelp({ where, path, title }) {
   const words = texts.embed;
   const address = `${location.origin}/embed/${encodeURIComponent(where.league)}/${path}`;
   return details(
     { class: 'card embed-help' },
-    summary({}, path === 'table' ? words.table : words.matches),
+    summary({}, words[path.split('?')[0]]),
     p({ class: 'quiet' }, words.help),
     p(
       {},

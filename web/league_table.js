@@ -97,7 +97,7 @@ function numberColumns({ rows, points }) {
   );
 }
 
-const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, moved }) =>
+const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, moved, isPlain }) =>
   tr(
     {
       key: row.team,
@@ -110,7 +110,7 @@ const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, m
       span({ class: 'place-number' }, position),
       zone && unseen(`, ${zoneName(zone)}`)
     ),
-    td({ class: 'moved' }, movement(moved)),
+    !isPlain && td({ class: 'moved' }, movement(moved)),
     th(
       { scope: 'row', class: 'team' },
       a(
@@ -124,7 +124,7 @@ const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, m
       )
     ),
     ...columns.map(([name, kind, value]) => td({ key: name, class: kind }, value(row))),
-    td({ class: 'form-cell' }, formMarks(form))
+    !isPlain && td({ class: 'form-cell' }, formMarks(form))
   );
 
 /** A heading of a column: short, with the whole word for those who point at it. */
@@ -142,11 +142,11 @@ const groupHeading = (name, columns) =>
 
 /**
  * The rows of a table, what their colours mean, and its footnotes.
- * @param {{where: any, data: any, season?: any, stats?: any, positions?: any, correct?: Function}} known
+ * @param {{where: any, data: any, season?: any, stats?: any, positions?: any, correct?: Function, isPlain?: boolean}} known
  *   `data` is the table, `season` the fixture list with the rules. `correct` is `actualMoves`, for
- *   pages that show past seasons.
+ *   pages that show past seasons. `isPlain` leaves out movement and form.
  */
-export function leagueTable({ where, data, season, stats, positions, correct }) {
+export function leagueTable({ where, data, season, stats, positions, correct, isPlain }) {
   const { rows, league_name, results, fixtures: all } = data;
   const words = texts.table;
   const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
@@ -168,7 +168,8 @@ export function leagueTable({ where, data, season, stats, positions, correct }) 
           zoneName,
           mark: marks.get(x.team),
           form: forms.get(x.team) ?? '',
-          moved: moved.get(x.team) ?? 0
+          moved: moved.get(x.team) ?? 0,
+          isPlain
         })
       );
   const hasExtras = columns.some(([name]) => name === 'bonus' || name === 'shootOutsWon');
@@ -187,10 +188,10 @@ export function leagueTable({ where, data, season, stats, positions, correct }) 
         tr(
           {},
           column(['#', words.position], 'place'),
-          th({ scope: 'col', class: 'moved' }, unseen(words.movement)),
+          !isPlain && th({ scope: 'col', class: 'moved' }, unseen(words.movement)),
           th({ scope: 'col', class: 'team' }, words.team),
           ...columns.map(([name, kind]) => column(words.columns[name], kind)),
-          th({ scope: 'col', class: 'form-cell' }, words.form)
+          !isPlain && th({ scope: 'col', class: 'form-cell' }, words.form)
         )
       ),
       ...[...new Set(rows.map(x => x.group))].map(group =>

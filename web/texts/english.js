@@ -28,6 +28,9 @@ export const english = {
     club: 'My club',
     referee: 'My matches',
     table: 'Table',
+    bracket: 'Bracket',
+    groups: 'Groups',
+    schedule: 'Schedule',
     fixtures: 'Fixtures',
     positions: 'Positions',
     forecast: 'Forecast',
@@ -108,7 +111,9 @@ export const english = {
       'play-offs': 'Play-offs',
       relegated: 'Relegation',
       champion: 'Champions',
-      leader: 'Leaders'
+      leader: 'Leaders',
+      qualified: 'Qualified',
+      qualifying: 'Qualifying position'
     },
     /** Of a group, or a section that a split has named. */
     section: name => name,
@@ -150,7 +155,9 @@ export const english = {
 
   embed: {
     table: 'Show this table on your own website',
-    matches: 'Show these matches on your own website',
+    bracket: 'Show this bracket on your own website',
+    groups: 'Show these groups on your own website',
+    fixtures: 'Show these matches on your own website',
     help: 'Paste this code into the HTML of your page. It updates automatically.'
   },
 
@@ -165,6 +172,8 @@ export const english = {
     struck: 'Does not count',
     awarded: 'awarded',
     extraTime: 'a.e.t.',
+    unarranged: 'Date to be arranged',
+    superseded: 'Cancelled',
     penalties: (home, away) => `${home}–${away} pens`,
     states: {
       POSTPONED: 'Postponed',
@@ -175,7 +184,8 @@ export const english = {
     causes: {
       withdrew: team => `${team} withdrew`,
       seasonEnded: 'The season was ended early',
-      fewerMeetings: 'The number of meetings was reduced'
+      fewerMeetings: 'The number of meetings was reduced',
+      bracketChanged: 'This match is no longer part of the cup, because an earlier result or the draw changed.'
     },
     goals: 'Goals',
     penalty: 'penalty',
@@ -204,6 +214,75 @@ export const english = {
     current: 'Current round',
     underWay: ' (in progress)',
     toCome: ' (upcoming)'
+  },
+
+  cup: {
+    theCup: 'the cup',
+    rounds: 'Rounds',
+    sections: { MAIN_DRAW: 'Main draw', THIRD_PLACE: 'Third place', PLATE: 'Plate' },
+    honours: {
+      winner: 'Winners',
+      runner_up: 'Runners-up',
+      third: 'Third place',
+      plate_winner: 'Plate winners'
+    },
+    /** The server names groups in English. */
+    group: name => name,
+    leg: leg => `${ordinal(leg)} leg`,
+    replay: count => (count > 1 ? `${ordinal(count)} replay` : 'Replay'),
+    vacant: 'No team',
+    bye: 'Bye',
+    byes: names => `${listed(names)} ${names.length > 1 ? 'have byes' : 'has a bye'}.`,
+    toBeDrawn: 'To be drawn',
+    notDrawn: 'The draw has not been made yet.',
+    noMatchesHelp: 'Matches will appear here after the first draw.',
+    inTheDraw: names => `In the draw: ${listed(names)}.`,
+    drawnWith: seed => `Drawn at random with seed ${seed}.`,
+    tieWinner: 'winners',
+    aggregate: 'Aggregate',
+    penalties: 'Penalties',
+    onAggregate: score => `${score} on aggregate`,
+    onAwayGoals: 'won on away goals',
+    onPenalties: score => `${score} on penalties`,
+    walkover: 'Walkover',
+    unopposed: 'Through unopposed',
+    bothOut: 'Both teams are out',
+    marks: { ON_AWAY_GOALS: 'a.g.', BY_AWARD: 'w/o', UNOPPOSED: 'w/o' },
+    wonBy: team => `${team} won the tie`,
+    whoQualifies: (groups, advance, best) =>
+      (advance > 1 ? `The top ${advance} teams` : 'The winners') +
+      `${groups > 1 ? ' of each group' : ''} qualify` +
+      (best > 1 ? `, with the ${best} best ${ordinal(advance + 1)}-placed teams.` : '') +
+      (best === 1 ? `, with the best ${ordinal(advance + 1)}-placed team.` : best ? '' : '.'),
+    bestPlaced: position => `Ranking of ${ordinal(position)}-placed teams`,
+    noGroups: 'No groups',
+    noGroupsHelp: 'This competition has no group stage.',
+    complete: 'Complete',
+    seeBracket: 'See the bracket',
+    progress: {
+      playing: 'Still in the cup',
+      entering: 'Enters in this round',
+      out: 'Knocked out',
+      lostTo: team => `Lost to ${team}`,
+      withdrew: 'Withdrew'
+    },
+    schedule: {
+      time: 'Time',
+      noPitch: 'Pitch to be arranged',
+      length: minutes => `${minutes}-minute matches`,
+      team: 'Team',
+      allTeams: 'All teams'
+    },
+    forecast: {
+      title: 'Cup forecast',
+      caption: 'Each team’s chance of reaching each round, and of winning the cup',
+      wins: 'Win the cup',
+      reached: 'Reached',
+      over: team => `${team} won the cup`,
+      overHelp: 'There is nothing left to forecast.',
+      how: runs =>
+        `Based on ${runs} simulations of the rest of the cup, including the draws still to be made. Teams that are out are not listed.`
+    }
   },
 
   scorers: {

@@ -38,6 +38,9 @@ export const german = {
     club: 'Mein Verein',
     referee: 'Meine Spiele',
     table: 'Tabelle',
+    bracket: 'Turnierbaum',
+    groups: 'Gruppen',
+    schedule: 'Zeitplan',
     fixtures: 'Spielplan',
     positions: 'Verlauf',
     forecast: 'Prognose',
@@ -125,7 +128,9 @@ export const german = {
       'play-offs': 'Play-offs',
       relegated: 'Abstieg',
       champion: 'Meister',
-      leader: 'Tabellenführer'
+      leader: 'Tabellenführer',
+      qualified: 'Qualifiziert',
+      qualifying: 'Qualifikationsplatz'
     },
     section: name =>
       name
@@ -173,7 +178,9 @@ export const german = {
 
   embed: {
     table: 'Diese Tabelle auf Ihrer Website anzeigen',
-    matches: 'Diese Spiele auf Ihrer Website anzeigen',
+    bracket: 'Diesen Turnierbaum auf Ihrer Website anzeigen',
+    groups: 'Diese Gruppen auf Ihrer Website anzeigen',
+    fixtures: 'Diese Spiele auf Ihrer Website anzeigen',
     help: 'Fügen Sie diesen Code in das HTML Ihrer Seite ein. Die Anzeige aktualisiert sich automatisch.'
   },
 
@@ -188,6 +195,8 @@ export const german = {
     struck: 'Ohne Wertung',
     awarded: 'gewertet',
     extraTime: 'n. V.',
+    unarranged: 'Noch nicht angesetzt',
+    superseded: 'Entfällt',
     penalties: (home, away) => `${home}:${away} i. E.`,
     states: {
       POSTPONED: 'Abgesetzt',
@@ -198,7 +207,9 @@ export const german = {
     causes: {
       withdrew: team => `${team} hat zurückgezogen`,
       seasonEnded: 'Die Saison wurde vorzeitig beendet',
-      fewerMeetings: 'Die Zahl der Begegnungen wurde verringert'
+      fewerMeetings: 'Die Zahl der Begegnungen wurde verringert',
+      bracketChanged:
+        'Dieses Spiel gehört nicht mehr zum Pokal, weil sich ein früheres Ergebnis oder die Auslosung geändert hat.'
     },
     goals: 'Tore',
     penalty: 'Elfmeter',
@@ -227,6 +238,75 @@ export const german = {
     current: 'Aktueller Spieltag',
     underWay: ' (läuft)',
     toCome: ' (steht aus)'
+  },
+
+  cup: {
+    theCup: 'den Pokal',
+    rounds: 'Runden',
+    sections: { MAIN_DRAW: 'Hauptrunde', THIRD_PLACE: 'Spiel um Platz 3', PLATE: 'Trostrunde' },
+    honours: {
+      winner: 'Sieger',
+      runner_up: 'Zweiter Platz',
+      third: 'Dritter Platz',
+      plate_winner: 'Sieger der Trostrunde'
+    },
+    group: name => name.replace(/^Group (?=\w+$)/u, 'Gruppe '),
+    leg: leg => (leg > 1 ? 'Rückspiel' : 'Hinspiel'),
+    replay: count => `${count > 1 ? `${count}. ` : ''}Wiederholungsspiel`,
+    vacant: 'Keine Mannschaft',
+    bye: 'Freilos',
+    byes: names => `${listed(names)} ${names.length > 1 ? 'haben' : 'hat'} ein Freilos.`,
+    toBeDrawn: 'Noch nicht ausgelost',
+    notDrawn: 'Die Auslosung steht noch aus.',
+    noMatchesHelp: 'Die Spiele erscheinen hier nach der ersten Auslosung.',
+    inTheDraw: names => `Im Lostopf: ${listed(names)}.`,
+    drawnWith: seed => `Zufällig ausgelost mit dem Startwert ${seed}.`,
+    tieWinner: 'Sieger',
+    aggregate: 'Gesamt',
+    penalties: 'Elfmeterschießen',
+    onAggregate: score => `Gesamt ${score}`,
+    onAwayGoals: 'Auswärtstorregel',
+    onPenalties: score => `${score} i. E.`,
+    walkover: 'Kampflos',
+    unopposed: 'Ohne Gegner weiter',
+    bothOut: 'Beide Mannschaften sind ausgeschieden',
+    marks: { ON_AWAY_GOALS: 'AT', BY_AWARD: 'gew.', UNOPPOSED: 'kampfl.' },
+    wonBy: team => `Sieger: ${team}`,
+    whoQualifies: (groups, advance, best) =>
+      (advance > 1
+        ? `Weiter kommen die ersten ${advance}${groups > 1 ? ' jeder Gruppe' : ''}`
+        : 'Weiter kommen die Gruppensieger') +
+      (best > 1 ? ` und die ${best} besten Mannschaften auf Platz ${advance + 1}.` : '') +
+      (best === 1 ? ` und die beste Mannschaft auf Platz ${advance + 1}.` : best ? '' : '.'),
+    bestPlaced: position => `Rangliste der Mannschaften auf Platz ${position}`,
+    noGroups: 'Keine Gruppen',
+    noGroupsHelp: 'Dieser Wettbewerb hat keine Gruppenphase.',
+    complete: 'Beendet',
+    seeBracket: 'Zum Turnierbaum',
+    progress: {
+      playing: 'Noch im Wettbewerb',
+      entering: 'Steigt in dieser Runde ein',
+      out: 'Ausgeschieden',
+      lostTo: team => `Verloren gegen ${team}`,
+      withdrew: 'Zurückgezogen'
+    },
+    schedule: {
+      time: 'Zeit',
+      noPitch: 'Platz noch offen',
+      length: minutes => `Spielzeit ${many(minutes, 'Minute', 'Minuten')}`,
+      team: 'Mannschaft',
+      allTeams: 'Alle Mannschaften'
+    },
+    forecast: {
+      title: 'Pokalprognose',
+      caption: 'Wahrscheinlichkeit jeder Mannschaft, eine Runde zu erreichen und den Pokal zu gewinnen',
+      wins: 'Pokalsieg',
+      reached: 'Erreicht',
+      over: team => `${team} hat den Pokal gewonnen`,
+      overHelp: 'Es gibt nichts mehr vorherzusagen.',
+      how: runs =>
+        `Grundlage sind ${runs} Simulationen des restlichen Pokals, einschließlich der ausstehenden Auslosungen. Ausgeschiedene Mannschaften sind nicht aufgeführt.`
+    }
   },
 
   scorers: {
