@@ -167,17 +167,21 @@ DivisionTerms terms_of(const League& league, const Division& division) {
 }
 
 division_keys::division_keys(const League& league, const TeamDirectory& known)
-  : pyramid_{league.pyramid()} {
+  : pyramid_{league.pyramid()},
+    cups_{known.cups().begin(), known.cups().end()} {
   for (const auto& x : league.divisions())
     skip(x.league());
   for (const auto& x : known.divisions())
     skip(x.league());
   for (const auto& x : known.teams())
-    skip(x.league());
+    if (!x.guest())
+      skip(x.league());
 }
 
 std::string division_keys::next() {
-  return pyramid_ + '.' + std::to_string(++last_);
+  for (;;)
+    if (auto key = pyramid_ + '.' + std::to_string(++last_); std::ranges::count(cups_, key) == 0)
+      return key;
 }
 
 void division_keys::skip(const std::string& key) {

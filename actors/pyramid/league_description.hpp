@@ -41,7 +41,8 @@ std::vector<std::string> member_pyramids(const League& league);
 /// What a division's seasons take from the league.
 DivisionTerms terms_of(const League& league, const Division& division);
 
-/// Gives out keys for new divisions: PYRAMID.N, with numbers that no division has ever had.
+/// Gives out keys for new divisions: PYRAMID.N, with numbers that no division has ever had
+/// and no cup has.
 class division_keys {
 public:
   /// `known` is the league's own directory.
@@ -53,6 +54,7 @@ private:
   void skip(const std::string& key);
 
   std::string pyramid_;
+  std::vector<std::string> cups_;
   uint64_t last_ = 0;
 };
 

@@ -41,6 +41,13 @@ tl::expected<League, refusal> updated_league(const League& before, const Pyramid
         *division.mutable_former_keys() = old->former_keys();
       if (division.league().empty())
         division.set_league(keys.next());
+      if (!find_division(before, division.league())
+          && std::ranges::count(known.cups(), division.league()) > 0)
+        return refuse(ALREADY_EXISTS,
+                      phrase("league.key-of-cup",
+                             "The key \"{key}\" belongs to a cup. Choose another key for "
+                             "{division}, or leave it empty.",
+                             {{"key", division.league()}, {"division", excerpt(division.name())}}));
       if (division.tier() == 0)
         division.set_tier(1);
       if (division.promotion().ByteSizeLong() == 0)

@@ -65,7 +65,9 @@ private:
   }
 
   std::optional<refusal> check_divisions() const {
-    for (const auto& key : {request_.to_league(), request_.from_league()}) {
+    // A guest joins a division from no other.
+    const auto from = registered_ && registered_->guest() ? std::string{} : request_.from_league();
+    for (const auto& key : {request_.to_league(), from}) {
       const auto is_own = pyramid_of(key) == request_.pyramid();
       if (!key.empty() && !find_division(work_.league(), key)
           && (!is_own || seasons_in(facts_, key).season().empty()))

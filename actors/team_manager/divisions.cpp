@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace touchline::actors {
 
@@ -44,7 +45,12 @@ TeamDirectory team_directory(const TeamManagerState& state, const std::string& p
     team.set_name(x.name());
     team.set_league(x.league());
     team.set_former(x.relegated());
+    team.set_guest(x.guest());
   }
+  std::set<std::string> cups;
+  for (const auto& x : state.cups())
+    cups.insert(x.league());
+  directory.mutable_cups()->Add(cups.begin(), cups.end());
   // A Protobuf map has a different order in every process.
   const std::map<std::string, std::string> seasons{state.seasons().begin(), state.seasons().end()};
   for (const auto& [key, season] : seasons) {

@@ -1,6 +1,7 @@
 #include "actors/team_manager/league_reservations.hpp"
 
 #include "actors/pyramid/league_phrases.hpp"
+#include "actors/team_manager/entered_cups.hpp"
 #include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -44,8 +45,9 @@ std::optional<refusal> check_key_is_free(const TeamManagerState& pyramid,
   if (is_held && held->attempt() == message.attempt())
     return std::nullopt;
   // A key without a division's number names the whole league.
-  const bool has_season = league == pyramid_of(league) ? !pyramid.seasons().empty()
-                                                       : pyramid.seasons().contains(league);
+  const bool has_season = league == pyramid_of(league)
+                            ? !pyramid.seasons().empty() || !pyramid.cups().empty()
+                            : pyramid.seasons().contains(league) || latest_cup(pyramid, league);
   if (has_season || has_other_teams(pyramid, message))
     return refusal{ALREADY_EXISTS, league_phrases::key_taken(league)};
   if (is_held)

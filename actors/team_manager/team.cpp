@@ -212,6 +212,9 @@ decided<event> team::decide(const state&, const InfoTeamPromoted& message, const
 }
 
 decided<event> team::decide(const state&, const InfoFixtureListGenerated& message, const header&) {
+  // A team stores only its division's season. A cup's matches are read from the cup.
+  if (message.rules().cup())
+    return decision<event>{};
   event fact;
   auto& opened = *fact.mutable_season_opened();
   opened.set_season(message.season());
@@ -226,6 +229,8 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
     return x.number() == fixture.number() && x.revision() > fixture.revision();
   };
   decision<event> result;
+  if (fixture.stage() > 0)
+    return result;
   // The list of its new division may have arrived first, with other matches under these numbers.
   const auto is_same_match = [&fixture](const Fixture& x) {
     return x.number() == fixture.number() && x.home() == fixture.home()

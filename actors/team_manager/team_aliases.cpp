@@ -1,4 +1,5 @@
 // Names under which teams stand in files.
+#include "actors/team_manager/entered_cups.hpp"
 #include "actors/team_manager/team_manager.hpp"
 #include "actors/team_manager/team_phrases.hpp"
 #include "messages/runtime/text.hpp"
@@ -34,7 +35,7 @@ const TeamEntry* owner_of(const state& now, const std::string& name, const std::
 
 decided<event> team_manager::decide(const state& now, const TeamAlias& message, const header&) {
   auto team = std::ranges::find_if(now.teams(), [&](auto& x) {
-    return x.team() == message.team() && x.league() == message.league();
+    return x.team() == message.team() && is_team_of(now, x, message.league());
   });
   if (team == now.teams().end())
     return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
@@ -71,7 +72,7 @@ decided<event> team_manager::decide(const state& now, const AliasList& message, 
   Aliases reply;
   reply.set_league(message.league());
   for (auto& x : now.teams())
-    if (x.league() == message.league())
+    if (is_team_of(now, x, message.league()))
       *reply.add_teams() = names_of(x);
   return decision<event>{}.answer_with(reply);
 }

@@ -76,6 +76,7 @@ TeamEntry adopted_entry(const TeamManagerState& state, const TeamAdopt& message)
   entry.set_stadium(belongings.stadium());
   entry.set_relegated(false);
   entry.clear_listed();
+  entry.clear_guest();
   if (!belongings.squad().empty())
     entry.set_players(static_cast<uint32_t>(belongings.squad_size()));
   for (const auto& alias : belongings.aliases()) {

@@ -2,6 +2,7 @@
 
 #include "actors/revisions.hpp"
 #include "actors/team_manager/divisions.hpp"
+#include "actors/team_manager/entered_cups.hpp"
 #include "actors/team_manager/league_reservations.hpp"
 #include "actors/team_manager/team_phrases.hpp"
 #include "league/team_names.hpp"
@@ -42,7 +43,7 @@ bool plays_in(const TeamEntry& x, const std::string& league) {
 tl::expected<const TeamEntry*, refusal> find_in(const state& now, const std::string& league,
                                                 const std::string& team) {
   const auto* known = find_team(now, team);
-  if (known && known->league() == league)
+  if (known && is_team_of(now, *known, league))
     return known;
   if (known && !known->relegated())
     return refuse(
@@ -124,10 +125,12 @@ std::optional<phrase> check_team_key(const std::string& key) {
   return check_key(field_names::team_key, key);
 }
 
+/// A cup has its own limit on teams.
 std::optional<refusal> check_room(const state& now, const std::string& league,
-                                  const std::string& key) {
+                                  const std::string& key, bool is_cup) {
   auto current = std::ranges::count_if(now.teams(), [&](auto& x) { return plays_in(x, league); });
-  if (current < max_league_teams && (find_team(now, key) || now.teams_size() < max_known_teams))
+  if ((current < max_league_teams || is_cup)
+      && (find_team(now, key) || now.teams_size() < max_known_teams))
     return std::nullopt;
   return refusal{
     INVALID_ARGUMENT,
@@ -149,8 +152,11 @@ std::optional<refusal> check_new_team(const state& now, const TeamCreate& messag
         message.has_balance() ? check_amount(opening_balance, message.balance()) : std::nullopt})
     if (wrong)
       return refusal{INVALID_ARGUMENT, *wrong};
-  if (const auto* known = find_team(now, key);
-      known && !known->relegated() && known->listed().empty())
+  // A guest may join a division, but a division's team cannot become a guest.
+  const auto is_cup = latest_cup(now, message.league()) != nullptr;
+  const auto is_taken
+    = [is_cup](const TeamEntry& x) { return x.guest() == is_cup ? x.listed().empty() : is_cup; };
+  if (const auto* known = find_team(now, key); known && !known->relegated() && is_taken(*known))
     return refusal{ALREADY_EXISTS,
                    phrase("team.key-taken",
                           "{team} in {division, division} already have the key \"{key}\". Choose a "
@@ -158,7 +164,7 @@ std::optional<refusal> check_new_team(const state& now, const TeamCreate& messag
                           {{"team", known->name()}, {"division", known->league()}, {"key", key}})};
   if (const auto* known = find_name(now, message.name()); known && known->team() != key)
     return name_taken_by(*known);
-  return check_room(now, message.league(), key);
+  return check_room(now, message.league(), key, is_cup);
 }
 
 // -- messages -------------------------------------------------------------------------------------
@@ -176,22 +182,38 @@ InfoTeamCreated created_message(const TeamCreate& message, const std::string& ke
   return info;
 }
 
+/// Whether a fixture list changes the registration of a team that the league knows.
+bool is_entered_again(const TeamEntry& team, const InfoFixtureListGenerated& message) {
+  if (team.guest())
+    return team.relegated() || !message.rules().cup();
+  if (team.relegated())
+    return team.left_after() < message.season();
+  // It was created under the cup's key before the cup existed.
+  return message.rules().cup() && team.league() == message.league() && team.listed().empty();
+}
+
 /// The entry of a team that a fixture list names, if that says something new. A name that another
 /// team has, and a key that team.create would refuse, are left to people.
 std::optional<TeamEntry> listed_team(const state& now, const InfoFixtureListGenerated& message) {
   const auto* known = find_team(now, message.team());
-  if (known && (!known->relegated() || known->left_after() >= message.season()))
+  const auto is_cup = message.rules().cup();
+  if (known && !is_entered_again(*known, message))
     return std::nullopt;
   const auto* namesake = find_name(now, message.name());
-  if (check_team_key(message.team()) || check_room(now, message.league(), message.team())
+  if (check_team_key(message.team()) || check_room(now, message.league(), message.team(), is_cup)
       || (namesake && namesake != known))
     return std::nullopt;
   auto result = known ? *known : TeamEntry{};
   result.set_team(message.team());
   result.set_league(message.league());
   result.set_relegated(false);
+  result.set_guest(is_cup);
   if (known) {
     result.set_revision(known->revision() + 1);
+    if (known->guest() && known->relegated())
+      result.set_name(message.name());
+    if (known->guest() && !known->listed().empty())
+      result.set_listed(message.season());
   } else {
     result.set_name(message.name());
     result.set_listed(message.season());
@@ -199,9 +221,24 @@ std::optional<TeamEntry> listed_team(const state& now, const InfoFixtureListGene
   return result;
 }
 
-InfoTeamUpdated updated_message(const TeamEntry& x, const std::string& season) {
+/// Records and publishes an entry that leaves the team's squad and money as they are.
+void enter_team(TeamEntry entry, decision<event>& result) {
+  InfoTeamCreated info;
+  info.set_league(entry.league());
+  info.set_team(entry.team());
+  info.set_name(entry.name());
+  info.set_short_name(entry.short_name());
+  info.set_stadium(entry.stadium());
+  info.set_revision(entry.revision());
+  event fact;
+  *fact.mutable_entered() = std::move(entry);
+  result.send(std::move(info)).record(std::move(fact));
+}
+
+InfoTeamUpdated updated_message(const TeamEntry& x, const std::string& league,
+                                const std::string& season) {
   InfoTeamUpdated result;
-  result.set_league(x.league());
+  result.set_league(league);
   result.set_team(x.team());
   result.set_name(x.name());
   result.set_short_name(x.short_name());
@@ -238,6 +275,14 @@ decided<event> moved_team(const TeamEntry& team, const Message& message) {
 /// Moves a team and publishes it.
 template <class Info, class Message>
 decided<event> move_team(const state& now, const Message& message) {
+  const auto* moving = find_team(now, message.team());
+  const auto leaves_cup
+    = moving && moving->league() != message.league() && is_team_of(now, *moving, message.league());
+  if (leaves_cup
+      || (latest_cup(now, message.to_league()) && season_of(now, message.to_league()).empty()))
+    return refuse(INVALID_ARGUMENT,
+                  phrase("team.move-in-cup", "Teams are not promoted or relegated in a cup. Change "
+                                             "the cup's teams, or withdraw the team from it."));
   auto known = message.may_be_unknown() ? find_in(now, message.league(), message.team())
                                         : find_member(now, message.league(), message.team());
   if (message.may_be_unknown()) {
@@ -310,6 +355,83 @@ InfoSeasonSucceeded succeeded_by(const std::string& league, const std::string& s
   return result;
 }
 
+state state_after(state now, const decision<event>& made) {
+  for (const auto& fact : made.events)
+    team_manager::apply(now, fact);
+  return now;
+}
+
+// -- cups -----------------------------------------------------------------------------------------
+
+/// A team that its competition no longer lists stays as a guest if it has entered a cup.
+void release_team(const TeamEntry& team, const EnteredCup* cup, const std::string& season,
+                  decision<event>& result) {
+  if (cup) {
+    auto guest = team;
+    guest.set_league(cup->league());
+    guest.set_guest(true);
+    return enter_team(std::move(guest), result);
+  }
+  TeamRelegate leaves;
+  leaves.set_league(team.league());
+  leaves.set_season(season);
+  leaves.set_team(team.team());
+  add_move<InfoTeamRelegated>(team, leaves, result);
+}
+
+/// Releases the guests under a cup's key that no cup with this key lists any more. One that
+/// team.create has registered stays as long as the key has a cup.
+void release_guests(const state& now, const std::string& key, const std::string& season,
+                    decision<event>& result) {
+  for (const auto& team : now.teams()) {
+    if (!team.guest() || !plays_in(team, key))
+      continue;
+    const auto* cup = latest_cup_of(now, team.team());
+    const auto stays = cup ? cup->league() == key : team.listed().empty() && latest_cup(now, key);
+    if (!stays)
+      release_team(team, cup, season, result);
+  }
+}
+
+/// A cup sends its teams in order, so its list is complete with the last one.
+decision<event> enter_cup(const state& now, const InfoFixtureListGenerated& message) {
+  decision<event> result;
+  const auto* before = find_cup(now, message.league(), message.season());
+  const auto index = static_cast<int>(message.index());
+  if (!before || before->teams_size() != static_cast<int>(message.teams())
+      || index >= before->teams_size() || before->teams(index) != message.team()) {
+    event fact;
+    auto& entered = *fact.mutable_cup_entered();
+    entered.set_league(message.league());
+    entered.set_season(message.season());
+    entered.set_team(message.team());
+    entered.set_index(message.index());
+    entered.set_teams(message.teams());
+    result.record(std::move(fact));
+  }
+  if (auto entry = listed_team(now, message))
+    enter_team(std::move(*entry), result);
+  if (message.index() + 1 < message.teams())
+    return result;
+  const auto after = state_after(now, result);
+  release_guests(after, message.league(), message.season(), result);
+  link_desks(after, message.season(), result);
+  link_previous_season(after, *find_cup(after, message.league(), message.season()), result);
+  return result;
+}
+
+decision<event> remove_cup(const state& now, const EnteredCup& cup) {
+  decision<event> result;
+  event fact;
+  fact.mutable_cup_removed()->set_league(cup.league());
+  fact.mutable_cup_removed()->set_season(cup.season());
+  result.record(std::move(fact));
+  const auto after = state_after(now, result);
+  release_guests(after, cup.league(), cup.season(), result);
+  unlink_desk(after, cup.league(), cup.season(), result);
+  return result;
+}
+
 event resized(const std::string& team, int32_t change) {
   event fact;
   fact.mutable_resized()->set_team(team);
@@ -334,6 +456,7 @@ decided<event> team_manager::decide(const state& now, const TeamCreate& given, c
   entry.set_short_name(message.short_name());
   entry.set_stadium(message.stadium());
   entry.set_league(message.league());
+  entry.set_guest(latest_cup(now, message.league()) != nullptr);
   const auto* before = find_team(now, key);
   entry.set_players(message.squad().empty() && before
                       ? before->players()
@@ -377,7 +500,11 @@ decided<event> team_manager::decide(const state& now, const TeamUpdate& message,
     return tl::unexpected{name_taken_by(*other)};
   decision<event> result;
   result.answer_with(reference_to(entry))
-    .send(updated_message(entry, season_of(now, entry.league())));
+    .send(updated_message(entry, entry.league(), season_of(now, entry.league())));
+  if (entry.name() != (*known)->name())
+    for (const auto* cup : current_cups(now))
+      if (has_entered(*cup, entry.team()))
+        result.send(updated_message(entry, cup->league(), cup->season()));
   return std::move(result.record(std::move(fact)));
 }
 
@@ -395,12 +522,16 @@ decided<event> team_manager::decide(const state& now, const TeamPromote& message
 decided<event> team_manager::decide(const state& now, const TeamList& message, const header&) {
   Teams reply;
   reply.set_league(message.league());
-  reply.set_season(season_of(now, message.league()));
+  const auto* cup = latest_cup(now, message.league());
+  reply.set_season(cup ? cup->season() : season_of(now, message.league()));
   if (now.has_rules())
     *reply.mutable_rules() = now.rules();
   for (auto& x : now.teams())
-    if (x.league() == message.league()) {
-      auto& reference = *(x.relegated() ? reply.add_former() : reply.add_teams());
+    if (is_team_of(now, x, message.league())) {
+      const auto is_former
+        = cup ? !has_entered(*cup, x.team()) && (x.relegated() || !x.listed().empty())
+              : x.relegated();
+      auto& reference = *(is_former ? reply.add_former() : reply.add_teams());
       reference = reference_to(x);
       reference.set_players(x.players());
     }
@@ -410,8 +541,17 @@ decided<event> team_manager::decide(const state& now, const TeamList& message, c
   return decision<event>{}.answer_with(reply);
 }
 
+decided<event> team_manager::decide(const state& now, const EnteredCupList&, const header&) {
+  EnteredCups reply;
+  for (const auto* cup : current_cups(now))
+    *reply.add_cups() = *cup;
+  return decision<event>{}.answer_with(reply);
+}
+
 decided<event> team_manager::decide(const state& now, const InfoFixtureListGenerated& message,
                                     const header& head) {
+  if (message.rules().cup())
+    return enter_cup(now, message);
   decision<event> result;
   if (auto before = season_of(now, message.league()); before != message.season()) {
     event fact;
@@ -421,19 +561,11 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
       result.send(succeeded_by(message.league(), before, message.season()));
     configure_new_season(now, message.league(), message.season(), result);
     result.record(std::move(fact));
+    if (!now.cups().empty())
+      link_desks(state_after(now, result), message.season(), result);
   }
-  if (auto entry = listed_team(now, message)) {
-    InfoTeamCreated info;
-    info.set_league(entry->league());
-    info.set_team(entry->team());
-    info.set_name(entry->name());
-    info.set_short_name(entry->short_name());
-    info.set_stadium(entry->stadium());
-    info.set_revision(entry->revision());
-    event fact;
-    *fact.mutable_entered() = std::move(*entry);
-    result.send(std::move(info)).record(std::move(fact));
-  }
+  if (auto entry = listed_team(now, message))
+    enter_team(std::move(*entry), result);
   return result;
 }
 
@@ -443,15 +575,12 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
   const auto& league = message.removed_from();
   if (league.empty())
     return result;
-  // Nothing but the list that is gone ever named them.
+  if (const auto* cup = find_cup(now, league, message.season()))
+    return remove_cup(now, *cup);
+  // No other division's list ever named them.
   for (auto& x : now.teams())
-    if (plays_in(x, league) && x.listed() == message.season()) {
-      TeamRelegate leaves;
-      leaves.set_league(league);
-      leaves.set_season(message.season());
-      leaves.set_team(x.team());
-      add_move<InfoTeamRelegated>(x, leaves, result);
-    }
+    if (plays_in(x, league) && x.listed() == message.season())
+      release_team(x, latest_cup_of(now, x.team()), message.season(), result);
   const auto before = now.earlier_seasons().find(league);
   const auto has_earlier = before != now.earlier_seasons().end();
   const auto is_played = season_of(now, league) == message.season();
@@ -462,7 +591,10 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
   fact.mutable_season_removed()->set_season(message.season());
   if (is_played && has_earlier)
     result.send(succeeded_by(league, before->second, {}));
-  return std::move(result.record(std::move(fact)));
+  result.record(std::move(fact));
+  if (std::ranges::count(now.cups(), message.season(), &EnteredCup::season) > 0)
+    unlink_desk(state_after(now, result), league, message.season(), result);
+  return result;
 }
 
 decided<event> team_manager::decide(const state& now, const LeagueConfigure& message,
@@ -608,10 +740,18 @@ void team_manager::apply(state& now, const event& fact) {
       auto& entry = entry_of(fact.moved().team());
       entry.set_relegated(fact.moved().to_league().empty());
       entry.set_left_after(fact.moved().season());
-      if (!fact.moved().to_league().empty())
+      if (!fact.moved().to_league().empty()) {
         entry.set_league(fact.moved().to_league());
+        entry.clear_guest();
+      }
       break;
     }
+    case event::kCupEntered:
+      store_cup_entry(fact.cup_entered(), now);
+      break;
+    case event::kCupRemoved:
+      forget_cup(fact.cup_removed(), now);
+      break;
     case event::kSeasonOpened: {
       const auto& [league, season]
         = std::tie(fact.season_opened().league(), fact.season_opened().season());

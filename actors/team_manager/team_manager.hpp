@@ -4,6 +4,7 @@
 
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_manager.pb.h"
+#include "messages/cup_links.hpp"
 #include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
@@ -33,7 +34,7 @@ struct team_manager {
                    LeagueUpdate, LeagueGet, PlayerAdd, PlayerUpdate, PlayerDelete, SquadChanged,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
-                   CarriedTeamList, TeamSurvey, DivisionConfigure>;
+                   CarriedTeamList, TeamSurvey, DivisionConfigure, EnteredCupList>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -52,6 +53,8 @@ struct team_manager {
   static decided<event> decide(const state&, const TeamPromote&, const header&);
 
   static decided<event> decide(const state&, const TeamList&, const header&);
+
+  static decided<event> decide(const state&, const EnteredCupList&, const header&);
 
   /// Reserves the key of a new league. Refuses the key of a league that exists or that another
   /// attempt has reserved.
@@ -81,11 +84,12 @@ struct team_manager {
 
   /// Takes notice of the season that is being played, and tells the one before it. A team that the
   /// pyramid does not know, or that had left it, is one of the league from now on; team.create may
-  /// still say more about it.
+  /// still say more about it. A cup's list leaves known teams in their divisions, and registers the
+  /// others as guests.
   static decided<event> decide(const state&, const InfoFixtureListGenerated&, const header&);
 
   /// A season was removed: the one before it is that of the league again, and teams that only its
-  /// list named leave.
+  /// list named leave. So do the guests that only a removed cup named.
   static decided<event> decide(const state&, const InfoSeasonChanged&, const header&);
 
   /// Gives a team other names, by which files are understood. No two teams have the same one.
