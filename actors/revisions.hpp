@@ -38,8 +38,10 @@ uint32_t suspensions_revision(const State& desk) {
   State part;
   *part.mutable_suspensions() = desk.suspensions();
   // These follow from results, and are not a change of the decision.
-  for (auto& suspension : *part.mutable_suspensions())
+  for (auto& suspension : *part.mutable_suspensions()) {
     suspension.clear_already_played();
+    suspension.clear_played_elsewhere();
+  }
   return content_revision(part);
 }
 

@@ -23,6 +23,12 @@ tl::expected<const DeskMatch*, refusal> find_match_of(const MatchDeskState& now,
 /// An account is not the referee of the match with this number.
 phrase not_appointed(const std::string& account, uint32_t number);
 
+/// The settings that apply until the league changes them. For a cup, those of its division.
+DeskRules default_rules(const MatchDeskState& now);
+
+/// `rules` with the settings that `changes` has. A fine is replaced as a whole.
+DeskRules changed_rules(DeskRules rules, const DeskRules& changes);
+
 /// The rules of a desk, with what holds when nobody has said anything.
 DeskRules rules_of(const MatchDeskState& now);
 

@@ -1,5 +1,5 @@
-// Disciplinary points for cards, which the fair-play tie-break compares.
-#include "actors/match_desk/match_desk.hpp"
+#include "actors/match_desk/fair_play.hpp"
+
 #include "messages/match_rules.hpp"
 #include "messages/tables.hpp"
 
@@ -37,15 +37,12 @@ std::map<std::string, uint32_t> disciplinary_points(const MatchDeskState& now) {
 
 } // namespace
 
-void match_desk::add_consequences(const state& before, decision<event>& made) {
-  const auto matters = [&before](const event& x) {
-    return x.told().fair_play() || (before.fair_play() && (x.has_sheet() || x.has_told()));
-  };
-  if (std::ranges::none_of(made.events, matters))
-    return;
-  auto after = before;
-  for (auto& fact : made.events)
-    apply(after, fact);
+bool may_change_fair_play(const MatchDeskState& desk, const MatchDeskEvent& event) {
+  return event.told().fair_play() || (desk.fair_play() && (event.has_sheet() || event.has_told()));
+}
+
+void update_fair_play(const MatchDeskState& before, const MatchDeskState& after,
+                      decision<MatchDeskEvent>& made) {
   const auto points = disciplinary_points(after);
   if (!after.fair_play() || (before.fair_play() && points == disciplinary_points(before)))
     return;

@@ -3,17 +3,20 @@
 #include "actors/calendar.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_line_ups.hpp"
+#include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
-#include "actors/match_desk/suspensions.hpp"
+#include "actors/match_desk/eligibility.hpp"
+#include "actors/match_desk/fair_play.hpp"
+#include "actors/match_desk/next_season.hpp"
 #include "actors/match_values.hpp"
 #include "actors/revisions.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/team_manager/squad_rules.hpp"
-#include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
+#include <google/protobuf/util/message_differencer.h>
+
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace touchline::actors {
@@ -104,6 +107,7 @@ void take_news(const DeskNews& x, state& now) {
     now.clear_consents();
     now.clear_shootouts();
     now.clear_fair_play();
+    now.clear_tie_rules();
     return;
   }
   now.set_known(true);
@@ -111,6 +115,8 @@ void take_news(const DeskNews& x, state& now) {
     now.set_shootouts(x.shootouts());
   if (x.has_fair_play())
     now.set_fair_play(x.fair_play());
+  if (!x.tie_rules().empty())
+    *now.mutable_tie_rules() = x.tie_rules();
   for (auto& fixture : x.fixtures()) {
     while (now.matches_size() < static_cast<int>(fixture.number()))
       now.add_matches();
@@ -146,13 +152,18 @@ void take_consent(const Consent& x, state& now) {
     *all.Add() = x;
 }
 
-/// What a league says takes the place of what it said before, a fine as a whole.
-DeskRules changed_rules(DeskRules rules, const DeskRules& said) {
-  if (said.has_yellow_card_fine())
-    rules.clear_yellow_card_fine();
-  if (said.has_red_card_fine())
-    rules.clear_red_card_fine();
-  rules.MergeFrom(said);
+/// A cup stores only the settings that differ from its division's, so that it follows the others.
+DeskRules rules_to_store(const state& now, DeskRules rules) {
+  if (!own_cup(now))
+    return rules;
+  const auto followed = default_rules(now);
+  const auto* fields = DeskRules::descriptor();
+  google::protobuf::util::MessageDifferencer differencer;
+  differencer.set_message_field_comparison(google::protobuf::util::MessageDifferencer::EQUIVALENT);
+  for (int i = 0; i < fields->field_count(); ++i)
+    if (const auto* field = fields->field(i);
+        differencer.CompareWithFields(rules, followed, {field}, {field}))
+      DeskRules::GetReflection()->ClearField(&rules, field);
   return rules;
 }
 
@@ -162,6 +173,9 @@ std::optional<phrase> check_rules(const DeskRules& rules) {
                   "The wait for the second club's report can be at most {most} hours. Enter 0 to "
                   "always require both reports.",
                   {{"most", max_one_report_hours}});
+  if (!SuspensionScope_IsValid(rules.suspension_scope()))
+    return phrase("sheet.unknown-suspension-scope",
+                  "Choose which competitions suspensions apply to.");
   static constexpr field_name fine_amount{"sheet.fine-amount", "The fine"};
   for (const auto* fine : {&rules.yellow_card_fine(), &rules.red_card_fine()})
     if (auto wrong = fine->minor_units() == 0 ? std::nullopt : check_amount(fine_amount, *fine))
@@ -173,46 +187,16 @@ std::optional<phrase> check_rules(const DeskRules& rules) {
   return std::nullopt;
 }
 
-/// The next season begins with the rules of this one, and with what is left of suspensions.
-void bequeath(const DeskNews& news, const state& now, decision<event>& result) {
-  if (!now.has_rules())
-    return;
-  DeskUpdate lasting;
-  lasting.set_league(news.has_succession() ? news.succession().next_league() : news.league());
-  lasting.set_season(news.next_season());
-  *lasting.mutable_rules() = now.rules();
-  if (!lasting.league().empty())
-    result.send(std::move(lasting));
-  std::map<std::pair<std::string, std::string>, PlayerSuspend> left;
-  for (auto& x : suspensions_of(now)) {
-    // A suspension follows its team into another division.
-    const auto& moves = news.succession().teams();
-    const auto move = std::ranges::find(moves, x.team(), &Succession::Team::team);
-    const auto& league = move == moves.end() ? news.league() : move->to_league();
-    if (x.left() == 0 || league.empty())
-      continue;
-    auto& message = left[{x.team(), x.player().empty() ? x.name() : x.player()}];
-    message.set_league(league);
-    message.set_season(news.next_season());
-    message.set_team(move == moves.end() ? x.team() : move->to_team());
-    // Players of a joined league get new keys, so only the name identifies them.
-    if (pyramid_of(league) == pyramid_of(news.league()))
-      message.set_player(x.player());
-    message.set_name(x.name());
-    message.set_matches(message.matches() + x.left());
-    message.set_reason(x.reason());
-  }
-  for (auto& [who, message] : left)
-    result.send(std::move(message));
-}
-
 /// What leagues keep besides results, if they want to. Players are the business of their club, and
 /// what a referee writes is that of the league.
 void add_sheets(const state& now, const std::string& team, Desk& reply) {
-  const auto suspended = suspensions_of(now);
-  for (auto& x : suspended)
-    if (x.left() > 0 && (team.empty() || x.team() == team))
+  const eligibility judge{now};
+  for (const auto& ban : judge.suspensions().bans())
+    if (const auto& x = ban.suspension; x.left() > 0 && (team.empty() || x.team() == team))
       *reply.add_suspensions() = x;
+  for (const auto& [player, tied] : judge.cup_tied())
+    if (tied.team() != team)
+      *reply.add_cup_tied() = tied;
   for (auto& match : now.matches()) {
     if (!team.empty() && !plays_in(match.fixture(), team))
       continue;
@@ -226,7 +210,7 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
       }
     }
     for (auto away : {false, true}) {
-      auto line_up = line_up_of(now, suspended, match, away);
+      auto line_up = judge.line_up(match, away);
       const auto is_wanted
         = team.empty()
             ? std::ranges::any_of(line_up.players(), [](auto& x) { return !x.barred().empty(); })
@@ -236,8 +220,11 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
     }
   }
   for (auto& x : now.registrations())
-    if (team.empty() ? x.state() == WANTED : x.team() == team)
+    if (team.empty() && x.state() == WANTED)
       *reply.add_registrations() = x;
+  if (!team.empty())
+    for (auto& x : registrations_for(now, team))
+      *reply.add_registrations() = std::move(x);
 }
 
 /// Takes the place of what was decided about the same player and the same match before.
@@ -264,6 +251,8 @@ void take_registration(const Registration& x, state& now) {
 
 void take_players(const event::Lined& x, DeskMatch& match) {
   *(x.away() ? match.mutable_away_players() : match.mutable_home_players()) = x.players();
+  if (match.fixture().stage() > 0 && match.fixture().has_score())
+    match.set_took_place(true);
 }
 
 } // namespace
@@ -323,6 +312,7 @@ decided<event> match_desk::decide(const state& now, const DeskUpdate& message, c
   if (auto wrong = check_rules(rules))
     return refuse(INVALID_ARGUMENT, *wrong);
   result.answer_with(rules);
+  rules = rules_to_store(now, std::move(rules));
   if (now.has_rules() && rules.SerializeAsString() == now.rules().SerializeAsString())
     return result;
   if (is_inherited)
@@ -369,8 +359,8 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
                           no_such_season(message.league(), message.season()));
     return result;
   }
-  if (!message.next_season().empty())
-    bequeath(message, next, result);
+  if (!message.next_season().empty() && next.tie_rules().empty())
+    carry_over_division(next, message, result);
   // Both clubs may have said the same of a match that has changed a little since.
   for (auto& fixture : message.fixtures()) {
     const auto place = static_cast<int>(fixture.number()) - 1;
@@ -384,6 +374,20 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
   }
   answer_waiting(now, std::move(next), result);
   return result;
+}
+
+void match_desk::add_consequences(const state& before, decision<event>& made) {
+  const auto matters = [&before](const event& x) {
+    return may_change_fair_play(before, x) || x.has_linked()
+           || (before.has_link() && may_change_shared_record(x));
+  };
+  if (std::ranges::none_of(made.events, matters))
+    return;
+  auto after = before;
+  for (auto& fact : made.events)
+    apply(after, fact);
+  update_fair_play(before, after, made);
+  share_changes(before, after, made);
 }
 
 void match_desk::apply(state& now, const event& fact) {
@@ -440,6 +444,16 @@ void match_desk::apply(state& now, const event& fact) {
       break;
     case event::kRegistered:
       take_registration(fact.registered(), now);
+      break;
+    case event::kLinked:
+      if (fact.linked().cups().empty())
+        now.clear_link();
+      else
+        *now.mutable_link() = fact.linked();
+      break;
+    case event::kShared:
+      store_shared(fact.shared(), now);
+      drop_outdated_exemptions(now);
       break;
     case event::kRuled:
       *now.mutable_rules() = fact.ruled();

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
+#include "messages/cup_links.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/match_sheets.hpp"
 #include "messages/runtime/operations.hpp"
@@ -42,7 +43,8 @@ struct match_desk {
   using messages
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
-                   RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed>;
+                   RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed,
+                   DeskLink, DeskShare>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -63,9 +65,8 @@ struct match_desk {
 
   static decided<event> decide(const state&, const DeskGet&, const header&);
 
-  /// Takes these players in the place of those that the club named before. Who is suspended or not
-  /// registered is named in the answer, and to the league; or the line-up is refused, if the league
-  /// wants that.
+  /// Takes these players in the place of those that the club named before. Ineligible players are
+  /// flagged in the answer and to the league, or the line-up is refused if the league wants that.
   static decided<event> decide(const state&, const LineUpReport&, const header&);
 
   /// Takes the cards of a match in the place of those before, and fines the clubs for them. A score
@@ -91,10 +92,14 @@ struct match_desk {
   /// season gets the rules of this one.
   static decided<event> decide(const state&, const DeskNews&, const header&);
 
+  /// Stores which desks this one shares its records with, and what one of them has shared.
+  static decided<event> decide(const state&, const DeskLink&, const header&);
+  static decided<event> decide(const state&, const DeskShare&, const header&);
+
   /// One report has become enough.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);
 
-  /// Sends the teams' disciplinary points when they change, if the table needs them.
+  /// Sends changes on: disciplinary points to the table, and records to the linked desks.
   static void add_consequences(const state& before, decision<event>& made);
 
   static void apply(state&, const event&);

@@ -2,8 +2,8 @@
 // no rights but about matches that it was asked for.
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_reports.hpp"
+#include "actors/match_desk/eligibility.hpp"
 #include "actors/match_desk/match_desk.hpp"
-#include "actors/match_desk/suspensions.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -67,12 +67,7 @@ decided<event> match_desk::decide(const state& now, const RefereeAnswer& message
 
 decided<event> match_desk::decide(const state& now, const RefereeGet& message, const header&) {
   RefereeMatches reply;
-  // A referee learns that a player is suspended, but not why.
-  auto suspended = suspensions_of(now);
-  for (auto& x : suspended) {
-    x.clear_reason();
-    x.clear_phrase();
-  }
+  const eligibility judge{now, eligibility::reader::referee};
   reply.set_cards(rules_of(now).cards());
   for (auto& match : now.matches()) {
     const auto& asked = match.appointment();
@@ -83,7 +78,7 @@ decided<event> match_desk::decide(const state& now, const RefereeGet& message, c
     if (match.has_sheet())
       *reply.add_sheets() = match.sheet();
     for (auto away : {false, true})
-      if (auto line_up = line_up_of(now, suspended, match, away); !line_up.players().empty())
+      if (auto line_up = judge.line_up(match, away); !line_up.players().empty())
         *reply.add_line_ups() = std::move(line_up);
   }
   return decision<event>{}.answer_with(reply);

@@ -3,6 +3,7 @@
 
 #include "actors/calendar.hpp"
 #include "actors/match_desk/desk_commands.hpp"
+#include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/scorers.hpp"
 #include "actors/season_rules.hpp"
@@ -35,6 +36,11 @@ std::optional<phrase> check_due(const Fixture& x, int64_t time_ms) {
   if (x.state() == VOID)
     return phrase("report.match-void", "{match} is void, so you cannot report a result.",
                   {{"match", match_phrase(x)}});
+  if (x.date().empty() && x.stage() > 0)
+    return phrase(
+      "report.tie-without-date",
+      "{match} does not have a date yet. You can report the result once the league has set one.",
+      {{"match", match_phrase(x)}});
   if (x.date().empty())
     return phrase(
       "report.match-postponed",
@@ -100,6 +106,13 @@ google::protobuf::RepeatedPtrField<Goal> scorers_of(const DeskMatch& match, cons
   return result;
 }
 
+/// An award or an annulment does not say whether the match was played first.
+bool has_taken_place(const Fixture& match, bool had_taken_place) {
+  if (match.state() == ABANDONED || (match.has_score() && match.score().award() == BY_GOALS))
+    return true;
+  return had_taken_place && (match.has_score() || match.state() == VOID);
+}
+
 /// Line-ups and fines stay with their teams. A score that was reported the other way round is
 /// dropped.
 void reverse_sides(DeskMatch& match) {
@@ -143,7 +156,9 @@ phrase not_appointed(const std::string& account, uint32_t number) {
                 {{"account", excerpt(account)}, {"number", number}});
 }
 
-DeskRules rules_of(const state& now) {
+DeskRules default_rules(const state& now) {
+  if (const auto* followed = followed_rules(now))
+    return *followed;
   DeskRules result;
   result.set_one_report_hours(usual_one_report_hours);
   result.set_line_ups(false);
@@ -153,8 +168,20 @@ DeskRules rules_of(const state& now) {
   result.set_refuse_barred(false);
   result.set_registration(false);
   result.set_referees(false);
-  result.MergeFrom(now.rules());
   return result;
+}
+
+DeskRules changed_rules(DeskRules rules, const DeskRules& changes) {
+  if (changes.has_yellow_card_fine())
+    rules.clear_yellow_card_fine();
+  if (changes.has_red_card_fine())
+    rules.clear_red_card_fine();
+  rules.MergeFrom(changes);
+  return rules;
+}
+
+DeskRules rules_of(const state& now) {
+  return changed_rules(default_rules(now), now.rules());
 }
 
 bool is_in_question(const DeskMatch& match) {
@@ -253,6 +280,8 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
   if (now.home() == before.away() && now.away() == before.home())
     reverse_sides(match);
   *match.mutable_fixture() = now;
+  if (now.stage() > 0)
+    match.set_took_place(has_taken_place(now, match.took_place()));
   match.clear_settling();
   match.clear_problem();
   match.clear_phrase();

@@ -3,9 +3,10 @@
 #include "actors/calendar.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_line_ups.hpp"
+#include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
+#include "actors/match_desk/eligibility.hpp"
 #include "actors/match_desk/match_desk.hpp"
-#include "actors/match_desk/suspensions.hpp"
 #include "actors/revisions.hpp"
 #include "actors/season_phrases.hpp"
 #include "messages/field_names.hpp"
@@ -134,9 +135,8 @@ bool is_referee(const DeskMatch& match, const std::string& account) {
 
 Registrations registrations_of(const state& now, const std::string& team) {
   Registrations result;
-  for (auto& x : now.registrations())
-    if (x.team() == team)
-      *result.add_registrations() = x;
+  for (auto& x : registrations_for(now, team))
+    *result.add_registrations() = std::move(x);
   return result;
 }
 
@@ -222,7 +222,7 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
   auto next = now;
   apply(next, fact);
   const auto& match = next.matches(static_cast<int>(message.number()) - 1);
-  const auto reply = line_up_of(next, suspensions_of(next), match, lined.away());
+  const auto reply = eligibility{next}.line_up(match, lined.away());
   if (rules.refuse_barred())
     for (auto& x : reply.players())
       if (!x.barred().empty())
@@ -334,12 +334,13 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   made.set_matches(message.matches());
   made.set_left(message.matches());
   made.set_reason(message.reason());
+  made.set_this_competition_only(message.this_competition_only());
   made.set_date(message.number() > 0
                   ? now.matches(static_cast<int>(message.number()) - 1).fixture().date()
                   : day_of(head.time_ms));
   // During an upgrade a command that needs the exemption is refused, instead of recorded wrongly.
   if (message.number() == 0 && (head.allows(3) || !is_inherited))
-    exempt_played_matches(now, made);
+    discipline{now}.exempt_played_matches(made);
   decision<event> result;
   result.answer_with(made);
   return std::move(result.record(std::move(fact)));
@@ -357,14 +358,15 @@ decided<event> match_desk::decide(const state& now, const PlayerRegister& messag
                          "Player registration is switched off in this division. An administrator "
                          "can switch it on under \"Match reports, cards and referees\"{hint, api}.",
                          {{"hint", " (rules.registration=true)"}}));
+  const auto existing = registrations_for(now, message.team());
   std::vector<Registration> wanted;
   for (auto& x : message.players()) {
     if (auto wrong = check_key(field_names::player_key, x.player()))
       return refuse(INVALID_ARGUMENT, *wrong);
     if (auto wrong = check_name(field_names::player_name, x.name()))
       return refuse(INVALID_ARGUMENT, *wrong);
-    const auto* known = find_registration(now, message.team(), x.player());
-    if (known && known->state() != REJECTED)
+    const auto known = std::ranges::find(existing, x.player(), &Registration::player);
+    if (known != existing.end() && known->state() != REJECTED)
       continue;
     auto& made = wanted.emplace_back();
     made.set_team(message.team());

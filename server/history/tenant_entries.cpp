@@ -471,6 +471,7 @@ DeskRules comparable_desk_rules(DeskRules rules) {
   for (auto* fine : {rules.mutable_yellow_card_fine(), rules.mutable_red_card_fine()})
     if (fine->minor_units() == 0)
       fine->Clear();
+  rules.set_suspension_scope(rules.suspension_scope());
   return rules;
 }
 
@@ -502,6 +503,9 @@ void read_desk_history(history_log& log, const std::string& division) {
   actors::MatchDeskState state;
   std::map<std::string, history_value> suspensions;
   stream.read<actors::MatchDeskEvent>([&](const actors::MatchDeskEvent& event) {
+    // A cup's settings follow its division's.
+    if (event.has_linked() || event.has_shared())
+      actors::match_desk::apply(state, event);
     if (!event.has_ruled() && !event.has_suspended())
       return;
     const auto rules = history_copy(actors::rules_of(state));
@@ -531,6 +535,8 @@ void read_desk_history(history_log& log, const std::string& division) {
         rules.mutable_yellow_card_fine();
       if (state.rules().has_red_card_fine())
         rules.mutable_red_card_fine();
+      if (actors::rules_of(state).has_suspension_scope())
+        rules.set_suspension_scope(rules.suspension_scope());
       return offer(entry, command, content_revision(actors::rules_of(state)));
     }
     const auto& after = history_as<Suspension>(fact.after);
@@ -545,6 +551,7 @@ void read_desk_history(history_log& log, const std::string& division) {
     command.set_number(after.number());
     command.set_matches(before.matches());
     command.set_reason(before.reason());
+    command.set_this_competition_only(before.this_competition_only());
     if (after.number() == 0 && before.matches() > 0)
       confirm_undo_with(entry,
                         phrase("history.confirm-suspension",
