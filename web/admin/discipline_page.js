@@ -1,4 +1,4 @@
-// Deductions, awarded matches, suspensions, fines, withdrawals and mergers, across all divisions.
+// Deductions, awarded matches, suspensions, fines, withdrawals and mergers, across all competitions.
 import { a, Component, div, el, li, p, strong, ul } from '../components/elements.js';
 import { card, empty, heading, instead } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
@@ -20,7 +20,7 @@ import {
 import { action, confirmation, openAfterSave, problem } from './forms.js';
 import { HistoryEntry, readHistory } from './history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from './league_matches.js';
-import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { texts } from './texts/discipline.js';
 
 /** By the name of their texts. */
@@ -46,6 +46,19 @@ const playingTeams = divisions =>
       .map(({ team, name }) => ({ id: idOf(division, team), team, name, division }))
       .sort((x, y) => x.name.localeCompare(y.name))
   );
+
+const hasGroups = division => division.entry.list.cup?.format.rounds.some(x => x.groups);
+
+/**
+ * The teams that a form offers. A cup's walkovers and withdrawals are entered on the cup's page,
+ * which shows their consequences.
+ */
+function teamsFor(form, competitions) {
+  const all = playingTeams(competitions);
+  const isFirst = x => all.find(y => y.team === x.team) === x;
+  const inCups = { suspension: () => true, points: x => hasGroups(x.division), fine: isFirst };
+  return all.filter(x => !x.division.isCup || inCups[form]?.(x));
+}
 
 const row = (title, detail, button) =>
   li({}, div({ class: 'grow' }, strong({}, title), p({ class: 'quiet' }, detail)), button);
@@ -103,7 +116,9 @@ export class DisciplinePage extends Component {
 
   suspensionRows(division, place) {
     const words = texts.suspension;
-    return (deskOf(division.where)?.suspensions ?? []).map(x =>
+    // One from another competition is listed there.
+    const incurredHere = (deskOf(division.where)?.suspensions ?? []).filter(x => !x.league);
+    return incurredHere.map(x =>
       row(
         words.line(x.name, division.names.get(x.team) ?? x.team),
         line(words.left(x.left, x.matches), phraseText(x.phrase, x.reason), place),
@@ -123,7 +138,7 @@ export class DisciplinePage extends Component {
         match.score &&
         !isByGoals(match.score) &&
         match.cause !== 'TEAM_WITHDREW' &&
-        countsInTable(match, rulesOf(division))
+        (match.tie > 0 || countsInTable(match, rulesOf(division)))
     );
     const fines = (readHistory(where, { kinds: 'FINE' }).data?.entries ?? []).filter(
       x => x.state !== 'UNDONE' && !x.undoes
@@ -143,7 +158,7 @@ export class DisciplinePage extends Component {
           rulesOf(division).withdrawn.map(x =>
             row(
               division.names.get(x.team),
-              line(texts.withdrawal.line(x.results_stand), x.reason, dateOf(x), place)
+              line(!division.isCup && texts.withdrawal.line(x.results_stand), x.reason, dateOf(x), place)
             )
           )
         )
@@ -168,7 +183,7 @@ export class DisciplinePage extends Component {
     const season = readLeagueSeason(where);
     const missing = instead(season, texts.theLeague);
     if (missing) return div({ class: 'middle' }, heading(texts.title), missing);
-    const divisions = divisionsOf(season.data).filter(x => x.fixtures.length > 0);
+    const divisions = competitionsOf(season.data).filter(x => x.isCup || x.fixtures.length > 0);
     return div(
       { class: 'middle' },
       heading(texts.title),
@@ -180,7 +195,7 @@ export class DisciplinePage extends Component {
             el(forms[form], {
               key,
               preset,
-              teams: playingTeams(divisions),
+              teams: teamsFor(form, divisions),
               names: divisions.flatMap(x => [...x.names.values()]),
               done: sentence =>
                 this.setState({ form: openAfterSave(this.state.form, form), saved: sentence }),

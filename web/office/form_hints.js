@@ -16,7 +16,8 @@ const order = words(`
   to_team new_shirt_number score shootout_home shootout_away award abandoned win draw loss points tie_breaks matches number
   amount amount_per_season fee date time start end from to stadium squad_min squad_max windows
   time_zone one_report_hours referees line_ups registration refuse_barred cards yellow_cards
-  red_card_matches yellow_card_fine red_card_fine teams contact mail promoted play_offs relegated`);
+  red_card_matches suspension_scope yellow_card_fine red_card_fine
+  teams contact mail promoted play_offs relegated`);
 
 const placeOf = ({ name }) =>
   order.includes(name) ? order.indexOf(name) : order.length + Number(name === 'reason');

@@ -24,9 +24,11 @@ import { pairOf } from './matches.js';
 const isSame = (x, y) => (x.player ? x.player === y.player : x.name === y.name);
 
 /** Why a player may not play in the next match of the club; empty when nothing is against it. */
-function against(desk, team, x) {
+function against({ desk, team, names }, x) {
   const ban = desk.suspensions.find(y => y.team === team && y.left > 0 && isSame(x, y));
   if (ban) return texts.lineUp.suspended(ban.left, phraseText(ban.phrase, ban.reason));
+  const tied = desk.cup_tied?.find(y => y.player === x.player);
+  if (tied) return texts.lineUp.cupTied(names.get(tied.team) ?? tied.team);
   const isRegistered = desk.registrations.some(
     y => y.player === x.player && y.state === 'REGISTERED'
   );
@@ -85,7 +87,9 @@ export class LineUpCard extends Component {
         ...squad.map(x => {
           // Of a match that was played, what was against it then.
           const then = lined.find(y => y.player === x.player);
-          const why = match.score ? phraseText(then?.phrase, then?.barred) : against(desk, team, x);
+          const why = match.score
+            ? phraseText(then?.phrase, then?.barred)
+            : against(this.props, x);
           return label(
             { class: 'check', key: x.player },
             input({

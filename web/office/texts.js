@@ -171,6 +171,7 @@ export const texts = translated('office', {
     noSquad: 'Your squad has no players yet. Register them under Squad.',
     suspended: (left, reason) =>
       `suspended for ${many(left, 'match', 'matches')}${reason ? ': ' + reason : ''}`,
+    cupTied: team => `cup-tied: has played for ${team}`,
     notRegistered: 'not registered',
     save: count => `Save line-up (${count})`,
     register: 'Player registrations',
@@ -433,7 +434,7 @@ export const texts = translated('office', {
     'fixture.update': { title: 'Edit a match' },
     'desk.update': {
       title: 'Match reports, cards and referees',
-      help: 'Choose whether this division uses line-ups, cards, player registration and referee appointments.'
+      help: 'Choose whether this division uses line-ups, cards, player registration and referee appointments. A cup follows its teams’ division unless you change these for the cup.'
     },
     'result.create': { title: 'Enter a result' },
     'result.correct': { title: 'Correct a result' },
@@ -580,6 +581,7 @@ export const texts = translated('office', {
     red_card_fine: 'Fine for a red card',
     red_card_matches: 'Suspension for a red card, in matches',
     referees: 'The league appoints referees',
+    suspension_scope: 'Suspensions apply',
     refuse_barred: 'Reject line-ups that include an ineligible player',
     registration: 'The league must approve players before they play',
     relegated: 'Teams relegated',
@@ -620,6 +622,9 @@ export const texts = translated('office', {
 
 
   choices: {
+    ALL_COMPETITIONS: 'In all competitions',
+    RED_CARDS_IN_ALL: 'Red cards in all competitions, yellow cards in each separately',
+    EACH_COMPETITION: 'In each competition separately',
     AS_IT_STANDS: 'As it stands',
     ON_POINTS_PER_GAME: 'On points per game',
     WITHOUT_RESULT: 'No final table: nobody goes up or down',

@@ -181,6 +181,7 @@ export const office = {
     title: 'Aufstellung',
     noSquad: 'Ihr Kader hat noch keine Spieler. Melden Sie sie unter „Kader“ an.',
     suspended: (left, reason) => `für ${matches(left)} gesperrt${reason ? ': ' + reason : ''}`,
+    cupTied: team => `im Pokal festgespielt: für ${team} eingesetzt`,
     notRegistered: 'nicht angemeldet',
     save: count => `Aufstellung speichern (${count})`,
     register: 'Spieleranmeldungen',
@@ -442,7 +443,7 @@ export const office = {
     'fixture.update': { title: 'Spiel bearbeiten' },
     'desk.update': {
       title: 'Spielberichte, Karten und Schiedsrichter',
-      help: 'Legen Sie fest, ob diese Staffel Aufstellungen, Karten, Spieleranmeldungen und Schiedsrichteransetzungen verwendet.'
+      help: 'Legen Sie fest, ob diese Staffel Aufstellungen, Karten, Spieleranmeldungen und Schiedsrichteransetzungen verwendet. Ein Pokal übernimmt diese Optionen von der Staffel seiner Mannschaften, solange Sie sie für ihn nicht ändern.'
     },
     'result.create': { title: 'Ergebnis eintragen' },
     'result.correct': { title: 'Ergebnis korrigieren' },
@@ -588,6 +589,7 @@ export const office = {
     red_card_fine: 'Geldstrafe für eine Rote Karte',
     red_card_matches: 'Sperre nach einer Roten Karte, in Spielen',
     referees: 'Die Liga setzt Schiedsrichter an',
+    suspension_scope: 'Sperren gelten',
     refuse_barred: 'Aufstellungen mit nicht spielberechtigten Spielern ablehnen',
     registration: 'Die Liga muss Spieler vor ihrem Einsatz freigeben',
     relegated: 'Anzahl der Absteiger',
@@ -629,6 +631,9 @@ export const office = {
   },
 
   choices: {
+    ALL_COMPETITIONS: 'In allen Wettbewerben',
+    RED_CARDS_IN_ALL: 'Rote Karten in allen Wettbewerben, Gelbe Karten je Wettbewerb',
+    EACH_COMPETITION: 'Je Wettbewerb getrennt',
     AS_IT_STANDS: 'Nach aktuellem Stand',
     ON_POINTS_PER_GAME: 'Nach Punkten pro Spiel (Quotientenregel)',
     WITHOUT_RESULT: 'Keine Abschlusstabelle: kein Auf- und Abstieg',
