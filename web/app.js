@@ -28,7 +28,7 @@ import {
   setStreaming,
   startReading
 } from './components/data.js';
-import { leagueChanged, leagueEntry } from './league_data.js';
+import { isCup, leagueChanged, leagueEntry, readCup } from './league_data.js';
 import { Picker } from './league_picker.js';
 import { EventStream } from './components/events.js';
 import { accountIcon, Banner, Guard, oncePerFrame } from './components/frame.js';
@@ -70,6 +70,13 @@ const leaguePages = {
   player: later(() => import('./player_page.js').then(x => x.PlayerPage)),
   seasons: later(() => import('./seasons_page.js').then(x => x.SeasonsPage))
 };
+const CupPage = later(async () => {
+  const pages = await import('./cup/pages.js');
+  await pages.cupStyle;
+  return pages.CupPage;
+});
+/** The pages that are the same for a cup as for a division. */
+const sharedPages = ['match', 'scorers', 'team', 'player', 'seasons'];
 const AccountPage = later(() => import('./account_page.js').then(x => x.AccountPage));
 const AdminPage = adminPart('AdminPage');
 const ClusterPage = later(() =>
@@ -84,6 +91,7 @@ const entryOf = { team: 'table', seasons: 'table', match: 'fixtures', player: 's
 
 const drawings = {
   table: ['M4 6h16', 'M4 12h16', 'M4 18h10'],
+  bracket: ['M3 5h5v6H3', 'M8 8h5v8H8', 'M3 13h5v6H3', 'M13 12h8'],
   fixtures: ['M5 5h14v15H5z', 'M5 10h14', 'M9 3v4', 'M15 3v4'],
   forecast: ['M4 19h16', 'M6 16c3 0 3-9 6-9s3 9 6 9'],
   positions: ['M4 19V5', 'M4 19h16', 'M7 15l4-5 4 3 5-7'],
@@ -178,6 +186,24 @@ const publicEntries = (own, site) =>
     short: ''
   }));
 
+/** A cup's navigation, from a division's. The bracket is at the table's address. */
+function cupEntries(entries, cup) {
+  const { frame } = texts;
+  const hasGroups = cup?.format.rounds.some(x => x.groups?.count > 0);
+  const hasRoom = entries.length < 6 || !hasGroups;
+  const changes = {
+    table: { drawing: drawings.bracket, words: frame.bracket, short: '' },
+    fixtures: cup?.format.tournament && { words: frame.schedule },
+    forecast: hasRoom && { room: '' }
+  };
+  const groups = { page: 'groups', room: '', drawing: drawings.table, words: frame.groups, short: '' };
+  const isPublic = entries.some(x => x.page === 'positions');
+  return entries
+    .filter(x => x.page !== 'positions')
+    .map(x => ({ ...x, ...changes[x.page] }))
+    .flatMap(x => (x.page === 'table' && hasGroups && isPublic ? [x, groups] : [x]));
+}
+
 function Live() {
   const { frame } = texts;
   const [kind, words, whole] =
@@ -246,7 +272,7 @@ const aloud = { words: '', at: 0, results: 0, key: '' };
 function listen(where) {
   const known = read(leaguePath(where) + 'table');
   const now = known.data;
-  if (!now) return;
+  if (!now?.rows.length || isCup(where)) return;
   const key = where.league + '/' + where.season;
   if (aloud.key !== key) {
     Object.assign(aloud, { key, results: now.results, at: Date.now(), words: '' });
@@ -319,6 +345,17 @@ function FirstSteps() {
   );
 }
 
+/** The page at a competition's address; undefined until it is known whether that is a cup. */
+function competitionPage(where) {
+  const own = leaguePages[where.page] ?? TablePage;
+  if (sharedPages.includes(where.page)) return own;
+  const cup = isCup(where);
+  if (cup !== undefined) return cup ? CupPage : own;
+  // A division's table does not wait for the list of leagues. All of a cup's rows have a group.
+  const rows = read(leaguePath(where) + 'table').data?.rows;
+  return rows?.some(x => !x.group) ? own : undefined;
+}
+
 function Page({ where, leagues, office, site }) {
   const words = texts.frame;
   if (isOfOffice(where)) {
@@ -358,7 +395,7 @@ function Page({ where, leagues, office, site }) {
       empty(words.nowhere, words.nowhereHelp, a({ class: 'button', href: '/' }, words.toTable))
     );
   if (where.area === 'league' && where.season)
-    return el(leaguePages[where.page] ?? TablePage, {
+    return el(competitionPage(where) ?? loading, {
       where,
       site,
       key: [where.league, where.season, where.page, where.page === 'team' && where.rest[0]].join(
@@ -387,11 +424,13 @@ function Page({ where, leagues, office, site }) {
 function start(leagues, league, home) {
   if (home && !league) return replace(toLeague(home, home.page));
   const played = leagues.filter(x => x.seasons.length);
+  const isWanted = x => !league || x.pyramid === league;
   // An address may name a whole league, or the key that a division had before it joined one.
   const first =
     played.find(x => x.former_keys?.includes(league)) ??
     played.find(x => x.league === league) ??
-    played.find(x => !league || x.pyramid === league);
+    played.find(x => !x.cup && isWanted(x)) ??
+    played.find(isWanted);
   return first && replace(to('league', first.league, first.seasons.at(-1), 'table'));
 }
 
@@ -433,7 +472,8 @@ function App() {
         ? ''
         : followed
   );
-  const entries = office && isOfficial ? office.adminEntries : publicEntries(own, site);
+  const usual = office && isOfficial ? office.adminEntries : publicEntries(own, site);
+  const entries = lastLeague && isCup(lastLeague) ? cupEntries(usual, readCup(lastLeague).data) : usual;
   const markedIn = kind => {
     if (where.area !== 'league') return '';
     if (office && isOfficial) return office.adminEntryOf(where.page, kind === 'bottom');

@@ -1,18 +1,21 @@
 // The table, or the next matches, within somebody else's web site: /embed/LEAGUE/table and
 // /embed/LEAGUE/fixtures, with ?team=KEY for those of one team. What one clicks opens beside it.
+// A cup has /embed/CUP/bracket in place of the table, and /embed/CUP/groups.
 import { a, div, el, h2, p, render, ul } from './components/elements.js';
 import { begin, read, startReading } from './components/data.js';
 import { oncePerFrame } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
+import { roundOfMatch } from './cup/cup_words.js';
+import { leagueEntry, readCup } from './league_data.js';
 import { leagueTable } from './league_table.js';
 import { wear } from './look.js';
-import { byDay, comingLine, matchLine } from './match_list.js';
+import { byDay, matchLine } from './match_list.js';
 import { isScheduled } from './match_rules.js';
 import { instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
 import './phrase_rules.js';
 import { translations } from './texts/translations.js';
-import { withoutSeason } from './words.js';
+import { dayOfSeason, withoutSeason } from './words.js';
 
 offerLanguages(translations);
 
@@ -28,7 +31,7 @@ const isDark = () =>
 
 const leagueOf = `/v1/leagues/${encodeURIComponent(league)}/`;
 
-function Matches({ where }) {
+function Matches({ where, cup }) {
   const source = read(leaguePath(where) + 'fixtures');
   const missing = instead(source, texts.fixtures.theFixtures, 4);
   if (missing) return missing;
@@ -42,18 +45,20 @@ function Matches({ where }) {
     .filter(x => x.score)
     .slice(-listed)
     .reverse();
-  const part = (title, list, line) =>
+  const noteOf = x =>
+    [cup && roundOfMatch(cup, x), !x.score && dayOfSeason(x.date)].filter(Boolean).join(' · ');
+  const part = (title, list) =>
     list.length > 0 && [
       h2({ key: title }, title),
       ul(
         { key: title + 's', class: 'matches' },
-        ...list.map(x => line(where, names, x))
+        ...list.map(x => matchLine(where, names, x, noteOf(x)))
       )
     ];
   return div(
     { class: 'inset' },
-    part(texts.table.next, coming, comingLine),
-    part(texts.table.latest, played, matchLine)
+    part(texts.table.next, coming),
+    part(texts.table.latest, played)
   );
 }
 
@@ -72,23 +77,53 @@ function Table({ where }) {
   );
 }
 
+/** @type {typeof import('./cup/embedded_views.js') | undefined} */
+let cupViews;
+/** @type {Promise<void> | undefined} */
+let cupViewsLoading;
+
+/** Loads the style sheet too, which a division does not need. */
+async function loadCupViews() {
+  const views = await import('./cup/embedded_views.js');
+  await views.cupStyle;
+  cupViews = views;
+  draw();
+}
+
+function Cup({ where }) {
+  cupViewsLoading ??= loadCupViews();
+  const source = readCup(where);
+  const missing = instead(cupViews ? source : {}, texts.cup.theCup, 10);
+  if (missing) return missing;
+  const cup = source.data;
+  if (what === 'fixtures' && !cup.format.tournament) return el(Matches, { where, cup });
+  return el(cupViews.CupView, { cup, view: what, team: query.get('team') });
+}
+
+const titled = (where, name, content) =>
+  div(
+    { class: 'card flush' },
+    p(
+      { class: 'embedded-title' },
+      a({ href: toLeague(where, 'table') }, `${withoutSeason(name)} ${where.season}`)
+    ),
+    el(content, { where })
+  );
+
 function Embedded() {
   startReading();
   wear(read(leagueOf + 'site').data, isDark());
+  const leagues = read('/v1/leagues');
+  if (!leagues.data && !leagues.problem) return instead(leagues, texts.frame.thePage, 6);
+  const entry = leagueEntry(league);
+  if (entry?.cup) return titled({ league, season: entry.seasons.at(-1) }, entry.name, Cup);
   // The season that is being played, without a word from whoever put the line into his page.
   const teams = read(leagueOf + 'teams');
   const missing = instead(teams, texts.frame.thePage, 6);
   if (missing) return missing;
   const where = { league, season: teams.data.season };
   const name = read(leaguePath(where) + 'table').data?.league_name ?? '';
-  return div(
-    { class: 'card flush' },
-    p(
-      { class: 'embedded-title' },
-      a({ href: toLeague(where, 'table') }, `${withoutSeason(name)} ${where.season}`)
-    ),
-    el(what === 'fixtures' ? Matches : Table, { where })
-  );
+  return titled(where, name, what === 'fixtures' ? Matches : Table);
 }
 
 const root = document.getElementById('app');

@@ -19,6 +19,7 @@ import { texts } from './components/language.js';
 import { divisionHeading } from './division_heading.js';
 import { readGrounds, venueText } from './grounds.js';
 import { byDay, matchLine, roundsOf } from './match_list.js';
+import { isSuperseded } from './match_rules.js';
 import { empty, icon, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
 import { PageTools } from './page_tools.js';
@@ -26,10 +27,20 @@ import { go, leaguePath, toLeague } from './route.js';
 import { navLink } from './components/address.js';
 import { day, month } from './words.js';
 
-/** The round that is being played: the last one that has begun. */
-function currentRound(rounds) {
-  const begun = rounds.findLastIndex(x => x.fixtures.some(y => y.score));
-  return Math.max(0, begun);
+/**
+ * @typedef {object} Rounds
+ * @property {{name: string, words: string, fixtures: any[]}[]} all `name` is for the address.
+ * @property {number} current The round that is being played.
+ */
+
+/**
+ * A division's current round is the last one that has begun.
+ * @returns {Rounds}
+ */
+function roundsOfDivision(fixtures) {
+  const all = roundsOf(fixtures).map(x => ({ ...x, words: texts.round(x.name) }));
+  const begun = all.findLastIndex(x => x.fixtures.some(y => y.score));
+  return { all, current: Math.max(0, begun) };
 }
 
 /**
@@ -46,7 +57,7 @@ const monthsOf = fixtures =>
   [...new Set(fixtures.map(x => x.date.slice(0, 7)).filter(Boolean))].sort();
 
 /** @returns {View} */
-function viewOf(where, { fixtures, teams }) {
+function viewOf(where, { fixtures, teams }, roundsIn) {
   const all = toLeague(where, 'fixtures');
   const query = name => key => `${all}?${name}=${encodeURIComponent(key)}`;
   if (where.query.has('all'))
@@ -82,9 +93,8 @@ function viewOf(where, { fixtures, teams }) {
       address: query('month')
     };
   }
-  const rounds = roundsOf(fixtures);
+  const { all: rounds, current: present } = roundsIn(fixtures);
   const chosen = rounds.findIndex(x => x.name === where.rest[0]);
-  const present = currentRound(rounds);
   const at = chosen < 0 ? present : chosen;
   const words = texts.fixtures;
   return {
@@ -93,7 +103,7 @@ function viewOf(where, { fixtures, teams }) {
     choices: rounds.map(x => ({
       key: x.name,
       words:
-        texts.round(x.name) +
+        x.words +
         (x.fixtures.every(y => y.score)
           ? ''
           : x.fixtures.some(y => y.score)
@@ -139,16 +149,23 @@ function Chooser({ view, where }) {
   );
 }
 
-export function FixturesPage({ where }) {
+/**
+ * @param {{where: any, roundsIn?: (fixtures: any[]) => Rounds, roundNote?: Function}} properties
+ *   A cup has its own rounds, and `roundNote` names a match's round in a kind of view.
+ */
+export function FixturesPage({ where, roundsIn = roundsOfDivision, roundNote }) {
   const words = texts.fixtures;
   const source = read(leaguePath(where) + 'fixtures');
   const missing = instead(source, words.theFixtures, 10);
   if (missing) return div({}, divisionHeading(where, words.title), missing);
-  if (!source.data.fixtures.length)
+  const fixtures = source.data.fixtures.filter(x => !isSuperseded(x));
+  if (!fixtures.length)
     return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp));
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
   const groundOf = readGrounds(where);
-  const view = viewOf(where, source.data);
+  const view = viewOf(where, { ...source.data, fixtures }, roundsIn);
+  const noteOf = x =>
+    [roundNote?.(x, view.kind), venueText(x, groundOf(x))].filter(Boolean).join(' · ');
   const played = view.fixtures.filter(x => x.score).length;
   const days = new Map();
   for (const x of [...view.fixtures].sort(byDay)) days.set(x.date, [...(days.get(x.date) ?? []), x]);
@@ -180,7 +197,7 @@ export function FixturesPage({ where }) {
             section(
               { class: 'card', key: date, 'aria-label': date ? day(date) : words.noDay },
               h2({ class: 'day' }, date ? day(date) : words.noDay),
-              ul({ class: 'matches' }, ...list.map(x => matchLine(where, names, x, venueText(x, groundOf(x)))))
+              ul({ class: 'matches' }, ...list.map(x => matchLine(where, names, x, noteOf(x))))
             )
           )
         )

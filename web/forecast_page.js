@@ -26,6 +26,7 @@ import {
   tr,
   ul
 } from './components/elements.js';
+import { heat, percent } from './chances.js';
 import { Chart, colourOf } from './components/chart.js';
 import { read, refresh } from './components/data.js';
 import { divisionHeading } from './division_heading.js';
@@ -36,16 +37,6 @@ import { leaguePath, toLeague } from './route.js';
 import { day, versus } from './words.js';
 import { number } from './components/formats.js';
 
-/** "34 %"; 0 and 1 only when arithmetic says so. */
-const percent = x =>
-  x < 0.001
-    ? texts.forecast.percent('<' + number(0.1))
-    : x > 0.999
-      ? texts.forecast.percent('>' + number(99.9))
-      : texts.forecast.percent(
-          x < 0.01 || x > 0.99 ? number(Math.round(1000 * x) / 10) : Math.round(100 * x)
-        );
-
 const scores = { home: '1-0', draw: '1-1', away: '0-1' };
 const tones = [1, 2, 3, 4, 5, 6, 7, 8];
 /** Points of the chart at most: each of them is a forecast of its own. */
@@ -54,9 +45,6 @@ const mostSteps = 12;
 /** Proved is what needs no chance. */
 const chanceText = ({ probability, proved }) =>
   proved ? texts.forecast.proved[proved] : percent(probability);
-
-/** 0 to 10, by which the style sheet colours a chance. */
-const heat = x => 'heat-' + Math.round(10 * Math.sqrt(x));
 
 /** The forecast knows only the matches that are on the list, and a split adds more. */
 function awaitsSplit(where) {

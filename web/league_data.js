@@ -1,6 +1,7 @@
 // Which league a division belongs to, and keeping its data fresh: the event stream says when to
 // request it again.
 import { invalidate, read, refresh, setPathRules } from './components/data.js';
+import { leaguePath } from './route.js';
 
 /** @param {string} url */
 const isOfLeague = url => url.startsWith('/v1/leagues') || url.startsWith('/v1/pyramids/');
@@ -42,6 +43,20 @@ export const pyramidOf = league => league.replace(/(.)\.\d+$/u, '$1');
 /** A division's entry in /v1/leagues; undefined while that is loading. */
 export const leagueEntry = league => read('/v1/leagues').data?.leagues.find(x => x.league === league);
 
+/** Whether a competition is a cup; undefined while that is loading. */
+export function isCup(where) {
+  const entry = leagueEntry(where.league);
+  if (entry) return Boolean(entry.cup);
+  const list = read('/v1/leagues');
+  if (!list.data && !list.problem) return undefined;
+  // The list may be cut short, or older than the cup.
+  const { data, problem } = read(leaguePath(where) + 'fixtures');
+  return data || problem ? Boolean(data?.rules?.cup) : undefined;
+}
+
+/** A cup's bracket, as `read` gives it. */
+export const readCup = where => read(leaguePath(where) + 'cup');
+
 /** The key of the league that a division belongs to now, which it may have joined. */
 export const pyramidFor = where => leagueEntry(where.league)?.pyramid || pyramidOf(where.league);
 
@@ -57,11 +72,14 @@ export const pyramidPath = where => `/v1/pyramids/${encodeURIComponent(pyramidFo
 export const teamId = (pyramid, division, team) =>
   pyramidOf(division) === pyramid ? team : `${pyramidOf(division)}/${team}`;
 
-/** The entries in /v1/leagues of all divisions of the same league. */
-export const divisionEntries = where =>
+/** The entries in /v1/leagues of all divisions and cups of the same league. */
+export const competitionEntries = where =>
   (read('/v1/leagues').data?.leagues ?? []).filter(
     x => (x.pyramid || pyramidOf(x.league)) === pyramidFor(where)
   );
+
+/** The same without the cups. */
+export const divisionEntries = where => competitionEntries(where).filter(x => !x.cup);
 
 /** Whether the league has started a season after this one. */
 export const hasLaterSeason = where =>

@@ -3,9 +3,9 @@ import { a, classes, li, span } from './components/elements.js';
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
-import { hasShootout, isByGoals, isStruck } from './match_rules.js';
+import { isByGoals, isStruck, isSuperseded, isUnarranged } from './match_rules.js';
 import { leaguePath, toLeague } from './route.js';
-import { dayOfSeason, outcome, shortName } from './words.js';
+import { dayOfSeason, scoreNote, shortName, winnerOf } from './words.js';
 
 /** A match that is to come, with its day. */
 export const comingLine = (where, names, x) => matchLine(where, names, x, dayOfSeason(x.date));
@@ -16,8 +16,9 @@ export const stateOf = (where, x) => {
   const rules = read(leaguePath(where) + 'fixtures').data?.rules;
   if (score && rules && isStruck(x, rules)) return texts.match.struck;
   if (score && !isByGoals(score)) return texts.match.awarded;
-  if (score && hasShootout(score))
-    return texts.match.penalties(score.shootout_home, score.shootout_away);
+  if (score && scoreNote(score)) return scoreNote(score);
+  if (isUnarranged(x)) return texts.match.unarranged;
+  if (isSuperseded(x)) return texts.match.superseded;
   return texts.match.states[x.state] ?? '';
 };
 
@@ -43,7 +44,7 @@ export function matchLine(where, names, x, note = '') {
       { class: isHome ? 'home' : 'away' },
       crest(team, names.get(team) ?? team, 22),
       span(
-        { class: classes('side', x.score && outcome(x.score, isHome) === 'W' && 'winner') },
+        { class: classes('side', winnerOf(x) === (isHome ? 'home' : 'away') && 'winner') },
         span({ class: 'long' }, names.get(team) ?? team),
         span({ class: 'short' }, shortName(names.get(team) ?? team))
       )

@@ -2,12 +2,15 @@
 import { a, div, el, h2, li, p, section, span, strong, ul } from './components/elements.js';
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
+import { placeInCup, roundOfMatch, teamName, verdictText } from './cup/cup_words.js';
 import { readGrounds, venueText } from './grounds.js';
 import { adminPart, loadedOffice } from './lazy.js';
+import { readCup } from './league_data.js';
 import { byDay, matchLine, stateOf } from './match_list.js';
 import { crest, formMarks } from './league_pieces.js';
 import { empty, heading, instead } from './components/pieces.js';
 import { reasonOf } from './match_reason.js';
+import { isSuperseded, isUnarranged } from './match_rules.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { positionOf, tiedWith } from './table_positions.js';
@@ -56,6 +59,23 @@ function Side({ where, team, names, table, forms }) {
   );
 }
 
+/** The outcome of a cup match's tie, where the match's own score does not show it. */
+function tieNote(cup, match) {
+  const { tie } = placeInCup(cup, match);
+  if (!tie?.winner || tie.matches.length < 2 || isSuperseded(match)) return '';
+  return [texts.cup.wonBy(teamName(cup, tie.winner)), verdictText(tie)].filter(Boolean).join(' · ');
+}
+
+const cupNotes = (cup, match) => [
+  tieNote(cup, match) && p({ class: 'match-note' }, tieNote(cup, match)),
+  p(
+    { class: 'match-note' },
+    match.group > 0
+      ? a({ class: 'more', href: toLeague(cup, 'groups') }, texts.cup.seeGroups)
+      : a({ class: 'more', href: toLeague(cup, 'table') }, texts.cup.seeBracket)
+  )
+];
+
 export function MatchPage({ where }) {
   const words = texts.match;
   const source = read(leaguePath(where) + 'fixtures');
@@ -64,7 +84,9 @@ export function MatchPage({ where }) {
   const { fixtures, teams } = source.data;
   const match = fixtures.find(x => String(x.number) === where.rest[0]);
   if (!match) return div({}, heading(words.title), empty(words.none, words.noneHelp));
-  const table = read(leaguePath(where) + 'table').data;
+  const cup = match.stage > 0 && readCup(where).data;
+  const roundOf = x => (x.stage > 0 ? cup && roundOfMatch(cup, x) : x.round && texts.round(x.round));
+  const table = match.tie > 0 ? undefined : read(leaguePath(where) + 'table').data;
   const stats = read(leaguePath(where) + 'stats').data;
   const known = match.score && read(`${leaguePath(where)}goals?number=${match.number}`).data;
   const goals = known?.matches[0]?.goals ?? [];
@@ -77,7 +99,9 @@ export function MatchPage({ where }) {
     .filter(
       x => x !== match && [x.home, x.away].sort().join() === [match.home, match.away].sort().join()
     )
+    .filter(x => !isSuperseded(x))
     .sort(byDay);
+  const otherNote = x => [x.stage > 0 && roundOf(x), x.date && day(x.date)].filter(Boolean).join(' · ');
   const side = team => el(Side, { where, team, names, table, forms });
   const { home, away } = match.score ?? {};
   const ground = readGrounds(where)(match);
@@ -91,9 +115,10 @@ export function MatchPage({ where }) {
       p(
         { class: 'match-note' },
         [
-          match.date ? day(match.date) : texts.fixtures.noDay,
+          match.date ? day(match.date) : !isUnarranged(match) && texts.fixtures.noDay,
           match.time,
-          match.round && texts.round(match.round),
+          cup && cup.league_name,
+          roundOf(match),
           match.decider && words.decider
         ]
           .filter(Boolean)
@@ -112,8 +137,10 @@ export function MatchPage({ where }) {
         p(
           { class: 'match-note' },
           strong({}, stateOf(where, match)),
-          match.reason && span({ class: 'quiet' }, ` ${reasonOf(match, source.data)}`)
-        )
+          (match.reason || isSuperseded(match)) &&
+            span({ class: 'quiet' }, ` ${reasonOf(match, source.data)}`)
+        ),
+      cup && cupNotes(cup, match)
     ),
     office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),
     goals.length > 0 &&
@@ -140,7 +167,7 @@ export function MatchPage({ where }) {
       section(
         { class: 'card', 'aria-label': words.others },
         h2({}, words.others),
-        ul({ class: 'matches' }, ...others.map(x => matchLine(where, names, x, x.date && day(x.date))))
+        ul({ class: 'matches' }, ...others.map(x => matchLine(where, names, x, otherNote(x))))
       )
   );
 }

@@ -11,27 +11,35 @@ import { tiedWith } from './table_positions.js';
 /** Seasons that are read at a time: each is a table of its own. */
 const atATime = 12;
 
-const row = (league, season, isNewest) => {
-  const where = { league, season };
-  const path = leaguePath(where) + 'table';
-  const table = (isNewest ? read : readOnce)(path).data;
-  const first = table?.results > 0 && table.rows[0];
-  const leaders = first ? tiedWith(table, first) : [];
+/** The teams at the top of a division's table, and what that makes them. */
+function leadersOf(table) {
   const words = texts.seasons;
+  const first = table?.results > 0 && table.rows[0];
+  if (!first) return { teams: [], title: '' };
+  const teams = tiedWith(table, first);
+  const title = teams.length > 1 ? words.tied : table.complete ? words.champion : words.leads;
+  return { teams, title: `${title} · ${words.points(first.points)}` };
+}
+
+const winnersOf = cup => ({
+  teams: cup?.teams.filter(x => x.team === cup.winner) ?? [],
+  title: texts.cup.honours.winner
+});
+
+const row = (league, season, isNewest, isCup) => {
+  const path = leaguePath({ league, season }) + (isCup ? 'cup' : 'table');
+  const { teams, title } = (isCup ? winnersOf : leadersOf)((isNewest ? read : readOnce)(path).data);
   return li(
     { key: season },
     a(
       { class: 'season-line', href: to('league', league, season, 'table') },
       strong({ class: 'season-name' }, season),
-      leaders.length === 1 && crest(first.team, first.name, 30),
-      first &&
+      teams.length === 1 && crest(teams[0].team, teams[0].name, 30),
+      teams.length > 0 &&
         span(
           { class: 'grow' },
-          strong({}, leaders.map(x => x.name).join(', ')),
-          span(
-            { class: 'quiet reference' },
-            `${leaders.length > 1 ? words.tied : table.complete ? words.champion : words.leads} · ${words.points(first.points)}`
-          )
+          strong({}, teams.map(x => x.name).join(', ')),
+          span({ class: 'quiet reference' }, title)
         )
     )
   );
@@ -56,7 +64,7 @@ export class SeasonsPage extends Component {
         { class: 'card' },
         ul(
           { class: 'plain' },
-          ...seasons.slice(0, shown).map((x, i) => row(where.league, x, i === 0))
+          ...seasons.slice(0, shown).map((x, i) => row(where.league, x, i === 0, own?.cup))
         )
       ),
       seasons.length > shown &&

@@ -24,24 +24,30 @@ import {
 } from './components/elements.js';
 import { Chart, colourOf } from './components/chart.js';
 import { read } from './components/data.js';
+import { roundOfMatch } from './cup/cup_words.js';
+import { progressOf } from './cup/progress.js';
 import { EmbedHelp } from './embed_help.js';
 import { divisionName } from './division_heading.js';
 import { texts } from './components/language.js';
 import { loadedOffice } from './lazy.js';
-import { teamNames } from './match_list.js';
-import { isOpen, isStruck } from './match_rules.js';
+import { isCup } from './league_data.js';
+import { stateOf, teamNames } from './match_list.js';
+import { isByGoals, isOpen, isStruck } from './match_rules.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { navLink } from './components/address.js';
 import { crest, formMarks } from './league_pieces.js';
 import { empty, instead, tile } from './components/pieces.js';
 import { positionOf, ranking, tiedWith } from './table_positions.js';
-import { birthday, day, dayOfSeason, money, outcome, signed } from './words.js';
+import { cupsOf, divisionOf, matchesOf } from './team_competitions.js';
+import { birthday, day, dayOfSeason, money, outcome, scoreNote, signed } from './words.js';
 import { number } from './components/formats.js';
 
 const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
 
 // -- results --------------------------------------------------------------------------------------
+
+const listed = 6;
 
 const extremes = ({ positions }) =>
   texts.team.extremes(Math.min(...positions), Math.max(...positions));
@@ -74,54 +80,75 @@ function sparkOptions(rounds, total, count) {
   };
 }
 
-/** Of the fixture list: the fixtures that the team itself knows have no results. */
-function Results({ where, team, names, positions }) {
-  const source = read(leaguePath(where) + 'fixtures');
+/** A match from a team's point of view. */
+function ownMatch(team, { match, where, list, cup }) {
   const words = texts.team;
-  const missing = instead(source, texts.fixtures.theFixtures, 8);
+  const { score } = match;
+  const isHome = match.home === team;
+  const other = isHome ? match.away : match.home;
+  const name = list.teams.find(x => x.team === other)?.name ?? other;
+  const isCounted = score && !isStruck(match, list.rules ?? {});
+  const what = isCounted ? outcome(score, isHome) : null;
+  const venue = isHome ? words.home : words.guest;
+  const ownScore = score && (isHome ? score : reversed(score));
+  const cupNote =
+    cup &&
+    [
+      `${cup.league_name}: ${roundOfMatch(cup, match)}`,
+      score ? (isByGoals(score) ? scoreNote(ownScore) : texts.match.awarded) : stateOf(where, match)
+    ]
+      .filter(Boolean)
+      .join(' · ');
+  return li(
+    { key: `${where.league}/${match.number}`, class: classes('own-match', what) },
+    span(
+      { class: 'when' },
+      span({ class: 'date' }, match.date ? dayOfSeason(match.date) : ''),
+      !cup && span({ class: 'round' }, texts.round(match.round))
+    ),
+    span(
+      { class: 'venue', title: venue[1] },
+      span({ 'aria-hidden': 'true' }, venue[0]),
+      unseen(venue[2])
+    ),
+    a(
+      { href: toLeague(where, 'match', String(match.number)) },
+      crest(other, name, 20),
+      span({}, name)
+    ),
+    what
+      ? span(
+          { class: 'own-score' },
+          span({ class: 'mark ' + what, 'aria-hidden': 'true' }, texts.form.letters[what]),
+          strong({}, [ownScore.home, ownScore.away].join(texts.dash)),
+          unseen(texts.form.said[what])
+        )
+      : span({ class: 'own-score quiet' }, score ? texts.match.struck : match.time || words.toCome),
+    cupNote && span({ class: 'own-cup' }, cupNote)
+  );
+}
+
+/** A score with the away team first. */
+const reversed = x => ({
+  ...x,
+  home: x.away,
+  away: x.home,
+  shootout_home: x.shootout_away,
+  shootout_away: x.shootout_home
+});
+
+/** Of the fixture lists: the fixtures that the team itself knows have no results. */
+function Results({ where, team, division, cups, positions }) {
+  const words = texts.team;
+  const missing = instead(read(leaguePath(where) + 'fixtures'), texts.fixtures.theFixtures, 8);
   if (missing) return missing;
-  const fixtures = source.data.fixtures
-    .filter(x => x.home === team.team || x.away === team.team)
-    .sort((x, y) => (x.date + x.time).localeCompare(y.date + y.time) || x.number - y.number);
-  if (!fixtures.length) return empty(words.noFixtures, words.noFixturesHelp);
-  const row = x => {
-    const isHome = x.home === team.team;
-    const other = isHome ? x.away : x.home;
-    const isCounted = x.score && !isStruck(x, source.data.rules ?? {});
-    const what = isCounted ? outcome(x.score, isHome) : null;
-    const venue = isHome ? words.home : words.guest;
-    return li(
-      { key: x.number, class: classes('own-match', what) },
-      span(
-        { class: 'when' },
-        span({ class: 'date' }, x.date ? dayOfSeason(x.date) : ''),
-        span({ class: 'round' }, texts.round(x.round))
-      ),
-      span(
-        { class: 'venue', title: venue[1] },
-        span({ 'aria-hidden': 'true' }, venue[0]),
-        unseen(venue[2])
-      ),
-      a(
-        { href: toLeague(where, 'match', String(x.number)) },
-        crest(other, names.get(other) ?? other, 20),
-        span({}, names.get(other) ?? other)
-      ),
-      what
-        ? span(
-            { class: 'own-score' },
-            span({ class: 'mark ' + what, 'aria-hidden': 'true' }, texts.form.letters[what]),
-            strong(
-              {},
-              (isHome ? [x.score.home, x.score.away] : [x.score.away, x.score.home]).join(texts.dash)
-            ),
-            unseen(texts.form.said[what])
-          )
-        : span({ class: 'own-score quiet' }, x.score ? texts.match.struck : x.time || words.toCome)
-    );
-  };
-  const done = fixtures.filter(x => x.score).reverse();
-  const coming = fixtures.filter(isOpen);
+  const matches = matchesOf(team.team, division, cups);
+  if (!matches.length) return empty(words.noFixtures, words.noFixturesHelp);
+  const row = x => ownMatch(team.team, x);
+  const done = matches.filter(x => x.match.score).reverse();
+  const coming = matches.filter(x => isOpen(x.match));
+  // The link to more matches leads to one competition, so every other one's are listed here.
+  const more = coming.slice(listed).filter(x => x.where.league === (division ?? where).league);
   const mine = positions?.teams.find(x => x.team === team.team);
   return div(
     { class: 'two' },
@@ -154,14 +181,14 @@ function Results({ where, team, names, positions }) {
         { class: 'card' },
         h2({}, words.coming),
         coming.length
-          ? ul({ class: 'own-matches' }, ...coming.slice(0, 6).map(row))
+          ? ul({ class: 'own-matches' }, ...coming.filter(x => !more.includes(x)).map(row))
           : p({ class: 'quiet' }, words.over),
-        coming.length > 6 &&
+        more.length > 0 &&
           p(
             { class: 'more-matches' },
             a(
-              { href: `${toLeague(where, 'fixtures')}?team=${encodeURIComponent(team.team)}` },
-              words.more(coming.length - 6)
+              { href: `${toLeague(more[0].where, 'fixtures')}?team=${encodeURIComponent(team.team)}` },
+              words.more(more.length)
             )
           )
       )
@@ -445,21 +472,37 @@ const placeOf = (standings, row) =>
     tiedWith(standings, row).length > 1
   );
 
+function cupTile(cup, team) {
+  const { title, detail, isGood } = progressOf(cup, team);
+  const name = a({ href: toLeague(cup, 'table') }, cup.league_name);
+  return tile(name, title, detail || undefined, classes('cup-tile', isGood && 'good'));
+}
+
+/** A cup's guest, which the league may know only by its name there. */
+function guestOf(cups, key) {
+  const entered = cups[0]?.teams.find(x => x.team === key);
+  return entered && { ...entered, squad: [], former_players: [], ledger: [] };
+}
+
 export function TeamPage({ where, site }) {
   const words = texts.team;
   const [key, part = 'results'] = where.rest;
   const source = read(leagueOf(where) + 'teams/' + encodeURIComponent(key ?? ''));
-  const table_ = read(leaguePath(where) + 'table');
-  const stats = read(leaguePath(where) + 'stats');
-  const positions = read(leaguePath(where) + 'positions');
-  const missing = instead(source, words.theTeam, 8);
+  const cups = cupsOf(where, key);
+  const team = source.data ?? (source.problem?.status === 404 && guestOf(cups, key));
+  const isKnown = isCup(where) !== undefined;
+  const missing = !(team && isKnown) && instead({ problem: source.problem }, words.theTeam, 8);
   if (missing)
     return div(
       {},
       div({ class: 'heading' }, h1({ tabindex: '-1', id: 'heading' }, words.title)),
       missing
     );
-  const team = source.data;
+  const division = divisionOf(where, key, team.league);
+  const ofDivision = what => (division ? read(leaguePath(division) + what) : {});
+  const table_ = ofDivision('table');
+  const stats = ofDivision('stats');
+  const positions = ofDivision('positions');
   const rows = table_.data?.rows ?? [];
   const row = rows.find(x => x.team === key);
   const own = stats.data?.teams.find(x => x.team === key);
@@ -480,7 +523,7 @@ export function TeamPage({ where, site }) {
           [
             team.stadium,
             team.relegated ? words.left : '',
-            row ? divisionName(where) : '',
+            row ? divisionName(division) : '',
             row && table_.data.results > 0 ? placeOf(table_.data, row) : ''
           ]
             .filter(Boolean)
@@ -512,6 +555,11 @@ export function TeamPage({ where, site }) {
             words.countOfGoals(own.away.goals_for, own.away.goals_against)
           )
       ),
+    cups.length > 0 &&
+      div(
+        { class: 'tiles', role: 'group', 'aria-label': words.cups },
+        ...cups.map(x => cupTile(x, key))
+      ),
     nav(
       { class: 'tabs', 'aria-label': words.about },
       ...Object.entries(words.parts)
@@ -520,7 +568,16 @@ export function TeamPage({ where, site }) {
         .map(([x, name]) => navLink(toLeague(where, 'team', key, x), x === part, name))
     ),
     part === 'transfers' && office && el(office.Offers, { where, names, team: key }),
-    el(body, { key: part, where, team, names, stats: stats.data, positions: positions.data }),
+    el(body, {
+      key: part,
+      where,
+      team,
+      names,
+      division,
+      cups,
+      stats: stats.data,
+      positions: positions.data
+    }),
     site?.shown_elsewhere &&
       part === 'results' &&
       el(EmbedHelp, {

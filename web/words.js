@@ -1,7 +1,7 @@
 // How days, money and names are written, in the language of the page.
 import { dates, number } from './components/formats.js';
 import { localeOf, texts } from './components/language.js';
-import { hasShootout } from './match_rules.js';
+import { hasShootout, isKnockout } from './match_rules.js';
 
 const dateParts = { day: 'numeric', month: 'short', timeZone: 'UTC' };
 const dayParts = { ...dateParts, weekday: 'short' };
@@ -126,6 +126,15 @@ export const outcome = (score, isHome) => {
   const mine = isHome ? won : -won;
   return mine > 0 ? 'W' : mine < 0 ? 'L' : 'D';
 };
+
+/** "home" or "away" for the team that won a match, if any. A shoot-out counts in a knock-out match. */
+export function winnerOf(match) {
+  const { score } = match;
+  if (!score) return '';
+  if (outcome(score, true) === 'D' && isKnockout(match) && hasShootout(score))
+    return score.shootout_home > score.shootout_away ? 'home' : 'away';
+  return outcome(score, true) === 'W' ? 'home' : outcome(score, false) === 'W' ? 'away' : '';
+}
 
 /** "Sunday League" of "Sunday League 2026/27": the season stands beside it. */
 export const withoutSeason = name => name.replace(/\s+\d{4}[/-]\d{2,4}$/u, '');

@@ -1,11 +1,12 @@
 // The tables of a cup's group stage, with the teams that have qualified.
 import { read } from '../components/data.js';
-import { div, h2, h3, li, p, section, ul } from '../components/elements.js';
+import { div, el, h2, h3, li, p, section, ul } from '../components/elements.js';
 import { texts } from '../components/language.js';
+import { empty } from '../components/pieces.js';
 import { leagueTable } from '../league_table.js';
 import { leaguePath } from '../route.js';
 import { sideName, stageName } from './cup_words.js';
-import { roundOf } from './tree.js';
+import { hasGroups, roundOf } from './tree.js';
 import './style.js';
 
 /**
@@ -80,4 +81,11 @@ export function Groups({ cup, stage }) {
       stage.best_placed.length > 0 && bestPlacedCard(cup, stage)
     )
   );
+}
+
+/** Every group stage of a cup. */
+export function AllGroups({ cup }) {
+  const stages = cup.stages.filter(x => hasGroups(cup, x));
+  if (!stages.length) return empty(texts.cup.noGroups, texts.cup.noGroupsHelp);
+  return stages.map(stage => el(Groups, { key: stage.stage, cup, stage }));
 }

@@ -4,6 +4,7 @@ import { texts } from '../components/language.js';
 import { crest } from '../league_pieces.js';
 import { hasShootout, isByGoals } from '../match_rules.js';
 import { toLeague } from '../route.js';
+import { winnerOf } from '../words.js';
 import { legName, sideName, verdictMark, verdictText, whenText } from './cup_words.js';
 
 /** A walkover has no goals to show, but a result that was overturned has. */
@@ -63,7 +64,17 @@ function sideRow(context, side) {
   );
 }
 
-/** The teams that withdrew at this tie, or after winning it if they played no later one. */
+/** The two lines of a single match. `home` and `away` are its sides, whose teams may be unknown. */
+export const matchSides = (cup, match, home, away) =>
+  Object.entries({ home, away }).map(([name, side]) =>
+    div(
+      { class: classes('tie-side', winnerOf(match) === name && 'won') },
+      sideLabel({ cup }, side),
+      hasGoals(match) && figure('', '', match.score[name])
+    )
+  );
+
+/** A withdrawal is shown from the last round in which the team had a match. */
 const withdrawalsAt = ({ cup, stage, tie }) =>
   [tie.home, tie.away]
     .filter(side => cup.withdrawn.some(x => x.team === side.team && x.stage <= stage.stage))

@@ -257,17 +257,18 @@ export const english = {
     bestPlaced: position => `Ranking of ${ordinal(position)}-placed teams`,
     noGroups: 'No groups',
     noGroupsHelp: 'This competition has no group stage.',
-    complete: 'Complete',
+    seeGroups: 'See the groups',
     seeBracket: 'See the bracket',
     progress: {
       playing: 'Still in the cup',
-      entering: 'Enters in this round',
       out: 'Knocked out',
       lostTo: team => `Lost to ${team}`,
       withdrew: 'Withdrew'
     },
     schedule: {
+      caption: 'Matches by time and pitch',
       time: 'Time',
+      unknownTeam: 'To be decided',
       noPitch: 'Pitch to be arranged',
       length: minutes => `${minutes}-minute matches`,
       team: 'Team',
@@ -327,6 +328,7 @@ export const english = {
     about: 'About the team',
     parts: { results: 'Results', squad: 'Squad', transfers: 'Transfers', ledger: 'Ledger' },
     left: 'left the league',
+    cups: 'Cups',
     place: (place, all, isTied) => `${isTied ? 'Joint ' : ''}${ordinal(place)} of ${all}`,
     points: 'Points',
     from: count => `from ${many(count, 'match', 'matches')}`,

@@ -281,17 +281,18 @@ export const german = {
     bestPlaced: position => `Rangliste der Mannschaften auf Platz ${position}`,
     noGroups: 'Keine Gruppen',
     noGroupsHelp: 'Dieser Wettbewerb hat keine Gruppenphase.',
-    complete: 'Beendet',
+    seeGroups: 'Zu den Gruppen',
     seeBracket: 'Zum Turnierbaum',
     progress: {
       playing: 'Noch im Wettbewerb',
-      entering: 'Steigt in dieser Runde ein',
       out: 'Ausgeschieden',
       lostTo: team => `Verloren gegen ${team}`,
       withdrew: 'Zurückgezogen'
     },
     schedule: {
+      caption: 'Spiele nach Zeit und Platz',
       time: 'Zeit',
+      unknownTeam: 'Noch offen',
       noPitch: 'Platz noch offen',
       length: minutes => `Spielzeit ${many(minutes, 'Minute', 'Minuten')}`,
       team: 'Mannschaft',
@@ -351,6 +352,7 @@ export const german = {
     about: 'Über die Mannschaft',
     parts: { results: 'Ergebnisse', squad: 'Kader', transfers: 'Transfers', ledger: 'Kasse' },
     left: 'hat die Liga verlassen',
+    cups: 'Pokale',
     place: (place, all, isTied) => `Platz ${place} von ${all}${isTied ? ' (geteilt)' : ''}`,
     points: 'Punkte',
     from: count => `aus ${ofMatches(count)}`,
