@@ -73,7 +73,8 @@ function noteOf(stage) {
 }
 
 /** @param {import('./tree.js').Place} place */
-function placeItem(context, { tie, bye, row, span: rows, isFed, drop }) {
+function placeItem(context, place) {
+  const { tie, bye, row, span: rows, isFed, drop } = place;
   return li(
     {
       key: tie ? tie.number : `bye ${row}`,
@@ -122,7 +123,7 @@ function treeSection(context, tree) {
   );
 }
 
-/** @param {import('./tree.js').Tree} tree */
+/** A tree's size, including the rounds that are not drawn. */
 function sizeOf(cup, { rows, columns }) {
   const ties = columns.map(x => tiesIn(cup, x.stage));
   return {

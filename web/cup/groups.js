@@ -9,9 +9,7 @@ import { sideName, stageName } from './cup_words.js';
 import { hasGroups, roundOf } from './tree.js';
 import './style.js';
 
-/**
- * @param {{name: string, rows: any[], matches: any[], zoneOf: (row: any) => string | false}} shown
- */
+/** `zoneOf` gives the mark of a row, as a name in texts.table.zones. */
 function tableOf(cup, { name, rows, matches, zoneOf }) {
   const results = matches.filter(x => x.score).length;
   // The points system decides whether there are columns for shoot-outs and bonuses.

@@ -46,7 +46,8 @@ function entriesOf(cup, stage) {
 }
 
 /** @param {Entry} entry */
-function matchCell(cup, { match, home, away, round }) {
+function matchCell(cup, entry) {
+  const { match, home, away, round } = entry;
   const state = match.score && match.state === 'PLAYED' ? scoreNote(match.score) : '';
   const note = [round, state || texts.match.states[match.state]].filter(Boolean).join(' · ');
   return div(

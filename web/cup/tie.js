@@ -80,7 +80,7 @@ const withdrawalsAt = ({ cup, stage, tie }) =>
     .filter(side => cup.withdrawn.some(x => x.team === side.team && x.stage <= stage.stage))
     .map(side => texts.match.causes.withdrew(side.name));
 
-function matchLink({ cup, stage, tie, isPreview }, match) {
+function matchLink({ cup, stage, tie, isPreview = false }, match) {
   const words = [legName(cup, stage, tie, match), whenText(cup, match)].filter(Boolean).join(': ');
   return match.number > 0 && !isPreview
     ? a({ href: toLeague(cup, 'match', String(match.number)) }, words)

@@ -80,8 +80,9 @@ function treeOf(stages) {
 export function treesOf(cup) {
   const runs = [];
   for (const stage of cup.stages.filter(x => !hasGroups(cup, x))) {
-    const last = runs.at(-1)?.at(-1);
-    if (last?.stage === stage.stage - 1 && last.section === stage.section) runs.at(-1).push(stage);
+    const run = runs.at(-1) ?? [];
+    const last = run.at(-1);
+    if (last?.stage === stage.stage - 1 && last.section === stage.section) run.push(stage);
     else runs.push([stage]);
   }
   return runs.map(treeOf);
