@@ -2,6 +2,7 @@
 
 #include "actors/calendar.hpp"
 #include "actors/season_phrases.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -29,6 +30,18 @@ std::optional<phrase> check_kick_off(const std::string& time) {
   return phrase("match.invalid-time",
                 "\"{text}\" is not a valid time. Write it as HH:MM, from 00:00 to 23:59.",
                 {{"text", excerpt(time)}});
+}
+
+std::optional<phrase> check_venue(const MatchSlot& slot) {
+  for (const auto& [what, text] : {std::pair{field_names::ground_name, &slot.ground()},
+                                   std::pair{field_names::pitch_name, &slot.pitch()}})
+    if (auto wrong = text->empty() ? std::nullopt : check_name(what, *text))
+      return wrong;
+  if (slot.ground_id().empty())
+    return std::nullopt;
+  if (slot.ground().empty())
+    return "Give the ground's name in `ground` together with `ground_id`.";
+  return check_key(field_names::ground_id, slot.ground_id());
 }
 
 Fixture as_told(Fixture x) {

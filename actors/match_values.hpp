@@ -27,6 +27,9 @@ std::optional<phrase> check_decision(const std::string& reason, const std::strin
 /// What is wrong with a time, "HH:MM", if anything; it may be empty.
 std::optional<phrase> check_kick_off(const std::string& time);
 
+/// What is wrong with the ground and pitch of a match, if anything. They may be empty.
+std::optional<phrase> check_venue(const MatchSlot& slot);
+
 /// A fixture as others see it: played or awarded when it has a score, and without its place in the
 /// posted list.
 Fixture as_told(Fixture x);

@@ -1,5 +1,6 @@
 #include "actors/season_phrases.hpp"
 
+#include "league/cups/cup_format.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -44,12 +45,14 @@ phrase match_phrase(const Fixture& match) {
 }
 
 phrase score_phrase(const Score& score) {
+  auto goals = goals_phrase(score);
+  if (score.extra_time())
+    goals = phrase("result.after-extra-time", "{score} (a.e.t.)", {{"score", goals}});
   if (!has_shoot_out(score))
-    return goals_phrase(score);
-  return phrase("result.with-shoot-out", "{score} ({home}-{away} on penalties)",
-                {{"score", goals_phrase(score)},
-                 {"home", score.shootout_home()},
-                 {"away", score.shootout_away()}});
+    return goals;
+  return phrase(
+    "result.with-shoot-out", "{score} ({home}-{away} on penalties)",
+    {{"score", goals}, {"home", score.shootout_home()}, {"away", score.shootout_away()}});
 }
 
 phrase no_such_season(const std::string& league, const std::string& season) {
@@ -61,6 +64,27 @@ phrase no_such_team(const std::string& season, const std::string& team) {
   return phrase("season.team-not-found",
                 "There is no team \"{team, team}\" in this division in {season}.",
                 {{"season", season}, {"team", excerpt(team)}});
+}
+
+phrase team_not_in_cup(const std::string& team) {
+  return phrase("cup.team-not-found", "There is no team \"{team, team}\" in this cup.",
+                {{"team", excerpt(team)}});
+}
+
+phrase team_listed_twice(const std::string& name) {
+  return phrase("season.team-twice", "The team {team} is listed twice.", {{"team", name}});
+}
+
+phrase too_many_group_matches() {
+  return phrase("cup.too-many-group-matches",
+                "A group stage can have at most {most} matches. Use more, smaller groups.",
+                {{"most", cups::max_group_matches}});
+}
+
+phrase extra_time_not_played(const phrase& match) {
+  return phrase("result.no-extra-time",
+                "The rules have no extra time in {match}. Enter the score without it.",
+                {{"match", match}});
 }
 
 phrase no_such_match(const std::string& season, uint32_t number) {

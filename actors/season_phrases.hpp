@@ -27,6 +27,18 @@ phrase no_such_season(const std::string& league, const std::string& season);
 /// The season has no team with this key.
 phrase no_such_team(const std::string& season, const std::string& team);
 
+/// The cup has no team with this key.
+phrase team_not_in_cup(const std::string& team);
+
+/// A list has the team with this name twice.
+phrase team_listed_twice(const std::string& name);
+
+/// A group stage would exceed its limit.
+phrase too_many_group_matches();
+
+/// A score includes extra time, which the match does not have.
+phrase extra_time_not_played(const phrase& match);
+
 /// The season has no match with this number.
 phrase no_such_match(const std::string& season, uint32_t number);
 

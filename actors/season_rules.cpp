@@ -4,6 +4,7 @@
 #include "actors/season_phrases.hpp"
 #include "league/fixture_list.hpp"
 #include "league/season_match.hpp"
+#include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <google/protobuf/util/message_differencer.h>
@@ -124,10 +125,9 @@ std::optional<phrase> add_groups(const SeasonRules& rules, const team_refs& team
                                  league::rules& to) {
   if (rules.groups().empty())
     return std::nullopt;
-  static constexpr field_name group_name{"rules.group-name", "The group's name"};
   std::set<league::team_index> grouped;
   for (auto& x : rules.groups()) {
-    if (auto wrong = check_name(group_name, x.name()))
+    if (auto wrong = check_name(field_names::group_name, x.name()))
       return wrong;
     auto& group = to.groups.emplace_back();
     for (auto& key : x.teams()) {
@@ -389,6 +389,8 @@ bool uses_fair_play(const SeasonRules& rules) {
 std::optional<phrase> check_shoot_out(const Fixture& match, const Score& score,
                                       bool league_shoot_outs, const team_refs& teams) {
   const auto is_drawn = score.award() == BY_GOALS && score.home() == score.away();
+  if (score.extra_time() && is_league_match(match))
+    return extra_time_not_played(match_phrase(teams, match));
   if (!has_shoot_out(score)) {
     if (match.decider() && (is_drawn || score.award() == TO_NOBODY))
       return phrase("result.decider-needs-winner",
@@ -401,7 +403,7 @@ std::optional<phrase> check_shoot_out(const Fixture& match, const Score& score,
     return phrase("result.shoot-out-in-league-match",
                   "{match} is a league match, so it cannot have a penalty shoot-out.",
                   {{"match", match_phrase(teams, match)}});
-  if (!match.play_off() && !is_drawn)
+  if (!is_knockout(match) && !is_drawn)
     return phrase("result.shoot-out-without-draw",
                   "{match} was not drawn, so it cannot have a penalty shoot-out.",
                   {{"match", match_phrase(teams, match)}});

@@ -80,8 +80,9 @@ bool has_league_shoot_outs(const SeasonRules& rules);
 bool uses_fair_play(const SeasonRules& rules);
 
 /// What is wrong with the shoot-out of a score, or with its absence. A league match may have one
-/// after a draw if `league_shoot_outs`, and a drawn decider must. Whether a play-off needs one
-/// depends on its other leg and is not checked here. `teams` has their names, or is empty.
+/// after a draw if `league_shoot_outs`, and a drawn decider must. Whether a knock-out match
+/// needs one depends on its tie and is not checked here. A league match cannot have extra time.
+/// `teams` has their names, or is empty.
 std::optional<phrase> check_shoot_out(const Fixture& match, const Score& score,
                                       bool league_shoot_outs, const team_refs& teams);
 

@@ -18,6 +18,8 @@ inline constexpr field_name player_name{"field.player-name", "The player's name"
 inline constexpr field_name ground_id{"field.ground-id", "The ground's ID"};
 inline constexpr field_name ground_name{"field.ground-name", "The ground's name"};
 inline constexpr field_name pitch_name{"field.pitch-name", "The pitch's name"};
+inline constexpr field_name round_name{"match.round-name", "The round's name"};
+inline constexpr field_name group_name{"rules.group-name", "The group's name"};
 inline constexpr field_name reason{"field.reason", "The reason"};
 
 } // namespace touchline::field_names

@@ -62,6 +62,13 @@ cups::cup_format to_cup_format(const CupFormat& format, const cup_model& teams);
 
 cups::match_result to_match_result(const Score& score);
 
+/// The tie that a match belongs to. Null for a group match or an unknown number.
+const cups::cup_tie* tie_of_match(const cup_model& model, uint32_t number);
+
+/// What would be wrong with a match's tie if the match had this score.
+cups::tie_problem problem_with_result(const cup_model& model, const Fixture& match,
+                                      const Score& score);
+
 /// Whether a match was cancelled because the bracket changed. It returns if the bracket needs it
 /// again.
 bool is_superseded(const Fixture& match);

@@ -23,6 +23,10 @@ Fixture match_for_desk(const state& now, int place) {
   result.set_time(told.time());
   result.set_play_off(told.play_off());
   result.set_decider(told.decider());
+  result.set_stage(told.stage());
+  result.set_tie(told.tie());
+  result.set_group(told.group());
+  result.set_leg(told.leg());
   result.set_revision(told.revision());
   if (is_struck(now.rules(), told)) {
     result.set_state(VOID);
@@ -57,7 +61,7 @@ DeskNews no_season(const std::string& league, const std::string& season) {
 }
 
 DeskNews news_between(const state& before, const state& after) {
-  if (after.fixtures().empty())
+  if (!season_exists(after))
     return no_season(before.league(), before.season());
   DeskNews result;
   result.set_league(after.league());
@@ -88,7 +92,7 @@ bool says_anything(const DeskNews& x) {
 
 decided<event> fixture_manager::decide(const state& now, const DeskFollow& message, const header&) {
   decision<event> result;
-  if (now.fixtures().empty())
+  if (!season_exists(now))
     return std::move(result.send(no_season(message.league(), message.season())));
   result.send(news_between({}, now));
   if (now.followed())

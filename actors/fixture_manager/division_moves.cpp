@@ -272,7 +272,9 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
   outcome.set_league(message.league());
   decided<event> made{decision<event>{}};
   tl::expected<Changes, refusal> changes;
-  if (!now.fixtures().empty())
+  if (auto wrong = check_is_division(now))
+    changes = tl::unexpected{*wrong};
+  else if (season_exists(now))
     changes = (message.enters() ? enter_season : leave_season)(now, message, *made);
   if (!changes)
     made = tl::unexpected{changes.error()};

@@ -76,7 +76,7 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
                                                      const SeasonConfigure& message,
                                                      const header&) {
   decision<event> result;
-  if (!now.fixtures().empty() && now.next_season().empty())
+  if (season_exists(now) && !now.rules().cup() && now.next_season().empty())
     if (const auto terms = terms_after(now, message.terms());
         terms.SerializeAsString() != present_terms(now).SerializeAsString())
       record_terms(now, terms, result);

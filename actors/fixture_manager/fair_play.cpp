@@ -7,14 +7,14 @@ namespace touchline::actors {
 
 decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
                                                      const FairPlayUpdate& message, const header&) {
-  if (now.fixtures().empty() || check_decidable(now))
+  if (!season_exists(now) || check_decidable(now))
     return decision<event>{};
   event fact;
   *fact.mutable_fair_play()->mutable_teams() = message.teams();
   decision<event> result;
   result.record(std::move(fact));
   auto done = go_on(now, std::move(result));
-  // A late report cannot change who has played in the play-offs.
+  // A late report cannot change who has played in the play-offs, or has gone through in a cup.
   return done ? std::move(done) : decision<event>{};
 }
 

@@ -367,6 +367,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureUpdate& me
 decided<event> fixture_manager::decide(const state& now, const FixtureAdd& message, const header&) {
   if (auto missing = check_season_exists(now, message.league(), message.season()))
     return tl::unexpected{*missing};
+  if (auto wrong = check_is_division(now))
+    return tl::unexpected{*wrong};
   Fixture added;
   added.set_decider(message.decider());
   if (auto over = check_match_decidable(now, added))
@@ -407,6 +409,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
 
 decided<event> fixture_manager::decide(const state& now, const FixtureRemove& message,
                                        const header&) {
+  if (auto wrong = check_is_division(now))
+    return tl::unexpected{*wrong};
   if (message.number() == 0)
     return refuse(INVALID_ARGUMENT, match_number_missing());
   auto fixture = find_fixture(now, message.league(), message.season(), message.number(), {}, {});

@@ -37,17 +37,7 @@ std::optional<phrase> check_teams(const team_refs& teams) {
     return phrase("season.team-count",
                   "A division needs 2 to {most} teams, but this one has {count}.",
                   {{"most", league::max_teams}, {"count", teams.size()}});
-  std::set<std::string> keys;
-  std::set<std::string> names;
-  for (auto& x : teams) {
-    if (auto wrong = check_key(field_names::team_key, x.team()))
-      return wrong;
-    if (auto wrong = check_name(field_names::team_name, x.name()))
-      return wrong;
-    if (!keys.insert(x.team()).second || !names.insert(x.name()).second)
-      return phrase("season.team-twice", "The team {team} is listed twice.", {{"team", x.name()}});
-  }
-  return std::nullopt;
+  return check_team_list(teams);
 }
 
 std::optional<phrase> check_fixture(const Fixture& x, const team_refs& teams) {
@@ -74,6 +64,8 @@ std::optional<phrase> check_fixture(const Fixture& x, const team_refs& teams) {
                   "Match {number} is a play-off. Leave it out: play-offs are added automatically "
                   "when the league matches are over.",
                   {{"number", x.number()}});
+  if (std::max({x.stage(), x.tie(), x.group(), x.leg()}) > 0)
+    return "Only a cup's matches have `stage`, `tie`, `group` and `leg`. Leave them out.";
   if (x.decider())
     return phrase("match.listed-decider", "Match {number} is a decider. Add it with fixture.add.",
                   {{"number", x.number()}});
@@ -206,7 +198,7 @@ std::optional<phrase> check_season(const FixtureListGenerate& message) {
 void complete_rules(const state& now, const fixtures& list, SeasonRules& rules) {
   if (rules.start_year() != 0)
     return;
-  if (now.fixtures_size() > 0)
+  if (season_exists(now))
     return rules.set_start_year(now.rules().start_year());
   if (auto first = parse_date(std::ranges::min_element(list, {}, &Fixture::date)->date()))
     rules.set_start_year(static_cast<int>(first->year()));
@@ -264,7 +256,23 @@ Message move_of(const SponsorDistribute& end, const std::string& team) {
 
 } // namespace
 
+std::optional<phrase> check_team_list(const team_refs& teams) {
+  std::set<std::string> keys;
+  std::set<std::string> names;
+  for (auto& x : teams) {
+    if (auto wrong = check_key(field_names::team_key, x.team()))
+      return wrong;
+    if (auto wrong = check_name(field_names::team_name, x.name()))
+      return wrong;
+    if (!keys.insert(x.team()).second || !names.insert(x.name()).second)
+      return team_listed_twice(x.name());
+  }
+  return std::nullopt;
+}
+
 std::optional<phrase> check_format(const SeasonRules& rules, const team_refs& teams) {
+  if (rules.cup())
+    return "The rules cannot turn a division into a cup. Create a cup with cup.create.";
   if (auto known = to_league_rules(rules, teams); !known)
     return known.error();
   if (rules.meetings() > league::max_meetings)
@@ -321,11 +329,10 @@ std::optional<phrase> check_promotion(const FixtureListGenerate& message, const 
 
 decided<event> fixture_manager::decide(const state& now, const FixtureListGenerate& asked,
                                        const header& head) {
-  if (asked.create_only() && now.fixtures_size() > 0)
-    return refuse(ALREADY_EXISTS,
-                  phrase("season.exists",
-                         "{division} already has a {season} season. Nothing was changed.",
-                         {{"division", now.league_name()}, {"season", now.season()}}));
+  if (asked.create_only() && season_exists(now))
+    return refuse(ALREADY_EXISTS, season_already_exists(now));
+  if (auto wrong = check_is_division(now))
+    return tl::unexpected{*wrong};
   auto message = asked;
   if (message.rules().rule_set().empty())
     message.mutable_rules()->set_rule_set("standard");
@@ -353,7 +360,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGenera
   if (auto wrong = check_promotion(message, *list))
     return refuse(INVALID_ARGUMENT, *wrong);
   complete_rules(now, *list, *message.mutable_rules());
-  if (now.fixtures_size() > 0)
+  if (season_exists(now))
     return update_list(now, message, *list);
   event fact;
   auto& generated = *fact.mutable_generated();
@@ -382,7 +389,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGenera
 
 decided<event> fixture_manager::decide(const state& now, const FixtureListGet& message,
                                        const header&) {
-  if (now.fixtures_size() == 0)
+  if (!season_exists(now))
     return refuse(NOT_FOUND, no_such_season(message.league(), message.season()));
   FixtureList reply;
   reply.set_league(now.league());
@@ -400,6 +407,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGet& m
   reply.mutable_rules()->set_time_zone(std::string{time_zone_of(now.rules())});
   *reply.mutable_requests() = now.requests();
   reply.set_complete(now.completed());
+  if (now.has_cup())
+    *reply.mutable_cup() = now.cup();
   return decision<event>{}.answer_with(reply);
 }
 
@@ -416,7 +425,7 @@ decided<event> fixture_manager::decide(const state& now, const LeagueTableUpdate
                                        const header&) {
   auto number = message.fixture().number();
   // The season was removed since.
-  if (now.removals() > 0 && now.fixtures().empty())
+  if (now.removals() > 0 && !season_exists(now))
     return decision<event>{};
   if (number < 1 || number > static_cast<uint32_t>(now.fixtures_size()))
     return refuse(NOT_FOUND, no_such_match(message.season(), number));
@@ -436,7 +445,7 @@ decided<event> fixture_manager::decide(const state& now, const LeagueTableUpdate
   // It counts when the team is back.
   if (is_struck(now.rules(), fixture))
     return result;
-  if (!now.completed() && is_last_result(now, fixture))
+  if (!now.completed() && !now.rules().cup() && is_last_result(now, fixture))
     return conclude(now, std::move(result));
   return result;
 }
@@ -445,7 +454,7 @@ decided<event> fixture_manager::decide(const state& now, const SponsorDistribute
                                        const header&) {
   decision<event> result;
   // What was said of an earlier end comes late, or the season was removed since.
-  if (now.fixtures().empty() || message.correction() < now.corrections()
+  if (!season_exists(now) || message.correction() < now.corrections()
       || (now.closed() && message.correction() <= now.closed_as_of()))
     return result;
   if (!now.closed()) {

@@ -4,6 +4,7 @@
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "messages/calendars.hpp"
+#include "messages/cups.hpp"
 #include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
@@ -29,7 +30,8 @@ struct fixture_manager {
     SeasonReopen, SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed,
     SeasonSettle, InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
     SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle,
-    FairPlayUpdate, SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck, SeasonMoveTeam>;
+    FairPlayUpdate, SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck, SeasonMoveTeam,
+    CupCreate, CupGet, CupUpdate, CupRoundUpdate, CupDraw, CupCancelDraw>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -174,6 +176,19 @@ struct fixture_manager {
 
   /// Takes a team out of the list, or gives it matches without dates. A refusal is reported.
   static decided<event> decide(const state&, const SeasonMoveTeam&, const header&);
+
+  /// Creates a cup with all of its rounds. If the first needs no draw, it also gets its matches.
+  static decided<event> decide(const state&, const CupCreate&, const header&);
+  static decided<event> decide(const state&, const CupGet&, const header&);
+
+  /// Replaces the teams or the format, or one round's settings. Rounds that have been drawn or
+  /// played keep their teams and size.
+  static decided<event> decide(const state&, const CupUpdate&, const header&);
+  static decided<event> decide(const state&, const CupRoundUpdate&, const header&);
+
+  /// Records a draw, and adds the matches whose teams are known.
+  static decided<event> decide(const state&, const CupDraw&, const header&);
+  static decided<event> decide(const state&, const CupCancelDraw&, const header&);
 
   /// Tells the match desk what a decision changes, if there is one that follows the season.
   static void add_consequences(const state& before, decision<event>& made);

@@ -113,7 +113,7 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
 }
 
 decided<event> fixture_manager::decide(const state& now, const ImportList& message, const header&) {
-  if (now.fixtures_size() == 0 && now.removals() == 0)
+  if (!season_exists(now) && now.removals() == 0)
     return refuse(NOT_FOUND, no_such_season(message.league(), message.season()));
   Imports reply;
   reply.set_league(message.league());

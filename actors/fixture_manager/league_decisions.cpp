@@ -1,6 +1,8 @@
 // What a league decides about a season that is played: points taken and given, a team that leaves,
 // an end before the last match.
+#include "actors/fixture_manager/cup_course.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
 #include "actors/season_phrases.hpp"
@@ -26,7 +28,7 @@ constexpr int max_adjustments = 256;
 template <class Message>
 std::optional<refusal> check_season(const state& now, const Message& message,
                                     const std::string& date, bool after_the_end) {
-  if (now.fixtures_size() == 0)
+  if (!season_exists(now))
     return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
   if (auto over = after_the_end ? check_decidable(now) : check_running(now))
     return over;
@@ -75,16 +77,33 @@ Fixture voided(Fixture x, MatchCause cause, const std::string& reason) {
 
 /// Awarded to the opponent of a team that has left, without goals.
 Fixture awarded_against(Fixture x, const std::string& team, const std::string& reason) {
-  x.mutable_score()->set_award(x.home() == team ? TO_AWAY : TO_HOME);
-  if (x.state() == POSTPONED) {
-    x.set_date(x.postponed_from());
-    x.clear_postponed_from();
-  }
-  x.clear_state();
-  x.set_cause(TEAM_WITHDREW);
-  x.set_reason(reason);
+  award_walkover(x, x.home() == team ? TO_AWAY : TO_HOME, team, reason);
   x.set_revision(x.revision() + 1);
   return x;
+}
+
+/// The last round of a cup in which a team has a match, and whether it has only group matches.
+std::pair<uint32_t, bool> progress_in_cup(const state& now, const std::string& team) {
+  uint32_t stage = 0;
+  auto has_tie = false;
+  for (const auto& x : now.fixtures())
+    if ((x.home() == team || x.away() == team) && !is_superseded(x)) {
+      stage = std::max(stage, x.stage());
+      has_tie = has_tie || is_knockout(x);
+    }
+  return {stage, stage > 0 && !has_tie};
+}
+
+/// Lists the walkovers and other changes that follow when a team withdraws from a cup.
+Changes describe_cup_withdrawal(const state& now, const std::string& name,
+                                const decision<event>& made) {
+  const auto matches = matches_changed_by(made);
+  auto answer = changes_of(
+    static_cast<int>(matches.size()),
+    followed_by(phrase("cup.team-withdrawn", "{team} withdraw from the cup.", {{"team", name}}),
+                describe_consequences(now, matches)));
+  *answer.mutable_matches() = {matches.begin(), matches.end()};
+  return answer;
 }
 
 } // namespace
@@ -130,7 +149,7 @@ decided<event> fixture_manager::decide(const state& now, const TableAdjust& mess
                   "{points, plural, one {# point was} other {# points were}} awarded to {team}.",
                   {{"points", points}, {"team", *name}})));
   remember_decision(now, message.team(), result);
-  return go_on(now, std::move(result));
+  return go_on(now, std::move(result), message.confirm());
 }
 
 decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& message,
@@ -145,15 +164,20 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
       || std::ranges::find(known, message.team(), &Withdrawal::team) != known.end())
     return refuse(CONFLICT, phrase("season.team-already-left",
                                    "{team} have already left this division.", {{"team", *name}}));
-  const auto stand = message.has_results_stand()
-                       ? message.results_stand()
-                       : has_played_most(now, message.team(), now.rules().results_stand_from());
+  const auto [stage, has_only_group_matches] = progress_in_cup(now, message.team());
+  // Only a group's results can be expunged. A tie that was played has sent a team out.
+  const auto stand
+    = (now.rules().cup() && !has_only_group_matches)
+      || (message.has_results_stand()
+            ? message.results_stand()
+            : has_played_most(now, message.team(), now.rules().results_stand_from()));
   auto rules = now.rules();
   auto& entry = *rules.add_withdrawn();
   entry.set_team(message.team());
   entry.set_date(message.date());
   entry.set_reason(message.reason());
   entry.set_results_stand(stand);
+  entry.set_stage(stage);
   auto reason = *name + " withdrew" + (message.reason().empty() ? "" : ": " + message.reason());
   event::Changed changed;
   size_t played = 0;
@@ -161,7 +185,7 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
     if (x.home() != message.team() && x.away() != message.team())
       continue;
     played += x.has_score() ? 1u : 0u;
-    if (x.play_off() || !is_open(x))
+    if (is_knockout(x) || !is_open(x))
       continue;
     auto& match = *changed.add_fixtures()
       = stand ? awarded_against(x, message.team(), reason) : voided(x, TEAM_WITHDREW, reason);
@@ -174,14 +198,24 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
   change_fixtures(now, std::move(changed), result);
   for (auto& x : awarded.fixtures())
     result.send(result_of(now, x));
-  result.answer_with(changes_of(left, describe_withdrawal(*name, stand, played, left)));
   remember_decision(now, message.team(), result);
-  return go_on(now, std::move(result));
+  auto made = go_on(now, std::move(result), message.confirm() || message.preview());
+  if (!made)
+    return made;
+  const auto answer = now.rules().cup()
+                        ? describe_cup_withdrawal(now, *name, *made)
+                        : changes_of(left, describe_withdrawal(*name, stand, played, left));
+  if (message.preview())
+    *made = {};
+  made->answer_with(answer);
+  return made;
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonClose& message,
                                        const header&) {
   if (auto wrong = check_season(now, message, {}, false))
+    return tl::unexpected{*wrong};
+  if (auto wrong = check_is_division(now))
     return tl::unexpected{*wrong};
   if (message.how() != AS_IT_STANDS && message.how() != ON_POINTS_PER_GAME
       && message.how() != WITHOUT_RESULT)

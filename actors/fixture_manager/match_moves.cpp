@@ -72,20 +72,21 @@ void reopen(Fixture& match) {
   clear_cause(match);
 }
 
-bool has_same_teams(const Fixture& a, const Fixture& b) {
-  return std::minmax(a.home(), a.away()) == std::minmax(b.home(), b.away());
+void award_walkover(Fixture& match, Award award, const std::string& team,
+                    const std::string& reason) {
+  match.mutable_score()->set_award(award);
+  if (match.state() == POSTPONED) {
+    match.set_date(match.postponed_from());
+    match.clear_postponed_from();
+  }
+  match.clear_state();
+  match.set_cause(TEAM_WITHDREW);
+  match.set_cause_team(team);
+  match.set_reason(reason);
 }
 
-std::optional<phrase> check_venue(const MatchSlot& slot) {
-  for (const auto& [what, text] : {std::pair{field_names::ground_name, &slot.ground()},
-                                   std::pair{field_names::pitch_name, &slot.pitch()}})
-    if (auto wrong = text->empty() ? std::nullopt : check_name(what, *text))
-      return wrong;
-  if (slot.ground_id().empty())
-    return std::nullopt;
-  if (slot.ground().empty())
-    return "Give the ground's name in `ground` together with `ground_id`.";
-  return check_key(field_names::ground_id, slot.ground_id());
+bool has_same_teams(const Fixture& a, const Fixture& b) {
+  return std::minmax(a.home(), a.away()) == std::minmax(b.home(), b.away());
 }
 
 std::optional<phrase> check_slot(const FixtureManagerState& now, const MatchSlot& slot) {
@@ -93,8 +94,8 @@ std::optional<phrase> check_slot(const FixtureManagerState& now, const MatchSlot
        {check_decision({}, slot.date()), check_kick_off(slot.time()), check_venue(slot)})
     if (wrong)
       return wrong;
-  static constexpr field_name round_name{"match.round-name", "The round's name"};
-  if (auto wrong = slot.round().empty() ? std::nullopt : check_name(round_name, slot.round()))
+  if (auto wrong
+      = slot.round().empty() ? std::nullopt : check_name(field_names::round_name, slot.round()))
     return wrong;
   if (const auto date = parse_date(slot.date()))
     return check_last_day(now.rules().play_offs(), *date);

@@ -33,8 +33,9 @@ void reopen(Fixture& match);
 /// Whether two matches are between the same teams, whichever is at home.
 bool has_same_teams(const Fixture& a, const Fixture& b);
 
-/// What is wrong with the ground and pitch of a match, if anything. They may be empty.
-std::optional<phrase> check_venue(const MatchSlot& slot);
+/// Records a walkover, without goals, because `team` has withdrawn.
+void award_walkover(Fixture& match, Award award, const std::string& team,
+                    const std::string& reason);
 
 /// What is wrong with when and where a match shall be played, if anything. Every part may be empty.
 std::optional<phrase> check_slot(const FixtureManagerState& now, const MatchSlot& slot);

@@ -1,9 +1,8 @@
 #include "actors/fixture_manager/play_offs.hpp"
 
 #include "actors/calendar.hpp"
-#include "actors/season_phrases.hpp"
-#include "actors/season_rules.hpp"
-#include "league/play_offs.hpp"
+#include "league/cups/playing.hpp"
+#include "messages/match_rules.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -13,33 +12,14 @@ namespace touchline::actors {
 namespace {
 
 using state = FixtureManagerState;
-using results = std::vector<std::optional<league::play_off_result>>;
 using names = google::protobuf::RepeatedPtrField<std::string>;
 
-league::play_off_result to_play_off_result(const Score& score) {
-  league::play_off_result result{score.home(), score.away(), std::nullopt};
-  if (has_shoot_out(score))
-    result.shoot_out_home_won = score.shootout_home() > score.shootout_away();
-  return result;
-}
-
-/// Results in the order of the fixtures, which is that of the bracket.
-results results_of(const state& now) {
-  results all;
-  for (auto& x : now.fixtures())
-    if (x.play_off())
-      all.push_back(x.has_score() ? std::optional{to_play_off_result(x.score())} : std::nullopt);
-  return all;
-}
-
-tl::expected<league::play_off_bracket, phrase> bracket_of(const results& all, int qualifiers) {
-  return league::make_play_off_bracket(static_cast<size_t>(qualifiers), all);
-}
-
-/// The place of a play-off fixture in the bracket.
-size_t place_of(const state& now, const Fixture& fixture) {
-  return static_cast<size_t>(std::ranges::count_if(
-    now.fixtures(), [&fixture](auto& x) { return x.play_off() && x.number() < fixture.number(); }));
+/// Days from the last league match. Each round takes a week, so with four teams the semi-finals are
+/// on days 5 and 8, and the final on day 15.
+std::chrono::days play_off_day(size_t round, bool is_first_leg) {
+  constexpr std::chrono::days first_leg{5};
+  constexpr std::chrono::days deciding_match{8};
+  return (is_first_leg ? first_leg : deciding_match) + std::chrono::weeks{round};
 }
 
 /// The last day of a league match.
@@ -51,32 +31,32 @@ std::string last_league_day(const state& now) {
   return last;
 }
 
-Fixture fixture_of(const league::play_off_match& match, const names& qualifiers,
-                   const std::string& league_end, uint32_t number) {
+Fixture play_off_fixture(const cup_model& model, const cups::cup_match& match,
+                         const std::string& league_end) {
+  const auto ties = model.state.format.rounds[match.round].ties;
+  const auto is_first_leg = ties > 1 && match.leg == 0;
   Fixture result;
-  result.set_number(number);
-  result.set_round(league::play_off_match_name(match));
-  result.set_home(qualifiers[static_cast<int>(match.home)]);
-  result.set_away(qualifiers[static_cast<int>(match.away)]);
+  result.set_round(ties == 1
+                     ? "Play-off final"
+                     : std::string{ties == 2 ? "Play-off semi-final" : "Play-off quarter-final"}
+                         + (is_first_leg ? ", first leg" : ", second leg"));
+  result.set_home(model.key_of(match.home));
+  result.set_away(model.key_of(match.away));
   result.set_play_off(true);
   if (auto day = parse_date(league_end))
-    result.set_date(to_text(std::chrono::sys_days{*day} + league::play_off_day(match)));
+    result.set_date(to_text(std::chrono::sys_days{*day} + play_off_day(match.round, is_first_leg)));
   return result;
 }
 
 } // namespace
 
 bool is_play_off_size(uint32_t qualifiers) {
-  return qualifiers == 0 || league::play_off_match_count(qualifiers) > 0;
+  return qualifiers == 0 || cups::play_off_format(qualifiers).has_value();
 }
 
 std::chrono::days play_off_length(uint32_t qualifiers) {
-  if (qualifiers < 2)
-    return std::chrono::days{0};
-  uint32_t rounds = 0;
-  for (auto left = qualifiers; left > 1; left /= 2)
-    ++rounds;
-  return league::play_off_day({.round = rounds, .teams_left = 2});
+  const auto format = cups::play_off_format(qualifiers);
+  return format ? play_off_day(format->rounds.size() - 1, false) : std::chrono::days{0};
 }
 
 std::optional<phrase> check_last_day(uint32_t qualifiers, std::chrono::year_month_day last) {
@@ -93,59 +73,42 @@ bool has_play_offs(const state& now) {
   return !now.qualifiers().empty();
 }
 
-tl::expected<play_off_progress, phrase> progress_of_play_offs(const state& now,
-                                                              const names& qualifiers) {
-  auto played = results_of(now);
-  auto bracket = bracket_of(played, qualifiers.size());
-  if (!bracket)
-    return tl::unexpected{bracket.error()};
-  play_off_progress result;
-  auto number = static_cast<uint32_t>(now.fixtures_size());
-  auto league_end = last_league_day(now);
-  for (auto i = played.size(); i < bracket->matches.size(); ++i)
-    *result.next_round.Add() = fixture_of(bracket->matches[i], qualifiers, league_end, ++number);
-  if (bracket->winner)
-    result.winner = qualifiers[static_cast<int>(*bracket->winner)];
-  return result;
+cup_model model_of_knockout(const state& now) {
+  if (now.rules().cup())
+    return model_of_cup(parts_of_cup(now));
+  return model_of_play_offs({now.qualifiers().begin(), now.qualifiers().end()}, now.fixtures());
 }
 
-std::optional<refusal> check_play_off_score(const state& now, const Fixture& fixture,
-                                            const Score& score) {
-  if (score.award() != BY_GOALS)
-    return refusal{INVALID_ARGUMENT,
-                   phrase("play-off.walkover", "A play-off cannot be recorded as a walkover. Enter "
-                                               "a score that decides it, such as 3-0.")};
-  if (auto wrong = check_shoot_out(fixture, score, false, now.teams()))
-    return refusal{INVALID_ARGUMENT, *wrong};
-  auto all = results_of(now);
-  auto bracket = bracket_of(all, now.qualifiers_size());
-  auto place = place_of(now, fixture);
-  if (!bracket || place >= bracket->matches.size())
-    return refusal{DAMAGED, "The stored play-off results of " + now.league() + " in " + now.season()
-                              + " are inconsistent."};
-  if (auto first = league::first_leg_of(bracket->matches, bracket->matches[place]);
-      first && !all[*first])
-    return refusal{CONFLICT,
-                   phrase("play-off.first-leg-missing",
-                          "{match} is a second leg. Enter the result of the first leg first.",
-                          {{"match", match_phrase(now.teams(), fixture)}})};
-  all[place] = to_play_off_result(score);
-  if (auto with_score = bracket_of(all, now.qualifiers_size()); !with_score)
-    return refusal{INVALID_ARGUMENT, with_score.error()};
-  return std::nullopt;
+tl::expected<play_off_progress, phrase> progress_of_play_offs(const state& now,
+                                                              const names& qualifiers) {
+  if (!is_play_off_size(static_cast<uint32_t>(qualifiers.size())))
+    return tl::unexpected{phrase("schedule.play-off-size",
+                                 "Play-offs must have 0, 2, 4 or 8 teams, not {count}.",
+                                 {{"count", qualifiers.size()}})};
+  const auto model = model_of_play_offs({qualifiers.begin(), qualifiers.end()}, now.fixtures());
+  play_off_progress result{{}, model.key_of(model.bracket.winner)};
+  auto number = static_cast<uint32_t>(now.fixtures_size());
+  for (const auto& round : model.bracket.rounds)
+    for (const auto& x : cups::matches_of_round(round))
+      if (!x.found)
+        (*result.next_round.Add() = play_off_fixture(model, x.match, last_league_day(now)))
+          .set_number(++number);
+  return result;
 }
 
 std::vector<Fixture> redrawn_play_offs(const state& now, const names& qualifiers) {
   std::vector<Fixture> result;
-  const auto bracket = bracket_of({}, qualifiers.size());
-  if (!bracket)
+  const auto model = model_of_play_offs({qualifiers.begin(), qualifiers.end()}, {});
+  if (model.bracket.rounds.empty())
     return result;
+  const auto first_round = cups::matches_of_round(model.bracket.rounds.front());
+  auto needed = first_round.begin();
   for (auto& x : now.fixtures()) {
-    if (!x.play_off() || place_of(now, x) >= bracket->matches.size())
+    if (!x.play_off() || needed == first_round.end())
       continue;
-    const auto& match = bracket->matches[place_of(now, x)];
-    const auto& home = qualifiers[static_cast<int>(match.home)];
-    const auto& away = qualifiers[static_cast<int>(match.away)];
+    const auto& home = model.key_of(needed->match.home);
+    const auto& away = model.key_of(needed->match.away);
+    ++needed;
     if (home == x.home() && away == x.away())
       continue;
     auto& changed = result.emplace_back(x);
@@ -158,12 +121,11 @@ std::vector<Fixture> redrawn_play_offs(const state& now, const names& qualifiers
 }
 
 bool has_later_round(const state& now, const Fixture& fixture) {
-  const auto all = results_of(now);
-  auto bracket = bracket_of(all, now.qualifiers_size());
-  auto last = all.size() - 1;
-  auto place = place_of(now, fixture);
-  return bracket && last < bracket->matches.size()
-         && bracket->matches[last].round > bracket->matches[place].round;
+  const auto model = model_of_knockout(now);
+  const auto& matches = model.state.matches;
+  const auto place = std::ranges::find(model.numbers, fixture.number()) - model.numbers.begin();
+  return place < std::ssize(matches)
+         && matches.back().round > matches[static_cast<size_t>(place)].round;
 }
 
 } // namespace touchline::actors

@@ -1,8 +1,9 @@
-// The play-offs at the end of a season, between the fixture manager's state and league/play_offs.
+// Promotion play-offs: when they start, and the names and dates of their matches. Their bracket is
+// that of a cup.
 #pragma once
 
+#include "actors/cups/cup_model.hpp"
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "messages/runtime/error.hpp"
 #include "messages/values.hpp"
 #include "touchline/phrase.hpp"
 
@@ -38,16 +39,13 @@ struct play_off_progress {
 };
 
 /// How far the play-offs of `qualifiers`, best first, have come. Every play-off fixture of the
-/// state has its result. A sentence when the results contradict each other.
+/// state has its result. A sentence when there are no play-offs for so many teams.
 tl::expected<play_off_progress, phrase> progress_of_play_offs(
   const FixtureManagerState& now,
   const google::protobuf::RepeatedPtrField<std::string>& qualifiers);
 
-/// Why a play-off fixture cannot end with this score, if so: it was awarded, a shoot-out is out of
-/// bounds or level, a tie is level and has no shoot-out, a match has one that needs none, or a
-/// second leg comes before the first. A correction is held against the other leg as well.
-std::optional<refusal> check_play_off_score(const FixtureManagerState& now, const Fixture& fixture,
-                                            const Score& score);
+/// The bracket of a cup, or of the play-offs of a division.
+cup_model model_of_knockout(const FixtureManagerState& now);
 
 /// The first-round matches whose teams change if `qualifiers` play instead. Dates stay as they are.
 std::vector<Fixture> redrawn_play_offs(

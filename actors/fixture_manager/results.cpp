@@ -1,5 +1,6 @@
 // Results: recorded, corrected and taken back.
 #include "actors/calendar.hpp"
+#include "actors/fixture_manager/cup_course.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
@@ -39,9 +40,15 @@ std::optional<phrase> check_score(const state& now, const Fixture& fixture,
                   {{"match", match_phrase(now.teams(), fixture)}, {"most", max_goals}});
   // A shoot-out that is on record may be sent again after the rules have changed.
   const auto may_shoot_out = has_league_shoot_outs(now.rules()) || has_shoot_out(fixture.score());
-  if (!fixture.play_off() && (counts(message) || has_shoot_out(score)))
+  if (counts(message) || has_shoot_out(score))
     if (auto wrong = check_shoot_out(fixture, score, may_shoot_out, now.teams()))
       return wrong;
+  if (fixture.play_off() && counts(message) && score.award() != BY_GOALS)
+    return phrase("play-off.walkover", "A play-off cannot be recorded as a walkover. Enter a score "
+                                       "that decides it, such as 3-0.");
+  if (score.extra_time() && fixture.tie() > 0
+      && !now.cup().format().rounds(static_cast<int>(fixture.stage()) - 1).rules().extra_time())
+    return extra_time_not_played(match_phrase(now.teams(), fixture));
   if (!counts(message) && (score.award() != BY_GOALS || !message.goals().empty()))
     return phrase(
       "result.abandoned-with-details",
@@ -52,12 +59,13 @@ std::optional<phrase> check_score(const state& now, const Fixture& fixture,
   return check_decision(message.reason(), message.date());
 }
 
-/// The second leg of a play-off whose first leg this is, when it has a result.
-bool has_second_leg(const state& now, const Fixture& fixture) {
-  return std::ranges::any_of(now.fixtures(), [&fixture](auto& x) {
-    return x.play_off() && x.has_score() && x.number() > fixture.number()
-           && x.home() == fixture.away() && x.away() == fixture.home();
-  });
+/// Why a play-off cannot be as `changed` has it, if so. A cup's ties are checked with its bracket.
+std::optional<refusal> check_play_off_tie(const state& now, const Fixture& changed) {
+  if (!changed.play_off())
+    return std::nullopt;
+  auto next = now;
+  *next.mutable_fixtures(static_cast<int>(changed.number()) - 1) = changed;
+  return check_ties(next, model_of_knockout(next));
 }
 
 /// Why a match cannot be without a result that counts, if so.
@@ -73,11 +81,6 @@ std::optional<refusal> check_open_play_off(const state& now, const Fixture& fixt
              {{"match", match_phrase(now.teams(), fixture)}, {"season", now.season()}})};
   if (for_ever)
     return refusal{INVALID_ARGUMENT, play_off_needs_winner(now, fixture)};
-  if (has_second_leg(now, fixture))
-    return refusal{
-      CONFLICT, phrase("play-off.second-leg-played",
-                       "The second leg of {match} already has a result. Remove that result first.",
-                       {{"match", match_phrase(now.teams(), fixture)}})};
   return std::nullopt;
 }
 
@@ -88,6 +91,8 @@ tl::expected<const Fixture*, refusal> check_result(const state& now, const Messa
                               message.home(), message.away());
   if (!fixture)
     return fixture;
+  if (is_superseded(**fixture))
+    return tl::unexpected{*check_match_decidable(now, **fixture)};
   if (auto wrong = check_score(now, **fixture, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   return fixture;
@@ -165,13 +170,21 @@ decided<event> take_result(const state& now, const Message& message, const Fixtu
     after.set_date(fixture.date().empty() ? fixture.postponed_from() : fixture.date());
     set_new_date(after, message.date());
   }
+  if (after.date().empty() && after.score().award() == BY_GOALS && after.stage() > 0
+      && after.has_score())
+    after.set_date(day_of(head.time_ms));
+  if (auto wrong = check_play_off_tie(now, after))
+    return tl::unexpected{*wrong};
+  auto is_confirmed = false;
+  if constexpr (requires { message.confirm(); })
+    is_confirmed = message.confirm();
   decision<event> result;
   if (!after.has_score()) {
     event::Changed changed;
     *changed.add_fixtures() = std::move(after);
     change_fixtures(now, std::move(changed), result);
     remember_decision(now, {}, result);
-    return go_on(now, std::move(result));
+    return go_on(now, std::move(result), is_confirmed);
   }
   auto played = fixture;
   *played.mutable_score() = message.score();
@@ -192,14 +205,16 @@ decided<event> take_result(const state& now, const Message& message, const Fixtu
   result.send(std::move(info));
   if (fixture.has_score())
     remember_decision(now, {}, result);
-  if (now.completed() || fixture.decider())
-    return go_on(now, std::move(result));
+  if (now.completed() || fixture.decider() || now.rules().cup())
+    return go_on(now, std::move(result), is_confirmed);
   return result;
 }
 
-/// Whether a match needs a day on which it was played.
+/// Whether a match needs a day on which it was played. A cup match that never had one takes today.
 template <class Message>
 bool lacks_day(const Fixture& fixture, const Message& message) {
+  if (fixture.stage() > 0 && fixture.postponed_from().empty())
+    return false;
   return counts(message) && message.score().award() == BY_GOALS && fixture.date().empty()
          && message.date().empty();
 }
@@ -240,9 +255,6 @@ decided<event> fixture_manager::decide(const state& now, const ResultCreate& mes
       phrase("result.date-missing",
              "{match} was postponed and has no date. Enter the date on which it was played.",
              {{"match", match_phrase(now.teams(), fixture)}}));
-  if (fixture.play_off() && counts(message))
-    if (auto wrong = check_play_off_score(now, fixture, message.score()))
-      return tl::unexpected{*wrong};
   if (!counts(message))
     if (auto wrong = check_open_play_off(now, fixture, message.abandoned() == ANNULLED))
       return tl::unexpected{*wrong};
@@ -262,9 +274,6 @@ decided<event> fixture_manager::decide(const state& now, const ResultCorrect& me
                          {{"match", match_phrase(now.teams(), fixture)}}));
   if (auto wrong = check_correctable(now, fixture))
     return tl::unexpected{*wrong};
-  if (fixture.play_off() && counts(message))
-    if (auto wrong = check_play_off_score(now, fixture, message.score()))
-      return tl::unexpected{*wrong};
   if (!counts(message))
     if (auto wrong = check_open_play_off(now, fixture, message.abandoned() == ANNULLED))
       return tl::unexpected{*wrong};
@@ -301,10 +310,20 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
     return tl::unexpected{*wrong};
   if (auto changed = check_seen(now, fixture, message))
     return tl::unexpected{*changed};
+  if (now.rules().cup() && fixture.cause() == TEAM_WITHDREW)
+    return refuse(CONFLICT, phrase("cup.walkover-by-withdrawal",
+                                   "{match} is a walkover because {team} withdrew. Undo that "
+                                   "withdrawal instead.",
+                                   {{"match", match_phrase(now.teams(), fixture)},
+                                    {"team", team_name_in(now.teams(), fixture.cause_team())}}));
   auto open = fixture;
   open.clear_score();
   open.clear_former_score();
   open.clear_state();
+  if (now.rules().cup() && open.date().empty())
+    open.set_state(POSTPONED);
+  if (auto wrong = check_play_off_tie(now, open))
+    return tl::unexpected{*wrong};
   clear_cause(open);
   open.set_reason(message.reason());
   open.set_revision(open.revision() + 1);
@@ -314,7 +333,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
   change_fixtures(now, std::move(changed), result);
   result.answer_with(as_told(std::move(open)));
   remember_decision(now, {}, result);
-  return go_on(now, std::move(result));
+  return go_on(now, std::move(result), message.confirm());
 }
 
 } // namespace touchline::actors

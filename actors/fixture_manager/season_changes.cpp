@@ -1,5 +1,6 @@
 // A season as a whole: its name and rules, a club that it has twice, going on with it after its
 // end, and removing it.
+#include "actors/cups/cup_plan.hpp"
 #include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
@@ -28,7 +29,7 @@ using state = FixtureManagerState;
 /// Why a message that has a league, a season and a reason is about nothing, if so.
 template <class Message>
 std::optional<refusal> check_season(const state& now, const Message& message) {
-  if (now.fixtures_size() == 0)
+  if (!season_exists(now))
     return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
   if (auto wrong = check_decision(message.reason(), {}))
     return refusal{INVALID_ARGUMENT, *wrong};
@@ -69,6 +70,11 @@ tl::expected<SeasonRules, refusal> new_rules(const state& now, const SeasonUpdat
     rules.set_rule_set(before.rule_set());
   if (rules.start_year() == 0)
     rules.set_start_year(before.start_year());
+  if (before.cup()) {
+    rules.clear_cup();
+    if (auto wrong = check_cup_rules(rules))
+      return refuse(INVALID_ARGUMENT, *wrong);
+  }
   if (auto wrong = check_format(rules, now.teams()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!before.groups().empty() && before.has_split()
@@ -135,9 +141,7 @@ std::optional<refusal> follow_meetings(const state& now, const SeasonRules& rule
 /// Says how many matches the list lacks after the number of meetings was raised. They are not
 /// added, because a list or an import may bring them with their dates.
 void report_missing_matches(const state& now, const decision<event>& made, Changes& answer) {
-  auto next = now;
-  for (const auto& x : made.events)
-    apply_fact(next, x);
+  const auto next = state_after(now, made);
   const auto listed = std::ranges::count_if(
     next.fixtures(), [&next](const Fixture& x) { return counts_in_table(next.rules(), x); });
   if (const auto missing = int64_t{next.needed()} - listed; missing > 0)
@@ -305,7 +309,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
   if (auto wrong = head.allows(3) ? follow_meetings(now, *rules, result, answer) : std::nullopt)
     return tl::unexpected{*wrong};
   remember_decision(now, {}, result);
-  auto made = go_on(now, std::move(result));
+  auto made = go_on(now, std::move(result), message.confirm() || message.preview());
   if (!made)
     return made;
   if (!answer.matches().empty() && std::ranges::any_of(made->events, &event::has_completed))
@@ -313,7 +317,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
                                 "There are no matches left to play, so the season is complete."));
   if (usual_meetings(*rules) > usual_meetings(now.rules()))
     report_missing_matches(now, *made, answer);
-  if (head.allows(3))
+  if (head.allows(3) && !now.rules().cup())
     report_split(now, *made, answer);
   if (message.preview())
     *made = {};
@@ -353,6 +357,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRemove& mes
     info.set_season(now.season());
     info.set_home(team.team());
     info.mutable_fixture()->set_state(REMOVED);
+    info.mutable_fixture()->set_stage(now.rules().cup() ? 1 : 0);
     result.send(std::move(info));
   }
   InfoSeasonChanged gone;
@@ -376,6 +381,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRemove& mes
 decided<event> fixture_manager::decide(const state& now, const SeasonReopen& message,
                                        const header&) {
   if (auto wrong = check_season(now, message))
+    return tl::unexpected{*wrong};
+  if (auto wrong = check_is_division(now))
     return tl::unexpected{*wrong};
   if (!now.completed())
     return refuse(CONFLICT,
@@ -412,9 +419,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
   event fact;
   fact.set_reason(message.reason());
   fact.set_reopened(true);
-  auto next = now;
-  for (auto& x : result.events)
-    apply_fact(next, x);
+  auto next = state_after(now, result);
   apply_fact(next, fact);
   if (next.results() == next.needed()) {
     // Nothing is left to play: the end stands, and can be put right.
@@ -439,8 +444,9 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
 decided<event> fixture_manager::decide(const state& now, const TeamMerge& message, const header&) {
   if (auto wrong = check_season(now, message))
     return tl::unexpected{*wrong};
-  if (auto over = check_running(now))
-    return tl::unexpected{*over};
+  for (auto wrong : {check_is_division(now), check_running(now)})
+    if (wrong)
+      return tl::unexpected{*wrong};
   for (auto& team : {message.team(), message.duplicate()})
     if (!index_of_team(now.teams(), team) || is_expelled(now.rules(), team))
       return refuse(NOT_FOUND, no_such_team(now.season(), team));

@@ -1,5 +1,6 @@
 #include "actors/fixture_manager/season_course.hpp"
 
+#include "actors/fixture_manager/cup_course.hpp"
 #include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
@@ -61,9 +62,33 @@ tl::expected<const Fixture*, refusal> fixture_of_any_state(const state& now, uin
   return &now.fixtures(static_cast<int>(number) - 1);
 }
 
+state state_after(state now, const decision<event>& made) {
+  for (const auto& fact : made.events)
+    apply_fact(now, fact);
+  return now;
+}
+
+bool season_exists(const state& now) {
+  return !now.teams().empty();
+}
+
+std::optional<refusal> check_is_division(const state& now) {
+  if (!now.rules().cup())
+    return std::nullopt;
+  return refusal{CONFLICT, phrase("cup.only-for-divisions",
+                                  "This is not possible, because {name} is a cup. Its matches "
+                                  "follow from its format, draws and results.",
+                                  {{"name", now.league_name()}})};
+}
+
+phrase season_already_exists(const state& now) {
+  return phrase("season.exists", "{division} already has a {season} season. Nothing was changed.",
+                {{"division", now.league_name()}, {"season", now.season()}});
+}
+
 std::optional<refusal> check_season_exists(const state& now, const std::string& league,
                                            const std::string& season) {
-  if (!now.fixtures().empty())
+  if (season_exists(now))
     return std::nullopt;
   return refusal{NOT_FOUND,
                  followed_by(no_such_season(league, season),
@@ -116,6 +141,8 @@ tl::expected<const Fixture*, refusal> find_fixture(const state& now, const std::
 }
 
 std::optional<refusal> check_running(const state& now) {
+  if (now.rules().cup())
+    return std::nullopt;
   if (now.completed())
     return refusal{
       CONFLICT, phrase("season.complete",
@@ -131,7 +158,7 @@ std::optional<refusal> check_running(const state& now) {
 }
 
 std::optional<refusal> check_decidable(const state& now) {
-  if (!now.completed())
+  if (!now.completed() || now.rules().cup())
     return check_running(now);
   if (auto held = check_not_held(now))
     return held;
@@ -161,6 +188,12 @@ std::optional<refusal> check_decidable(const state& now) {
 }
 
 std::optional<refusal> check_match_decidable(const state& now, const Fixture& match) {
+  if (is_superseded(match))
+    return refusal{CONFLICT,
+                   phrase("cup.match-superseded",
+                          "{match} was cancelled because an earlier result or the draw changed. "
+                          "Undo that change to bring it back.",
+                          {{"match", match_phrase(now.teams(), match)}})};
   return now.completed() || is_league_match(match) ? check_decidable(now) : std::nullopt;
 }
 
@@ -604,6 +637,11 @@ void apply_fact(state& now, const event& fact) {
       break;
     case event::kLeagueRenamed:
       now.set_league_name(fact.league_renamed());
+      break;
+    case event::kCupFormatted:
+    case event::kCupDrawn:
+    case event::kCupDrawCancelled:
+      apply_cup_event(fact, *now.mutable_cup());
       break;
     case event::EVENT_NOT_SET:
       break;

@@ -30,7 +30,22 @@ inline constexpr int max_imports = 8;
 /// Changes the state of a season by a fact.
 void apply_fact(FixtureManagerState& now, const FixtureManagerEvent& fact);
 
-/// Refuses a message about a season that has no fixture list.
+/// The state after a decision's events.
+FixtureManagerState state_after(FixtureManagerState now, const decision<FixtureManagerEvent>& made);
+
+/// Whether the season has been created. A cup has no matches until its first draw.
+bool season_exists(const FixtureManagerState& now);
+
+/// Refuses for a cup what only a division can do.
+std::optional<refusal> check_is_division(const FixtureManagerState& now);
+
+/// What is wrong with the keys and names of a season's teams, if anything.
+std::optional<phrase> check_team_list(const google::protobuf::RepeatedPtrField<TeamRef>& teams);
+
+/// A season that is to be created exists.
+phrase season_already_exists(const FixtureManagerState& now);
+
+/// Refuses a message about a season that has not been created.
 std::optional<refusal> check_season_exists(const FixtureManagerState& now,
                                            const std::string& league, const std::string& season);
 
@@ -64,7 +79,8 @@ std::optional<refusal> check_running(const FixtureManagerState& now);
 /// season is over and the next one has begun.
 std::optional<refusal> check_decidable(const FixtureManagerState& now);
 
-/// The same for one match. Play-offs and deciders can be changed while the play-offs run.
+/// The same for one match. Play-offs and deciders can be changed while the play-offs run. A cup can
+/// always be changed, except for the matches that its bracket has cancelled.
 std::optional<refusal> check_match_decidable(const FixtureManagerState& now, const Fixture& match);
 
 /// Whether a team has results of at least so many percent of its league matches, with those that

@@ -1,5 +1,6 @@
 #include "actors/fixture_manager/season_end.hpp"
 
+#include "actors/fixture_manager/cup_course.hpp"
 #include "actors/fixture_manager/division_split.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
@@ -216,10 +217,12 @@ void call_back_relegated(const state& now, decision<event>& result) {
   }
 }
 
-decided<event> go_on(const state& now, decision<event> result) {
-  auto next = now;
-  for (auto& x : result.events)
-    apply_fact(next, x);
+decided<event> go_on(const state& now, decision<event> result, bool is_confirmed) {
+  auto next = state_after(now, result);
+  if (now.rules().cup()) {
+    tell_season(now, next, result);
+    return follow_bracket(now, std::move(next), std::move(result), consent_of(is_confirmed));
+  }
   const auto is_split_added = awaits_split(next.rules()) && !now.rules().has_split();
   if (now.completed() && now.decidable() && next.completed()
       && (next.results() < next.needed() || is_split_added)) {

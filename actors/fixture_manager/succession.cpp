@@ -132,8 +132,10 @@ void record_next_season(const state& now, const std::string& next, decision<even
 /// Why no season can follow this one, if so.
 std::optional<refusal> check_over(const state& now, const std::string& league,
                                   const std::string& season) {
-  if (now.fixtures_size() == 0)
+  if (!season_exists(now))
     return refusal{NOT_FOUND, no_such_season(league, season)};
+  if (auto wrong = check_is_division(now))
+    return wrong;
   if (!now.rules().pyramid().empty())
     return refusal{CONFLICT, phrase("season.next-is-automatic",
                                     "The league {league, league} starts its next season "
@@ -245,7 +247,7 @@ DivisionOutcome division_outcome(const state& now, const std::string& league,
   outcome.set_season(season);
   auto& summary = *outcome.mutable_summary();
   summary.set_league(league);
-  if (now.fixtures().empty())
+  if (!season_exists(now) || now.rules().cup())
     return outcome;
   const auto end = outcome_of(now);
   summary.set_league_name(now.league_name());
@@ -281,7 +283,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRelease& me
     result.record(hold_changed(false));
   if (message.next_season().empty())
     return result;
-  if (!now.fixtures().empty()) {
+  if (season_exists(now) && !now.rules().cup()) {
     event fact;
     *fact.mutable_division()->mutable_handed_over() = message.succession();
     result.record(std::move(fact));

@@ -2,6 +2,7 @@
 // brings it along. Both put it back with `put_back`.
 #include "actors/fixture_manager/undo.hpp"
 
+#include "actors/cups/cup_model.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
@@ -178,8 +179,9 @@ Changes answer_to_undo(const state& now, const restored_matches& matches) {
                            {{"count", matches.size()}}));
 }
 
-decided<event> take_back(const state& now, int place, const std::string& reason,
+decided<event> take_back(const state& now, int place, const DecisionUndo& message,
                          const header& head) {
+  const auto& reason = message.reason();
   if (auto touched = check_untouched(now, place))
     return tl::unexpected{*touched};
   const auto& taken = now.decisions(place);
@@ -204,7 +206,7 @@ decided<event> take_back(const state& now, int place, const std::string& reason,
   undone.set_undone(static_cast<uint32_t>(place));
   result.record(std::move(undone));
   result.answer_with(answer_to_undo(now, matches));
-  return go_on(now, std::move(result));
+  return go_on(now, std::move(result), message.confirm());
 }
 
 phrase changed_by_wider_decision(const state& now, const Fixture& match, const std::string& team) {
@@ -232,7 +234,7 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
     return false;
   });
   if (place && is_about_matches_alone(now.decisions(*place)))
-    return take_back(now, *place, message.reason(), head);
+    return take_back(now, *place, message, head);
   if (place)
     return refuse(CONFLICT, changed_by_wider_decision(now, x, now.decisions(*place).team()));
   ResultWithdraw withdraw;
@@ -240,6 +242,7 @@ decided<event> take_back_match(const state& now, const DecisionUndo& message, co
   withdraw.set_season(message.season());
   withdraw.set_number(message.number());
   withdraw.set_reason(message.reason());
+  withdraw.set_confirm(message.confirm());
   auto done = fixture_manager::decide(now, withdraw, head);
   if (!done)
     return done;
@@ -297,6 +300,14 @@ std::optional<phrase> check_restored_values(const state& now, const RestoredMatc
       || (x.play_off() && (x.home() != present.home() || x.away() != present.away())))
     return "A play-off or decider cannot become another kind of match, and the teams of a play-off "
            "cannot be changed.";
+  const auto place_of = [](const Fixture& one) {
+    return std::tuple{one.stage(), one.tie(), one.group(), one.leg(), is_superseded(one)};
+  };
+  if (place_of(x) != place_of(present)
+      || (x.stage() > 0
+          && (!has_same_teams(x, present) || x.state() == REMOVED || is_superseded(x))))
+    return "A cup's bracket decides which matches it has, so their teams and places cannot be "
+           "restored. Undo the result or the draw that changed them.";
   const auto fits_score = x.state() == SCHEDULED || x.state() == ABANDONED;
   if (!FixtureState_IsValid(x.state()) || x.state() == PLAYED || x.state() == AWARDED
       || (x.has_score() && !fits_score) || !MatchCause_IsValid(x.cause()))
@@ -377,6 +388,7 @@ decided<event> update_back(const state& now, const SeasonRestore& message, const
   update.set_season(message.season());
   update.set_league_name(message.league_name());
   update.set_reason(message.reason());
+  update.set_confirm(message.confirm());
   if (message.has_rules())
     *update.mutable_rules() = message.rules();
   auto updated = fixture_manager::decide(now, update, head);
@@ -393,7 +405,7 @@ decided<event> update_back(const state& now, const SeasonRestore& message, const
   put_back(now, nullptr, matches, {}, result);
   result.answer_with(answer_to_undo(now, matches));
   remember_decision(now, {}, result);
-  return go_on(now, std::move(result));
+  return go_on(now, std::move(result), message.confirm());
 }
 
 } // namespace
@@ -412,7 +424,7 @@ uint32_t rules_revision(const state& season) {
 
 std::optional<refusal> check_restore(const state& season, const SeasonRestore& message,
                                      const header& head) {
-  if (season.fixtures().empty())
+  if (!season_exists(season))
     return refusal{NOT_FOUND, no_such_season(message.league(), message.season())};
   if (auto wrong = check_decision(message.reason(), {}))
     return refusal{INVALID_ARGUMENT, *wrong};
@@ -472,7 +484,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRestore& me
   // At most one of these is set.
   remember_decision(
     now, message.adjustment().team() + message.withdrawn_team() + message.merged_team(), result);
-  return go_on(now, std::move(result));
+  return go_on(now, std::move(result), message.confirm());
 }
 
 void remember_decision(const state& now, const std::string& team, decision<event>& result) {
@@ -499,7 +511,7 @@ void remember_decision(const state& now, const std::string& team, decision<event
 
 decided<event> fixture_manager::decide(const state& now, const DecisionUndo& message,
                                        const header& head) {
-  if (now.fixtures_size() == 0)
+  if (!season_exists(now))
     return refuse(NOT_FOUND, no_such_season(message.league(), message.season()));
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
@@ -513,7 +525,7 @@ decided<event> fixture_manager::decide(const state& now, const DecisionUndo& mes
   auto place = find_decision(
     now, [&message](auto& x) { return x.team() == message.team() && !is_about_matches_alone(x); });
   if (place)
-    return take_back(now, *place, message.reason(), head);
+    return take_back(now, *place, message, head);
   if (message.team().empty())
     return refuse(NOT_FOUND, phrase("season.nothing-to-undo",
                                     "There is no decision about the {season} season to undo. To "

@@ -44,6 +44,31 @@ league::table count_matches(const state& now) {
   return result;
 }
 
+/// Each team's home and away record. A cup may have more teams than one table holds.
+std::vector<std::pair<league::record, league::record>> records_of(const state& now) {
+  std::vector<std::pair<league::record, league::record>> all(static_cast<size_t>(now.teams_size()));
+  league::table one_match;
+  for (auto& [number, x] : now.matches()) {
+    if (!counts(now, x))
+      continue;
+    one_match.clear(2);
+    one_match.add(to_league_result(0, 1, x.score()));
+    all[x.home()].first = all[x.home()].first + one_match.home(0);
+    all[x.away()].second = all[x.away()].second + one_match.away(1);
+  }
+  return all;
+}
+
+/// A cup's latest group stage. It has no rows if the cup has no groups.
+void add_cup_tables(const state& now, LeagueTable& table) {
+  *table.mutable_rows() = now.cup_tables().rows();
+  for (auto& row : *table.mutable_rows())
+    row.set_name(team_name_in(now.teams(), row.team()));
+  table.set_results(now.cup_tables().results());
+  table.set_fixtures(now.cup_tables().fixtures());
+  table.set_complete(table.fixtures() > 0 && table.results() == table.fixtures());
+}
+
 Splits to_splits(const league::record& x) {
   auto count = [](int n) { return static_cast<uint32_t>(n); };
   Splits result;
@@ -330,6 +355,12 @@ decided<event> stats_manager::decide(const state& now, const InfoPlayerTransferr
   return std::move(result.record(std::move(fact)));
 }
 
+decided<event> stats_manager::decide(const state&, const CupTablesUpdate& message, const header&) {
+  event fact;
+  *fact.mutable_cup_tables() = message;
+  return decision<event>{}.record(std::move(fact));
+}
+
 decided<event> stats_manager::decide(const state& now, const LeagueTableGet& message,
                                      const header&) {
   if (auto wrong = check_season(now, message.league(), message.season()))
@@ -348,6 +379,11 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableGet& mes
   reply.set_league(now.league());
   reply.set_league_name(now.league_name());
   reply.set_season(now.season());
+  if (season_rules.cup()) {
+    add_cup_tables(now, reply);
+    add_scoring_rules(season_rules, *rules, reply);
+    return decision<event>{}.answer_with(reply);
+  }
   add_standings(count_matches(now).standings(*rules), now.teams(), *reply.mutable_rows());
   auto counting
     = std::ranges::count_if(now.matches(), [&now](auto& x) { return counts(now, x.second); });
@@ -385,7 +421,7 @@ decided<event> stats_manager::decide(const state& now, const ForecastQualityGet&
 decided<event> stats_manager::decide(const state& now, const StatsGet& message, const header&) {
   if (auto wrong = check_season(now, message.league(), message.season()))
     return tl::unexpected{*wrong};
-  auto table = count_matches(now);
+  const auto records = records_of(now);
   auto forms = forms_of(now);
   LeagueStats reply;
   reply.set_league(now.league());
@@ -396,8 +432,8 @@ decided<event> stats_manager::decide(const state& now, const StatsGet& message, 
     x.set_team(now.teams(i).team());
     x.set_name(now.teams(i).name());
     x.set_form(forms[index]);
-    *x.mutable_home() = to_splits(table.home(index));
-    *x.mutable_away() = to_splits(table.away(index));
+    *x.mutable_home() = to_splits(records[index].first);
+    *x.mutable_away() = to_splits(records[index].second);
     x.set_transfers_in(count_of(now.transfers_in(), i));
     x.set_transfers_out(count_of(now.transfers_out(), i));
   }
@@ -457,6 +493,9 @@ void stats_manager::apply(state& now, const event& fact) {
       now.set_changes(fact.ruled().changes());
       if (!fact.ruled().league_name().empty())
         now.set_league_name(fact.ruled().league_name());
+      break;
+    case event::kCupTables:
+      *now.mutable_cup_tables() = fact.cup_tables();
       break;
     case event::kRemoved:
       now.Clear();

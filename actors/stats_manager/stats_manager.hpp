@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/stats_manager/stats_manager.pb.h"
+#include "messages/cups.hpp"
 #include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/forecasts.hpp"
@@ -36,7 +37,7 @@ struct stats_manager {
     = message_list<InfoFixtureListGenerated, InfoFixtureCompleted, InfoFixtureChanged,
                    InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet, StatsGet,
-                   GoalList, ForecastGet, ForecastQualityGet, LeagueTableCheck>;
+                   GoalList, ForecastGet, ForecastQualityGet, LeagueTableCheck, CupTablesUpdate>;
   using cached_reads = message_list<LeagueTableGet, StatsGet>;
 
   /// A team has its fixtures: gives it a row.
@@ -65,6 +66,9 @@ struct stats_manager {
 
   /// A player left a team: counts it. A team that is not in the season changes nothing.
   static decided<event> decide(const state&, const InfoPlayerTransferredOut&, const header&);
+
+  /// Keeps a cup's group tables, which leaguetable.get returns in place of a division's table.
+  static decided<event> decide(const state&, const CupTablesUpdate&, const header&);
 
   static decided<event> decide(const state&, const LeagueTableGet&, const header&);
   static decided<event> decide(const state&, const StatsGet&, const header&);

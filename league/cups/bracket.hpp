@@ -116,8 +116,18 @@ struct group_row {
   bool is_ordered = false;
 };
 
+/// A match of a group, between two positions in the round's slots.
+struct group_pairing {
+  std::size_t home = 0;
+  std::size_t away = 0;
+  /// The matchday, from 0.
+  std::size_t day = 0;
+};
+
 struct cup_group {
   draw_entry slots{};
+  std::vector<group_pairing> pairings{};
+  /// One for each pairing.
   std::vector<needed_match> matches{};
   /// Empty until all of the group's teams are known.
   std::vector<group_row> table{};
@@ -162,5 +172,17 @@ std::vector<needed_match> matches_of_round(const cup_round& round);
 
 /// Whether a team has withdrawn from the cup.
 bool has_withdrawn(const cup_state& cup, team who);
+
+/// Whether a team withdrew without having a match after this round.
+bool has_left_by(const cup_state& cup, team who, std::size_t round);
+
+/// Who is awarded a match because a team has withdrawn. `by_goals` if neither has.
+league::award walkover_in(const cup_state& cup, const cup_match& match);
+
+/// A tie's matches for `judge_tie`, from the point of view of one of its teams.
+std::vector<tie_leg> legs_of(const std::vector<needed_match>& matches, team first);
+
+/// The seed of the best team from a round's groups. Teams that enter later have better seeds.
+int first_seed_after(std::size_t round);
 
 } // namespace touchline::cups

@@ -20,6 +20,8 @@ inline constexpr team no_team = -1;
 inline constexpr std::size_t max_cup_teams = 256;
 /// The most rounds of a cup, including its third-place match and plate.
 inline constexpr std::size_t max_cup_rounds = 32;
+/// The most sets of teams that a draw keeps apart.
+inline constexpr std::size_t max_keep_apart_sets = 256;
 /// The most matches of one group stage.
 inline constexpr std::size_t max_group_matches = 2'048;
 
@@ -75,6 +77,9 @@ struct cup_format {
 /// left, the third-place match and the plate, and sizes every round. The rounds that are given keep
 /// their places within their section. Byes go to the earliest possible round.
 tl::expected<cup_format, phrase> plan_rounds(cup_format format);
+
+/// A format has more than `max_cup_rounds`.
+phrase too_many_rounds();
 
 /// The number of rounds in the main draw.
 std::size_t main_rounds(const cup_format& format);

@@ -29,4 +29,7 @@ bracket play_to_the_end(cup_state& cup, const match_maker& maker, std::uint64_t 
 /// the best team left against the worst, and a final of one match. Nothing for other numbers.
 std::optional<cup_format> play_off_format(std::size_t teams);
 
+/// How many matches these play-offs have, or 0 if there is no such format.
+std::size_t play_off_matches(std::size_t teams);
+
 } // namespace touchline::cups

@@ -21,6 +21,13 @@ struct tie_rules {
   bool away_goals = false;
   /// Used by `tie_format::replay`.
   std::size_t replays = 1;
+  bool is_neutral = false;
+
+  std::size_t most_matches() const {
+    if (format == tie_format::replay)
+      return 1 + replays;
+    return format == tie_format::two_legs ? 2 : 1;
+  }
 };
 
 /// The goals include extra time.
@@ -30,6 +37,9 @@ struct match_result {
   /// An award decides the whole tie, whatever the goals.
   league::award awarded = league::award::by_goals;
   league::shoot_out_winner shoot_out = league::shoot_out_winner::none;
+
+  /// The same result with the home and away teams swapped.
+  match_result reversed() const;
 };
 
 /// One match of a tie between a first and a second team.

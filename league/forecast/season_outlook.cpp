@@ -1,6 +1,7 @@
 #include "league/forecast/season_outlook.hpp"
 
 #include "league/counter_draw.hpp"
+#include "league/cups/playing.hpp"
 #include "league/forecast/match_odds.hpp"
 #include "league/forecast/possible_places.hpp"
 #include "league/forecast/strength_sampler.hpp"
@@ -231,53 +232,40 @@ private:
   void play_off(std::span<const league::team_index> ranked) {
     const auto first = static_cast<std::size_t>(season_.by.outcome.promoted);
     const auto qualifiers = static_cast<std::size_t>(season_.by.outcome.promotion_play_off);
-    if (league::play_off_match_count(qualifiers) == 0 || first + qualifiers > ranked.size())
+    auto format = cups::play_off_format(qualifiers);
+    if (!format || first + qualifiers > ranked.size())
       return;
     const auto teams = ranked.subspan(first, qualifiers);
-    play_off_results_.clear();
-    for (;;) {
-      const auto bracket = league::make_play_off_bracket(qualifiers, play_off_results_);
-      if (!bracket)
-        return;
-      if (bracket->winner) {
-        prizes_[teams[*bracket->winner]] |= bit(prize::promoted);
-        return;
-      }
-      for (auto i = play_off_results_.size(); i < bracket->matches.size(); ++i)
-        play_off_results_.emplace_back(result_of(bracket->matches, bracket->matches[i], teams));
-    }
+    const auto final_round = format->rounds.size() - 1;
+    const auto play = [&](const cups::cup_match& match) {
+      return result_of(teams[static_cast<std::size_t>(match.home)],
+                       teams[static_cast<std::size_t>(match.away)], match.round == final_round);
+    };
+    const auto shoot_out = [this](const cups::cup_match&) {
+      is_play_off_open_ = true;
+      return next_bits() % 2 == 0;
+    };
+    cups::cup_state play_offs{std::move(*format)};
+    const auto winner = cups::play_to_the_end(play_offs, {play, shoot_out}, 0).winner;
+    if (winner != cups::no_team)
+      prizes_[teams[static_cast<std::size_t>(winner)]] |= bit(prize::promoted);
   }
 
-  league::play_off_result result_of(std::span<const league::play_off_match> matches,
-                                    const league::play_off_match& match,
-                                    std::span<const league::team_index> teams) {
-    const auto home = teams[match.home];
-    const auto away = teams[match.away];
-    const auto first = league::first_leg_of(matches, match);
-    const auto first_leg = first ? play_off_results_[*first] : std::nullopt;
+  cups::match_result result_of(league::team_index home, league::team_index away, bool is_final) {
     for (const auto& known : season_.play_offs) {
-      auto result = known.result;
-      if (match.is_final() && known.home == away && known.away == home) {
-        // On neutral ground either team may be named first.
-        std::swap(result.home_goals, result.away_goals);
-        if (result.shoot_out_home_won)
-          result.shoot_out_home_won = !*result.shoot_out_home_won;
-      } else if (known.home != home || known.away != away) {
-        continue;
-      }
-      if (!check_play_off_result(match, first_leg, result))
-        return result;
+      if (known.home == home && known.away == away)
+        return known.result;
+      // On neutral ground either team may be named first.
+      if (is_final && known.home == away && known.away == home)
+        return known.result.reversed();
     }
     is_play_off_open_ = true;
     const auto goals
-      = match.is_final()
+      = is_final
           ? draw_neutral(home, away)
           : goals_.pick(clubs_[home].scored_at_home + clubs_[away].conceded_away,
                         clubs_[away].scored_away + clubs_[home].conceded_at_home, next_bits());
-    league::play_off_result result{goals.home_goals, goals.away_goals, {}};
-    if (needs_shoot_out(match, first_leg, result))
-      result.shoot_out_home_won = next_bits() % 2 == 0;
-    return result;
+    return {goals.home_goals, goals.away_goals};
   }
 
   void count() {
@@ -412,7 +400,6 @@ private:
   std::vector<std::size_t> places_;
   std::vector<league::result> run_results_;
   std::vector<league::standing> final_table_; ///< empty while matches are open
-  std::vector<std::optional<league::play_off_result>> play_off_results_;
   bool is_play_off_open_ = false;
   league::counter_draw extra_draws_{0};
   std::uint64_t extra_counter_ = 0;

@@ -2,7 +2,7 @@
 
 // A season in the middle of it, as it stands for whoever asks how it will end.
 
-#include "league/play_offs.hpp"
+#include "league/cups/tie.hpp"
 #include "league/rules.hpp"
 #include "league/table.hpp"
 
@@ -21,7 +21,7 @@ struct open_match {
 struct known_play_off {
   league::team_index home = 0;
   league::team_index away = 0;
-  league::play_off_result result;
+  cups::match_result result;
 };
 
 /// A season as it stands. Whatever of it is a guess of the reader's, as in "what if", stands among

@@ -1,5 +1,6 @@
 #include "server/forecasts/forecast_material.hpp"
 
+#include "actors/cups/cup_model.hpp"
 #include "actors/season_rules.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
@@ -44,13 +45,6 @@ std::optional<std::pair<league::team_index, league::team_index>> teams_of(const 
   return std::pair{*home, *away};
 }
 
-league::play_off_result play_off_result_of(const Score& score) {
-  league::play_off_result result{score.home(), score.away(), {}};
-  if (score.shootout_home() != score.shootout_away())
-    result.shoot_out_home_won = score.shootout_home() > score.shootout_away();
-  return result;
-}
-
 } // namespace
 
 tl::expected<forecast_material, phrase> to_forecast_material(const league::season_file& file,
@@ -64,12 +58,12 @@ tl::expected<forecast_material, phrase> to_forecast_material(const league::seaso
     if (!match.counts() || !goals || match.home >= file.teams.size()
         || match.away >= file.teams.size())
       continue;
-    auto& known = made.play_offs.emplace_back(forecast::known_play_off{
-      match.home,
-      match.away,
-      {static_cast<uint32_t>(goals->home), static_cast<uint32_t>(goals->away), {}}});
+    auto& known = made.play_offs.emplace_back(
+      forecast::known_play_off{match.home, match.away, {goals->home, goals->away}});
     if (match.shoot_out)
-      known.result.shoot_out_home_won = match.shoot_out->home > match.shoot_out->away;
+      known.result.shoot_out = match.shoot_out->home > match.shoot_out->away
+                                 ? league::shoot_out_winner::home
+                                 : league::shoot_out_winner::away;
   }
   return made;
 }
@@ -123,7 +117,8 @@ tl::expected<forecast_material, phrase> to_forecast_material(const FixtureList& 
   forecast_material made{{to_dated_season(list)}, 0, std::move(*by), {}};
   for (auto& match : list.fixtures())
     if (auto teams = teams_of(list, match); teams && match.play_off() && match.has_score())
-      made.play_offs.push_back({teams->first, teams->second, play_off_result_of(match.score())});
+      made.play_offs.push_back(
+        {teams->first, teams->second, actors::to_match_result(match.score())});
   return made;
 }
 

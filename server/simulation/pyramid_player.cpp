@@ -1,13 +1,13 @@
 #include "server/simulation/pyramid_player.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/cups/cup_model.hpp"
 #include "actors/season_rules.hpp"
-#include "league/play_offs.hpp"
+#include "league/cups/playing.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
-#include "server/seasons/play_off_list.hpp"
 #include "server/seasons/season_plan.hpp"
 #include "server/simulation/outcome_check.hpp"
 
@@ -179,7 +179,7 @@ void pyramid_player::show_progress() {
   for (int tier = 0; tier < creation_.tiers_size(); ++tier) {
     const auto& list = now_.lists[static_cast<size_t>(tier)].fixtures();
     total += static_cast<size_t>(std::ranges::count(list, false, &Fixture::play_off))
-             + league::play_off_match_count(creation_.tiers(tier).play_offs());
+             + cups::play_off_matches(creation_.tiers(tier).play_offs());
     recorded += static_cast<size_t>(std::ranges::count(list, true, &Fixture::has_score));
   }
   display_.begin(creation_.name() + ' ' + now_.key, static_cast<uint32_t>(total),
@@ -325,13 +325,16 @@ tl::expected<size_t, refusal> pyramid_player::play_open_play_offs(int tier) {
   auto list = read_fixtures(creation_.tiers(tier).league());
   if (!list)
     return tl::unexpected{list.error()};
-  auto qualifiers = creation_.tiers(tier).play_offs();
+  const auto model = actors::model_of_play_offs(*list);
   size_t sent = 0;
   for (auto& x : list->fixtures()) {
-    if (!x.play_off() || x.has_score() || waits_for_first_leg(qualifiers, *list, x))
+    if (!x.play_off() || x.has_score())
       continue;
     auto result = draw(tier, x);
-    if (needs_shoot_out(qualifiers, *list, x, result.score()))
+    const auto problem = actors::problem_with_result(model, x, result.score());
+    if (problem == cups::tie_problem::first_leg_missing)
+      continue;
+    if (problem == cups::tie_problem::needs_shoot_out)
       draw_shoot_out(model_.key_of(static_cast<uint32_t>(tier), x.number()),
                      *result.mutable_score());
     send_result(now_.key + "/play-off/" + std::to_string(x.number()), tier, std::move(result));

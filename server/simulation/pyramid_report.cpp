@@ -1,7 +1,7 @@
 #include "server/simulation/pyramid_report.hpp"
 
+#include "actors/cups/cup_model.hpp"
 #include "actors/pyramid/pyramid_plan.hpp"
-#include "server/seasons/play_off_list.hpp"
 
 #include <algorithm>
 
@@ -84,8 +84,8 @@ league_report report_league(const PyramidCreate& plan, int tier, LeagueTable tab
       result.promoted.push_back(table.rows(i).name());
     else if (i >= table.rows_size() - down)
       result.relegated.push_back(table.rows(i).name());
-  if (auto winner = play_off_winner(rules.play_offs(), list))
-    result.play_off_winner = table.rows(promoted + static_cast<int>(*winner)).name();
+  if (const auto winner = actors::model_of_play_offs(list).bracket.winner; winner != cups::no_team)
+    result.play_off_winner = table.rows(promoted + winner).name();
   result.table = std::move(table);
   return result;
 }
