@@ -101,6 +101,9 @@ enum class regroup : std::uint8_t {
   /// Those still level start again at the first head-to-head tie-break, with only the matches among
   /// themselves.
   start_again,
+  /// As `go_on`, but those still level after the last head-to-head tie-break start again with only
+  /// the matches among themselves. UEFA and FIFA rank groups this way.
+  start_again_after_all,
 };
 
 /// Points taken from one team by the competition, or given to it.

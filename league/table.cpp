@@ -261,7 +261,13 @@ private:
   // matches a head-to-head tie-break counts; none at the start of a row of head-to-head tie-breaks,
   // where it is the group itself.
   void break_ties(std::span<team_index> group, std::size_t first, team_mask among) {
-    for (auto next = first; next < tie_breaks_.size(); ++next) {
+    for (auto next = first; next <= tie_breaks_.size(); ++next) {
+      const auto is_last = next == tie_breaks_.size();
+      if (by_.after_head_to_head == regroup::start_again_after_all && among != 0
+          && among != mask_of(group) && (is_last || !is_head_to_head(tie_breaks_[next])))
+        return break_ties(group, first_of_head_to_head(next), 0);
+      if (is_last)
+        break;
       const auto kind = tie_breaks_[next];
       if (!is_head_to_head(kind)) {
         among = 0;
@@ -277,6 +283,13 @@ private:
       }
     }
     nothing_separates(group);
+  }
+
+  // Where the row of head-to-head tie-breaks begins that ends before `end`.
+  std::size_t first_of_head_to_head(std::size_t end) const noexcept {
+    while (end > 0 && is_head_to_head(tie_breaks_[end - 1]))
+      --end;
+    return end;
   }
 
   // Sorts the group by one tie-break; false if that left everybody level.
@@ -303,8 +316,7 @@ private:
     auto next = done + 1;
     if (is_head_to_head(tie_breaks_[done]) && by_.after_head_to_head == regroup::start_again) {
       among = 0;
-      for (next = done; next > 0 && is_head_to_head(tie_breaks_[next - 1]);)
-        --next;
+      next = first_of_head_to_head(done);
     }
     // The keys are read before the recursion overwrites them: a group's end is found before the
     // group is visited.

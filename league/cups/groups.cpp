@@ -43,7 +43,7 @@ league::rules rules_of_group(const cup_state& cup, const std::vector<team>& memb
   league::rules rules;
   rules.points = cup.table_rules.points;
   rules.tie_breaks = cup.table_rules.tie_breaks;
-  rules.after_head_to_head = league::regroup::start_again;
+  rules.after_head_to_head = league::regroup::start_again_after_all;
   rules.head_to_head_meetings = 0;
   rules.lots_seed = cup.table_rules.lots_seed + static_cast<uint64_t>(members.front());
   // Lots are drawn only at the end, and always then, so that the cup can go on.
