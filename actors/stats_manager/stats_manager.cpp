@@ -24,6 +24,16 @@ std::optional<refusal> check_season(const state& now, const std::string& league,
   return std::nullopt;
 }
 
+template <class Question>
+std::optional<refusal> check_forecast(const state& now, const Question& message) {
+  if (auto wrong = check_season(now, message.league(), message.season()))
+    return wrong;
+  if (message.has_runs() && (message.runs() == 0 || message.runs() > max_forecast_runs))
+    return refusal{INVALID_ARGUMENT,
+                   "`runs` must be a number from 1 to " + std::to_string(max_forecast_runs) + '.'};
+  return std::nullopt;
+}
+
 /// Whether a match counts: those of expelled teams are annulled, and a result may have been taken
 /// back.
 bool counts(const state& now, const state::Match& x) {
@@ -396,11 +406,8 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableGet& mes
 }
 
 decided<event> stats_manager::decide(const state& now, const ForecastGet& message, const header&) {
-  if (auto wrong = check_season(now, message.league(), message.season()))
+  if (auto wrong = check_forecast(now, message))
     return tl::unexpected{*wrong};
-  if (message.has_runs() && (message.runs() == 0 || message.runs() > max_forecast_runs))
-    return refuse(INVALID_ARGUMENT,
-                  "`runs` must be a number from 1 to " + std::to_string(max_forecast_runs) + '.');
   if (message.has_days() && (message.days() == 0 || message.days() > max_forecast_days))
     return refuse(INVALID_ARGUMENT,
                   "`days` must be a number from 1 to " + std::to_string(max_forecast_days) + '.');
@@ -414,6 +421,13 @@ decided<event> stats_manager::decide(const state& now, const ForecastGet& messag
 decided<event> stats_manager::decide(const state& now, const ForecastQualityGet& message,
                                      const header&) {
   if (auto wrong = check_season(now, message.league(), message.season()))
+    return tl::unexpected{*wrong};
+  return decision<event>{};
+}
+
+decided<event> stats_manager::decide(const state& now, const CupForecastGet& message,
+                                     const header&) {
+  if (auto wrong = check_forecast(now, message))
     return tl::unexpected{*wrong};
   return decision<event>{};
 }

@@ -33,11 +33,11 @@ struct stats_manager {
   static constexpr std::string_view kind = "stats-manager";
   using state = StatsManagerState;
   using event = StatsManagerEvent;
-  using messages
-    = message_list<InfoFixtureListGenerated, InfoFixtureCompleted, InfoFixtureChanged,
-                   InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
-                   InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet, StatsGet,
-                   GoalList, ForecastGet, ForecastQualityGet, LeagueTableCheck, CupTablesUpdate>;
+  using messages = message_list<InfoFixtureListGenerated, InfoFixtureCompleted, InfoFixtureChanged,
+                                InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
+                                InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet,
+                                StatsGet, GoalList, ForecastGet, ForecastQualityGet, CupForecastGet,
+                                LeagueTableCheck, CupTablesUpdate>;
   using cached_reads = message_list<LeagueTableGet, StatsGet>;
 
   /// A team has its fixtures: gives it a row.
@@ -79,6 +79,7 @@ struct stats_manager {
   /// Whether the season has such a forecast. It is made beside the actors, by server/forecasts/.
   static decided<event> decide(const state&, const ForecastGet&, const header&);
   static decided<event> decide(const state&, const ForecastQualityGet&, const header&);
+  static decided<event> decide(const state&, const CupForecastGet&, const header&);
 
   /// Confirms to a league that the season's earlier messages have been handled.
   static decided<event> decide(const state&, const LeagueTableCheck&, const header&);

@@ -31,6 +31,14 @@ struct club_level {
   double openness = 0;
 };
 
+/// What all clubs of a league share. The first two are logarithms of goals.
+struct league_level {
+  double goals = 0;
+  double home_advantage = 0;
+  /// How much further its clubs are apart than in professional leagues, from 1.
+  double spread = 1;
+};
+
 /// A club that plays in a season.
 struct entrant {
   std::size_t club = 0;
@@ -78,6 +86,11 @@ public:
 
   /// What a club was worth in the season of that year, if it played here.
   std::optional<club_level> level_of(std::size_t club, int year) const;
+
+  /// @pre a season has begun
+  league_level level_of_league() const noexcept {
+    return {mean_[goals_level], mean_[home_advantage], spread_};
+  }
 
 private:
   friend class strength_sampler;

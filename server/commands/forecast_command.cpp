@@ -5,6 +5,7 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "server/commands/reading_options.hpp"
+#include "server/forecasts/cup_forecast.hpp"
 #include "server/forecasts/forecast_answer.hpp"
 #include "server/forecasts/forecast_format.hpp"
 #include "server/forecasts/league_material.hpp"
@@ -48,6 +49,7 @@ struct outlook_request {
   std::string after;
   std::vector<std::string> assumed;
   forecast::outlook_options options;
+  bool has_runs = false;
   bool each_match = false;
   int days = usual_forecast_days;
 };
@@ -85,6 +87,18 @@ tl::expected<forecast_material, std::string> read_league(const common_options& o
   });
 }
 
+int print_cup_outlook(const outlook_request& request, const forecast_material& material,
+                      output_format format) {
+  if (request.each_match || !request.after.empty() || !request.assumed.empty())
+    return fail(material.cup->league_name()
+                + " is a cup. Forecast it without `matches`, --after and --if.");
+  CupForecastGet asked;
+  asked.set_runs(request.options.runs);
+  asked.set_seed(request.options.seed);
+  const auto count = request.has_runs ? run_count::as_asked : run_count::bounded_by_size;
+  return print_result(format_cup_forecast(forecast_stored_cup(asked, material, count), format));
+}
+
 int print_outlook(const outlook_request& request, const league_arguments& args) {
   std::error_code failed;
   const auto is_league = request.what.size() == 2
@@ -97,6 +111,8 @@ int print_outlook(const outlook_request& request, const league_arguments& args) 
                             : read_files(request, args.choice);
   if (!material)
     return fail(material.error());
+  if (material->cup)
+    return print_cup_outlook(request, *material, options->format);
   ForecastGet asked;
   asked.set_after(request.after);
   asked.mutable_if_()->Assign(request.assumed.begin(), request.assumed.end());
@@ -116,9 +132,9 @@ int print_outlook(const outlook_request& request, const league_arguments& args) 
 
 std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments& args) {
   auto request = std::make_shared<outlook_request>();
-  command.add_option(
-    "WHAT", request->what,
-    "Season files (the newest season is forecast), or the keys of a stored division and season");
+  command.add_option("WHAT", request->what,
+                     "Season files (the newest season is forecast), or the keys of a stored "
+                     "division or cup and its season");
   command.add_option("--after", request->after,
                      "Use only the results up to this round, or up to a date such as 2026-03-01");
   command
@@ -130,7 +146,8 @@ std::shared_ptr<outlook_request> add_outlook(CLI::App& command, league_arguments
   command
     .add_option("--runs", request->options.runs,
                 "Number of times to simulate the rest of the season (default: 10000)")
-    ->check(CLI::Range(uint32_t{1}, forecast::max_outlook_runs));
+    ->check(CLI::Range(uint32_t{1}, forecast::max_outlook_runs))
+    ->each([request](const std::string&) { request->has_runs = true; });
   command.add_option("--seed", request->options.seed,
                      "Random seed; the same seed gives the same forecast (default: 1)");
   add_reading(command, args);
@@ -200,7 +217,8 @@ void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& ch
 } // namespace
 
 void add_forecast_commands(CLI::App& app, league_arguments& args, chosen_command& chosen) {
-  auto* forecast = app.add_subcommand("forecast", "Forecast a season's final points and positions");
+  auto* forecast = app.add_subcommand(
+    "forecast", "Forecast a division's final positions, or who will win a cup");
   auto request = add_outlook(*forecast, args);
   add_matches(*forecast, args, chosen);
   add_evaluate(*forecast, args, chosen);

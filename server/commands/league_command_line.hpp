@@ -22,6 +22,7 @@ struct league_arguments : arguments {
   bool preview = false;
   simulation simulated;
   std::string pyramid_file;
+  bool with_cup = false;
 };
 
 /// run, season.

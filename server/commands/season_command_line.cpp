@@ -149,6 +149,9 @@ int play_simulation(league_arguments& args) {
     if (!read)
       return fail(read.error());
     pyramid = std::move(*read);
+    if (args.with_cup)
+      if (const auto added = add_default_cup(*pyramid); !added)
+        return fail(added.error());
     if (args.config_file.empty())
       args.config_file = args.pyramid_file;
   }
@@ -166,16 +169,23 @@ void add_simulate(CLI::App& season, league_arguments& args, chosen_command& chos
     "simulation.\n"
     "With --format json, seasons have the same form as in `touchline season replay`. With "
     "--pyramid, the output is a list of objects with season and leagues, and each entry in leagues "
-    "also has promoted, play_off_winner and relegated.");
+    "also has promoted, play_off_winner and relegated. A season with a cup also has cup, with its "
+    "winner and runner_up.");
   auto* league = simulate->add_option_group("league", "The league to simulate");
   league
     ->add_option("--teams", args.simulated.teams,
                  "Simulate one division with this many generated teams")
     ->check(CLI::Range(2, 64));
-  league->add_option("--pyramid", args.pyramid_file,
-                     "Simulate the divisions in this file, such as config/england.conf, with "
-                     "promotion, transfers and sponsors");
+  auto* pyramid
+    = league->add_option("--pyramid", args.pyramid_file,
+                         "Simulate the divisions in this file, such as config/england.conf, with "
+                         "promotion, transfers and sponsors");
   league->require_option(1);
+  simulate
+    ->add_flag("--cup", args.with_cup,
+               "Play a knock-out cup for all teams every season, if the file of --pyramid has no "
+               "cup section")
+    ->needs(pyramid);
   simulate
     ->add_option("--seasons", args.simulated.seasons, "Number of consecutive seasons (default: 1)")
     ->check(CLI::Range(1, 1000));

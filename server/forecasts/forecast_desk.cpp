@@ -2,6 +2,7 @@
 
 #include "messages/runtime/codec.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
+#include "server/forecasts/cup_forecast.hpp"
 #include "server/forecasts/forecast_answer.hpp"
 #include "server/forecasts/league_material.hpp"
 
@@ -24,20 +25,40 @@ actors::side_result node_is_ending() {
     phrase("forecast.shutting-down", "The server is shutting down. Try again in a moment."));
 }
 
-/// Null when the read is forecast.quality.
+/// Null when the read is another one.
 const ForecastGet* as_forecast_get(const actors::side_read& read) {
   return dynamic_cast<const ForecastGet*>(body_of_message(read.content));
+}
+
+const CupForecastGet* as_cup_forecast(const actors::side_read& read) {
+  return dynamic_cast<const CupForecastGet*>(body_of_message(read.content));
+}
+
+/// Whether a read asks for a forecast without any options.
+bool is_plain_forecast(const actors::side_read& read) {
+  if (const auto* cup = as_cup_forecast(read))
+    return !cup->has_runs() && !cup->has_seed();
+  const auto* get = as_forecast_get(read);
+  return get != nullptr && get->after().empty() && get->if__size() == 0 && !get->has_days()
+         && !get->has_runs() && !get->has_seed();
 }
 
 /// The keys of the league and of the season that a read is about.
 std::pair<std::string, std::string> season_of(const actors::side_read& read) {
   if (const auto* get = as_forecast_get(read))
     return {get->league(), get->season()};
+  if (const auto* cup = as_cup_forecast(read))
+    return {cup->league(), cup->season()};
   const auto& quality = read.content.get_as<ForecastQualityGet>(1);
   return {quality.league(), quality.season()};
 }
 
 actors::side_result make_answer(const actors::side_read& read, const forecast_material& from) {
+  if (const auto* cup = as_cup_forecast(read))
+    return from.cup ? forecast_stored_cup(*cup, from).SerializeAsString()
+                    : refused_forecast(CONFLICT, division_has_no_cup_forecast(from));
+  if (from.cup)
+    return refused_forecast(CONFLICT, cup_has_no_table_forecast(from));
   const auto* asked = as_forecast_get(read);
   if (!asked)
     return to_message(forecast::evaluate(from.seasons)).SerializeAsString();
@@ -63,10 +84,9 @@ forecast_desk::~forecast_desk() {
 }
 
 void forecast_desk::take(actors::side_read read) {
-  const auto* get = as_forecast_get(read);
-  const auto is_plain = get && get->after().empty() && get->if__size() == 0 && !get->has_days()
-                        && !get->has_runs() && !get->has_seed();
-  auto question = (get ? "forecast " : "quality ") + stable_bytes(*body_of_message(read.content));
+  const auto is_plain = is_plain_forecast(read);
+  const auto& body = *body_of_message(read.content);
+  auto question = body.GetTypeName() + ' ' + stable_bytes(body);
   std::unique_lock guard{mutex_};
   if (ending_) {
     guard.unlock();

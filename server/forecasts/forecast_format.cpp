@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -220,7 +221,69 @@ std::string matches_csv(const forecast_heading& about, const forecast::season_fo
   return out;
 }
 
+// -- cups -----------------------------------------------------------------------------------------
+
+/// The chance of the round `stage`, from 1. The cup's winner is in the round after the final.
+std::string cup_chance_text(const CupForecast::Team& team, int stage, bool is_won) {
+  const auto chance = stage > team.reaches_size() ? team.wins() : team.reaches(stage - 1);
+  if (std::cmp_less_equal(stage, team.reached()) || is_won)
+    return chance == 0 ? "-" : "yes";
+  return team.eliminated() && chance == 0 ? "-" : percent(chance);
+}
+
+std::string cup_forecast_text(const CupForecast& found) {
+  constexpr size_t shortest_column = 7;
+  std::vector<std::string> headings{found.rounds().begin(), found.rounds().end()};
+  headings.emplace_back("Winner");
+  const auto width_of = [&](const std::string& heading) {
+    return std::max(league::width_of(heading), shortest_column) + 2;
+  };
+  auto name_width = std::string_view{"Team"}.size();
+  for (const auto& team : found.teams())
+    name_width = std::max(name_width, league::width_of(team.name()));
+  auto out = found.league_name() + ' ' + found.season() + ", chance of reaching each round\n\n"
+             + aligned_left("Team", name_width);
+  for (const auto& heading : headings)
+    out += aligned_right(heading, width_of(heading));
+  out += '\n';
+  const auto is_won = std::ranges::count(found.teams(), false, &CupForecast::Team::eliminated) <= 1;
+  for (const auto& team : found.teams()) {
+    out += aligned_left(team.name(), name_width);
+    int stage = 0;
+    for (const auto& heading : headings)
+      out += aligned_right(cup_chance_text(team, ++stage, is_won), width_of(heading));
+    out += '\n';
+  }
+  if (is_won)
+    return out;
+  return out + "\nBased on " + count_text(found.runs())
+         + (found.runs() == 1 ? " simulation" : " simulations") + " of the rest of the cup.\n";
+}
+
+std::string cup_forecast_csv(const CupForecast& found) {
+  constexpr auto digits = 4;
+  std::string out = "team";
+  for (const auto& round : found.rounds())
+    out += ',' + csv_field(round);
+  out += ",wins\n";
+  for (const auto& team : found.teams()) {
+    out += csv_field(team.name());
+    for (const auto chance : team.reaches())
+      out += ',' + league::fixed(chance, digits);
+    out.append(",").append(league::fixed(team.wins(), digits)).append("\n");
+  }
+  return out;
+}
+
 } // namespace
+
+std::string format_cup_forecast(const CupForecast& found, output_format format) {
+  if (format != output_format::json)
+    return format == output_format::csv ? cup_forecast_csv(found) : cup_forecast_text(found);
+  auto out = json::parse(message_json(found));
+  out["seed"] = found.seed();
+  return out.dump(json_indent) + '\n';
+}
 
 std::string chance_text(const forecast::chance& x) {
   return x.proved == certainty::certain      ? "certain"

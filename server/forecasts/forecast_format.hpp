@@ -3,6 +3,7 @@
 
 #include "league/forecast/evaluation.hpp"
 #include "league/forecast/season_forecast.hpp"
+#include "messages/forecasts.hpp"
 #include "nodes/configuration/output_format.hpp"
 
 #include <string>
@@ -22,6 +23,9 @@ std::string format_forecast(const forecast_heading& about, const forecast::seaso
 /// The matches to come, one by one.
 std::string format_matches(const forecast_heading& about, const forecast::season_forecast& found,
                            output_format format);
+
+/// Each team's chance of reaching each round of a cup.
+std::string format_cup_forecast(const CupForecast& found, output_format format);
 
 /// How good forecasts were, as text or JSON.
 std::string format_evaluation(const forecast::evaluation& found, output_format format);

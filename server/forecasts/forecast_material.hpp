@@ -7,6 +7,7 @@
 #include <tl/expected.hpp>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +22,10 @@ struct forecast_material {
   std::vector<forecast::known_play_off> play_offs;
   /// Of a league: another number when anything changed that this was made from.
   uint64_t content = 0;
+  /// Set if the season is a cup. `seasons` then has only its league's divisions, or nothing.
+  std::optional<FixtureList> cup{};
+  /// The places in `seasons` of the divisions that the cup's teams play in.
+  std::vector<size_t> cup_divisions{};
 };
 
 /// The season of a file with its rules, without other seasons; a sentence when the rules cannot be.

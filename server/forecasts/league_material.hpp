@@ -24,7 +24,7 @@ struct league_source {
 
 /// A season with the ones before it, and with the other tiers of its pyramid, as the league has
 /// them now. Refused when one of them cannot be read: without it the forecast would be another one.
-/// Waits for the answers.
+/// A cup comes with the divisions of its teams instead. Waits for the answers.
 tl::expected<forecast_material, refusal> read_forecast_material(const league_source& from,
                                                                 const std::string& league,
                                                                 const std::string& season);

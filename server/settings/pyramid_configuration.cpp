@@ -175,9 +175,14 @@ pyramid_configuration read_section(settings_section from, settings_file& file) {
   read_tiers(from, pyramid);
   auto sound = file.refused() == before;
   read_sponsors(from, file, sound, out);
+  if (from.has("cup"))
+    out.cup = read_cup_section(from.section("cup"), pyramid);
   from.refuse_others();
   if (auto wrong = sound ? actors::check_pyramid(pyramid) : std::nullopt)
     file.refuse_sentence(from.name(), *wrong);
+  if (out.cup && file.refused() == before)
+    if (const auto rounds = count_cup_rounds(*out.cup, pyramid); !rounds)
+      from.refuse("cup", "cannot be played. " + without_stop(rounds.error()));
   return out;
 }
 
@@ -198,6 +203,12 @@ tl::expected<pyramid_configuration, std::string> read_pyramid(const std::filesys
   if (auto wrong = file->first_problem())
     return tl::unexpected{*wrong};
   return result;
+}
+
+tl::expected<void, std::string> add_default_cup(pyramid_configuration& config) {
+  if (!config.cup)
+    config.cup = default_cup(config.pyramid);
+  return count_cup_rounds(*config.cup, config.pyramid).map([](size_t) {});
 }
 
 } // namespace touchline::nodes

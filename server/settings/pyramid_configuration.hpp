@@ -7,12 +7,14 @@
 #include "messages/sponsors.hpp"
 #include "messages/values.hpp"
 #include "nodes/configuration/settings_file.hpp"
+#include "server/settings/cup_section.hpp"
 
 #include <tl/expected.hpp>
 
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,6 +38,8 @@ struct pyramid_configuration {
   /// What every team begins with.
   Money capital;
   std::vector<SponsorCreate> sponsors;
+  /// The cup that is played every season, if any.
+  std::optional<cup_configuration> cup{};
 };
 
 /// Reads the section `pyramid`; what is wrong with it is kept by the file.
@@ -46,5 +50,8 @@ pyramid_configuration read_pyramid(settings_file& file);
 /// section, a missing or unknown key, a value of the wrong type or out of bounds, a team that comes
 /// twice, numbers of teams that do not fit each other, a deal that sponsor.create would refuse.
 tl::expected<pyramid_configuration, std::string> read_pyramid(const std::filesystem::path& path);
+
+/// Gives a pyramid the default cup, unless it has one. A sentence if that cup cannot be played.
+tl::expected<void, std::string> add_default_cup(pyramid_configuration& config);
 
 } // namespace touchline::nodes

@@ -26,6 +26,7 @@ std::string_view example_of(std::string_view message) {
     example{"club.remove", "pyramid=sunday club=ash"},
     example{"club.update", "pyramid=sunday club=ash add_teams=ash-u12"},
     example{"crest.get", "league=sunday"},
+    example{"cup.forecast", "league=sunday.101 season=2026-27"},
     example{"decision.undo", "league=sunday season=2026-27 number=3 reason=\"wrong match\""},
     example{"desk.get", "league=sunday season=2026-27"},
     example{"desk.update", "league=sunday season=2026-27 rules.one_report_hours=24"},

@@ -82,10 +82,15 @@ result simulate_pyramid(session& with, const invocation& how, const nodes::simul
   auto config = nodes::read_pyramid(how.value("--pyramid"));
   if (!config)
     return tl::unexpected{config.error()};
+  if (how.has("--cup"))
+    if (const auto added = nodes::add_default_cup(*config); !added)
+      return tl::unexpected{added.error()};
   if (auto wrong = nodes::check_seasons(*config, what.seasons))
     return tl::unexpected{*wrong};
   auto played
-    = play_noted(with, "season simulate --pyramid " + how.value("--pyramid") + seed_of(what),
+    = play_noted(with,
+                 "season simulate --pyramid " + how.value("--pyramid")
+                   + (how.has("--cup") ? " --cup" : "") + seed_of(what),
                  [&](auto& display) {
                    return nodes::play_pyramid(with.access(), *config, what, pace, display);
                  });
@@ -112,6 +117,8 @@ result simulate(session& with, const invocation& how) {
   what.seed = how.number("--seed", what.seed);
   if (how.has("--pyramid"))
     return simulate_pyramid(with, how, what, *pace);
+  if (how.has("--cup"))
+    return tl::unexpected{std::string{"--cup needs --pyramid."}};
   auto played = play_noted(
     with, "season simulate --teams " + std::to_string(what.teams) + seed_of(what),
     [&](auto& display) {
@@ -235,6 +242,7 @@ std::vector<command> season_family() {
       {"--seed", "N", word_kind::number, "random seed (default: 1)"},
       {"--pyramid", "FILE", word_kind::file,
        "simulate the divisions in this file, such as config/england.conf"},
+      {"--cup", "", word_kind::text, "with --pyramid, also play a knock-out cup for all teams"},
       pace},
      "Simulate seasons with random results",
      "Press Ctrl-C to stop. Run the same command again to continue.",

@@ -2,9 +2,9 @@
 
 namespace touchline::nodes {
 
-ResultCreate draw_result(const contender& home, const contender& away,
-                         const league::match_key& key) {
-  auto score = league::draw_scoreline(home.strength, away.strength, {}, key);
+ResultCreate draw_result(const contender& home, const contender& away, const league::match_key& key,
+                         const league::match_parameters& conditions) {
+  auto score = league::draw_scoreline(home.strength, away.strength, conditions, key);
   ResultCreate result;
   result.set_home(home.key);
   result.set_away(away.key);

@@ -20,8 +20,8 @@ struct contender {
 };
 
 /// Draws the result of a match, without its league and season. The same arguments give the same
-/// result; its score depends on nothing but the strengths and the key.
-ResultCreate draw_result(const contender& home, const contender& away,
-                         const league::match_key& key);
+/// result; its score depends on nothing but the strengths, the key and the conditions.
+ResultCreate draw_result(const contender& home, const contender& away, const league::match_key& key,
+                         const league::match_parameters& conditions = {});
 
 } // namespace touchline::nodes

@@ -188,6 +188,7 @@ void pyramid_player::show_progress() {
 
 tl::expected<void, refusal> pyramid_player::play_to_the_end() {
   return renew_squads()
+    .and_then([this] { return create_cup(); })
     .and_then([this] { return hold_windows(); })
     .and_then([this] { return play_play_offs(); })
     .and_then([this] { return check_completed(); });
@@ -225,14 +226,14 @@ tl::expected<void, refusal> pyramid_player::hold_windows() {
   std::string played_to;
   for (auto& window : windows_of(config_, now_.days)) {
     auto opens = actors::to_text(window.opens);
-    if (auto played = play_matches(played_to, opens); !played)
+    if (auto played = play_dates(played_to, opens); !played)
       return played;
     if (auto moved = move_players(window); !moved)
       return moved;
     played_to = std::move(opens);
   }
   // After every date.
-  return play_matches(played_to, ":");
+  return play_dates(played_to, ":");
 }
 
 tl::expected<void, refusal> pyramid_player::move_players(const season_window& window) {
@@ -267,16 +268,42 @@ ResultCreate pyramid_player::draw(int tier, const Fixture& fixture) const {
                      model_.key_of(static_cast<uint32_t>(tier), fixture.number()));
 }
 
-void pyramid_player::send_result(const std::string& scope, int tier, ResultCreate result) {
-  auto label = result.home() + ' ' + actors::score_text(result.score()) + ' ' + result.away();
+void pyramid_player::wait_for_turn() {
   // Shows each match as it is played rather than when the window is full.
   if (pace_.is_bounded())
     client_.wait();
   pace_.wait(played_now_, [this] { return access_.failure().has_value(); });
   ++played_now_;
+}
+
+void pyramid_player::send_result(const std::string& scope, int tier, ResultCreate result) {
+  auto label = result.home() + ' ' + actors::score_text(result.score()) + ' ' + result.away();
+  wait_for_turn();
   result.set_league(creation_.tiers(tier).league());
   result.set_season(now_.key);
   client_.send(scope, std::move(result), [this, label] { display_.advance(label); });
+}
+
+tl::expected<void, refusal> pyramid_player::create_cup() {
+  if (!config_.cup)
+    return {};
+  return cup_.emplace(client_, config_, model_, now_.lists, [this] { wait_for_turn(); }).create();
+}
+
+/// Plays the league and cup matches from a date on and before another one. On one date the cup
+/// comes first, so that it is over before the last league match starts the next season.
+tl::expected<void, refusal> pyramid_player::play_dates(const std::string& from,
+                                                       const std::string& to) {
+  auto played_to = from;
+  for (const auto& date : cup_ ? cup_->dates() : std::vector<std::string>{}) {
+    if (date < from || date >= to)
+      continue;
+    auto played = play_matches(played_to, date).and_then([&] { return cup_->play_day(date); });
+    if (!played)
+      return played;
+    played_to = date;
+  }
+  return play_matches(played_to, to);
 }
 
 /// Plays the league matches of all tiers, day by day, from a date on and before another one.
@@ -380,6 +407,12 @@ tl::expected<season_report, refusal> pyramid_player::report() {
     if (!list)
       return tl::unexpected{list.error()};
     result.leagues.push_back(report_league(creation_, tier, std::move(*table), *list));
+  }
+  if (config_.cup) {
+    auto cup = report_cup(client_, config_, now_.key);
+    if (!cup)
+      return tl::unexpected{cup.error()};
+    result.cup = std::move(*cup);
   }
   return result;
 }

@@ -9,6 +9,7 @@
 #include "server/seasons/season_client.hpp"
 #include "server/seasons/season_plan.hpp"
 #include "server/settings/pyramid_configuration.hpp"
+#include "server/simulation/cup_player.hpp"
 #include "server/simulation/pyramid_model.hpp"
 #include "server/simulation/pyramid_report.hpp"
 
@@ -74,6 +75,8 @@ private:
   done renew_squads();
   done hold_windows();
   done move_players(const season_window& window);
+  done create_cup();
+  done play_dates(const std::string& from, const std::string& to);
   done play_matches(const std::string& from, const std::string& to);
   done play_play_offs();
   tl::expected<size_t, refusal> play_open_play_offs(int tier);
@@ -81,6 +84,7 @@ private:
   void pass_over_season();
   tl::expected<season_report, refusal> report();
 
+  void wait_for_turn();
   void send_result(const std::string& scope, int tier, ResultCreate result);
   ResultCreate draw(int tier, const Fixture& fixture) const;
   void take_contenders();
@@ -96,6 +100,7 @@ private:
   /// The season that is next, from 0.
   uint32_t season_ = 0;
   season_now now_;
+  std::optional<cup_player> cup_;
   std::vector<contender> contenders_;
   uint32_t played_now_ = 0;
 };

@@ -39,6 +39,9 @@ std::string to_text(const season_report& season) {
   for (auto& x : season.leagues)
     result += (result.empty() ? "" : "\n") + format_tables({x.table}, output_format::text)
               + outcome_lines(x, result.empty());
+  if (season.cup && !season.cup->winner.empty())
+    result += '\n' + season.cup->name + ' ' + season.season + "\nWinners: " + season.cup->winner
+              + "\nRunners-up: " + season.cup->runner_up + '\n';
   return result;
 }
 
@@ -51,7 +54,14 @@ json to_json(const season_report& season) {
     league["relegated"] = x.relegated;
     leagues.push_back(std::move(league));
   }
-  return {{"season", season.season}, {"leagues", std::move(leagues)}};
+  json result{{"season", season.season}, {"leagues", std::move(leagues)}};
+  const auto or_null = [](const std::string& team) { return team.empty() ? json{} : json(team); };
+  if (season.cup)
+    result["cup"] = {{"key", season.cup->key},
+                     {"name", season.cup->name},
+                     {"winner", or_null(season.cup->winner)},
+                     {"runner_up", or_null(season.cup->runner_up)}};
+  return result;
 }
 
 std::string outcome_of(const league_report& x, const std::string& team) {
