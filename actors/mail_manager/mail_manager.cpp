@@ -377,7 +377,9 @@ decided<event> mail_manager::decide(const state& now, const InfoFixtureChanged& 
                                     const header& head) {
   decision<event> result;
   // A result that was taken back moves nothing, and a season that is removed says so to each team.
-  if (message.away().empty() || message.result_withdrawn() || message.fixture().has_score())
+  const auto is_cancelled = message.fixture().cause() == BRACKET_CHANGED;
+  if (message.away().empty() || (message.result_withdrawn() && !is_cancelled)
+      || message.fixture().has_score())
     return result;
   LeagueMatch match;
   match.set_league(message.league());

@@ -1,5 +1,6 @@
 #include "server/mail/league_news.hpp"
 
+#include "messages/cup_links.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/teams.hpp"
@@ -90,6 +91,13 @@ tl::expected<std::string, std::string> league_news::venue(const std::string& div
   return venue_text(match);
 }
 
+const actors::cup_model& league_news::bracket(const FixtureList& cup) {
+  const auto [at, is_new] = brackets_.try_emplace({cup.league(), cup.season()});
+  if (is_new)
+    at->second = actors::model_of_cup(actors::parts_of_cup(cup));
+  return at->second;
+}
+
 /// A joined division is left to the tenant whose key it still has, and whose accounts its clubs
 /// use.
 tl::expected<std::vector<league_news::season_key>, std::string> league_news::seasons_of(
@@ -117,6 +125,15 @@ tl::expected<std::vector<league_news::season_key>, std::string> league_news::sea
     if (*teams && !(*teams)->season().empty())
       out.emplace_back(list.league(), (*teams)->season());
   }
+  EnteredCupList list;
+  list.set_league(pyramid);
+  const auto cups = ask<EnteredCups>(list);
+  if (!cups)
+    return tl::unexpected{cups.error()};
+  if (*cups)
+    for (const auto& cup : (*cups)->cups())
+      if (season_key key{cup.league(), cup.season()}; std::ranges::count(out, key) == 0)
+        out.push_back(std::move(key));
   seasons_.emplace(pyramid, out);
   return out;
 }

@@ -1,6 +1,7 @@
 // What letters say about leagues and accounts, read from the league when a letter is written.
 #pragma once
 
+#include "actors/cups/cup_model.hpp"
 #include "actors/runtime/client.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/grounds.hpp"
@@ -41,7 +42,10 @@ public:
   /// Where a match is played, with its pitch; empty if that is not known.
   tl::expected<std::string, std::string> venue(const std::string& division, const Fixture& match);
 
-  /// The seasons that the divisions of a tenant play now, in the league's order.
+  /// The bracket of a cup's fixture list.
+  const actors::cup_model& bracket(const FixtureList& cup);
+
+  /// The seasons that the divisions of a tenant play now, in the league's order, and then its cups.
   tl::expected<std::vector<season_key>, std::string> seasons_of(const std::string& pyramid);
 
   /// The league's time zone, else that of its first division; empty when neither has one.
@@ -55,6 +59,7 @@ private:
   std::map<season_key, std::optional<FixtureList>> fixtures_;
   std::map<season_key, std::optional<LeagueTable>> tables_;
   std::map<std::string, std::vector<season_key>> seasons_;
+  std::map<season_key, actors::cup_model> brackets_;
   std::map<std::string, League> leagues_;
   std::map<std::string, Grounds> grounds_;
 };

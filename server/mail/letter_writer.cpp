@@ -1,6 +1,7 @@
 #include "server/mail/letter_writer.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/cups/cup_view.hpp"
 #include "actors/league_accounts/account_mail.hpp"
 #include "messages/match_rules.hpp"
 #include "nodes/security/authentication.hpp"
@@ -37,7 +38,37 @@ phrase day_text(const Fixture& match) {
   return phrase("email.date-and-time", "{date}, {time}", {{"date", date}, {"time", match.time()}});
 }
 
-phrase match_text(const FixtureList& list, const Fixture& match) {
+/// "Semi-finals, second leg". Empty for a match of a round that the cup no longer has.
+phrase round_text(const FixtureList& list, const actors::cup_model& cup, const Fixture& match) {
+  const auto& rounds = cup.state.format.rounds;
+  if (match.stage() > rounds.size())
+    return {};
+  auto name = actors::name_of_round(actors::parts_of_cup(list), cup, match.stage() - 1);
+  const auto format = rounds[match.stage() - 1].rules.format;
+  if (match.tie() > 0 && format == cups::tie_format::two_legs)
+    return phrase("email.cup-leg", "{round}, {leg, select, 1 {first leg} other {second leg}}",
+                  {{"round", name}, {"leg", match.leg()}});
+  if (match.tie() > 0 && match.leg() > 1)
+    return phrase("email.cup-replay", "{round}, replay", {{"round", name}});
+  return name;
+}
+
+/// Whether a cup has just added this match, after a draw or a result.
+bool is_new_in_cup(const Fixture& match) {
+  return match.stage() > 0 && match.revision() == 0 && !is_void(match);
+}
+
+phrase match_text(league_news& news, const FixtureList& list, const Fixture& match) {
+  if (match.stage() > 0) {
+    const auto round = round_text(list, news.bracket(list), match);
+    return phrase("email.cup-match",
+                  "{home} v {away} ({cup}{has_round, select, true {, {round}} other {}})",
+                  {{"home", team_name_in(list.teams(), match.home())},
+                   {"away", team_name_in(list.teams(), match.away())},
+                   {"cup", list.league_name()},
+                   {"has_round", !round.empty()},
+                   {"round", round}});
+  }
   return phrase("email.match", "{home} v {away}{decider, select, true { (decider)} other {}}",
                 {{"home", team_name_in(list.teams(), match.home())},
                  {"away", team_name_in(list.teams(), match.away())},
@@ -60,6 +91,9 @@ phrase slot_text(const Fixture& match, const std::string& venue) {
 
 /// Why a match without a result is off. Empty if it is still to be played.
 phrase match_off_text(const Fixture& match) {
+  if (match.cause() == BRACKET_CHANGED && is_void(match))
+    return phrase("email.cup-cancelled",
+                  "cancelled, because the draw or an earlier result has changed");
   if (match.state() == POSTPONED)
     return phrase("email.postponed", "postponed, with no new date yet");
   if (match.state() == ABANDONED)
@@ -71,6 +105,8 @@ phrase match_off_text(const Fixture& match) {
 
 /// What has become of a match that is not played as it was planned.
 phrase change_text(const Fixture& match, const std::string& venue) {
+  if (is_new_in_cup(match))
+    return slot_text(match, venue);
   if (auto off = match_off_text(match); !off.empty())
     return off;
   return phrase("email.rearranged",
@@ -87,6 +123,8 @@ phrase goals_text(uint32_t home, uint32_t away) {
 
 phrase final_score_text(const Score& score) {
   auto goals = goals_text(score.home(), score.away());
+  if (score.extra_time())
+    goals = phrase("email.extra-time", "{goals} after extra time", {{"goals", goals}});
   const phrase_parameter is_home{"home", score.award() == TO_HOME};
   if (score.award() == TO_NOBODY)
     return phrase("email.both-lose", "{goals} (a defeat for both teams)", {{"goals", goals}});
@@ -263,6 +301,7 @@ letter_writer::written letter_writer::write_moved(letter out, const MailLetter& 
                                                   const email_language& language) {
   std::vector<phrase> matches;
   letter_part changes;
+  bool are_all_new = true;
   for (auto& x : what.matches()) {
     const auto list = news_.fixtures(season_of(x));
     if (!list)
@@ -272,7 +311,8 @@ letter_writer::written letter_writer::write_moved(letter out, const MailLetter& 
     const auto venue = news_.venue(x.league(), x.fixture());
     if (!venue)
       return tl::unexpected{venue.error()};
-    matches.push_back(match_text(**list, x.fixture()));
+    are_all_new = are_all_new && is_new_in_cup(x.fixture());
+    matches.push_back(match_text(news_, **list, x.fixture()));
     changes.lines.push_back(language.text_of(
       match_line(matches.back(), change_text(x.fixture(), *venue), x.fixture().reason())));
     changes.link = page_of(season_of(x), "fixtures");
@@ -280,6 +320,17 @@ letter_writer::written letter_writer::write_moved(letter out, const MailLetter& 
   if (matches.empty())
     return std::nullopt;
   const phrase_parameter count{"count", matches.size()};
+  if (are_all_new) {
+    out.subject = language.text_of(
+      phrase("email.cup-matches-subject",
+             "{count, plural, one {New cup match: {match}} other {# new cup matches}}",
+             {count, {"match", matches.front()}}));
+    changes.text = language.text_of(
+      phrase("email.cup-matches",
+             "You have {count, plural, one {a new cup match} other {# new cup matches}}:", {count}));
+    out.parts.push_back(std::move(changes));
+    return out;
+  }
   out.subject = language.text_of(
     phrase("email.changes-subject",
            "{count, plural, one {Fixture change: {match}} other {# fixture changes}}",
@@ -307,7 +358,7 @@ letter_writer::written letter_writer::write_missing(letter out, const MailLetter
     const auto now = std::ranges::find(all, x.fixture().number(), &Fixture::number);
     if (now == all.end() || !is_scheduled(*now) || now->date() != x.fixture().date())
       continue;
-    matches.push_back(match_text(**list, *now));
+    matches.push_back(match_text(news_, **list, *now));
     open.lines.push_back(language.text_of(match_line(matches.back(), day_text(*now))));
     open.link = page_of(season_of(x), "fixtures");
   }
@@ -359,7 +410,7 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
         return tl::unexpected{venue.error()};
       if (!outcome.empty() || date >= today)
         lines.push_back(language.text_of(
-          match_line(match_text(**list, *x), outcome.empty() ? slot_text(*x, *venue) : outcome)));
+          match_line(match_text(news_, **list, *x), outcome.empty() ? slot_text(*x, *venue) : outcome)));
     }
     if (played.lines.empty() && next.lines.empty())
       continue;
@@ -368,8 +419,11 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
       played.lines.empty()
         ? phrase("email.no-results", "There were no results in {division} last week.", {division})
         : phrase("email.last-week", "Last week's results in {division}:", {division}));
+    const auto is_cup = (*list)->rules().cup();
+    if (is_cup)
+      played.link = page_of(season, "fixtures");
     out.parts.push_back(std::move(played));
-    const auto table = news_.table(season);
+    const auto table = is_cup ? asked<LeagueTable>{} : news_.table(season);
     if (!table)
       return tl::unexpected{table.error()};
     if (*table)

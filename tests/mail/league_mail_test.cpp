@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/calendars.hpp"
+#include "messages/cups.hpp"
 #include "messages/grounds.hpp"
 #include "messages/leagues.hpp"
 #include "messages/mail.hpp"
@@ -105,6 +106,51 @@ struct sunday_league {
     send(x);
   }
 
+  /// A message about the league's cup.
+  template <class Message>
+  static Message in_cup() {
+    Message x;
+    x.set_league("sunday.101");
+    x.set_season("2026-27");
+    return x;
+  }
+
+  /// A cup of the four teams and its first round on Sunday 13 December: Ash v Elm and Birch
+  /// v Cedar.
+  void create_cup(TieFormat format) {
+    auto cup = in_cup<CupCreate>();
+    cup.set_league_name("Sunday Cup");
+    for (auto [key, name] : {std::pair{"ash", "Ash"}, {"birch", "Birch"}, {"cedar", "Cedar"}, {"elm", "Elm"}}) {
+      auto& team = *cup.add_teams();
+      team.set_team(key);
+      team.set_name(name);
+    }
+    cup.mutable_format()->mutable_rules()->set_format(format);
+    auto& first = *cup.mutable_format()->add_rounds();
+    first.add_dates("2026-12-13");
+    if (format == TWO_LEGS)
+      first.add_dates("2026-12-16");
+    send(cup);
+    draw({{"ash", "elm"}, {"birch", "cedar"}});
+  }
+
+  void draw(std::initializer_list<std::pair<const char*, const char*>> ties) {
+    auto x = in_cup<CupDraw>();
+    for (auto [home, away] : ties) {
+      auto& tie = *x.add_ties();
+      tie.set_home(home);
+      tie.set_away(away);
+    }
+    send(x);
+  }
+
+  void home_win_in_cup(uint32_t number) {
+    auto result = in_cup<ResultCreate>();
+    result.set_number(number);
+    result.mutable_score()->set_home(1);
+    send(result);
+  }
+
   december time;
   temporary_folder folder;
   std::unique_ptr<nodes::cluster_node> node;
@@ -176,6 +222,58 @@ BOOST_AUTO_TEST_CASE(clubs_hear_of_moved_matches_missing_results_and_the_week) {
   const auto& headers = letters.back()["headers"];
   BOOST_TEST(headers["list-unsubscribe-post"] == "List-Unsubscribe=One-Click");
   BOOST_TEST(has(headers["list-unsubscribe"], "<https://league.test/v1/mail/"));
+}
+
+BOOST_AUTO_TEST_CASE(a_cup_draw_is_one_email_and_changes_and_reminders_name_the_round) {
+  mail_server server;
+  sunday_league x{server};
+  x.give_address("ash");
+  server.letters(1);
+  x.create_cup(TWO_LEGS);
+  auto texts = by_subject(server.letters(2));
+  const auto drawn = texts["ash@league.test 2 new cup matches"];
+  BOOST_TEST(has(drawn, "Ash v Elm (Sunday Cup, Semi-finals, first leg): Sunday 13 December"), drawn);
+  BOOST_TEST(has(drawn, "Elm v Ash (Sunday Cup, Semi-finals, second leg): Wednesday 16"), drawn);
+  auto moved = sunday_league::in_cup<FixtureUpdate>();
+  moved.set_number(1);
+  moved.set_time("11:00");
+  x.send(moved);
+  texts = by_subject(server.letters(3));
+  BOOST_TEST(has(texts["ash@league.test Fixture change: Ash v Elm (Sunday Cup, Semi-finals, first leg)"],
+                 "now on Sunday 13 December 2026, 11:00"));
+  // Monday morning.
+  constexpr int64_t hour = 3'600'000;
+  x.time.ahead_ms = 43 * hour;
+  const auto letters = server.letters(5);
+  texts = by_subject(letters);
+  BOOST_TEST(letters.size() == 5u);
+  BOOST_TEST(has(texts["ash@league.test 2 results needed"], "Ash v Elm (Sunday Cup, Semi-finals"));
+  BOOST_TEST(has(texts["ash@league.test Weekly summary from Touchline"],
+                 "Elm v Ash (Sunday Cup, Semi-finals, second leg): Wednesday 16 December"));
+}
+
+BOOST_AUTO_TEST_CASE(an_overturned_result_cancels_the_final_that_was_played) {
+  mail_server server;
+  sunday_league x{server};
+  x.create_cup(ONE_MATCH);
+  x.home_win_in_cup(1);
+  x.home_win_in_cup(2);
+  x.draw({{"ash", "birch"}});
+  x.home_win_in_cup(3);
+  BOOST_TEST(x.node->runtime().settle(60'000));
+  x.give_address("ash");
+  x.give_address("elm", "de");
+  server.letters(2);
+  auto overturned = sunday_league::in_cup<ResultCorrect>();
+  overturned.set_number(1);
+  overturned.mutable_score()->set_home(1);
+  overturned.mutable_score()->set_award(TO_AWAY);
+  overturned.set_confirm(true);
+  x.send(overturned);
+  auto texts = by_subject(server.letters(4));
+  BOOST_TEST(has(texts["ash@league.test Fixture change: Ash v Birch (Sunday Cup, Final)"],
+                 "cancelled, because the draw or an earlier result has changed"));
+  BOOST_TEST(texts.contains("elm@league.test Neues Pokalspiel: Elm – Birch (Sunday Cup, Finale)"));
 }
 
 BOOST_AUTO_TEST_CASE(the_weekly_email_names_walkovers_and_postponed_matches) {
