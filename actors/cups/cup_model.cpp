@@ -49,6 +49,11 @@ const std::string& cup_model::key_of(cups::team team) const {
   return team == cups::no_team ? nobody : keys.at(static_cast<size_t>(team));
 }
 
+cups::tie_rules to_tie_rules(const TieRules& rules) {
+  return {static_cast<cups::tie_format>(rules.format()), rules.away_goals(),
+          std::max(rules.replays(), 1U), rules.neutral()};
+}
+
 cups::cup_format to_cup_format(const CupFormat& format, const cup_model& teams) {
   cups::cup_format result{.draw = static_cast<cups::draw_method>(format.draw()),
                           .has_preliminary_round = format.preliminary_round(),
@@ -60,8 +65,7 @@ cups::cup_format to_cup_format(const CupFormat& format, const cup_model& teams) 
        .groups = {x.groups().count(), x.groups().advance(), x.groups().best_placed(),
                   std::max(x.groups().meetings(), 1U)},
        .ties = x.ties(),
-       .rules = {static_cast<cups::tie_format>(x.rules().format()), x.rules().away_goals(),
-                 std::max(x.rules().replays(), 1U), x.rules().neutral()},
+       .rules = to_tie_rules(x.rules()),
        .entrants = numbers_of_teams(teams, x.entrants()),
        .reinstated = numbers_of_teams(teams, x.reinstated()),
        .order = numbers_of_teams(teams, x.order())});

@@ -60,6 +60,8 @@ cup_model model_of_play_offs(const FixtureList& list);
 /// A format's rounds as they are given, before `cups::plan_rounds`. Unknown teams are left out.
 cups::cup_format to_cup_format(const CupFormat& format, const cup_model& teams);
 
+cups::tie_rules to_tie_rules(const TieRules& rules);
+
 cups::match_result to_match_result(const Score& score);
 
 /// The tie that a match belongs to. Null for a group match or an unknown number.

@@ -1,6 +1,7 @@
 #include "actors/fixture_manager/cup_course.hpp"
 
 #include "actors/cups/cup_view.hpp"
+#include "actors/cups/tie_refusal.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/season_phrases.hpp"
@@ -264,39 +265,6 @@ void send_group_tables(const state& before, const state& after, const cup_model&
   result.send(std::move(tables));
 }
 
-refusal refusal_of_tie(cups::tie_problem problem, const phrase& match, const phrase& score) {
-  switch (problem) {
-    case cups::tie_problem::needs_shoot_out:
-      return {INVALID_ARGUMENT,
-              phrase("cup.shoot-out-needed",
-                     "{match}: {score} leaves the tie level. Enter the result of the penalty "
-                     "shoot-out.",
-                     {{"match", match}, {"score", score}})};
-    case cups::tie_problem::shoot_out_not_needed:
-      return {INVALID_ARGUMENT, phrase("cup.shoot-out-not-needed",
-                                       "{match}: {score} decides the tie. Remove the penalty "
-                                       "shoot-out.",
-                                       {{"match", match}, {"score", score}})};
-    case cups::tie_problem::shoot_out_too_early:
-      return {INVALID_ARGUMENT,
-              phrase("cup.shoot-out-too-early",
-                     "{match} cannot have a penalty shoot-out, because a second leg or a replay "
-                     "follows it. Remove the shoot-out.",
-                     {{"match", match}})};
-    case cups::tie_problem::first_leg_missing:
-      return {CONFLICT, phrase("cup.first-leg-missing",
-                               "{match} is a second leg, so it can have a result only while the "
-                               "first leg has one.",
-                               {{"match", match}})};
-    default:
-      return {INVALID_ARGUMENT,
-              phrase("cup.tie-needs-winner",
-                     "{match} needs a winner, so it cannot be void. Replay it, or award it to one "
-                     "team or to neither.",
-                     {{"match", match}})};
-  }
-}
-
 } // namespace
 
 std::optional<refusal> check_ties(const state& season, const cup_model& model) {
@@ -306,11 +274,8 @@ std::optional<refusal> check_ties(const state& season, const cup_model& model) {
         continue;
       const auto number = model.numbers[*tie.matches[tie.verdict.problem_leg].found];
       const auto& match = season.fixtures(static_cast<int>(number) - 1);
-      Score goals;
-      goals.set_home(match.score().home());
-      goals.set_away(match.score().away());
       return refusal_of_tie(tie.verdict.problem, match_phrase(season.teams(), match),
-                            score_phrase(goals));
+                            match.score());
     }
   return std::nullopt;
 }

@@ -1,9 +1,12 @@
 // What the match desk of a season hears of it, and what it asks for. Seasons without a desk have
 // none of this.
+#include "actors/cups/cup_model.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
+
+#include <algorithm>
 
 namespace touchline::actors {
 
@@ -27,6 +30,8 @@ Fixture match_for_desk(const state& now, int place) {
   result.set_tie(told.tie());
   result.set_group(told.group());
   result.set_leg(told.leg());
+  if (is_superseded(told))
+    result.set_cause(told.cause());
   result.set_revision(told.revision());
   if (is_struck(now.rules(), told)) {
     result.set_state(VOID);
@@ -74,6 +79,11 @@ DeskNews news_between(const state& before, const state& after) {
     result.set_shootouts(has_league_shoot_outs(after.rules()));
   if (uses_fair_play(before.rules()) != uses_fair_play(after.rules()))
     result.set_fair_play(uses_fair_play(after.rules()));
+  const auto& rounds = after.cup().format().rounds();
+  if (!std::ranges::equal(before.cup().format().rounds(), rounds, is_same, &CupRound::rules,
+                          &CupRound::rules))
+    for (const auto& round : rounds)
+      *result.add_tie_rules() = round.rules();
   if (!has_same_requests(before, after))
     *result.mutable_requests() = after.requests();
   if (before.next_season() != after.next_season())
@@ -85,7 +95,8 @@ DeskNews news_between(const state& before, const state& after) {
 
 bool says_anything(const DeskNews& x) {
   return x.code() != OK || !x.fixtures().empty() || !x.requests().empty()
-         || !x.next_season().empty() || x.has_shootouts() || x.has_fair_play();
+         || !x.next_season().empty() || x.has_shootouts() || x.has_fair_play()
+         || !x.tie_rules().empty();
 }
 
 } // namespace

@@ -2,6 +2,8 @@
 #include "actors/season_phrases.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/cups/cup_model.hpp"
+#include "actors/cups/tie_refusal.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/match_desk.hpp"
@@ -12,6 +14,7 @@
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 namespace touchline::actors {
@@ -65,6 +68,39 @@ std::optional<phrase> check_score(const Fixture& fixture, const Score& score,
     return phrase("report.walkover",
                   "Only the league can award a walkover. Enter the goals that were scored.");
   return check_scorers(fixture, score, goals);
+}
+
+/// The matches of a cup tie, as they would be if `reported` had this score.
+std::vector<cups::tie_leg> legs_with(const state& now, const Fixture& reported,
+                                     const Score& score) {
+  std::vector<cups::tie_leg> legs;
+  for (const auto& match : now.matches()) {
+    const auto& x = match.fixture();
+    if (x.stage() != reported.stage() || x.tie() != reported.tie() || is_superseded(x))
+      continue;
+    legs.resize(std::max<size_t>(legs.size(), x.leg()));
+    auto& leg = legs[x.leg() - 1];
+    leg.is_first_at_home = x.home() == reported.home();
+    leg.is_void = is_void(x);
+    if (x.number() == reported.number())
+      leg.result = to_match_result(score);
+    else if (x.has_score())
+      leg.result = to_match_result(x.score());
+  }
+  return legs;
+}
+
+/// Tells a club at once about a score that the cup would refuse when both clubs have reported it.
+std::optional<refusal> check_tie(const state& now, const Fixture& match, const Score& score) {
+  if (match.tie() == 0 || std::cmp_greater(match.stage(), now.tie_rules_size()))
+    return std::nullopt;
+  const auto& rules = now.tie_rules(static_cast<int>(match.stage()) - 1);
+  if (score.extra_time() && !rules.extra_time())
+    return refusal{INVALID_ARGUMENT, extra_time_not_played(match_phrase(match))};
+  const auto verdict = cups::judge_tie(to_tie_rules(rules), legs_with(now, match, score));
+  if (verdict.problem == cups::tie_problem::none || verdict.problem_leg + 1 != match.leg())
+    return std::nullopt;
+  return refusal_of_tie(verdict.problem, match_phrase(match), score);
 }
 
 /// Every side that has said something.
@@ -308,7 +344,7 @@ std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixt
     return refusal{INVALID_ARGUMENT, *wrong};
   if (auto wrong = check_score(fixture, score, goals))
     return refusal{INVALID_ARGUMENT, *wrong};
-  return std::nullopt;
+  return check_tie(now, fixture, score);
 }
 
 KeptReport kept_report(const DeskMatch& match, const Score& score,

@@ -414,7 +414,6 @@ decision<event> enter_cup(const state& now, const InfoFixtureListGenerated& mess
   if (message.index() + 1 < message.teams())
     return result;
   const auto after = state_after(now, result);
-  release_guests(after, message.league(), message.season(), result);
   link_desks(after, message.season(), result);
   link_previous_season(after, *find_cup(after, message.league(), message.season()), result);
   return result;

@@ -325,9 +325,9 @@ letter_writer::written letter_writer::write_moved(letter out, const MailLetter& 
       phrase("email.cup-matches-subject",
              "{count, plural, one {New cup match: {match}} other {# new cup matches}}",
              {count, {"match", matches.front()}}));
-    changes.text = language.text_of(
-      phrase("email.cup-matches",
-             "You have {count, plural, one {a new cup match} other {# new cup matches}}:", {count}));
+    changes.text = language.text_of(phrase(
+      "email.cup-matches",
+      "You have {count, plural, one {a new cup match} other {# new cup matches}}:", {count}));
     out.parts.push_back(std::move(changes));
     return out;
   }
@@ -409,8 +409,8 @@ letter_writer::written letter_writer::write_week(letter out, const MailLetter& w
       if (!venue)
         return tl::unexpected{venue.error()};
       if (!outcome.empty() || date >= today)
-        lines.push_back(language.text_of(
-          match_line(match_text(news_, **list, *x), outcome.empty() ? slot_text(*x, *venue) : outcome)));
+        lines.push_back(language.text_of(match_line(
+          match_text(news_, **list, *x), outcome.empty() ? slot_text(*x, *venue) : outcome)));
     }
     if (played.lines.empty() && next.lines.empty())
       continue;

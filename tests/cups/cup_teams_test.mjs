@@ -44,8 +44,8 @@ test('a guest stays while any cup lists it, and a division can list it', async (
   const x = await newLeague('two');
   await x.addCup(['ash', 'yew', 'pine', 'lime']);
   await x.addCup(['ash', 'yew', 'fir', 'oak'], { key: x.shield });
-  await x.op('PATCH', x.path(x.cup, '/cup'), { teams: ['ash', 'yew', 'pine', 'elm'].map(refOf) });
-  await becomes(() => hasLeft(x, 'lime'), true);
+  await x.op('PATCH', x.path(x.cup, '/cup'), { teams: ['ash', 'yew', 'pine', 'lime', 'box'].map(refOf) });
+  await becomes(async () => (await x.teams(x.cup)).includes('box'), true);
   await x.op('DELETE', x.path(x.cup));
   await becomes(() => hasLeft(x, 'pine'), true);
   await becomes(async () => (await x.team('yew')).league, x.shield);

@@ -120,7 +120,8 @@ struct sunday_league {
   void create_cup(TieFormat format) {
     auto cup = in_cup<CupCreate>();
     cup.set_league_name("Sunday Cup");
-    for (auto [key, name] : {std::pair{"ash", "Ash"}, {"birch", "Birch"}, {"cedar", "Cedar"}, {"elm", "Elm"}}) {
+    for (auto [key, name] :
+         {std::pair{"ash", "Ash"}, {"birch", "Birch"}, {"cedar", "Cedar"}, {"elm", "Elm"}}) {
       auto& team = *cup.add_teams();
       team.set_team(key);
       team.set_name(name);
@@ -232,15 +233,17 @@ BOOST_AUTO_TEST_CASE(a_cup_draw_is_one_email_and_changes_and_reminders_name_the_
   x.create_cup(TWO_LEGS);
   auto texts = by_subject(server.letters(2));
   const auto drawn = texts["ash@league.test 2 new cup matches"];
-  BOOST_TEST(has(drawn, "Ash v Elm (Sunday Cup, Semi-finals, first leg): Sunday 13 December"), drawn);
+  BOOST_TEST(has(drawn, "Ash v Elm (Sunday Cup, Semi-finals, first leg): Sunday 13 December"),
+             drawn);
   BOOST_TEST(has(drawn, "Elm v Ash (Sunday Cup, Semi-finals, second leg): Wednesday 16"), drawn);
   auto moved = sunday_league::in_cup<FixtureUpdate>();
   moved.set_number(1);
   moved.set_time("11:00");
   x.send(moved);
   texts = by_subject(server.letters(3));
-  BOOST_TEST(has(texts["ash@league.test Fixture change: Ash v Elm (Sunday Cup, Semi-finals, first leg)"],
-                 "now on Sunday 13 December 2026, 11:00"));
+  BOOST_TEST(
+    has(texts["ash@league.test Fixture change: Ash v Elm (Sunday Cup, Semi-finals, first leg)"],
+        "now on Sunday 13 December 2026, 11:00"));
   // Monday morning.
   constexpr int64_t hour = 3'600'000;
   x.time.ahead_ms = 43 * hour;
