@@ -97,6 +97,14 @@ Fixture cup_schedule::planned(const cups::needed_match& needed) const {
   return x;
 }
 
+std::vector<Fixture> cup_schedule::timetable_of(size_t round) const {
+  std::vector<Fixture> matches;
+  for (const auto& entry : timetable_)
+    if (const auto [of_round, tie, leg] = entry.first; of_round == round)
+      matches.push_back(planned({.match = {.round = round, .tie = tie, .leg = leg}}));
+  return matches;
+}
+
 bool cup_schedule::ends_by_midnight() const {
   const auto& day = cup_.setup.format().tournament();
   return std::ranges::all_of(timetable_, [&day](const auto& x) {

@@ -7,6 +7,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace touchline::actors {
 
@@ -17,6 +18,9 @@ public:
 
   /// A match as its round, or the tournament's timetable, plans it. It has no number.
   Fixture planned(const cups::needed_match& needed) const;
+
+  /// A tournament's matches in a round, from 0, without their teams. Empty for any other cup.
+  std::vector<Fixture> timetable_of(size_t round) const;
 
   /// Whether a tournament's last match ends on the day on which it starts.
   bool ends_by_midnight() const;

@@ -60,6 +60,9 @@ public:
       *out.add_byes() = out.teams(static_cast<int>(position));
     for (const auto& x : round.groups)
       add_group(x, number, out);
+    if (!round.is_drawn)
+      for (auto& x : schedule_.timetable_of(number))
+        *out.add_planned() = std::move(x);
     add_group_rows(cup_, number, round.best_placed, *out.mutable_best_placed());
     return out;
   }

@@ -241,26 +241,37 @@ test('a bracket of any size prints on one sheet, from a phone too', async () => 
   }
 });
 
+const tournament = {
+  date: '2027-06-12',
+  time: '10:00',
+  match_minutes: 12,
+  changeover_minutes: 3,
+  rest_minutes: 10,
+  pitches: ['Pitch 1', 'Pitch 2', 'Pitch 3'],
+  ground: 'Northgate Park'
+};
+
+test('a schedule has the times of rounds that are still to be drawn', async () => {
+  await create('fives.101', 'Fives', 8, { rounds: [{ groups: { count: 2, advance: 2 } }], tournament });
+  await draw('fives.101');
+  const page = await open('fives.101', 'fixtures', '.schedule-match');
+  assert.equal(await page.locator('.schedule-match').count(), 12 + 2 + 1);
+  assert.match(await page.innerText('.schedule tbody tr:last-child'), /^\d\d:\d\d\s+Pitch \d\s+Final/);
+  await page.context().close();
+});
+
 test('a tournament has group tables and a schedule that includes its later matches', async () => {
   const league = 'mill.103';
   await create(league, 'Summer Sixes', 12, {
     draw: 'SEEDED_BRACKET',
     rounds: [{ groups: { count: 3, advance: 1, best_placed: 1 } }],
-    tournament: {
-      date: '2027-06-12',
-      time: '10:00',
-      match_minutes: 12,
-      changeover_minutes: 3,
-      rest_minutes: 10,
-      pitches: ['Pitch 1', 'Pitch 2', 'Pitch 3'],
-      ground: 'Northgate Park'
-    }
+    tournament
   });
   const page = await open(league, 'fixtures', '.schedule-match', desktop);
   assert.deepEqual(await shown(page, '.schedule thead th'), ['Time', 'Pitch 1', 'Pitch 2', 'Pitch 3']);
   assert.deepEqual((await shown(page, '.schedule tbody th')).slice(0, 2), ['10:00', '10:15']);
   assert.equal(await page.locator('.schedule-match').count(), 18 + 2 + 1);
-  assert.match(await page.innerText('.schedule tbody'), /Winner of Group A/);
+  assert.match(await page.innerText('.schedule tbody'), /Winner, Group A/);
   await checkPage(page, 'cup-schedule-desktop', { whole: true });
   assert.equal(await sheetsOf(page, 'cup-schedule'), 1);
   await page.setViewportSize(smallPhone);

@@ -3,7 +3,6 @@ import { texts } from '../components/language.js';
 import { phraseText } from '../components/phrases.js';
 import { hasShootout, isUnarranged } from '../match_rules.js';
 import { dayOfSeason, scoreNote } from '../words.js';
-import { roundOf } from './tree.js';
 
 /** "Semi-finals". */
 export const stageName = stage => phraseText(stage.phrase, stage.name);
@@ -15,17 +14,12 @@ export const sideName = side =>
 /** The name of a team that has entered. */
 export const teamName = (cup, team) => cup.teams.find(x => x.team === team)?.name ?? team;
 
-/** "ONE_MATCH", "REPLAY" or "TWO_LEGS", as far as a tie's matches show it. */
-const formatOf = (cup, stage, tie) =>
-  tie.matches.length < 2
-    ? 'ONE_MATCH'
-    : tie.aggregate || !tie.matches[0].score
-      ? 'TWO_LEGS'
-      : (roundOf(cup, stage).rules ?? cup.format.rules)?.format;
+/** A replay is listed only after a result, and two legs have an aggregate from their first result. */
+const hasLegs = tie => tie.matches.length > 1 && Boolean(tie.aggregate || !tie.matches[0].score);
 
 /** "1st leg" or "Replay". Empty for a tie's only match, and for the match before a replay. */
-export function legName(cup, stage, tie, match) {
-  if (formatOf(cup, stage, tie) === 'TWO_LEGS') return texts.cup.leg(match.leg);
+export function legName(tie, match) {
+  if (hasLegs(tie)) return texts.cup.leg(match.leg);
   return match.leg > 1 ? texts.cup.replay(match.leg - 1) : '';
 }
 
@@ -41,9 +35,9 @@ export function placeInCup(cup, match) {
 
 /** A match's place within its round: "Group A", "2nd leg", or nothing. */
 export function partOfRound(cup, match) {
-  const { stage, tie, group } = placeInCup(cup, match);
+  const { tie, group } = placeInCup(cup, match);
   if (group) return texts.cup.group(group.name);
-  return tie ? legName(cup, stage, tie, match) : '';
+  return tie ? legName(tie, match) : '';
 }
 
 /** "Group A", "Final" or "Semi-finals, 2nd leg". */

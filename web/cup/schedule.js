@@ -42,7 +42,13 @@ function entriesOf(cup, stage) {
       return { match, home, away, round };
     })
   );
-  return [...ofGroups, ...ofTies].filter(x => !isVoid(x.match));
+  const undrawn = stage.planned.map(match => ({
+    match,
+    home: unknownSide(),
+    away: unknownSide(),
+    round: match.group > 0 ? texts.cup.group(match.round) : stageName(stage)
+  }));
+  return [...ofGroups, ...ofTies, ...undrawn].filter(x => !isVoid(x.match));
 }
 
 /** @param {Entry} entry */

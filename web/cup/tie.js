@@ -14,7 +14,7 @@ const figure = (kind, label, value) =>
   span({ class: classes('tie-goals', kind) }, unseen(label ? ` ${label}: ` : ' '), value);
 
 /** A side's goals in each match, on aggregate and in a shoot-out. */
-function goalsOf({ cup, stage, tie }, side) {
+function goalsOf(tie, side) {
   const own = (match, home, away) => (match.home === side.team ? home : away);
   const played = tie.matches.filter(hasGoals);
   const last = played.at(-1);
@@ -23,7 +23,7 @@ function goalsOf({ cup, stage, tie }, side) {
     ...played.map(x =>
       figure(
         x !== last || hasAggregate ? 'earlier' : '',
-        legName(cup, stage, tie, x),
+        legName(tie, x),
         own(x, x.score.home, x.score.away)
       )
     ),
@@ -60,7 +60,7 @@ function sideRow(context, side) {
     sideLabel(context, side),
     hasWon && unseen(`, ${texts.cup.tieWinner}`),
     hasWon && span({ class: 'tie-mark' }, verdictMark(tie)),
-    ...goalsOf(context, side)
+    ...goalsOf(tie, side)
   );
 }
 
@@ -80,8 +80,8 @@ const withdrawalsAt = ({ cup, stage, tie }) =>
     .filter(side => cup.withdrawn.some(x => x.team === side.team && x.stage <= stage.stage))
     .map(side => texts.match.causes.withdrew(side.name));
 
-function matchLink({ cup, stage, tie, isPreview = false }, match) {
-  const words = [legName(cup, stage, tie, match), whenText(cup, match)].filter(Boolean).join(': ');
+function matchLink({ cup, tie, isPreview = false }, match) {
+  const words = [legName(tie, match), whenText(cup, match)].filter(Boolean).join(': ');
   return match.number > 0 && !isPreview
     ? a({ href: toLeague(cup, 'match', String(match.number)) }, words)
     : span({}, words);
