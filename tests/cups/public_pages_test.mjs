@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import path from 'node:path';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { checkInBothColours, checkPage, pictures, RealBrowser, sizes } from '../page/real_browser.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { RealFront } from '../page/real_front.mjs';
@@ -89,6 +89,8 @@ before(
   { timeout: 120000 }
 );
 
+afterEach(() => Promise.all(browser.chromium.contexts().map(x => x.close())));
+
 after(async () => {
   await browser.stop();
   await front.stop();
@@ -127,7 +129,6 @@ test('a league opens on its division, without the code for cups, and offers its 
   await picker.selectOption('mill.101');
   await page.waitForSelector('.bracket');
   assert.deepEqual(await shown(page, '.bottom a'), ['Bracket', 'Fixtures', 'Forecast', 'Scorers']);
-  await page.context().close();
 });
 
 test('a phone shows one round at a time, beginning with the current one', async () => {
@@ -142,7 +143,6 @@ test('a phone shows one round at a time, beginning with the current one', async 
   await checkPage(page, 'cup-preliminary-phone', { whole: true });
   await page.click('.round-tabs >> text=Semi-finals');
   await page.waitForSelector('.chosen.cup-round >> text=To be drawn');
-  await page.context().close();
 });
 
 test('a result, a draw and an overturned result appear without reloading', async () => {
@@ -157,7 +157,6 @@ test('a result, a draw and an overturned result appear without reloading', async
   await quarterFinals.getByRole('link', { name: home.name }).waitFor();
   await page.waitForSelector('.tie-verdict:text("Awarded")');
   await checkInBothColours(page, 'cup-tree-desktop', { whole: true });
-  await page.context().close();
 });
 
 test('with a draw for each round, every tie still stands between the ties that lead to it', async () => {
@@ -179,7 +178,6 @@ test('with a draw for each round, every tie still stands between the ties that l
     assert.equal(second, first + 1, names.join());
     assert.ok(Math.abs(middle - (columns[1][first].middle + columns[1][second].middle) / 2) < 1);
   }
-  await page.context().close();
 });
 
 test('legs, away goals, withdrawals, third place, the plate and the winner are shown', async () => {
@@ -219,7 +217,6 @@ test('legs, away goals, withdrawals, third place, the plate and the winner are s
   await german.click('.round-tabs >> text=Halbfinale');
   await german.waitForSelector('text=Gesamt 2:2, Auswärtstorregel');
   await checkPage(german, 'cup-legs-phone-german', { whole: true });
-  await german.context().close();
 });
 
 test('a bracket of any size prints on one sheet, from a phone too', async () => {
@@ -257,7 +254,6 @@ test('a schedule has the times of rounds that are still to be drawn', async () =
   const page = await open('fives.101', 'fixtures', '.schedule-match');
   assert.equal(await page.locator('.schedule-match').count(), 12 + 2 + 1);
   assert.match(await page.innerText('.schedule tbody tr:last-child'), /^\d\d:\d\d\s+Pitch \d\s+Final/);
-  await page.context().close();
 });
 
 test('a tournament has group tables and a schedule that includes its later matches', async () => {
@@ -293,7 +289,6 @@ test('a tournament has group tables and a schedule that includes its later match
   assert.deepEqual([...new Set(await marked())].sort(), qualified.sort());
   await checkInBothColours(page, 'cup-groups-phone', { whole: true });
   assert.equal(await sheetsOf(page, 'cup-groups'), 1);
-  await page.context().close();
 });
 
 test("a team's page shows all of its competitions, from its division and from a cup", async () => {
@@ -315,7 +310,6 @@ test("a team's page shows all of its competitions, from its division and from a 
     await page.innerText('.cup-tile:has-text("Millbrook Cup")'),
     new RegExp(`Preliminary round\\s+Lost to ${home.name}`)
   );
-  await page.context().close();
 });
 
 test('fixtures name their round, and explain undated and superseded matches', async () => {
@@ -337,7 +331,6 @@ test('fixtures name their round, and explain undated and superseded matches', as
   await page.goto(`${front.base}/league/${league}/${season}/match/${final.number}`);
   await page.waitForSelector('text=This match is no longer part of the cup');
   await checkPage(page, 'cup-superseded-phone');
-  await page.context().close();
 });
 
 test('the forecast gives the chance of each round for the teams that are still in', async () => {
@@ -351,7 +344,6 @@ test('the forecast gives the chance of each round for the teams that are still i
   assert.ok(Math.abs(total - 100) <= wins.length / 2, wins.join());
   assert.equal(await page.locator('.cup-chances :text("✓")').count(), 1);
   await checkInBothColours(page, 'cup-forecast-phone', { whole: true });
-  await page.context().close();
 });
 
 test('a club can embed the bracket, the groups and the schedule', async t => {
@@ -376,7 +368,6 @@ test('a club can embed the bracket, the groups and the schedule', async t => {
     await found.first().waitFor();
     assert.equal(await found.count(), count, address);
   }
-  await page.context().close();
 });
 
 test('the browser had no complaints', () => assert.deepEqual(browser.watched.complaints, []));
