@@ -6,7 +6,7 @@ import { begin, read, startReading } from './components/data.js';
 import { oncePerFrame } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
 import { roundOfMatch } from './cup/cup_words.js';
-import { leagueEntry, readCup } from './league_data.js';
+import { isCup, leagueEntry, readCup } from './league_data.js';
 import { leagueTable } from './league_table.js';
 import { wear } from './look.js';
 import { byDay, matchLine } from './match_list.js';
@@ -123,7 +123,7 @@ function Embedded() {
   if (missing) return missing;
   const where = { league, season: teams.data.season };
   const name = read(leaguePath(where) + 'table').data?.league_name ?? '';
-  return titled(where, name, what === 'fixtures' ? Matches : Table);
+  return titled(where, name, isCup(where) ? Cup : what === 'fixtures' ? Matches : Table);
 }
 
 const root = document.getElementById('app');

@@ -180,6 +180,20 @@ test('with a draw for each round, every tie still stands between the ties that l
   }
 });
 
+test("a winner's bye in a later round keeps its path unbroken", async () => {
+  await create('byes.101', 'Junior Cup', 8, { rounds: [{ ties: 4 }, { ties: 1 }, { ties: 1 }] });
+  for (const stage of [1, 2, 3]) {
+    await draw('byes.101');
+    await playRound('byes.101', stage);
+  }
+  await playRound('byes.101', 4);
+  const page = await open('byes.101', 'table', '.honours', desktop);
+  assert.equal(await page.locator('.cup-round .bye').count(), 2 + 1);
+  // Every place but the final has a line to the next round.
+  assert.equal(await page.locator('.cup-round li:is(.up, .down)').count(), 7 + 3 - 1);
+  await checkPage(page, 'cup-byes-desktop', { whole: true });
+});
+
 test('legs, away goals, withdrawals, third place, the plate and the winner are shown', async () => {
   const league = 'mill.102';
   await create(league, 'Senior Shield', 8, {
@@ -208,7 +222,7 @@ test('legs, away goals, withdrawals, third place, the plate and the winner are s
   assert.ok(text.includes(`Walkover · ${leaver.name} withdrew`), text);
   await checkPage(page, 'cup-finished-desktop', { whole: true });
   assert.equal(await sheetsOf(page, 'cup-8'), 1);
-  await page.click('text=2nd leg');
+  await page.click('.tie-note a:has-text("2nd leg")');
   await page.waitForSelector('.match-note:has-text("Senior Shield · Semi-finals, 2nd leg")');
   await page.waitForSelector('.match-note:has-text("won the tie · 2–2 on aggregate")');
   await page.context().close();
@@ -223,12 +237,14 @@ test('a bracket of any size prints on one sheet, from a phone too', async () => 
   await create('big.101', 'County Cup', 64, { draw: 'SEEDED_BRACKET', rules: { extra_time: true } });
   await playRound('big.101', 1, x => (x.tie % 5 ? { home: 2, away: 1 } : onPenalties));
   await create('big.102', 'National Cup', 256, { draw: 'SEEDED_BRACKET' });
+  for (const stage of [1, 2]) await playRound('big.102', stage);
   await create('big.103', 'National Vase', 200, { draw: 'SEEDED_BRACKET', plate: true });
   for (const [league, size, ties] of [
     ['mill.101', 19, 18],
     ['big.101', 64, 63],
-    ['big.102', 256, 255],
-    ['big.103', 200, 270]
+    // A list leaves out the ties that have no team yet.
+    ['big.102', 256, 128 + 64 + 32],
+    ['big.103', 200, 72 + 56]
   ]) {
     const page = await open(league, 'table', '.cup-tie');
     assert.equal(await sheetsOf(page, `cup-${size}`), 1, `${size} teams`);

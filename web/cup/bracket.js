@@ -18,7 +18,7 @@ import {
 import { texts } from '../components/language.js';
 import { icon, scroller } from '../components/pieces.js';
 import { dayOfSeason } from '../words.js';
-import { sideName, stageName, teamName } from './cup_words.js';
+import { stageName, teamName } from './cup_words.js';
 import { Groups } from './groups.js';
 import { fitToSheet } from './sheet.js';
 import { sideLabel, tieCard } from './tie.js';
@@ -61,16 +61,20 @@ function datesOf(cup, stage) {
 function noteOf(stage) {
   const words = texts.cup;
   const known = sides => sides.filter(x => x.team).map(x => x.name);
-  const byes = stage.byes.filter(x => !x.vacant).map(sideName);
+  const unknown = stage.byes.filter(x => !x.team && !x.vacant).length;
+  const byes = known(stage.byes);
   const waiting = stage.drawn ? [] : known(stage.teams);
   return [
     waiting.length > 0 && words.inTheDraw(waiting),
     byes.length > 0 && words.byes(byes),
+    unknown > 0 && words.laterByes(unknown),
     stage.seed !== undefined && words.drawnWith(stage.seed)
   ]
     .filter(Boolean)
     .join(' ');
 }
+
+const hasTeam = tie => Boolean(tie.home.team || tie.away.team);
 
 /** @param {import('./tree.js').Place} place */
 function placeItem(context, place) {
@@ -78,7 +82,11 @@ function placeItem(context, place) {
   return li(
     {
       key: tie ? tie.number : `bye ${row}`,
-      class: classes(bye && 'bye', isFed && 'fed', drop !== undefined && (drop < 0 ? 'up' : 'down')),
+      class: classes(
+        tie ? !hasTeam(tie) && 'distant' : 'bye',
+        isFed && 'fed',
+        drop !== undefined && (drop < 0 ? 'up' : 'down')
+      ),
       style: { '--row': row + 1, '--span': rows, '--drop': Math.abs(drop ?? 0) / rows }
     },
     tie
@@ -125,11 +133,10 @@ function treeSection(context, tree) {
 
 /** A tree's size, including the rounds that are not drawn. */
 function sizeOf(cup, { rows, columns }) {
-  const ties = columns.map(x => tiesIn(cup, x.stage));
   return {
-    rows: Math.max(rows, ...ties),
+    rows: Math.max(rows, ...columns.map(x => tiesIn(cup, x.stage))),
     columns: columns.length,
-    ties: ties.reduce((x, y) => x + y, 0)
+    ties: columns.flatMap(x => x.stage.ties).filter(hasTeam).length
   };
 }
 

@@ -54,7 +54,7 @@ export function whenText(cup, match) {
   if (!match.date) return match.score ? texts.match.title : texts.match.unarranged;
   const parts = cup.format.tournament
     ? [match.time, match.pitch]
-    : [dayOfSeason(match.date), !match.score && match.time];
+    : [dayOfSeason(match.date), ...(match.score ? [] : [match.time, match.ground])];
   return parts.filter(Boolean).join(', ');
 }
 

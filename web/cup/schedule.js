@@ -17,7 +17,7 @@ import { scroller } from '../components/pieces.js';
 import { isVoid } from '../match_rules.js';
 import { toLeague } from '../route.js';
 import { day, scoreNote } from '../words.js';
-import { roundOfMatch, stageName } from './cup_words.js';
+import { legName, stageName } from './cup_words.js';
 import { matchSides } from './tie.js';
 import './style.js';
 
@@ -38,8 +38,8 @@ function entriesOf(cup, stage) {
     tie.matches.map((match, i) => {
       const isReversed = match.home ? match.home === tie.away.team : i % 2 === 1;
       const [home, away] = isReversed ? [tie.away, tie.home] : [tie.home, tie.away];
-      const round = tie.matches.length > 1 ? roundOfMatch(cup, match) : stageName(stage);
-      return { match, home, away, round };
+      const parts = [stageName(stage), stage.ties.length > 1 && texts.cup.tie(tie.number)];
+      return { match, home, away, round: [...parts, legName(tie, match)].filter(Boolean).join(' · ') };
     })
   );
   const undrawn = stage.planned.map(match => ({

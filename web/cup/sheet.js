@@ -1,12 +1,12 @@
 // Fits a bracket on one A4 sheet. The heights here are in ems, and follow cup.css's rules for print.
 
 /** What the margins, the heading and the winner leave for the bracket. */
-const sheet = { widthMm: 182, heightMm: 212 };
+const sheet = { widthMm: 182, heightMm: 218 };
 const mmPerPoint = 25.4 / 72;
 const largestPoints = 10;
 
 /** A column has room for a team's name and its goals. */
-const columnEms = 11;
+const columnEms = 13;
 const treeHeadingEms = 5.5;
 const noteLineEms = 1.4;
 /** A wide font's average. */
@@ -14,11 +14,14 @@ const characterEms = 0.6;
 
 /** The layouts of a tree, each with the height of a tie and the smallest type that it may use. */
 const treeLayouts = [
-  { layout: 'full', tieEms: 5.5, smallestPoints: 7 },
+  { layout: 'full', tieEms: 6.2, smallestPoints: 7 },
   { layout: 'dense', tieEms: 2.7, smallestPoints: 5.5 }
 ];
 
-/** A bracket that is too large for a tree lists its rounds in columns, with a line for each tie. */
+/**
+ * A bracket that is too large for a tree lists its rounds in columns, with a line for each tie
+ * that has a team.
+ */
 const list = { columns: 4, lineEms: 1.3, headingLines: 4, largestPoints: 6 };
 
 const sum = values => values.reduce((x, y) => x + y, 0);
@@ -30,7 +33,7 @@ function largestFitting(points, emsAt) {
 }
 
 /**
- * @param {{rows: number, columns: number, ties: number}[]} trees
+ * @param {{rows: number, columns: number, ties: number}[]} trees `ties` counts those with a team.
  * @param {string[]} notes The sentences below the trees.
  * @returns {{layout: string, points: number}}
  */

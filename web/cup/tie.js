@@ -45,11 +45,12 @@ function goalsOf(tie, side) {
  */
 export function sideLabel({ cup, isPreview }, side) {
   const name = span({ class: 'tie-name' }, sideName(side));
-  if (!side.team) return span({ class: 'tie-team unknown', title: sideName(side) }, name);
+  const isAwaited = side.source === 'WINNER_OF_TIE' && !side.vacant;
+  if (!side.team) return span({ class: classes('tie-team unknown', isAwaited && 'awaited') }, name);
   const content = [crest(side.team, side.name, 18), name];
   return isPreview
     ? span({ class: 'tie-team' }, ...content)
-    : a({ class: 'tie-team', href: toLeague(cup, 'team', side.team), title: side.name }, ...content);
+    : a({ class: 'tie-team', href: toLeague(cup, 'team', side.team) }, ...content);
 }
 
 function sideRow(context, side) {
@@ -89,7 +90,9 @@ function matchLink({ cup, tie, isPreview = false }, match) {
 
 /** @param {{cup: any, stage: any, tie: any, isPreview?: boolean}} context */
 export function tieCard(context) {
-  const { tie } = context;
+  const { stage, tie } = context;
+  // Later rounds refer to an undecided tie by its number.
+  const isNumbered = tie.decided === 'UNDECIDED' && stage.ties.length > 1;
   const verdict = [verdictText(tie), ...withdrawalsAt(context)].filter(Boolean).join(' · ');
   return div(
     { class: 'cup-tie' },
@@ -97,6 +100,7 @@ export function tieCard(context) {
     sideRow(context, tie.away),
     p(
       { class: 'tie-note' },
+      isNumbered && span({}, texts.cup.tie(tie.number)),
       verdict && span({ class: 'tie-verdict' }, verdict),
       ...tie.matches.map(x => matchLink(context, x))
     )

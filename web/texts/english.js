@@ -233,6 +233,11 @@ export const english = {
     vacant: 'No team',
     bye: 'Bye',
     byes: names => `${listed(names)} ${names.length > 1 ? 'have byes' : 'has a bye'}.`,
+    laterByes: count =>
+      count > 1
+        ? `${count} teams that are not yet known have byes.`
+        : 'One team that is not yet known has a bye.',
+    tie: number => `Tie ${number}`,
     toBeDrawn: 'To be drawn',
     notDrawn: 'The draw has not been made yet.',
     noMatchesHelp: 'Matches will appear here after the first draw.',

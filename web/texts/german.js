@@ -256,6 +256,11 @@ export const german = {
     vacant: 'Keine Mannschaft',
     bye: 'Freilos',
     byes: names => `${listed(names)} ${names.length > 1 ? 'haben' : 'hat'} ein Freilos.`,
+    laterByes: count =>
+      count > 1
+        ? `${count} noch nicht feststehende Mannschaften haben ein Freilos.`
+        : 'Eine noch nicht feststehende Mannschaft hat ein Freilos.',
+    tie: number => `Paarung ${number}`,
     toBeDrawn: 'Noch nicht ausgelost',
     notDrawn: 'Die Auslosung steht noch aus.',
     noMatchesHelp: 'Die Spiele erscheinen hier nach der ersten Auslosung.',
