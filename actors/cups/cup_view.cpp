@@ -70,12 +70,17 @@ public:
 private:
   const std::string& name_of(cups::team team) const { return cup_.teams[team].name(); }
 
+  bool has_both_teams(size_t round, size_t tie) const {
+    const auto& matches = model_.bracket.rounds[round].ties[tie].matches;
+    return !matches.empty() && matches.front().match.home != cups::no_team;
+  }
+
   phrase description(const cups::slot& x) const {
     using cups::slot_source;
     if (x.is_known)
       return phrase("cup.side-vacant", "No team");
     const auto is_winner = x.source != slot_source::loser;
-    if (x.source == slot_source::winner && x.candidates.size() == 2)
+    if (x.source == slot_source::winner && has_both_teams(x.from_round, x.from))
       return phrase("cup.side-either", "{first} or {second}",
                     {{"first", name_of(x.candidates[0])}, {"second", name_of(x.candidates[1])}});
     if (x.source == slot_source::winner || x.source == slot_source::loser)

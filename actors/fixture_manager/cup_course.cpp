@@ -142,11 +142,19 @@ private:
     return has_changed;
   }
 
-  /// A match that replaces an unplayed one keeps the date that had been arranged for it.
+  /// A match that replaces an unplayed one keeps the date that had been arranged for it. If the
+  /// other was played, that date has passed, and a new one has to be found.
   void inherit_slot(Fixture& added) const {
-    for (const auto& x : cup_.fixtures())
-      if (place_in_cup(x) == place_in_cup(added) && is_scheduled(x))
+    for (const auto& x : cup_.fixtures()) {
+      if (place_in_cup(x) != place_in_cup(added))
+        continue;
+      if (is_scheduled(x)) {
         take_slot(x, x.home() == added.home(), added);
+      } else if (has_own_result(x) || (is_superseded(x) && x.has_former_score())) {
+        postpone(added);
+        added.clear_postponed_from();
+      }
+    }
   }
 
   void take_arranged_slot(Fixture& match) {

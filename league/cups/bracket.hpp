@@ -82,7 +82,7 @@ struct slot {
   int group = -1;
   /// Whether any team that can take this place has had a bye.
   bool had_bye = false;
-  /// The teams that can still take this place.
+  /// The teams that can still take this place, except those that would come as best-placed teams.
   std::vector<team> candidates{};
 };
 

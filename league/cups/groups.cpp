@@ -247,9 +247,6 @@ void rank_groups(const cup_state& cup, std::size_t number, cup_round& round) {
       if (is_ranked) {
         place.source = slot_source::best_placed;
         place.position = i;
-        place.candidates = {};
-        for (const auto& teams : candidates)
-          std::ranges::copy(teams, std::back_inserter(place.candidates));
         if (round.is_complete)
           take_row(round.best_placed, place);
       } else {

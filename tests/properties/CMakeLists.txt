@@ -17,5 +17,5 @@ touchline_properties(team_property_test 1000 100 SOURCES team_property_test.cpp 
 touchline_properties(sponsor_property_test 1000 100 SOURCES sponsor_property_test.cpp LINKS touchline_installed_league)
 touchline_properties(pyramid_property_test 500 100 SOURCES pyramid_property_test.cpp LINKS touchline_installed_league)
 touchline_properties(season_property_test 300 60 SOURCES season_model.cpp season_property_test.cpp LINKS touchline_installed_league)
-touchline_properties(play_offs_property_test 1000 100 SOURCES play_offs_property_test.cpp LINKS touchline_league)
+touchline_properties(cup_property_test 300 100 SOURCES cup_property_test.cpp LINKS touchline_installed_league)
 touchline_joined(league_property_test season_property_test)
