@@ -308,24 +308,24 @@ BOOST_AUTO_TEST_CASE(a_tie_that_is_level_at_its_end_needs_a_shoot_out) {
   auto season = with_semi_finals();
   play(season, create(5, 2, 1, 0));
   BOOST_TEST(season.refusal_of(create(2, 5, 1, 0))
-             == "invalid-argument: Play-off semi-final, second leg: 1-0 leaves the tie level. "
+             == "invalid-argument: Team 2 v Team 5: 1-0 leaves the tie level. "
                 "Enter the result of the penalty shoot-out.");
   BOOST_TEST(season.refusal_of(create(2, 5, 1, 0, 4, 4))
              == "invalid-argument: A penalty shoot-out cannot end level at 4-4. Check the score.");
   auto final_match = with_final();
   BOOST_TEST(final_match.refusal_of(create(2, 3, 1, 1))
-             == "invalid-argument: Play-off final: 1-1 leaves the tie level. Enter the result of "
+             == "invalid-argument: Team 2 v Team 3: 1-1 leaves the tie level. Enter the result of "
                 "the penalty shoot-out.");
 }
 
 BOOST_AUTO_TEST_CASE(a_shoot_out_where_none_is_needed_is_refused) {
   auto season = with_semi_finals();
   BOOST_TEST(season.refusal_of(create(5, 2, 1, 1, 4, 2))
-             == "invalid-argument: Play-off semi-final, first leg: a first leg cannot have a "
-                "penalty shoot-out. Remove the shoot-out.");
+             == "invalid-argument: Team 5 v Team 2 cannot have a penalty shoot-out, because a "
+                "second leg or a replay follows it. Remove the shoot-out.");
   play(season, create(5, 2, 1, 0));
   BOOST_TEST(season.refusal_of(create(2, 5, 2, 0, 4, 2))
-             == "invalid-argument: Play-off semi-final, second leg: 2-0 decides the tie. Remove "
+             == "invalid-argument: Team 2 v Team 5: 2-0 decides the tie. Remove "
                 "the penalty shoot-out.");
 }
 
@@ -359,9 +359,9 @@ BOOST_AUTO_TEST_CASE(a_play_off_cannot_be_awarded) {
 
 BOOST_AUTO_TEST_CASE(a_second_leg_comes_after_the_first) {
   auto season = with_semi_finals();
-  BOOST_TEST(
-    season.refusal_of(create(2, 5, 1, 0))
-    == "conflict: Team 2 v Team 5 is a second leg. Enter the result of the first leg first.");
+  BOOST_TEST(season.refusal_of(create(2, 5, 1, 0))
+             == "conflict: Team 2 v Team 5 is a second leg, so it can have a result only while the "
+                "first leg has one.");
 }
 
 BOOST_AUTO_TEST_CASE(goals_and_scorers_of_a_play_off_are_checked_as_those_of_a_league_match) {
@@ -397,11 +397,11 @@ BOOST_AUTO_TEST_CASE(a_correction_of_the_first_leg_is_held_against_the_second) {
   play(season, create(5, 2, 1, 0));
   play(season, create(2, 5, 2, 0));
   BOOST_TEST(season.refusal_of(correct(5, 2, 2, 0))
-             == "invalid-argument: Play-off semi-final, second leg: 2-0 leaves the tie level. "
+             == "invalid-argument: Team 2 v Team 5: 2-0 leaves the tie level. "
                 "Enter the result of the penalty shoot-out.");
   BOOST_TEST(season.refusal_of(correct(5, 2, 3, 0)) == "taken");
   BOOST_TEST(season.refusal_of(correct(2, 5, 1, 0))
-             == "invalid-argument: Play-off semi-final, second leg: 1-0 leaves the tie level. "
+             == "invalid-argument: Team 2 v Team 5: 1-0 leaves the tie level. "
                 "Enter the result of the penalty shoot-out.");
   BOOST_TEST(season.refusal_of(correct(2, 5, 1, 0, 1, 0)) == "taken");
 }
