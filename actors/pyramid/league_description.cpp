@@ -227,11 +227,15 @@ uint32_t tier_in_key(const std::string& key) {
 
 void add_undescribed(League& league, std::vector<undescribed_division> divisions) {
   std::ranges::stable_sort(divisions, {}, [](const auto& x) { return tier_in_key(x.league); });
+  std::ranges::stable_partition(divisions, [](const auto& x) { return !x.rules.cup(); });
   const undescribed_division* upper = nullptr;
   for (const auto& x : divisions) {
-    auto& division = *league.add_divisions();
+    auto& division = x.rules.cup() ? *league.add_cups() : *league.add_divisions();
     division.set_league(x.league);
     division.set_name(x.name);
+    division.set_cup(x.rules.cup());
+    if (division.cup())
+      continue;
     division.set_tier(tier_in_key(x.league));
     if (upper && tier_in_key(upper->league) + 1 == division.tier()
         && (x.rules.promoted() > 0 || x.rules.play_offs() > 0 || upper->rules.relegated() > 0)) {
@@ -243,7 +247,7 @@ void add_undescribed(League& league, std::vector<undescribed_division> divisions
     }
     upper = &x;
   }
-  if (divisions.empty())
+  if (divisions.empty() || (divisions.front().rules.cup() && !league.divisions().empty()))
     return;
   auto& settings = *league.mutable_settings();
   if (settings.name().empty())

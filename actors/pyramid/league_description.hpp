@@ -76,7 +76,8 @@ struct undescribed_division {
 uint32_t tier_in_key(const std::string& key);
 
 /// Appends such divisions by tier. Consecutive tiers exchange as many teams as their rules say. A
-/// missing name or time zone of the league is taken from the highest of them.
+/// missing name or time zone of the league is taken from the highest of them. Those whose rules say
+/// that they are cups go to `cups`, and name the league only if it has no divisions.
 void add_undescribed(League& league, std::vector<undescribed_division> divisions);
 
 } // namespace touchline::actors

@@ -37,6 +37,7 @@ tl::expected<League, refusal> updated_league(const League& before, const Pyramid
     *league.mutable_divisions() = message.divisions();
     for (auto& division : *league.mutable_divisions()) {
       division.clear_former_keys();
+      division.clear_cup();
       if (const auto* old = find_division(before, division.league()))
         *division.mutable_former_keys() = old->former_keys();
       if (division.league().empty())

@@ -137,7 +137,7 @@ calendar_problem check_periods(const google::protobuf::RepeatedPtrField<DateRang
 calendar_problem check_calendar(const Calendar& calendar) {
   for (auto wrong : {check_season_dates(calendar), check_match_days(calendar.days()),
                      check_match_days(calendar.midweek()), check_division_days(calendar),
-                     check_periods(calendar.closed())})
+                     check_periods(calendar.closed()), check_periods(calendar.cup_dates())})
     if (wrong)
       return wrong;
   if (const auto minutes = calendar.match_minutes();

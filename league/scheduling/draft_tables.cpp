@@ -36,6 +36,8 @@ private:
       if (forbids(plan_.constraints[rule], at_home, day))
         sum += tables_.penalties[rule];
     const auto& own = plan_.teams[member];
+    if (includes(own.cup_dates, day))
+      ++sum.conflicts;
     if (at_home
         && (includes(own.ground_closed, day)
             || (own.ground != none && includes(plan_.grounds[own.ground].closed, day))))

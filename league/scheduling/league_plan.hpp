@@ -51,6 +51,8 @@ struct team {
   index ground = none;
   /// Dates on which its home ground is closed, when that is not among the plan's grounds.
   date_ranges ground_closed;
+  /// Dates on which it has or may get a cup match. No league match is put on them.
+  date_ranges cup_dates{};
 };
 
 struct division {

@@ -9,9 +9,11 @@ namespace {
 
 /// What makes a date worse, in days away from the match's old date.
 constexpr std::int64_t days_for_other_kick_off = 1;
+constexpr std::int64_t days_for_displacing = 22;
 constexpr std::int64_t days_for_preference = 1'000;
 constexpr std::int64_t days_for_midweek = 4'000;
 constexpr std::int64_t days_for_no_rest = 8'000;
+constexpr std::int64_t days_for_holding_up_cup = 16'000;
 constexpr std::int64_t days_for_fixed_date = -20'000;
 
 /// How often a match that has a new date is asked to make room for one that has none.
@@ -119,15 +121,31 @@ private:
 
   // -- where they go ------------------------------------------------------------------------------
 
+  [[nodiscard]] static std::int64_t cost_in_cup(const mover& x, date day) {
+    if (!x.cup)
+      return 0;
+    return (x.cup->before && day >= *x.cup->before ? days_for_holding_up_cup : 0)
+           + (std::ranges::count(x.cup->league_dates, day) > 0 ? days_for_displacing : 0);
+  }
+
+  /// A team that keeps the date free for a cup, if this is a league match; otherwise `none`.
+  [[nodiscard]] index kept_free_by(const mover& x, date day) const {
+    const auto& now = plan_.matches[x.number];
+    for (const auto member : {now.home, now.away})
+      if (!x.cup && includes(plan_.teams[member].cup_dates, day))
+        return member;
+    return none;
+  }
+
   /// What a date costs by itself; nothing when the match cannot be offered it.
   [[nodiscard]] std::optional<std::int64_t> cost_of_date(const mover& x, date day) const {
     const auto& now = plan_.matches[x.number];
     if (!plan_.is_open(day) || day == x.postponed_from || (x.must_move && day == now.day)
-        || (x.follows_season && day < old_date(x)))
+        || (x.follows_season && day < old_date(x)) || (x.cup && day <= x.cup->after))
       return std::nullopt;
     // Clubs would rather play later than earlier.
     const auto later = (day - old_date(x)).count();
-    const std::int64_t distance = later >= 0 ? later : -2 * later;
+    const std::int64_t distance = (later >= 0 ? later : -2 * later) + cost_in_cup(x, day);
     if (x.fixed_by != none && includes(plan_.constraints[x.fixed_by].dates, day))
       return distance + days_for_fixed_date;
     if (x.only_for_rule)
@@ -159,6 +177,10 @@ private:
       auto cost = cost_of_date(x, day);
       if (!cost)
         continue;
+      if (const auto member = kept_free_by(x, day); member != none) {
+        ++causes[{obstacle_kind::team_busy, member}];
+        continue;
+      }
       auto wanted = plan_.matches[x.number];
       wanted.day = day;
       const auto old_pitch = wanted.pitch;

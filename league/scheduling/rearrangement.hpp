@@ -11,6 +11,16 @@ namespace touchline::scheduling {
 /// The most matches that get new dates at once.
 inline constexpr std::size_t max_rearranged_matches = 512;
 
+/// Where a cup match can go.
+struct cup_window {
+  /// It is never played on or before this date, that of an earlier leg or round.
+  std::optional<date> after;
+  /// It is played before this date, that of the next leg or round, if that is possible.
+  std::optional<date> before;
+  /// Dates on which it would displace a league match.
+  std::vector<date> league_dates;
+};
+
 /// A match without a result, which may be moved.
 struct open_match {
   /// In `league_plan::matches`.
@@ -23,6 +33,8 @@ struct open_match {
   std::optional<date> postponed_from;
   /// It follows the season, as a play-off does, and is never brought forward.
   bool follows_season = false;
+  /// Set for a cup match, which may use its teams' `cup_dates`.
+  std::optional<cup_window> cup{};
 };
 
 /// A match for which no date was found.

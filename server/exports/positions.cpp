@@ -69,6 +69,9 @@ json positions_json(const FixtureList& season) {
            {"season_rounds", 0},
            {"rounds", json::array()},
            {"teams", json::array()}};
+  // A cup has no single table, and may have more teams than a table holds.
+  if (season.rules().cup())
+    return out;
   auto rounds = rounds_of(season);
   out["season_rounds"] = rounds.size();
   while (!rounds.empty() && rounds.back().results.empty())

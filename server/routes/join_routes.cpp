@@ -163,6 +163,8 @@ private:
     if (league && league->divisions().empty())
       return refuse(NOT_FOUND, phrase("route.unknown-league", "There is no league \"{key}\".",
                                       {{"key", excerpt(pyramid)}}));
+    if (league)
+      league->clear_cups();
     return league;
   }
 

@@ -19,6 +19,7 @@ json entry_of(const listed_division& x) {
   return {{"league", x.key},
           {"seasons", x.seasons},
           {"name", x.division.name()},
+          {"cup", x.division.cup()},
           {"tier", x.division.tier()},
           {"age_group", x.division.age_group()},
           {"former_keys", std::vector<std::string>{former.begin(), former.end()}},
@@ -97,7 +98,7 @@ tl::expected<std::string, problem> league_list::get(
 std::optional<league_list::league_season> league_list::first(
   const std::function<bool(const std::string&)>& is_shown) const {
   for (const auto& x : known_.leagues)
-    if (is_shown(std::string{pyramid_of(x.key)}))
+    if (!x.division.cup() && is_shown(std::string{pyramid_of(x.key)}))
       return league_season{x.key, x.seasons.back()};
   return std::nullopt;
 }

@@ -29,14 +29,14 @@ public:
       limit_{limit} {}
 
   /// `{"leagues":[{"league":…,"seasons":[…],"name":…,"pyramid":…}]}`: leagues by key, their
-  /// divisions in the league's order, and the newest season last. Only divisions of pyramids that
-  /// `is_shown`. A list that was begun after a request came is good for it. `"truncated":true` is
-  /// added when a limit has cut the list short.
+  /// divisions in the league's order and then its cups, and the newest season last. Only divisions
+  /// of pyramids that `is_shown`. A list that was begun after a request came is good for it.
+  /// `"truncated":true` is added when a limit has cut the list short.
   tl::expected<std::string, problem> get(
     std::chrono::steady_clock::time_point asked,
     const std::function<bool(const std::string& pyramid)>& is_shown);
 
-  /// Where the page begins: the newest season of the first league of those, as of the last list;
+  /// Where the page begins: the newest season of the first division of those, as of the last list;
   /// nothing when there is none.
   struct league_season {
     std::string league;

@@ -19,11 +19,12 @@ tl::expected<LeagueSeason, refusal> serve_league_season(nodes::league_access& ac
 } // namespace
 
 void add_league_season_routes(route_list& routes, league_services& services) {
-  add_league_route<CalendarGet, LeagueSeason>(
-    routes, services, services.league_reader,
-    {"GET", "/v1/pyramids/{pyramid}/seasons/{season}", "leagueseason.get",
-     "Get a season across all of a league's divisions, with grounds, referees and double bookings"},
-    serve_league_season);
+  add_league_route<CalendarGet, LeagueSeason>(routes, services, services.league_reader,
+                                              {"GET", "/v1/pyramids/{pyramid}/seasons/{season}",
+                                               "leagueseason.get",
+                                               "Get a season across a league's divisions and cups, "
+                                               "with grounds, referees and double bookings"},
+                                              serve_league_season);
 }
 
 } // namespace touchline::front

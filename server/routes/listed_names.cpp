@@ -4,6 +4,7 @@
 #include "actors/pyramid/league_description.hpp"
 #include "messages/pyramid.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "server/history/known_seasons.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -35,19 +36,22 @@ storage::result<void> listed_names::read_leagues(const storage::store& from) {
   }
 }
 
-std::string listed_names::name_of(const storage::store& from, const listed_division& division) {
+listed_names::heading listed_names::heading_of(const storage::store& from,
+                                               const listed_division& division) {
   const auto address = "fixture-manager/" + division.key + '/' + division.seasons.back();
   auto& known = names_[division.key];
-  const auto is_new = known.value.empty();
+  const auto is_new = known.value.name.empty();
   auto& read = is_new ? new_names_ : changed_names_;
   if (read < (is_new ? max_new_names_per_list : max_changed_names_per_list))
     if (const auto position = from.last_position(address);
         position && (known.address != address || known.position != *position)) {
       ++read;
       if (const auto state = nodes::read_state_of<actors::FixtureManagerState>(from, address))
-        known = {address, *position, state->league_name()};
+        known = {address, *position, {state->league_name(), state->rules().cup()}};
     }
-  return known.value.empty() ? division.key : known.value;
+  if (!known.value.name.empty())
+    return known.value;
+  return {division.key, began_as_cup(from, address)};
 }
 
 /// Two leagues are joined only if both say so.
@@ -59,6 +63,17 @@ const League& listed_names::league_with(const std::string& division) const {
   return joined != leagues_.end() && actors::lists_key(joined->second.value, division)
            ? joined->second.value
            : own->second.value;
+}
+
+/// No league lists its cups, so a cup goes where the divisions of its tenant have gone.
+const League& listed_names::league_with_cup(const std::string& cup) const {
+  const auto& own = league_with(cup);
+  const auto joined = leagues_.find(own.joined_to());
+  return joined != leagues_.end()
+             && std::ranges::count(actors::member_pyramids(joined->second.value), pyramid_of(cup))
+                  > 0
+           ? joined->second.value
+           : own;
 }
 
 storage::result<void> listed_names::describe(const storage::store& from,
@@ -73,13 +88,17 @@ storage::result<void> listed_names::describe(const storage::store& from,
   };
   std::map<std::string, members> leagues;
   for (auto& x : all) {
-    const auto& league = league_with(x.key);
+    const auto is_described = actors::lists_key(league_with(x.key), x.key);
+    auto found = is_described ? heading{} : heading_of(from, x);
+    const auto& league = found.is_cup ? league_with_cup(x.key) : league_with(x.key);
     x.pyramid = league.pyramid().empty() ? std::string{pyramid_of(x.key)} : league.pyramid();
     auto& group = leagues[x.pyramid];
     group.described = &league;
     group.listed[x.key] = &x;
-    if (!actors::lists_key(league, x.key))
-      group.undescribed.push_back({x.key, name_of(from, x), {}});
+    if (is_described)
+      continue;
+    group.undescribed.push_back({x.key, std::move(found.name), {}});
+    group.undescribed.back().rules.set_cup(found.is_cup);
   }
   std::vector<listed_division> sorted;
   for (auto& [key, group] : leagues) {
@@ -100,6 +119,8 @@ storage::result<void> listed_names::describe(const storage::store& from,
       for (const auto& former : division.former_keys())
         take(former, division);
     }
+    for (const auto& cup : league.cups())
+      take(cup.league(), cup);
   }
   all = std::move(sorted);
   return {};

@@ -1,4 +1,4 @@
-// The names, tiers and order of the divisions in /v1/leagues.
+// The names, tiers and order of the divisions and cups in /v1/leagues.
 #pragma once
 
 #include "messages/leagues.hpp"
@@ -43,13 +43,20 @@ private:
     Value value;
   };
 
+  /// What the newest season of an undescribed division or a cup says about it.
+  struct heading {
+    std::string name;
+    bool is_cup = false;
+  };
+
   storage::result<void> read_leagues(const storage::store& from);
-  std::string name_of(const storage::store& from, const listed_division& division);
+  heading heading_of(const storage::store& from, const listed_division& division);
   const League& league_with(const std::string& division) const;
+  const League& league_with_cup(const std::string& cup) const;
 
   /// By the league's key, and by the division's.
   std::map<std::string, cached<League>, std::less<>> leagues_;
-  std::map<std::string, cached<std::string>> names_;
+  std::map<std::string, cached<heading>> names_;
   /// Seasons that the present list has read.
   std::size_t new_names_ = 0;
   std::size_t changed_names_ = 0;

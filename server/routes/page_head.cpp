@@ -334,12 +334,18 @@ void page_heads::find_content(const page_address& where, const page_head& known,
     get->set_season(where.season);
     return get;
   };
+  const auto ask_for_matches = [this, finish, get = fill(std::make_shared<FixtureListGet>())] {
+    ask_as_visitor<FixtureList>(client_, published_, get, finish);
+  };
   if (is_about_matches)
-    ask_as_visitor<FixtureList>(client_, published_, fill(std::make_shared<FixtureListGet>()),
-                                finish);
-  else
-    ask_as_visitor<LeagueTable>(client_, published_, fill(std::make_shared<LeagueTableGet>()),
-                                finish);
+    return ask_for_matches();
+  ask_as_visitor<LeagueTable>(client_, published_, fill(std::make_shared<LeagueTableGet>()),
+                              [finish, ask_for_matches](const std::optional<LeagueTable>& table) {
+                                // A knock-out cup has no table.
+                                if (table && table->rows().empty())
+                                  return ask_for_matches();
+                                finish(table);
+                              });
 }
 
 } // namespace touchline::front

@@ -1,5 +1,6 @@
 #include "server/routes/publications.hpp"
 
+#include "messages/cups.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/seasons.hpp"
 #include "messages/teams.hpp"
@@ -117,7 +118,7 @@ void publications::find_handed_on(const std::string& account, const std::string&
 void publications::note_command(const message_info& info, const google::protobuf::Message& body) {
   if (info.number == number_of<SeasonRemove>)
     standings_.forget([](const nodes::entity_standing&) { return true; });
-  else if (info.number == number_of<FixtureListGenerate>)
+  else if (info.number == number_of<FixtureListGenerate> || info.number == number_of<CupCreate>)
     standings_.forget([](const nodes::entity_standing& x) { return x.is_removed; });
   else if (info.receivers.front().context == "site" || sets_audience(info))
     shown_.forget(subject_of(info, body).pyramid);

@@ -34,8 +34,11 @@ tl::expected<Rearrangement, refusal> serve_rearrangement(nodes::league_access& a
   auto season = nodes::read_league_season(access, asked.pyramid(), asked.season());
   if (!season)
     return tl::unexpected{season.error()};
+  const auto intended = nodes::preview_intended(access, *season, asked);
+  if (!intended)
+    return tl::unexpected{intended.error()};
   const auto today = nodes::today_in(season->league().settings().time_zone());
-  return nodes::rearrange_schedule(std::move(*season), asked, today);
+  return nodes::rearrange_schedule(std::move(*season), asked, today, *intended);
 }
 
 tl::expected<Calendar, refusal> serve_calendar_proposal(nodes::league_access& access,

@@ -14,10 +14,11 @@ json leagues_schema() {
   former_keys["description"] = "The keys that the division had as part of a separate league. Its "
                                "earlier seasons are listed under them.";
   auto entry
-    = object_of({{"league", text("The division's key.")},
+    = object_of({{"league", text("The key of the division or cup.")},
                  {"seasons", list_of(text())},
-                 {"name", text("The division's name.")},
-                 {"tier", number("The division's tier, where 1 is the highest.")},
+                 {"name", text("The name of the division or cup.")},
+                 {"cup", flag("True for a cup. A league's cups follow its divisions.")},
+                 {"tier", number("The division's tier, where 1 is the highest. 0 for a cup.")},
                  {"age_group", text("The age group, or empty for open age.")},
                  {"former_keys", std::move(former_keys)},
                  {"pyramid", text("The key of the league that the division now belongs to.")},
@@ -53,7 +54,8 @@ void add_season_routes(route_list& routes, league_services& services) {
   routes.add(
     {"GET", "/v1/leagues", "league.list", permission::reader,
      on_worker(services.base.store_worker, std::bind_front(serve_league_list, std::ref(services))),
-     route_description{.summary = "List the divisions that have a season, grouped by league",
+     route_description{.summary
+                       = "List the divisions and cups that have a season, grouped by league",
                        .parameters = {if_none_match},
                        .response = {"Leagues", json_schema::leagues_schema()}}});
 }

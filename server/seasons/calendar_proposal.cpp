@@ -6,6 +6,7 @@
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
 #include "server/history/known_seasons.hpp"
+#include "server/seasons/cup_dates.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/planned_league.hpp"
 #include "server/seasons/schedule_phrases.hpp"
@@ -134,7 +135,7 @@ void infer_match_days(const LeagueSeason& season, Calendar& calendar) {
     weekday_tally own;
     for (const auto& x : entry.list().fixtures())
       own.add(x);
-    if (own.total() == 0
+    if (own.total() == 0 || entry.division().cup()
         || std::ranges::count(calendar.division_days(), key, &Calendar::DivisionDays::league) > 0)
       continue;
     const auto days = own.usual_days();
@@ -197,6 +198,24 @@ void infer_breaks(const std::vector<scheduling::date>& dates, Calendar& calendar
   }
 }
 
+/// The dates of league matches, and those between them that cups use.
+std::vector<scheduling::date> with_cup_dates(const LeagueSeason& season,
+                                             std::set<scheduling::date> dates) {
+  const auto add = [&dates](std::optional<scheduling::date> day) {
+    if (day && *dates.begin() < *day && *day < *dates.rbegin())
+      dates.insert(*day);
+  };
+  for (const auto& x : reserved_cup_dates(season)) {
+    add(plan_date(x.start()));
+    add(plan_date(x.end()));
+  }
+  for (const auto& entry : season.divisions())
+    if (entry.division().cup())
+      for (const auto& x : entry.list().fixtures())
+        add(known_date(x));
+  return {dates.begin(), dates.end()};
+}
+
 /// The same weekday `years` later, except that 24 December to 1 January keep their dates.
 scheduling::date years_later(scheduling::date day, std::chrono::years years) {
   using namespace std::chrono;
@@ -251,6 +270,8 @@ void keep_remaining(const LeagueSeason& season, Calendar& calendar) {
   std::set<std::string> teams;
   std::map<std::string, std::string> keys;
   for (const auto& entry : season.divisions()) {
+    if (entry.division().cup())
+      continue;
     const auto& key = entry.division().league();
     keys[key] = key;
     for (const auto& former : entry.division().former_keys())
@@ -297,12 +318,12 @@ Calendar working_calendar(const LeagueSeason& season) {
   std::set<scheduling::date> dates;
   for (const auto& entry : season.divisions())
     for (const auto& x : entry.list().fixtures())
-      if (const auto day = known_date(x))
+      if (const auto day = known_date(x); day && !entry.division().cup())
         dates.insert(*day);
   if (dates.empty())
     return calendar;
   if (calendar.start().empty() && calendar.end().empty())
-    infer_breaks({dates.begin(), dates.end()}, calendar);
+    infer_breaks(with_cup_dates(season, dates), calendar);
   const auto end = plan_date(calendar.end());
   const auto start
     = plan_date(calendar.start()).value_or(std::min(*dates.begin(), end.value_or(*dates.begin())));
@@ -320,6 +341,11 @@ Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, 
   keep_remaining(season, calendar);
   shift_period(*calendar.mutable_start(), *calendar.mutable_end(), by);
   shift_date_ranges(*calendar.mutable_closed(), by);
+  calendar.clear_cup_dates();
+  for (auto& x : reserved_cup_dates(before))
+    if (calendar.cup_dates_size() < actors::max_date_ranges)
+      *calendar.add_cup_dates() = std::move(x);
+  shift_date_ranges(*calendar.mutable_cup_dates(), by);
   for (auto& rule : *calendar.mutable_rules())
     shift_date_ranges(*rule.mutable_dates(), by);
   return calendar;

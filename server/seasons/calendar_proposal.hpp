@@ -13,11 +13,12 @@ namespace touchline::nodes {
 
 /// The season's stored calendar, with what it lacks inferred from the fixtures: match days and
 /// kick-off times, teams' own home days, the first and last date, and long gaps as closed dates.
+/// Cups say nothing about these, but a gap that a cup fills is not closed.
 Calendar working_calendar(const LeagueSeason& season);
 
 /// The calendar of `before` for `season`, `years` later on the same weekdays; 24 December to
 /// 1 January keep their dates. Leaves out short closures, which were postponements or movable
-/// holidays, and teams and divisions that are gone.
+/// holidays, and teams and divisions that are gone. The dates of its cups' rounds become cup dates.
 Calendar calendar_after(const LeagueSeason& before, const LeagueSeason& season, int years);
 
 /// The working calendar of a season, or one from the latest earlier season if that has no dates.

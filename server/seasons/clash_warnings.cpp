@@ -14,24 +14,22 @@ namespace touchline::nodes {
 
 namespace {
 
-/// Puts a previewed match in the place of the stored one. Returns its number.
-uint32_t put_previewed(LeagueSeason& season, const ChangedMatch& change) {
-  auto& all = *division_in(season, change.league()).mutable_list()->mutable_fixtures();
-  const auto number = change.after().number();
-  if (const auto at = std::ranges::find(all, number, &Fixture::number); at != all.end()) {
-    *at = change.after();
-    return number;
-  }
-  const auto next = all.empty() ? 1 : all.rbegin()->number() + 1;
-  (*all.Add() = change.after()).set_number(next);
-  return next;
+/// Gives a cup its previewed teams and format. The season may not have the cup yet.
+void put_previewed_cup(LeagueSeason& season, const Cup& cup) {
+  auto& entry = division_in(season, cup.league());
+  entry.mutable_division()->set_name(cup.league_name());
+  entry.mutable_division()->set_cup(true);
+  *entry.mutable_list()->mutable_teams() = cup.teams();
+  *entry.mutable_list()->mutable_cup()->mutable_format() = cup.format();
+  share_home_grounds(season, entry);
 }
 
 /// Takes a team's open matches out of the other divisions, and its ground along to the new one.
 void put_moved_team(LeagueSeason& season, const std::string& team, const std::string& to_league) {
   auto& target = division_in(season, to_league);
   for (auto& entry : *season.mutable_divisions()) {
-    if (&entry == &target || pyramid_of(entry.division().league()) != pyramid_of(to_league))
+    if (&entry == &target || entry.division().cup()
+        || pyramid_of(entry.division().league()) != pyramid_of(to_league))
       continue;
     for (auto& x : *entry.mutable_list()->mutable_fixtures())
       if (is_open(x) && (x.home() == team || x.away() == team))
@@ -50,6 +48,9 @@ void add_unknown_pitches(const LeagueSeason& season, const match_numbers& number
     for (const auto& x : entry.list().fixtures()) {
       if (x.pitch().empty() || !is_scheduled(x)
           || !numbers.contains({entry.division().league(), x.number()}))
+        continue;
+      if (const auto* tournament = tournament_of(entry.list());
+          tournament && std::ranges::count(tournament->pitches(), x.pitch()) > 0)
         continue;
       const auto* ground = ground_of(season, entry, x);
       if (ground == nullptr || ground->pitches().empty() || find_pitch(*ground, x.pitch()))
@@ -82,10 +83,13 @@ std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& cha
   match_numbers numbers;
   if (!changed.moved_team.empty())
     put_moved_team(season, changed.moved_team, changed.divisions.front());
+  if (changed.previewed_cup)
+    put_previewed_cup(season, *changed.previewed_cup);
   for (const auto& x : changed.closed)
     *season.mutable_calendar()->add_closed() = x;
   for (const auto& x : changed.matches)
-    numbers.emplace(x.league(), changed.is_preview ? put_previewed(season, x) : x.after().number());
+    numbers.emplace(x.league(), changed.is_preview ? put_previewed(season, x.league(), x.after())
+                                                   : x.after().number());
   if (changed.is_preview)
     for (const auto& x : season.divisions())
       add_named_grounds(season, x.list());

@@ -25,6 +25,9 @@ struct booked_match {
   const Ground* ground = nullptr;
   /// Minutes after midnight; nothing for the whole date.
   std::optional<uint32_t> start;
+  uint32_t minutes = 0;
+  /// Null unless the match is part of a one-day tournament.
+  const Tournament* tournament = nullptr;
 };
 
 using booked_matches = std::vector<const booked_match*>;
@@ -71,22 +74,25 @@ phrase clash_sentence(const Clash& clash, const phrase& subject) {
 }
 
 /// The matches that are played while more than `capacity` of them are.
-booked_matches over_capacity(booked_matches all, size_t capacity, uint32_t minutes) {
+booked_matches over_capacity(booked_matches all, size_t capacity) {
   std::ranges::stable_sort(all, {}, &booked_match::start);
   const auto whole_date = static_cast<size_t>(
     std::ranges::count_if(all, [](const booked_match* x) { return !x->start; }));
   if (whole_date > capacity)
     return all;
-  booked_matches out;
-  auto oldest = whole_date;
-  auto reported = whole_date;
+  std::vector<size_t> running;
+  std::set<size_t> crowded;
   for (auto i = whole_date; i < all.size(); ++i) {
-    while (all[oldest]->start.value_or(0) + minutes <= all[i]->start)
-      ++oldest;
-    if (whole_date + (i + 1 - oldest) > capacity)
-      for (reported = std::max(reported, oldest); reported <= i; ++reported)
-        out.push_back(all[reported]);
+    std::erase_if(running, [&](size_t x) {
+      return all[x]->start.value_or(0) + all[x]->minutes <= all[i]->start;
+    });
+    running.push_back(i);
+    if (whole_date + running.size() > capacity)
+      crowded.insert(running.begin(), running.end());
   }
+  booked_matches out;
+  for (const auto i : crowded)
+    out.push_back(all[i]);
   if (!out.empty())
     out.insert(out.begin(), all.begin(), all.begin() + static_cast<ptrdiff_t>(whole_date));
   return out;
@@ -94,14 +100,15 @@ booked_matches over_capacity(booked_matches all, size_t capacity, uint32_t minut
 
 class clash_finder {
 public:
-  explicit clash_finder(const LeagueSeason& season)
-    : season_{season},
-      minutes_{match_minutes(season.calendar())} {
+  explicit clash_finder(const LeagueSeason& season) : season_{season} {
     for (const auto& division : season.divisions()) {
+      const auto* tournament = tournament_of(division.list());
+      const auto minutes
+        = tournament ? tournament->match_minutes() : match_minutes(season.calendar());
       for (const auto& x : division.list().fixtures())
         if (takes_place(x))
-          by_date_[x.date()].push_back(
-            {&division, &x, ground_of(season, division, x), minutes_after_midnight(x.time())});
+          by_date_[x.date()].push_back({&division, &x, ground_of(season, division, x),
+                                        minutes_after_midnight(x.time()), minutes, tournament});
       for (const auto& x : division.referees())
         if (!x.account().empty() && x.state() != REFUSED)
           referees_[{&division, x.number()}] = &x;
@@ -178,22 +185,35 @@ private:
         key = team;
         own.push_back(&x);
       }
-    for (const auto& [id, team] : by_team)
-      if (const auto& [key, own] = team; own.size() > 1)
-        add(TEAM_CLASH, team_name_in(own.front()->division->list().teams(), *key), own);
+    for (const auto& [id, team] : by_team) {
+      const auto& [key, own] = team;
+      const auto* first = own.front();
+      const auto is_one_tournament = std::ranges::all_of(own, [first](const booked_match* x) {
+        return x->tournament && x->tournament == first->tournament;
+      });
+      if (own.size() > 1)
+        add(TEAM_CLASH, team_name_in(first->division->list().teams(), *key),
+            is_one_tournament ? over_capacity(own, 1) : own);
+    }
   }
 
   void check_pitches(const Ground& ground, const booked_matches& matches) {
-    const auto pitches = static_cast<size_t>(std::max(ground.pitches_size(), 1));
-    const auto crowded = over_capacity(matches, pitches, minutes_);
+    auto pitches = std::max(ground.pitches_size(), 1);
+    // A tournament may mark out more, smaller pitches than the ground usually has.
+    for (const auto* x : matches)
+      if (x->tournament)
+        pitches = std::max(pitches, x->tournament->pitches_size());
+    const auto crowded = over_capacity(matches, static_cast<size_t>(pitches));
     add(PITCH_CLASH, ground.name(), crowded);
     std::map<std::string, booked_matches> by_pitch;
     for (const auto* x : matches)
       if (const auto pitch = find_pitch(ground, x->match->pitch()))
         by_pitch[ground.pitches(*pitch)].push_back(x);
+      else if (x->tournament && !x->match->pitch().empty())
+        by_pitch[x->match->pitch()].push_back(x);
     const std::set<const booked_match*> reported{crowded.begin(), crowded.end()};
     for (const auto& [pitch, own] : by_pitch)
-      if (const auto both = over_capacity(own, 1, minutes_);
+      if (const auto both = over_capacity(own, 1);
           !std::ranges::all_of(both, [&reported](const auto* x) { return reported.contains(x); }))
         add(PITCH_CLASH, std::string{ground.name()}.append(", ").append(pitch), both);
   }
@@ -201,7 +221,7 @@ private:
   void check_grounds(const std::string& date, const std::vector<booked_match>& matches) {
     std::map<std::string, booked_matches> by_site;
     for (const auto& x : matches)
-      if (x.ground || x.match->ground().empty())
+      if (x.ground || (x.match->ground().empty() && !x.tournament))
         by_site[site_of(*x.division, x.match->home(), x.ground ? x.ground->ground_id() : "")]
           .push_back(&x);
     for (const auto& [site, own] : by_site) {
@@ -231,7 +251,7 @@ private:
         own.push_back(&x);
       }
     for (const auto& [account, referee] : by_account)
-      add(REFEREE_CLASH, referee.first, over_capacity(referee.second, 1, minutes_));
+      add(REFEREE_CLASH, referee.first, over_capacity(referee.second, 1));
   }
 
   void check_calendar(const std::string& date, const std::vector<booked_match>& matches) {
@@ -244,7 +264,6 @@ private:
   }
 
   const LeagueSeason& season_;
-  const uint32_t minutes_;
   std::map<std::string, std::vector<booked_match>> by_date_;
   std::map<std::pair<const LeagueSeason::Entry*, uint32_t>, const Appointment*> referees_;
   std::map<std::string, std::vector<DateRange>> closed_by_clubs_;
@@ -289,6 +308,10 @@ uint32_t match_minutes(const Calendar& calendar) {
   return calendar.match_minutes() == 0 ? usual : calendar.match_minutes();
 }
 
+const Tournament* tournament_of(const FixtureList& list) {
+  return list.cup().format().has_tournament() ? &list.cup().format().tournament() : nullptr;
+}
+
 const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
                         const Fixture& match) {
   if (const auto* ground
@@ -296,6 +319,8 @@ const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& d
     return ground;
   if (!match.ground().empty())
     return ground_with_name(season, match.ground());
+  if (tournament_of(division.list()))
+    return nullptr;
   const auto home = division.home_grounds().find(match.home());
   return home == division.home_grounds().end() ? nullptr : ground_with_id(season, home->second);
 }

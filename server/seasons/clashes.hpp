@@ -19,8 +19,11 @@ bool takes_place(const Fixture& x);
 /// How long a match holds its pitch and its referee, in minutes.
 uint32_t match_minutes(const Calendar& calendar);
 
+/// The settings of a one-day tournament; null for any other competition.
+const Tournament* tournament_of(const FixtureList& list);
+
 /// Where a match of a division is played: at its `ground_id`, else at the ground that it names,
-/// else at the home team's. Null if that is not known.
+/// else at the home team's, which a tournament does not use. Null if that is not known.
 const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
                         const Fixture& match);
 
@@ -29,8 +32,8 @@ const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& d
 std::optional<int> find_pitch(const Ground& ground, const std::string& name);
 
 /// All double bookings and matches on closed dates, by date. A team plays once on a date, and a
-/// match without a kick-off time takes the whole date. Matches that have all been played do not
-/// clash.
+/// match without a kick-off time takes the whole date. In a one-day tournament, a team's matches
+/// clash only if they overlap. Matches that have all been played do not clash.
 std::vector<Clash> find_clashes(const LeagueSeason& season);
 
 } // namespace touchline::nodes

@@ -163,6 +163,23 @@ maybe_changed next_season(league_access&, const Command& command, const std::str
   return out.season.empty() ? std::nullopt : maybe_changed{std::move(out)};
 }
 
+template <class Command>
+maybe_changed cup_matches(league_access&, const Command& command, const std::string& reply) {
+  auto cup = parsed_reply<Cup>(reply);
+  if (std::ranges::none_of(cup.matches(), is_scheduled))
+    return std::nullopt;
+  auto out = in_season_of(command);
+  for (const auto& x : cup.matches()) {
+    out.matches.emplace_back().set_league(command.league());
+    *out.matches.back().mutable_after() = x;
+  }
+  if constexpr (requires { command.preview(); })
+    out.is_preview = command.preview();
+  if (out.is_preview)
+    out.previewed_cup = std::move(cup);
+  return out;
+}
+
 using match_reader
   = maybe_changed (*)(league_access&, const google::protobuf::Message&, const std::string&);
 
@@ -191,6 +208,10 @@ const std::map<uint32_t, match_reader>& booking_commands() {
     reader_for<SeasonReopen, whole_division<SeasonReopen>>(),
     reader_for<SeasonUpdate, updated_season>(),
     reader_for<TeamMove, moved_team>(),
+    reader_for<CupCreate, cup_matches<CupCreate>>(),
+    reader_for<CupDraw, cup_matches<CupDraw>>(),
+    reader_for<CupUpdate, cup_matches<CupUpdate>>(),
+    reader_for<CupRoundUpdate, cup_matches<CupRoundUpdate>>(),
     reader_for<SeasonNext, next_season<SeasonNext>>(),
     reader_for<RolloverConfirm, next_season<RolloverConfirm>>()};
   return all;

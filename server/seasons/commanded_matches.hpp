@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/calendars.hpp"
+#include "messages/cups.hpp"
 #include "nodes/access/league_access.hpp"
 
 #include <optional>
@@ -28,6 +29,8 @@ struct changed_matches {
   std::vector<DateRange> closed = {};
   /// A team that a previewed command would move to the first of `divisions`.
   std::string moved_team = {};
+  /// A cup as a previewed command would leave it.
+  std::optional<Cup> previewed_cup = {};
 };
 
 /// Whether the command with this number can cause a double booking.

@@ -8,9 +8,11 @@
 #include "messages/teams.hpp"
 #include "server/seasons/calendar_proposal.hpp"
 #include "server/seasons/clashes.hpp"
+#include "server/seasons/cup_dates.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/optional_reads.hpp"
 #include "server/seasons/planned_league.hpp"
+#include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <map>
@@ -123,6 +125,9 @@ tl::expected<wished_season, refusal> read_wished_season(league_access& access,
   auto whole = read_league_season(access, std::string{pyramid_of(league)}, season);
   if (!whole)
     return tl::unexpected{whole.error()};
+  for (const auto& cup : whole->league().cups())
+    if (cup.league() == league)
+      return tl::unexpected{refusal{INVALID_ARGUMENT, cup_has_no_draft(cup.name())}};
   const auto is_own = [&league](auto& x) { return x.division().league() == league; };
   if (std::ranges::none_of(whole->divisions(), is_own)) {
     optional_reads reads{access};
@@ -143,6 +148,13 @@ tl::expected<wished_season, refusal> read_wished_season(league_access& access,
   const auto calendar = out.now ? working_calendar(*whole) : whole->calendar();
   for (const auto& x : calendar.closed())
     add_day_range(x.start(), x.end(), out.closed);
+  for (const auto& x : reserved_cup_dates(*whole)) {
+    // Teams that are out of the cup may have been given a league match on a cup date.
+    const auto is_within
+      = [&x](const Fixture& y) { return takes_place(y) && actors::is_in_range(x, y.date()); };
+    if (!out.now || std::ranges::none_of(out.now->fixtures(), is_within))
+      add_day_range(x.start(), x.end(), out.closed);
+  }
   return out;
 }
 

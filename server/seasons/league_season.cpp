@@ -55,11 +55,14 @@ LeagueSeason::Entry read_entry(optional_reads& reads, const Division& division,
     if (list.teams().empty())
       continue;
     out.mutable_division()->set_league(key);
+    out.mutable_division()->set_cup(list.rules().cup());
     const auto desk = reads.of_season<Desk, DeskGet>(key, season);
     *out.mutable_referees() = desk.appointments();
     *out.mutable_closed() = desk.closed();
     return out;
   }
+  if (division.cup())
+    return out;
   TeamList question;
   question.set_league(division.league());
   *list.mutable_teams() = reads.read<Teams>(question).teams();
@@ -129,7 +132,8 @@ const Ground* read_home_ground(optional_reads& reads, ground_index& grounds,
   const auto id = team_id(pyramid, list.league(), team);
   if (const auto* listed = grounds.of_team(id))
     return listed;
-  auto name = usual_ground_name(list, team);
+  // The grounds that a cup's matches name are often neutral.
+  auto name = list.rules().cup() ? std::string{} : usual_ground_name(list, team);
   if (name.empty()) {
     TeamGet question;
     question.set_league(list.league());
@@ -144,6 +148,34 @@ const Ground* read_home_ground(optional_reads& reads, ground_index& grounds,
   return &ground;
 }
 
+void add_entry(optional_reads& reads, ground_index& grounds, LeagueSeason::Entry entry,
+               LeagueSeason& season) {
+  if (entry.division().cup())
+    share_home_grounds(season, entry);
+  for (const auto& team : entry.list().teams())
+    if (!entry.home_grounds().contains(team.team()))
+      if (const auto* home
+          = read_home_ground(reads, grounds, season.league().pyramid(), entry.list(), team.team()))
+        (*entry.mutable_home_grounds())[team.team()] = home->ground_id();
+  grounds.add_grounds_of(entry.list());
+  *season.add_divisions() = std::move(entry);
+}
+
+/// Keeps only the league's cups that have this season, under the names that they have in it.
+void add_cups(optional_reads& reads, ground_index& grounds, LeagueSeason& season) {
+  google::protobuf::RepeatedPtrField<Division> all;
+  all.Swap(season.mutable_league()->mutable_cups());
+  for (const auto& cup : all) {
+    auto entry = read_entry(reads, cup, season.season());
+    if (entry.list().teams().empty())
+      continue;
+    entry.mutable_division()->set_name(entry.list().league_name());
+    if (entry.division().cup())
+      *season.mutable_league()->add_cups() = entry.division();
+    add_entry(reads, grounds, std::move(entry), season);
+  }
+}
+
 } // namespace
 
 LeagueSeason::Entry& division_in(LeagueSeason& season, const std::string& division) {
@@ -154,6 +186,29 @@ LeagueSeason::Entry& division_in(LeagueSeason& season, const std::string& divisi
   added.mutable_division()->set_league(division);
   added.mutable_division()->set_name(division);
   return added;
+}
+
+uint32_t put_previewed(LeagueSeason& season, const std::string& division, const Fixture& match) {
+  auto& all = *division_in(season, division).mutable_list()->mutable_fixtures();
+  if (const auto at = std::ranges::find(all, match.number(), &Fixture::number); at != all.end()) {
+    *at = match;
+    return match.number();
+  }
+  const auto next = std::max(match.number(), all.empty() ? 1 : all.rbegin()->number() + 1);
+  (*all.Add() = match).set_number(next);
+  return next;
+}
+
+void share_home_grounds(const LeagueSeason& season, LeagueSeason::Entry& cup) {
+  for (const auto& other : season.divisions()) {
+    if (&other == &cup
+        || pyramid_of(other.division().league()) != pyramid_of(cup.division().league()))
+      continue;
+    for (const auto& team : cup.list().teams())
+      if (const auto home = other.home_grounds().find(team.team());
+          home != other.home_grounds().end())
+        cup.mutable_home_grounds()->insert(*home);
+  }
 }
 
 void add_named_grounds(LeagueSeason& season, const FixtureList& list) {
@@ -185,13 +240,9 @@ tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
   calendar.set_season(season);
   *out.mutable_calendar() = reads.of_league<Calendar>(key, calendar);
   ground_index grounds{out};
-  for (const auto& division : out.league().divisions()) {
-    auto& entry = *out.add_divisions() = read_entry(reads, division, season);
-    for (const auto& team : entry.list().teams())
-      if (const auto* home = read_home_ground(reads, grounds, key, entry.list(), team.team()))
-        (*entry.mutable_home_grounds())[team.team()] = home->ground_id();
-    grounds.add_grounds_of(entry.list());
-  }
+  for (const auto& division : out.league().divisions())
+    add_entry(reads, grounds, read_entry(reads, division, season), out);
+  add_cups(reads, grounds, out);
   if (const auto& failure = reads.failure())
     return tl::unexpected{*failure};
   for (auto& clash : find_clashes(out))

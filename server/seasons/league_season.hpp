@@ -12,16 +12,23 @@
 namespace touchline::nodes {
 
 /// The league that a tenant belongs to, following `joined_to`. Divisions that pyramid.update has
-/// not described are added from the store. It has no divisions if there is no such league. Blocks.
+/// not described are added from the store, and so are the cups of all seasons. It has neither if
+/// there is no such league. Blocks.
 tl::expected<League, refusal> read_league(league_access& access, const std::string& pyramid);
 
-/// One season of that league, with its clashes. Blocks.
+/// One season of that league, with its cups and clashes. Blocks.
 tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
                                                        const std::string& pyramid,
                                                        const std::string& season);
 
 /// The entry of a division; an empty one is added if the season has none.
 LeagueSeason::Entry& division_in(LeagueSeason& season, const std::string& division);
+
+/// Puts a previewed match in the place of the stored one, or adds it. Returns its number.
+uint32_t put_previewed(LeagueSeason& season, const std::string& division, const Fixture& match);
+
+/// Gives the teams of a cup the home grounds that they have in the season's other competitions.
+void share_home_grounds(const LeagueSeason& season, LeagueSeason::Entry& cup);
 
 /// Adds the grounds that a list's matches name and the season does not have, with one pitch each.
 void add_named_grounds(LeagueSeason& season, const FixtureList& list);

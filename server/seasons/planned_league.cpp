@@ -7,6 +7,7 @@
 #include "messages/runtime/text.hpp"
 #include "server/history/kick_off.hpp"
 #include "server/seasons/clashes.hpp"
+#include "server/seasons/cup_dates.hpp"
 #include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
@@ -126,9 +127,13 @@ planned_league::planned_league(const LeagueSeason& season,
   add_calendar();
   for (int place = 0; place < season.divisions_size(); ++place) {
     const auto own = drafted.find(place);
-    add_teams(place, own == drafted.end() ? nullptr : &own->second);
-    add_matches(season.divisions(place), plan_.divisions.back().teams);
+    add_matches(season.divisions(place),
+                add_teams(place, own == drafted.end() ? nullptr : &own->second));
   }
+  if (drafted.empty())
+    reserve_cup_dates();
+  else
+    close_cup_dates();
   uint32_t number = 0;
   for (const auto& rule : season.calendar().rules())
     add_rule(rule, ++number);
@@ -149,7 +154,8 @@ void planned_league::add_calendar() {
   }
 }
 
-void planned_league::add_teams(int place, const drafted_division* drafted) {
+std::vector<scheduling::index> planned_league::add_teams(int place,
+                                                         const drafted_division* drafted) {
   const auto& entry = season_.divisions(place);
   const auto& key = entry.division().league();
   auto& division = plan_.divisions.emplace_back();
@@ -158,12 +164,17 @@ void planned_league::add_teams(int place, const drafted_division* drafted) {
   for (const auto& own : season_.calendar().division_days())
     if (own.league() == key && !own.days().empty())
       division.days = plan_days(own.days());
+  std::vector<scheduling::index> members;
   for (const auto& x : entry.list().teams()) {
-    const auto member = static_cast<scheduling::index>(teams_.size());
+    const auto id = team_id(season_.league().pyramid(), key, x.team());
+    if (entry.division().cup() && team_by_id_.contains(id)) {
+      members.push_back(team_by_id_[id]);
+      continue;
+    }
+    const auto member = members.emplace_back(static_cast<scheduling::index>(teams_.size()));
     teams_.push_back(&x);
     division.teams.push_back(member);
     // A team that has moved is still listed in its old division.
-    const auto id = team_id(season_.league().pyramid(), key, x.team());
     if (!is_expelled(entry.list().rules(), x.team()))
       team_by_id_[id] = member;
     if (drafted && drafted->other_ids.contains(x.team()))
@@ -172,13 +183,52 @@ void planned_league::add_teams(int place, const drafted_division* drafted) {
     added.division = static_cast<scheduling::index>(place);
     if (const auto home = entry.home_grounds().find(x.team()); home != entry.home_grounds().end())
       added.ground = index_in(ground_by_id_, home->second);
-    auto& closed
-      = added.ground == scheduling::none ? added.ground_closed : plan_.grounds[added.ground].closed;
-    for (const auto& by_club : entry.closed())
-      if (by_club.team() == x.team())
-        for (const auto& days : by_club.days())
-          add_plan_range(days.from(), days.to(), closed);
   }
+  for (const auto member : members)
+    add_club_closures(entry, member);
+  return members;
+}
+
+void planned_league::add_club_closures(const LeagueSeason::Entry& entry, scheduling::index member) {
+  auto& own = plan_.teams[member];
+  auto& closed
+    = own.ground == scheduling::none ? own.ground_closed : plan_.grounds[own.ground].closed;
+  for (const auto& by_club : entry.closed())
+    if (by_club.team() == teams_[member]->team())
+      for (const auto& days : by_club.days())
+        add_plan_range(days.from(), days.to(), closed);
+}
+
+void planned_league::close_cup_dates() {
+  for (const auto& x : reserved_cup_dates(season_))
+    add_plan_range(x.start(), x.end(), plan_.closed);
+  // A tie may have been moved away from its round's date.
+  for (scheduling::index number = 0; number < plan_.matches.size(); ++number)
+    if (const auto& x = plan_.matches[number]; x.day && division_of(number).division().cup())
+      for (const auto member : {x.home, x.away})
+        plan_.teams[member].cup_dates.push_back({*x.day, *x.day});
+}
+
+void planned_league::reserve_cup_dates() {
+  // Until the season has a cup, any team may enter one.
+  std::vector<bool> is_in_cup(plan_.teams.size(), season_.league().cups().empty());
+  for (const auto& entry : season_.divisions()) {
+    if (!entry.division().cup())
+      continue;
+    for (const auto& [key, dates] : possible_match_dates(entry.list())) {
+      const auto member = index_in(
+        team_by_id_, team_id(season_.league().pyramid(), entry.division().league(), key));
+      if (member == scheduling::none)
+        continue;
+      is_in_cup[member] = true;
+      for (const auto& date : dates)
+        add_plan_range(date, {}, plan_.teams[member].cup_dates);
+    }
+  }
+  for (size_t member = 0; member < plan_.teams.size(); ++member)
+    if (is_in_cup[member])
+      for (const auto& x : season_.calendar().cup_dates())
+        add_plan_range(x.start(), x.end(), plan_.teams[member].cup_dates);
 }
 
 void planned_league::add_matches(const LeagueSeason::Entry& entry,
@@ -200,6 +250,7 @@ void planned_league::add_matches(const LeagueSeason::Entry& entry,
     if (!by_key.contains(x.home()) || !by_key.contains(x.away()))
       continue;
     fixtures_.push_back(&x);
+    competitions_.push_back(&entry);
     auto& added = plan_.matches.emplace_back();
     added.home = by_key[x.home()];
     added.away = by_key[x.away()];
@@ -233,10 +284,6 @@ void planned_league::add_rule(const SchedulingRule& rule, uint32_t number) {
     return impossible_rules_.push_back(number);
   plan_.constraints.push_back(std::move(added));
   rule_numbers_.push_back(number);
-}
-
-const LeagueSeason::Entry& planned_league::division_of(scheduling::index match) const {
-  return season_.divisions(static_cast<int>(plan_.teams[plan_.matches[match].home].division));
 }
 
 std::string planned_league::title_of(const scheduling::match& x) const {

@@ -30,7 +30,9 @@ scheduling::date today_in(const std::string& time_zone);
 std::vector<ScheduleProblem> unknown_team_problems(const LeagueSeason& season,
                                                    std::set<std::string> known = {});
 
-/// The plan has the season's divisions, teams and grounds in the same order.
+/// The plan has the season's divisions, teams and grounds in the same order. A cup shares the
+/// divisions' teams, and its own division in the plan has only its guests. When any division is
+/// drafted, the cups' dates are closed.
 class planned_league {
 public:
   /// A division that is drafted.
@@ -47,8 +49,10 @@ public:
 
   const scheduling::league_plan& plan() const noexcept { return plan_; }
 
-  /// The division and the fixture of one of the plan's matches.
-  const LeagueSeason::Entry& division_of(scheduling::index match) const;
+  /// The division or cup, and the fixture, of one of the plan's matches.
+  const LeagueSeason::Entry& division_of(scheduling::index match) const {
+    return *competitions_[match];
+  }
   const Fixture& fixture_of(scheduling::index match) const { return *fixtures_[match]; }
 
   const TeamRef& team(scheduling::index member) const { return *teams_[member]; }
@@ -70,8 +74,11 @@ public:
 
 private:
   void add_calendar();
-  void add_teams(int place, const drafted_division* drafted);
+  std::vector<scheduling::index> add_teams(int place, const drafted_division* drafted);
+  void add_club_closures(const LeagueSeason::Entry& entry, scheduling::index member);
   void add_matches(const LeagueSeason::Entry& entry, const std::vector<scheduling::index>& members);
+  void close_cup_dates();
+  void reserve_cup_dates();
   void add_rule(const SchedulingRule& rule, uint32_t number);
   phrase rule_text(scheduling::index constraint) const;
 
@@ -79,6 +86,7 @@ private:
   scheduling::league_plan plan_;
   std::vector<const TeamRef*> teams_;
   std::vector<const Fixture*> fixtures_;
+  std::vector<const LeagueSeason::Entry*> competitions_;
   std::vector<phrase> referee_names_;
   std::vector<uint32_t> rule_numbers_;
   std::vector<uint32_t> impossible_rules_;

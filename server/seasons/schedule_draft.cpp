@@ -37,7 +37,7 @@ draft_entries entries_to_draft(const LeagueSeason& season, const DraftRequest& a
   draft_entries out{asked.divisions().begin(), asked.divisions().end()};
   for (const auto& stored : season.divisions()) {
     const auto& key = stored.division().league();
-    if (asked.divisions().empty() && stored.list().fixtures().empty()
+    if (asked.divisions().empty() && !stored.division().cup() && stored.list().fixtures().empty()
         && !stored.list().teams().empty())
       out.emplace_back().set_league(key);
     const auto entry = std::ranges::find(out, key, &DraftRequest::Entry::league);
@@ -117,6 +117,13 @@ std::optional<phrase> check_draft_entries(const std::string& pyramid,
   return std::nullopt;
 }
 
+std::optional<phrase> check_no_cups(const LeagueSeason& season, const draft_entries& entries) {
+  for (const auto& cup : season.league().cups())
+    if (std::ranges::count(entries, cup.league(), &DraftRequest::Entry::league) > 0)
+      return cup_has_no_draft(cup.name());
+  return std::nullopt;
+}
+
 std::optional<phrase> check_draft_grounds(const DraftRequest& asked) {
   if (asked.grounds_size() > actors::max_grounds)
     return phrase("schedule.too-many-grounds", "A league can have at most {most} grounds.",
@@ -167,8 +174,8 @@ std::map<std::string, std::string> merge_home_grounds(const DraftRequest& asked,
   return homes;
 }
 
-/// Makes the drafted divisions the season's first ones, without fixtures. Of the others, those with
-/// fixtures stay.
+/// Makes the drafted divisions the season's first ones, without fixtures. Of the others, cups and
+/// those with fixtures stay.
 void seat_drafted_divisions(const DraftRequest& asked, const draft_entries& entries,
                             LeagueSeason& season) {
   const auto homes = merge_home_grounds(asked, season);
@@ -196,7 +203,7 @@ void seat_drafted_divisions(const DraftRequest& asked, const draft_entries& entr
     if (drafted != entries.end())
       *season.mutable_divisions(static_cast<int>(drafted - entries.begin()))->mutable_closed()
         = x.closed();
-    else if (!x.list().fixtures().empty())
+    else if (x.division().cup() || !x.list().fixtures().empty())
       *season.add_divisions() = std::move(x);
   }
 }
@@ -338,7 +345,7 @@ tl::expected<ScheduleDraft, refusal> draft_schedule(LeagueSeason season,
   const auto entries = entries_to_draft(season, asked);
   *season.mutable_calendar() = asked.has_calendar() ? asked.calendar() : working_calendar(season);
   for (const auto& wrong :
-       {check_key(field_names::season_key, season.season()),
+       {check_key(field_names::season_key, season.season()), check_no_cups(season, entries),
         check_draft_entries(season.league().pyramid(), entries), check_draft_grounds(asked),
         asked.has_calendar() ? actors::check_calendar(asked.calendar()) : std::nullopt})
     if (wrong)

@@ -22,4 +22,10 @@ inline phrase season_dates_missing() {
                 "The season has no first or last date yet. Set its calendar first.");
 }
 
+inline phrase cup_has_no_draft(const std::string& name) {
+  return phrase("schedule.cup-not-drafted",
+                "{cup} is a cup, so its fixtures cannot be drafted. Draw its rounds instead.",
+                {{"cup", name}});
+}
+
 } // namespace touchline::nodes

@@ -2,16 +2,20 @@
 
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/season_course.hpp"
-#include "league/scheduling/rearrangement.hpp"
+#include "league/scheduling/cup_priority.hpp"
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/seasons/calendar_proposal.hpp"
+#include "server/seasons/clashes.hpp"
+#include "server/seasons/cup_dates.hpp"
+#include "server/seasons/league_season.hpp"
 #include "server/seasons/planned_league.hpp"
 #include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace touchline::nodes {
 
@@ -20,7 +24,8 @@ namespace {
 static_assert(scheduling::max_rearranged_matches <= actors::max_matches_per_decision,
               "One schedule.change must be able to do a whole rearrangement.");
 
-using open_matches = std::vector<scheduling::open_match>;
+/// A competition's key and a match's number.
+using match_address = std::pair<std::string, uint32_t>;
 
 bool can_be_rearranged(const FixtureList& list, const Fixture& x) {
   return is_open(x) && !is_struck(list.rules(), x) && !list.complete();
@@ -30,28 +35,46 @@ scheduling::open_match open_match_of(const planned_league& planned, scheduling::
                                      bool must_move) {
   const auto& x = planned.fixture_of(number);
   const auto& lost = x.state() == ABANDONED && !x.date().empty() ? x.date() : x.postponed_from();
-  return {number, must_move, plan_date(lost), !is_league_match(x)};
-}
-
-open_matches all_open_matches(const planned_league& planned, scheduling::date today) {
-  open_matches out;
-  for (scheduling::index number = 0; number < planned.plan().matches.size(); ++number) {
-    const auto& x = planned.fixture_of(number);
-    // Earlier releases left a replay marked as abandoned on its new date.
-    const auto is_replay = x.state() == ABANDONED && plan_date(x.date()) > today;
-    if (can_be_rearranged(planned.division_of(number).list(), x) && !is_replay)
-      out.push_back(open_match_of(planned, number, false));
+  scheduling::open_match out{number, must_move, plan_date(lost), !is_league_match(x)};
+  if (const auto& entry = planned.division_of(number); entry.division().cup()) {
+    const auto window = window_of(entry.list(), x);
+    out.cup = {plan_date(window.after), plan_date(window.before), {}};
   }
   return out;
 }
 
-tl::expected<open_matches, refusal> named_open_matches(const planned_league& planned,
-                                                       const RearrangeRequest& asked) {
-  std::map<std::pair<std::string, uint32_t>, scheduling::index> numbers;
+std::optional<refusal> check_named_match(const planned_league& planned, scheduling::index number,
+                                         bool is_changed) {
+  const auto& list = planned.division_of(number).list();
+  const phrase_parameter match{"match", planned.title_of(planned.plan().matches[number])};
+  if (is_changed)
+    return refusal{INVALID_ARGUMENT,
+                   phrase("schedule.changed-and-rearranged",
+                          "{match} cannot be changed and rearranged at once. List it only once.",
+                          {match})};
+  if (!can_be_rearranged(list, planned.fixture_of(number)))
+    return refusal{CONFLICT,
+                   phrase("schedule.cannot-rearrange",
+                          "{match} cannot be rearranged, because it has a result, is void, "
+                          "or its season is over. Leave it out.",
+                          {match})};
+  if (tournament_of(list))
+    return refusal{CONFLICT, phrase("schedule.tournament-match",
+                                    "{match} is part of a one-day tournament. Change its kick-off "
+                                    "time or the tournament's date instead.",
+                                    {match})};
+  return std::nullopt;
+}
+
+/// The plan's matches that a request names. `changed` are those of its `changes` and `draw`.
+tl::expected<std::set<scheduling::index>, refusal> named_matches(
+  const planned_league& planned, const RearrangeRequest& asked,
+  const std::set<match_address>& changed) {
+  std::map<match_address, scheduling::index> numbers;
   for (scheduling::index number = 0; number < planned.plan().matches.size(); ++number)
     numbers[{planned.division_of(number).division().league(), planned.fixture_of(number).number()}]
       = number;
-  std::map<scheduling::index, scheduling::open_match> named;
+  std::set<scheduling::index> out;
   for (const auto& x : asked.matches()) {
     const auto found = numbers.find({x.league(), x.number()});
     if (found == numbers.end())
@@ -60,18 +83,52 @@ tl::expected<open_matches, refusal> named_open_matches(const planned_league& pla
         phrase("schedule.no-such-match",
                "The division \"{division, division}\" has no match number {number} this season.",
                {{"division", excerpt(x.league())}, {"number", x.number()}})}};
-    const auto number = found->second;
-    if (!can_be_rearranged(planned.division_of(number).list(), planned.fixture_of(number)))
-      return tl::unexpected{
-        refusal{CONFLICT, phrase("schedule.cannot-rearrange",
-                                 "{match} cannot be rearranged, because it has a result, is void, "
-                                 "or its season is over. Leave it out.",
-                                 {{"match", planned.title_of(planned.plan().matches[number])}})}};
-    named[number] = open_match_of(planned, number, true);
+    if (auto wrong = check_named_match(planned, found->second, changed.contains(found->first)))
+      return tl::unexpected{*wrong};
+    out.insert(found->second);
   }
-  open_matches out;
-  for (const auto& entry : named)
-    out.push_back(entry.second);
+  return out;
+}
+
+tl::expected<scheduling::open_matches, refusal> open_matches_of(
+  const planned_league& planned, const RearrangeRequest& asked,
+  const std::set<match_address>& changed, scheduling::date today) {
+  const auto named = named_matches(planned, asked, changed);
+  if (!named)
+    return tl::unexpected{named.error()};
+  const auto wants_all = named->empty() && asked.changes().empty() && !asked.has_draw();
+  scheduling::open_matches out;
+  for (scheduling::index number = 0; number < planned.plan().matches.size(); ++number) {
+    const auto& entry = planned.division_of(number);
+    const auto& x = planned.fixture_of(number);
+    auto& own = entry.division().cup() ? out.cup : out.league;
+    // Earlier releases left a replay marked as abandoned on its new date.
+    const auto is_replay = x.state() == ABANDONED && plan_date(x.date()) > today;
+    if (changed.contains({entry.division().league(), x.number()}))
+      out.placed.push_back(number);
+    else if (named->contains(number))
+      own.push_back(open_match_of(planned, number, true));
+    else if (!can_be_rearranged(entry.list(), x) || is_replay || tournament_of(entry.list()))
+      continue;
+    else if (wants_all || !entry.division().cup())
+      (wants_all ? own : out.yielding).push_back(open_match_of(planned, number, false));
+  }
+  return out;
+}
+
+/// Makes the intended changes in `season`, and returns the matches that they are about.
+std::set<match_address> put_intended(const RearrangeRequest& asked,
+                                     const intended_changes& intended, LeagueSeason& season) {
+  std::set<match_address> out;
+  for (const auto& division : asked.changes())
+    for (const auto& x : division.matches())
+      out.emplace(division.league(), x.number());
+  for (const auto* list : {&intended.changed, &intended.drawn})
+    for (const auto& x : *list)
+      out.emplace(x.league(), put_previewed(season, x.league(), x.after()));
+  if (!out.empty())
+    for (const auto& x : season.divisions())
+      add_named_grounds(season, x.list());
   return out;
 }
 
@@ -80,9 +137,10 @@ void add_rearranged_match(const planned_league& planned, scheduling::index numbe
   const auto& key = planned.division_of(number).division().league();
   const auto& before = planned.fixture_of(number);
   auto& divisions = *out.mutable_change()->mutable_divisions();
-  if (divisions.empty() || divisions.rbegin()->league() != key)
-    divisions.Add()->set_league(key);
-  auto& change = *divisions.rbegin()->add_matches();
+  const auto listed = std::ranges::find(divisions, key, &DivisionChanges::league);
+  auto& own = listed == divisions.end() ? *divisions.Add() : *listed;
+  own.set_league(key);
+  auto& change = *own.add_matches();
   change.set_number(before.number());
   change.set_revision(before.revision());
   change.set_date(timetable::date_text(*moved.day));
@@ -167,7 +225,8 @@ void add_rearrangement_problems(const planned_league& planned,
 
 tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
                                                         const RearrangeRequest& asked,
-                                                        scheduling::date today) {
+                                                        scheduling::date today,
+                                                        const intended_changes& intended) {
   const auto start
     = asked.start().empty() ? today + std::chrono::days{1} : plan_date(asked.start());
   if (!start)
@@ -175,18 +234,31 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
       refusal{INVALID_ARGUMENT,
               phrase("schedule.bad-date", "\"{text}\" is not a valid date. Write it as YYYY-MM-DD.",
                      {{"text", excerpt(asked.start())}})}};
-  if (std::ranges::all_of(season.divisions(), [](auto& x) { return x.list().fixtures().empty(); }))
+  Rearrangement out;
+  out.mutable_change()->set_pyramid(season.league().pyramid());
+  out.mutable_change()->set_season(season.season());
+  *out.mutable_change()->mutable_divisions() = asked.changes();
+  out.mutable_matches()->Assign(intended.changed.begin(), intended.changed.end());
+  const auto has_intent = !asked.changes().empty() || asked.has_draw();
+  if (!has_intent && std::ranges::all_of(season.divisions(), [](auto& x) {
+        return x.list().fixtures().empty();
+      }))
     return tl::unexpected{refusal{
       NOT_FOUND, phrase("schedule.no-fixtures", "This season has no fixtures to rearrange.")}};
   *season.mutable_calendar() = working_calendar(season);
-  if (season.calendar().start().empty() || season.calendar().end().empty())
+  if (season.calendar().start().empty() || season.calendar().end().empty()) {
+    // No league match has a date, so none can be displaced.
+    if (has_intent && asked.matches().empty())
+      return out;
     return tl::unexpected{refusal{CONFLICT, season_dates_missing()}};
+  }
+  const auto changed = put_intended(asked, intended, season);
   const planned_league planned{season};
-  const auto open = asked.matches().empty() ? all_open_matches(planned, today)
-                                            : named_open_matches(planned, asked);
+  const auto open = open_matches_of(planned, asked, changed, today);
   if (!open)
     return tl::unexpected{open.error()};
-  const auto found = scheduling::rearrange(planned.plan(), *open, today, std::max(*start, today));
+  const auto found
+    = scheduling::rearrange_around_cups(planned.plan(), *open, today, std::max(*start, today));
   if (!found)
     return tl::unexpected{refusal{
       INVALID_ARGUMENT,
@@ -194,9 +266,6 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
         "schedule.too-many-to-rearrange",
         "More than {most} matches need a new date. Check the calendar, or select some of them.",
         {{"most", scheduling::max_rearranged_matches}})}};
-  Rearrangement out;
-  out.mutable_change()->set_pyramid(season.league().pyramid());
-  out.mutable_change()->set_season(season.season());
   for (const auto& [number, moved] : found->moved)
     add_rearranged_match(planned, number, moved, out);
   add_rearrangement_problems(planned, *found, out);

@@ -4,6 +4,7 @@
 #include "league/scheduling/league_plan.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/schedules.hpp"
+#include "server/seasons/intended_changes.hpp"
 
 #include <tl/expected.hpp>
 
@@ -11,9 +12,10 @@ namespace touchline::nodes {
 
 /// `season` is the one that the request names, as read_league_season gives it. `today` is in the
 /// league's time zone; no match gets an earlier date. The change has no divisions when nothing
-/// moves.
+/// moves. `intended` is the preview of the request's `changes` and `draw`.
 tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
                                                         const RearrangeRequest& asked,
-                                                        scheduling::date today);
+                                                        scheduling::date today,
+                                                        const intended_changes& intended = {});
 
 } // namespace touchline::nodes

@@ -18,9 +18,19 @@ constexpr std::string_view season_kind = "fixture-manager/";
 /// Years have four digits.
 constexpr size_t most_seasons = 10'000;
 
-/// The keys of a tenant's divisions that have addresses in the store.
-tl::expected<std::vector<std::string>, refusal> stored_divisions(league_access& access,
-                                                                 const std::string& pyramid) {
+/// The league's own tenant and those that agree that they have joined it.
+std::vector<std::string> agreed_tenants(optional_reads& reads, const League& league) {
+  std::vector out{league.pyramid()};
+  for (auto& key : actors::member_pyramids(league))
+    if (reads.of_league<League, PyramidDescribe>(key).joined_to() == league.pyramid())
+      out.push_back(std::move(key));
+  return out;
+}
+
+} // namespace
+
+tl::expected<std::vector<std::string>, refusal> stored_competitions(league_access& access,
+                                                                    const std::string& pyramid) {
   std::vector<std::string> out{pyramid};
   const auto prefix = std::string{season_kind}.append(pyramid).append(".");
   for (std::string after;;) {
@@ -45,25 +55,26 @@ tl::expected<std::vector<std::string>, refusal> stored_divisions(league_access& 
   }
 }
 
-} // namespace
-
 tl::expected<void, refusal> add_undescribed_divisions(league_access& access, optional_reads& reads,
                                                       League& described) {
   front::wait_for_records_of_kind(access, "fixture-manager");
-  const auto keys = stored_divisions(access, described.pyramid());
-  if (!keys)
-    return tl::unexpected{keys.error()};
   std::vector<actors::undescribed_division> found;
-  for (const auto& key : *keys) {
-    if (actors::lists_key(described, key))
-      continue;
-    const auto seasons = seasons_of(access.store(), key, most_seasons);
-    if (!seasons)
-      return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
-    if (seasons->empty())
-      continue;
-    const auto list = reads.of_season<FixtureList, FixtureListGet>(key, seasons->back());
-    found.push_back({key, list.league_name(), list.rules()});
+  for (const auto& tenant : agreed_tenants(reads, described)) {
+    const auto keys = stored_competitions(access, tenant);
+    if (!keys)
+      return tl::unexpected{keys.error()};
+    for (const auto& key : *keys) {
+      if (actors::lists_key(described, key))
+        continue;
+      const auto seasons = seasons_of(access.store(), key, most_seasons);
+      if (!seasons)
+        return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
+      if (seasons->empty())
+        continue;
+      const auto list = reads.of_season<FixtureList, FixtureListGet>(key, seasons->back());
+      if (tenant == described.pyramid() || list.rules().cup())
+        found.push_back({key, list.league_name(), list.rules()});
+    }
   }
   actors::add_undescribed(described, std::move(found));
   return {};

@@ -1,5 +1,5 @@
 // Finds the divisions that pyramid.update has not described: those of older releases, and those
-// that an import or fixturelist.generate made.
+// that an import or fixturelist.generate made. Cups are found in the same way.
 #pragma once
 
 #include "messages/leagues.hpp"
@@ -10,8 +10,12 @@ namespace touchline::nodes {
 /// Divisions of one league that are found in the store.
 inline constexpr size_t max_stored_divisions = 1'024;
 
+/// The keys under which a tenant's divisions and cups may have seasons in the store. Blocks.
+tl::expected<std::vector<std::string>, refusal> stored_competitions(league_access& access,
+                                                                    const std::string& pyramid);
+
 /// Adds the divisions of the league's tenant that it does not list, and takes its missing settings
-/// from the first of them. Blocks.
+/// from the first of them. Adds its cups, and those of the leagues that have joined it. Blocks.
 tl::expected<void, refusal> add_undescribed_divisions(league_access& access, optional_reads& reads,
                                                       League& described);
 
