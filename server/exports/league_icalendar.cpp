@@ -41,15 +41,18 @@ const std::string& day_of(const Fixture& x) {
 }
 
 /// An instant where the league's time zone is known, else what the clocks at the ground show.
-std::string begin_of(const Fixture& x, const std::string& time_zone) {
+std::string begin_of(const Fixture& x, const FixtureList& list) {
   constexpr size_t hour_and_minute = 4;
-  if (auto instant = nodes::kick_off_ms(x, time_zone))
-    return calendar_line("DTSTART:" + utc_text(*instant)) + calendar_line("DURATION:PT2H");
+  const auto minutes = list.cup().format().tournament().match_minutes();
+  const auto duration
+    = calendar_line(minutes == 0 ? "DURATION:PT2H" : "DURATION:PT" + std::to_string(minutes) + 'M');
+  if (auto instant = nodes::kick_off_ms(x, list.rules().time_zone()))
+    return calendar_line("DTSTART:" + utc_text(*instant)) + duration;
   auto date = digits_of(day_of(x));
   auto time = digits_of(x.time());
   if (time.size() != hour_and_minute)
     return calendar_line("DTSTART;VALUE=DATE:" + date);
-  return calendar_line("DTSTART:" + date + 'T' + time + "00") + calendar_line("DURATION:PT2H");
+  return calendar_line("DTSTART:" + date + 'T' + time + "00") + duration;
 }
 
 /// Where a match is: at the ground that it was given, or at that of its hosts.
@@ -58,9 +61,9 @@ std::string place_of(const Fixture& x, const std::map<std::string, std::string>&
   return venue_text(x, own == grounds.end() ? std::string_view{} : own->second);
 }
 
-std::string event_of(const FixtureList& list, const Fixture& x,
-                     const std::map<std::string, std::string>& names,
-                     const std::map<std::string, std::string>& grounds, const std::string& stamp) {
+std::string event_of(const calendar_part& part, const Fixture& x,
+                     const std::map<std::string, std::string>& names, bool is_for_team) {
+  const auto& list = part.list;
   auto name = [&names](const std::string& team) {
     auto at = names.find(team);
     return at == names.end() || at->second.empty() ? team : at->second;
@@ -74,21 +77,36 @@ std::string event_of(const FixtureList& list, const Fixture& x,
   auto about = list.league_name().empty() ? list.league() : list.league_name();
   if (x.decider())
     about += " (a decider, which does not count in the table)";
-  const auto place = place_of(x, grounds);
+  if (!x.round().empty())
+    about.append(", ").append(x.round());
+  if (is_for_team && list.rules().cup())
+    summary.append(" (").append(about).append(")");
+  // A tournament is not played at its teams' grounds.
+  const auto place
+    = list.cup().format().has_tournament() ? venue_text(x) : place_of(x, part.grounds);
   // A match without a time takes up nobody's whole day, and one that is off no time at all.
   const auto is_free = is_off || x.time().empty();
   return calendar_line("BEGIN:VEVENT")
          + calendar_line("UID:" + list.league() + '/' + list.season() + '/'
                          + std::to_string(x.number()) + "@touchline")
-         + calendar_line("DTSTAMP:" + stamp)
-         + calendar_line("SEQUENCE:" + std::to_string(x.revision()))
-         + begin_of(x, list.rules().time_zone()) + (is_off ? calendar_line("STATUS:CANCELLED") : "")
+         + calendar_line("DTSTAMP:" + utc_text(part.stamp_ms))
+         + calendar_line("SEQUENCE:" + std::to_string(x.revision())) + begin_of(x, list)
+         + (is_off ? calendar_line("STATUS:CANCELLED") : "")
          + (is_free ? calendar_line("TRANSP:TRANSPARENT") : "")
          + calendar_line("SUMMARY:" + calendar_text(summary))
          + (place.empty() ? "" : calendar_line("LOCATION:" + calendar_text(place)))
-         + calendar_line("DESCRIPTION:"
-                         + calendar_text(x.round().empty() ? about : about + ", " + x.round()))
-         + calendar_line("END:VEVENT");
+         + calendar_line("DESCRIPTION:" + calendar_text(about)) + calendar_line("END:VEVENT");
+}
+
+std::string events_of(const calendar_part& part, const std::string& team) {
+  constexpr size_t date_digits = 8;
+  const auto names = team_names_of(part.list);
+  std::string out;
+  for (const auto& x : part.list.fixtures())
+    if ((team.empty() || x.home() == team || x.away() == team)
+        && digits_of(day_of(x)).size() == date_digits)
+      out += event_of(part, x, names, !team.empty());
+  return out;
 }
 
 } // namespace
@@ -96,8 +114,18 @@ std::string event_of(const FixtureList& list, const Fixture& x,
 std::optional<std::string> season_calendar(const FixtureList& list, const std::string& team,
                                            int64_t stamp_ms,
                                            const std::map<std::string, std::string>& grounds) {
+  return season_calendar({{list, stamp_ms, grounds}}, team);
+}
+
+std::optional<std::string> season_calendar(const std::vector<calendar_part>& parts,
+                                           const std::string& team) {
+  std::string events;
+  for (const auto& part : parts)
+    events += events_of(part, team);
+  if (events.empty())
+    return std::nullopt;
+  const auto& list = parts.front().list;
   auto names = team_names_of(list);
-  auto stamp = utc_text(stamp_ms);
   auto title = !team.empty() && names[team].empty() ? team : names[team];
   if (team.empty())
     title = list.league_name().empty() ? list.league() : list.league_name();
@@ -111,18 +139,7 @@ std::optional<std::string> season_calendar(const FixtureList& list, const std::s
              + calendar_line("X-PUBLISHED-TTL:PT1H") + calendar_line("NAME:" + calendar_text(title))
              + calendar_line("X-WR-CALNAME:" + calendar_text(title))
              + (zone.empty() ? "" : calendar_line("X-WR-TIMEZONE:" + calendar_text(zone)));
-  constexpr size_t date_digits = 8;
-  bool found = false;
-  for (auto& x : list.fixtures()) {
-    const bool is_meant = team.empty() || x.home() == team || x.away() == team;
-    if (!is_meant || digits_of(day_of(x)).size() != date_digits)
-      continue;
-    found = true;
-    out += event_of(list, x, names, grounds, stamp);
-  }
-  if (!found)
-    return std::nullopt;
-  return out + calendar_line("END:VCALENDAR");
+  return out + events + calendar_line("END:VCALENDAR");
 }
 
 std::string calendar_text(std::string_view text) {

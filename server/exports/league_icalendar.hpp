@@ -8,16 +8,29 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace touchline::front {
 
 /// The fixtures of a team, or of all with an empty key, as a calendar (RFC 5545) as of `stamp_ms`
-/// since 1970. Nothing when there are none. A match takes two hours, and is where the fixture says,
-/// or at the stadium of its hosts, `grounds` by team. Times are instants where the league's time
-/// zone is known, else what the clocks at the ground show.
+/// since 1970. Nothing when there are none. A match takes two hours, or as long as its tournament
+/// says. It is where the fixture says, or at the stadium of its hosts, `grounds` by team. Times are
+/// instants where the league's time zone is known, else what the clocks at the ground show.
 std::optional<std::string> season_calendar(const FixtureList& list, const std::string& team,
                                            int64_t stamp_ms,
                                            const std::map<std::string, std::string>& grounds = {});
+
+/// One competition's part of a calendar.
+struct calendar_part {
+  FixtureList list;
+  int64_t stamp_ms = 0;
+  std::map<std::string, std::string> grounds = {};
+};
+
+/// The same for several competitions of a season. The first gives the calendar its name and time
+/// zone. In a team's calendar, the title of a cup match names the cup and the round.
+std::optional<std::string> season_calendar(const std::vector<calendar_part>& parts,
+                                           const std::string& team);
 
 /// A text of a calendar with what means something there escaped (RFC 5545, 3.3.11).
 std::string calendar_text(std::string_view text);

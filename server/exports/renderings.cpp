@@ -4,7 +4,6 @@
 #include "messages/runtime/text.hpp"
 #include "messages/tables.hpp"
 #include "server/exports/league_csv.hpp"
-#include "server/exports/league_icalendar.hpp"
 #include "server/exports/league_xlsx.hpp"
 #include "server/exports/positions.hpp"
 
@@ -78,11 +77,14 @@ rendering as_fixtures_workbook() {
           }};
 }
 
-rendering as_calendar(const std::string& team, grounds_function grounds) {
+rendering as_calendar(const std::string& team, calendar_reader read_parts) {
   return {"text/calendar; charset=utf-8",
-          [team, grounds = std::move(grounds)](const Message& x, int64_t stamp_ms) -> text_result {
-            const auto& list = static_cast<const FixtureList&>(x);
-            auto out = season_calendar(list, team, stamp_ms, grounds(list, team));
+          [team, read_parts = std::move(read_parts)](const Message& x,
+                                                     int64_t stamp_ms) -> text_result {
+            const auto parts = read_parts(static_cast<const FixtureList&>(x), stamp_ms);
+            if (!parts)
+              return tl::unexpected{parts.error()};
+            auto out = season_calendar(*parts, team);
             if (out)
               return *out;
             problem why;

@@ -3,14 +3,15 @@
 
 #include "messages/fixtures.hpp"
 #include "nodes/front/api/operation_response.hpp"
+#include "server/exports/league_icalendar.hpp"
 
 #include <tl/expected.hpp>
 
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace touchline::front {
 
@@ -29,12 +30,12 @@ tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool
 rendering as_table_workbook();
 rendering as_fixtures_workbook();
 
-/// The stadium of each team that a list names as a host of `team`, or as any when it is empty.
-using grounds_function
-  = std::function<std::map<std::string, std::string>(const FixtureList& list, const std::string&)>;
+/// Makes the parts of a calendar from the list that was asked for and its time stamp. May wait.
+using calendar_reader = std::function<tl::expected<std::vector<calendar_part>, problem>(
+  const FixtureList& list, int64_t stamp_ms)>;
 
-/// The fixtures of a team, or with an empty key of all. `grounds` may wait.
-rendering as_calendar(const std::string& team, grounds_function grounds);
+/// The fixtures of a team, or with an empty key of all.
+rendering as_calendar(const std::string& team, calendar_reader read_parts);
 
 /// Of the answer to a message, when the client would rather have CSV.
 std::optional<rendering> csv_of(uint32_t number);

@@ -1,14 +1,13 @@
 // Routes that serve tables and fixtures in other forms than JSON messages.
 #include "server/routes/route_groups.hpp"
 
-#include "messages/grounds.hpp"
-#include "messages/leagues.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "server/exports/renderings.hpp"
+#include "server/routes/calendar_parts.hpp"
 
 namespace touchline::front {
 
@@ -42,54 +41,9 @@ namespace {
 /// The form in which a request wants its answer.
 using rendering_choice = std::function<tl::expected<rendering, problem>(exchange&)>;
 
-/// Replaces the stadiums of teams by their home grounds, where the league has stored them.
-void add_home_grounds(actors::client& client, const std::string& division,
-                      std::map<std::string, std::string>& by_team) {
-  PyramidDescribe describe;
-  describe.set_pyramid(std::string{pyramid_of(division)});
-  const auto described = client.ask("ground/league", describe);
-  League league;
-  const auto is_joined
-    = described.ok() && league.ParseFromString(described.body) && !league.joined_to().empty();
-  GroundList list;
-  list.set_pyramid(is_joined ? league.joined_to() : describe.pyramid());
-  const auto listed = client.ask("ground/list", list);
-  Grounds grounds;
-  if (!listed.ok() || !grounds.ParseFromString(listed.body))
-    return;
-  for (auto& [team, name] : by_team)
-    for (const auto& ground : grounds.grounds())
-      if (std::ranges::count(ground.teams(), team_id(list.pyramid(), division, team)) > 0)
-        name = ground.name();
-}
-
-/// Waits for the teams. One that does not answer has no ground for now.
-std::map<std::string, std::string> grounds_of(league_services& services, const FixtureList& list,
-                                              const std::string& team) {
-  std::map<std::string, std::string> out;
-  for (auto& x : list.fixtures())
-    if (x.ground().empty() && (team.empty() || x.home() == team || x.away() == team))
-      out[x.home()];
-  auto client = services.base.client_for({});
-  for (auto& [host, ground] : out) {
-    TeamGet get;
-    get.set_league(list.league());
-    get.set_team(host);
-    client->post("ground/" + host, get, [&stadium = ground](const answer& x) {
-      if (TeamDetails details; x.ok() && details.ParseFromString(x.body))
-        stadium = details.stadium();
-    });
-  }
-  client->finish();
-  add_home_grounds(*client, list.league(), out);
-  const auto rules = services.shown.known(std::string{pyramid_of(list.league())});
-  for (auto& [host, ground] : out)
-    ground = rules.knows_struck ? without_struck(ground, rules.people) : std::string{};
-  return out;
-}
-
-rendering calendar_of(league_services& services, const std::string& team) {
-  return as_calendar(team, std::bind_front(grounds_of, std::ref(services)));
+rendering calendar_of(league_services& services, const exchange& x, const std::string& team) {
+  return as_calendar(team,
+                     std::bind_front(read_calendar_parts, std::ref(services), *x.holder, team));
 }
 
 /// Serves a read about a season in another form than JSON.
@@ -128,7 +82,7 @@ void serve_current_calendar(league_services& services, message_handler& messages
                                 {{"team", excerpt(get->team())}})));
     x->where.found = services.base.routes.find(number_of<FixtureListGet>);
     x->where.fields = {{"league", team.league()}, {"season", team.season()}};
-    x->shown = calendar_of(services, get->team());
+    x->shown = calendar_of(services, *x, get->team());
     x->request.query.clear();
     messages.serve(x);
   };
@@ -180,11 +134,12 @@ void add_spreadsheet_routes(route_list& routes, league_services& services,
 void add_calendar_routes(route_list& routes, league_services& services, message_handler& messages) {
   const route_parameter team{"team", "path", "The team's key"};
   const auto of_season = rendered<FixtureListGet>(services, messages, [&services](exchange& x) {
-    return calendar_of(services, x.path.field("team"));
+    return calendar_of(services, x, x.path.field("team"));
   });
   routes.add(
     {"GET", season_path("teams/{team}/fixtures.ics"), "fixtures.ics", permission::reader, of_season,
-     route_description{.summary = "Download a team's fixtures for one season as a calendar",
+     route_description{.summary
+                       = "Download a team's league and cup fixtures for one season as a calendar",
                        .parameters = {league_in_path, season_in_path, team, if_none_match},
                        .content_type = "text/calendar"}});
   routes.add({"GET", season_path("fixtures.ics"), "season.ics", permission::reader, of_season,
@@ -194,10 +149,11 @@ void add_calendar_routes(route_list& routes, league_services& services, message_
   routes.add(
     {"GET", "/v1/leagues/{league}/teams/{team}/fixtures.ics", "team.ics", permission::reader,
      std::bind_front(serve_current_calendar, std::ref(services), std::ref(messages)),
-     route_description{.summary
-                       = "Subscribe to a calendar of a team's fixtures in the current season",
-                       .parameters = {league_in_path, team, if_none_match},
-                       .content_type = "text/calendar"}});
+     route_description{
+       .summary
+       = "Subscribe to a calendar of a team's league and cup fixtures in the current season",
+       .parameters = {league_in_path, team, if_none_match},
+       .content_type = "text/calendar"}});
 }
 
 } // namespace
