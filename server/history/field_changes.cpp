@@ -2,6 +2,7 @@
 
 #include "actors/calendar.hpp"
 #include "messages/amount_text.hpp"
+#include "messages/cup_values.hpp"
 #include "server/history/field_labels.hpp"
 
 #include <google/protobuf/text_format.h>
@@ -33,7 +34,12 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
   if (field.cpp_type() == proto_field::CPPTYPE_STRING) {
     const auto text = index < 0 ? access.GetString(value, &field)
                                 : access.GetRepeatedString(value, &field, index);
-    return phrase{field.name() == "teams" ? fact.name_of(text) : text};
+    const auto& name = field.name();
+    if (name == "dates")
+      return spoken_date(text);
+    const auto is_team
+      = name == "teams" || name == "order" || name == "entrants" || name == "reinstated";
+    return phrase{is_team ? fact.name_of(text) : text};
   }
   if (field.name() == "crest" || field.name().ends_with("minor_units"))
     return std::nullopt;
@@ -71,11 +77,15 @@ void add_field_changes(const history_fact& fact, const proto_message& before,
     google::protobuf::util::MessageDifferencer differencer;
     differencer.set_message_field_comparison(differencer.EQUIVALENT);
     if (field.name() == "revision" || field.name() == "league" || field.name() == "divisions"
+        || (fact.is_in_cup && field.name() == "ground_id")
         || differencer.CompareWithFields(before, after, {&field}, {&field}))
       continue;
     const auto was = field_text(fact, before, field);
     const auto is = field_text(fact, after, field);
-    const phrase_parameter label{"field", label_of_field(field.name())};
+    // Elsewhere, `draw` is the points for a drawn match.
+    const auto is_draw_method = field.enum_type() == DrawMethod_descriptor();
+    const phrase_parameter label{"field",
+                                 label_of_field(is_draw_method ? "cup_draw" : field.name())};
     if (was && is)
       out.push_back(phrase("history.value-changed", "{field}: {before} → {after}",
                            {label, {"before", *was}, {"after", *is}}));

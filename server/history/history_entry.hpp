@@ -47,6 +47,12 @@ struct history_fact {
   bool has_private_reason = false;
   /// In a season, as they were at the time.
   std::shared_ptr<const history_names> names = nullptr;
+  bool is_in_cup = false;
+  /// A change of a match that follows from the entry's other facts, and is undone with them.
+  bool is_consequence = false;
+  /// For a fact about a cup's round: its number from 1, and its name at the time.
+  std::uint32_t stage = 0;
+  phrase round = {};
 
   /// A team's name, or its key if that is not known.
   std::string name_of(const std::string& team_key) const {
@@ -60,6 +66,11 @@ struct history_fact {
 /// Whether facts of this kind are the change of one match.
 inline bool is_match_change(HistoryEntry::Kind kind) {
   return kind >= HistoryEntry::RESULT_ENTERED && kind <= HistoryEntry::MATCH_CHANGED;
+}
+
+/// Whether facts of this kind create a cup, or change its format or draws.
+inline bool is_cup_change(HistoryEntry::Kind kind) {
+  return kind >= HistoryEntry::CUP_CREATED && kind <= HistoryEntry::CUP_DRAW_CANCELLED;
 }
 
 struct undo_mark;

@@ -17,6 +17,7 @@
 #include "messages/teams.pb.h"
 #include "messages/transfers.pb.h"
 #include "messages/undo.hpp"
+#include "server/history/cup_entries.hpp"
 #include "server/history/field_changes.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -62,7 +63,9 @@ phrase spoken_score(const history_fact& fact, const Fixture& match) {
                   {{"goals", goals}, {"team", winner}});
   }
   if (!has_shoot_out(score))
-    return goals;
+    return score.extra_time()
+             ? phrase("history.score-extra-time", "{goals} after extra time", {{"goals", goals}})
+             : goals;
   return phrase(
     "history.score-penalties", "{goals} ({penalties} on penalties)",
     {{"goals", goals}, {"penalties", spoken_goals(score.shootout_home(), score.shootout_away())}});
@@ -261,6 +264,12 @@ phrase import_sentence(const std::string& file) {
 
 phrase decision_sentence(const history_fact& fact) {
   const phrase_parameter team{"team", fact.name_of(fact.team)};
+  if (is_cup_change(fact.kind))
+    return cup_sentence(fact);
+  if (fact.is_in_cup && fact.kind == HistoryEntry::TEAM_WITHDRAWN)
+    return phrase("history.cup-team-withdrew", "{team} withdrew from the cup", {team});
+  if (fact.is_in_cup && fact.kind == HistoryEntry::RULES_CHANGED)
+    return phrase("history.cup-rules-changed", "The cup's rules were changed");
   switch (fact.kind) {
     case HistoryEntry::FIXTURES_CREATED: {
       const auto& list = history_as<actors::FixtureManagerEvent::Generated>(fact.after);
@@ -452,7 +461,8 @@ void add_rollover_moves(const RolloverPlan& plan, HistoryEntry& out) {
 }
 
 void add_fact_details(const history_fact& fact, HistoryEntry& out) {
-  if (fact.kind == HistoryEntry::RULES_CHANGED
+  if (fact.kind == HistoryEntry::RULES_CHANGED || fact.kind == HistoryEntry::CUP_CHANGED
+      || fact.kind == HistoryEntry::CUP_ROUND_CHANGED
       || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION))
     for (const auto& line : field_changes(fact))
       add_detail(line, out);
@@ -539,14 +549,17 @@ phrase change_sentence(const history_fact& fact, const League& league) {
 }
 
 bool is_about_one_match(const history_fact& fact) {
-  return is_match_change(fact.kind) || fact.kind == HistoryEntry::PLAY_OFF_DRAWN;
+  return (is_match_change(fact.kind) && !fact.is_consequence)
+         || fact.kind == HistoryEntry::PLAY_OFF_DRAWN;
 }
 
 /// The fact that a record's other facts follow from; null if that is the change of its matches.
 const history_fact* leading_fact(const history_entry& entry) {
   // These explain the changes of matches.
   for (const auto kind :
-       {HistoryEntry::IMPORT_UNDONE, HistoryEntry::TEAM_WITHDRAWN,
+       {HistoryEntry::CUP_CREATED, HistoryEntry::CUP_CHANGED, HistoryEntry::CUP_ROUND_CHANGED,
+        HistoryEntry::CUP_ROUND_DRAWN, HistoryEntry::CUP_DRAW_CANCELLED,
+        HistoryEntry::IMPORT_UNDONE, HistoryEntry::TEAM_WITHDRAWN,
         HistoryEntry::WITHDRAWAL_CANCELLED, HistoryEntry::TEAMS_MERGED,
         HistoryEntry::MERGER_CANCELLED, HistoryEntry::SEASON_ENDED_EARLY,
         HistoryEntry::EARLY_END_CANCELLED, HistoryEntry::RULES_CHANGED,
@@ -557,7 +570,26 @@ const history_fact* leading_fact(const history_entry& entry) {
   const auto is_about_matches = std::ranges::any_of(entry.facts, [](const history_fact& x) {
     return is_about_one_match(x) || x.kind == HistoryEntry::MATCHES_CHANGED;
   });
-  return is_about_matches || entry.facts.empty() ? nullptr : &entry.facts.front();
+  const auto first = std::ranges::find(entry.facts, false, &history_fact::is_consequence);
+  return is_about_matches || first == entry.facts.end() ? nullptr : &*first;
+}
+
+phrase consequence_sentence(const history_fact& fact) {
+  const auto& after = history_as<Fixture>(fact.after);
+  if (fact.before && !(is_void(history_as<Fixture>(fact.before)) && is_open(after)))
+    return phrase("history.cup-consequence", "As a result, {change}",
+                  {{"change", match_sentence(fact)}});
+  if (after.has_score())
+    return phrase("history.cup-match-awarded", "{round}: {match} was recorded as {score}",
+                  {{"round", after.round()},
+                   {"match", spoken_match(fact, after)},
+                   {"score", spoken_score(fact, after)}});
+  return phrase("history.cup-match-set",
+                "{round}: {match}{dated, select, true { on {when}} other {}}",
+                {{"round", after.round()},
+                 {"match", spoken_match(fact, after)},
+                 {"dated", !after.date().empty()},
+                 {"when", spoken_kick_off(after)}});
 }
 
 void list_matches(const history_entry& entry, const std::vector<const history_fact*>& matches,
@@ -575,7 +607,9 @@ void list_matches(const history_entry& entry, const std::vector<const history_fa
     if (fact->before)
       *listed.mutable_before() = actors::as_told(history_as<Fixture>(fact->before));
     *listed.mutable_after() = actors::as_told(history_as<Fixture>(fact->after));
-    if (with_sentences)
+    if (fact->is_consequence)
+      add_detail(consequence_sentence(*fact), out);
+    else if (with_sentences)
       add_detail(match_sentence(*fact), out);
   }
 }
@@ -631,7 +665,11 @@ HistoryEntry describe_entry(const history_entry& entry, const League& league) {
     out.set_reason(matches.front()->reason);
   for (const auto& dates : closed)
     add_detail(phrase("history.no-matches-on", "No matches on {dates}", {{"dates", dates}}), out);
-  list_matches(entry, matches, leading || matches.size() > 1, out);
+  const auto with_sentences = leading || matches.size() > 1;
+  for (const auto& fact : entry.facts)
+    if (fact.is_consequence)
+      matches.push_back(&fact);
+  list_matches(entry, matches, with_sentences, out);
   return out;
 }
 

@@ -104,6 +104,10 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
     if (key != division.league() && tenant != league.pyramid())
       left_tenants.insert(tenant);
   }
+  for (const auto& cup : league.cups()) {
+    present_keys[cup.league()] = cup.league();
+    query.seasons_of.push_back(cup.league());
+  }
   query.desks_of = query.seasons_of;
   const auto present_key = [&present_keys](const std::string& key) -> const std::string& {
     const auto known = present_keys.find(key);

@@ -5,6 +5,7 @@
 #include "messages/match_rules.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/undo.hpp"
+#include "server/history/cup_entries.hpp"
 #include "server/history/history_reader.hpp"
 
 #include <algorithm>
@@ -82,7 +83,10 @@ std::string minute_of_request(const history_fact& fact) {
 std::string minute_text(const history_entry& entry, const history_fact& fact) {
   if (is_match_change(fact.kind) || fact.kind == HistoryEntry::PLAY_OFF_DRAWN)
     return minute_pair(fact, history_as<Fixture>(fact.after)) + ' ' + minute_of_match(fact) + '.';
+  if (is_cup_change(fact.kind))
+    return cup_sentence(fact) + '.';
   const auto& team = fact.name_of(fact.team);
+  const std::string competition = fact.is_in_cup ? "cup" : "division";
   switch (fact.kind) {
     case HistoryEntry::FIXTURES_CREATED: {
       const auto& x = history_as<actors::FixtureManagerEvent::Generated>(fact.after);
@@ -105,7 +109,7 @@ std::string minute_text(const history_entry& entry, const history_fact& fact) {
     case HistoryEntry::DECISION_UNDONE:
       return "A decision was undone.";
     case HistoryEntry::TEAM_ENTERED:
-      return team + " joined the division.";
+      return team + " joined the " + competition + '.';
     case HistoryEntry::TEAM_WITHDRAWN:
       return team + " withdrew.";
     case HistoryEntry::TEAMS_MERGED:
@@ -117,7 +121,7 @@ std::string minute_text(const history_entry& entry, const history_fact& fact) {
     case HistoryEntry::TEAM_RENAMED:
       return team + " was renamed " + history_as<TeamRef>(fact.after).name() + '.';
     case HistoryEntry::DIVISION_RENAMED:
-      return "The division was renamed " + fact.key + '.';
+      return "The " + competition + " was renamed " + fact.key + '.';
     case HistoryEntry::DIVISION_SPLIT:
       return "The division was split.";
     case HistoryEntry::RULES_CHANGED:

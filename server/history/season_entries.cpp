@@ -1,4 +1,5 @@
 // The entries of a division's season, and the commands that undo them.
+#include "actors/cups/cup_model.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/undo.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
@@ -6,11 +7,13 @@
 #include "messages/runtime/seen_revision.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "server/history/change_stream.hpp"
+#include "server/history/cup_entries.hpp"
 #include "server/history/history_log.hpp"
 #include "server/history/privacy_facts.hpp"
 #include "server/history/season_facts.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace touchline::nodes {
 
@@ -105,6 +108,7 @@ private:
       reason = event.reason().empty() ? reason : event.reason();
       schedule = event.has_schedule() ? &event.schedule() : schedule;
     }
+    follower_.end_record(record.cause().message(), facts);
     // A clock that was set back must not change the order of a season's entries.
     order_ms_ = std::max(order_ms_, record.handled_ms());
     const auto has_new_rules = std::ranges::any_of(events, [](const auto& x) {
@@ -144,6 +148,7 @@ private:
     }
     // Nothing that was done to an earlier list applies to a new one.
     if (has_fact(entry, HistoryEntry::FIXTURES_CREATED)
+        || has_fact(entry, HistoryEntry::CUP_CREATED)
         || has_fact(entry, HistoryEntry::SEASON_REMOVED))
       list_id_ = entry.id;
     entry.mark
@@ -154,7 +159,7 @@ private:
     const auto toggled = [&](const std::string& subject, bool is_on) {
       out.push_back({subject, is_on ? 0U : 1U, is_on ? 1U : 0U});
     };
-    if (is_match_change(fact.kind))
+    if (is_match_change(fact.kind) && !fact.is_consequence)
       out.push_back({"match/" + std::to_string(history_as<Fixture>(fact.after).number()),
                      match_value(fact.before), match_value(fact.after)});
     switch (fact.kind) {
@@ -177,6 +182,15 @@ private:
       case HistoryEntry::SEASON_ENDED_EARLY:
       case HistoryEntry::EARLY_END_CANCELLED:
         toggled("ending", fact.kind == HistoryEntry::SEASON_ENDED_EARLY);
+        break;
+      case HistoryEntry::CUP_ROUND_CHANGED:
+        out.push_back(
+          {"round/" + std::to_string(fact.stage), value_of(fact.before), value_of(fact.after)});
+        break;
+      case HistoryEntry::CUP_ROUND_DRAWN:
+      case HistoryEntry::CUP_DRAW_CANCELLED:
+        out.push_back(
+          {"draw/" + std::to_string(fact.stage), value_of(fact.before), value_of(fact.after)});
         break;
       case HistoryEntry::DIVISION_RENAMED:
         out.push_back({"name",
@@ -260,7 +274,8 @@ private:
   bool add_opposite(const history_entry& entry, const history_fact& fact,
                     SeasonRestore& out) const {
     if (is_match_change(fact.kind)) {
-      add_earlier_match(entry, fact, out);
+      if (!fact.is_consequence)
+        add_earlier_match(entry, fact, out);
       return true;
     }
     switch (fact.kind) {
@@ -293,6 +308,36 @@ private:
     }
   }
 
+  /// Whether a cup still has a match or round as a fact left it. The tracker does not see what the
+  /// bracket or cup.update has done to it since.
+  bool is_still_in_cup(const history_fact& fact) const {
+    if (fact.kind == HistoryEntry::CUP_ROUND_CHANGED) {
+      const auto& rounds = season().cup().format().rounds();
+      return std::cmp_less_equal(fact.stage, rounds.size())
+             && value_of(history_copy(rounds[static_cast<int>(fact.stage) - 1]))
+                  == value_of(fact.after);
+    }
+    if (!is_match_change(fact.kind) || fact.is_consequence)
+      return true;
+    const auto number = history_as<Fixture>(fact.after).number();
+    if (!present_revision(number))
+      return false;
+    const auto& present = season().fixtures(static_cast<int>(number) - 1);
+    return !actors::is_superseded(present)
+           && has_same_score(present, history_as<Fixture>(fact.after))
+           && slot_of(present).SerializeAsString()
+                == slot_of(history_as<Fixture>(fact.after)).SerializeAsString();
+  }
+
+  bool is_undoable_in_cup(history_entry& entry) const {
+    if (entry.id < list_id_ || !is_still_undoable(tracker_, entry))
+      return false;
+    if (std::ranges::all_of(entry.facts, [this](auto& x) { return is_still_in_cup(x); }))
+      return true;
+    entry.state = HistoryEntry::CHANGED_SINCE;
+    return false;
+  }
+
   void offer(history_entry& entry) const {
     if (entry.mark->is_undone) {
       entry.state = HistoryEntry::UNDONE;
@@ -304,6 +349,11 @@ private:
       return;
     if (!entry.facts.empty() && entry.facts.front().kind == HistoryEntry::FILE_IMPORTED)
       return offer_import_undo(entry, entry.facts.front());
+    if (season().rules().cup() && !is_undoable_in_cup(entry))
+      return;
+    if (const auto about = std::ranges::find_if(entry.facts, is_cup_change, &history_fact::kind);
+        about != entry.facts.end())
+      return offer_cup_undo(season(), *about, entry);
     SeasonRestore command;
     command.set_league(division_);
     command.set_season(log_.query.season);
@@ -323,6 +373,8 @@ private:
                               "A later decision has already reversed this points adjustment.");
     } else if (command.matches_size() > actors::max_restored_matches) {
       entry.state = HistoryEntry::TOO_MANY_MATCHES;
+    } else if (season().rules().cup()) {
+      offer_cup_restore(season(), command, entry);
     } else if (const auto refused = actors::check_restore(season(), command)) {
       entry.state = refused->code == CONFLICT ? HistoryEntry::CLOSED : HistoryEntry::IRREVERSIBLE;
       entry.obstacle = refused->text;

@@ -1,5 +1,6 @@
 #include "server/history/season_facts.hpp"
 
+#include "actors/cups/cup_view.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "messages/match_rules.hpp"
@@ -72,6 +73,21 @@ std::vector<const Item*> items_beyond(const google::protobuf::RepeatedPtrField<I
   return out;
 }
 
+/// Turns the change of a format into that of its first round that differs.
+void narrow_to_round(history_fact& fact) {
+  const auto formats = std::pair{fact.before, fact.after};
+  const auto& before = history_as<CupFormat>(formats.first).rounds();
+  const auto& after = history_as<CupFormat>(formats.second).rounds();
+  for (int i = 0; i < std::min(before.size(), after.size()); ++i)
+    if (before[i].SerializeAsString() != after[i].SerializeAsString()) {
+      fact.kind = HistoryEntry::CUP_ROUND_CHANGED;
+      fact.stage = static_cast<uint32_t>(i) + 1;
+      fact.before = history_copy(before[i]);
+      fact.after = history_copy(after[i]);
+      return;
+    }
+}
+
 } // namespace
 
 void season_follower::take(const actors::FixtureManagerEvent& event,
@@ -93,6 +109,21 @@ void season_follower::take(const actors::FixtureManagerEvent& event,
   }
 }
 
+void season_follower::end_record(uint32_t message, std::vector<history_fact>& facts) const {
+  const auto is_about_cup = std::ranges::any_of(facts, is_cup_change, &history_fact::kind);
+  if (!is_about_cup || !state_.has_cup())
+    return;
+  const auto parts = actors::parts_of_cup(state_);
+  const auto model = actors::model_of_cup(parts);
+  for (auto& fact : facts) {
+    fact.is_consequence = is_match_change(fact.kind);
+    if (fact.kind == HistoryEntry::CUP_CHANGED && message == number_of<CupRoundUpdate>)
+      narrow_to_round(fact);
+    if (fact.stage > 0 && fact.stage <= model.bracket.rounds.size())
+      fact.round = actors::name_of_round(parts, model, fact.stage - 1);
+  }
+}
+
 void season_follower::finish() {
   actors::count_again(state_);
 }
@@ -102,7 +133,19 @@ void season_follower::describe(const actors::FixtureManagerEvent& event) {
   switch (event.event_case()) {
     case events::kGenerated:
       learn_names(event.generated().teams());
-      add(HistoryEntry::FIXTURES_CREATED).after = history_copy(event.generated());
+      add(event.generated().rules().cup() ? HistoryEntry::CUP_CREATED
+                                          : HistoryEntry::FIXTURES_CREATED)
+        .after
+        = history_copy(event.generated());
+      break;
+    case events::kCupFormatted:
+      add_cup_format(event.cup_formatted());
+      break;
+    case events::kCupDrawn:
+      add_cup_draw(HistoryEntry::CUP_ROUND_DRAWN, event.cup_drawn().stage(), &event.cup_drawn());
+      break;
+    case events::kCupDrawCancelled:
+      add_cup_draw(HistoryEntry::CUP_DRAW_CANCELLED, event.cup_draw_cancelled(), nullptr);
       break;
     case events::kResult:
       if (const auto* before = match(event.result().fixture())) {
@@ -122,6 +165,7 @@ void season_follower::describe(const actors::FixtureManagerEvent& event) {
         const auto* before = match(after.number());
         add_match(kind_of_change(before, after), before, after);
         out_->back().reason = after.reason();
+        out_->back().is_consequence = event.follows_bracket();
       }
       break;
     case events::kPlayOffRound:
@@ -185,6 +229,27 @@ void season_follower::describe(const actors::FixtureManagerEvent& event) {
   }
 }
 
+void season_follower::add_cup_format(const CupFormat& after) {
+  // The first format is part of the cup's creation.
+  if (!state_.cup().has_format())
+    return;
+  auto& fact = add(HistoryEntry::CUP_CHANGED);
+  fact.before = history_copy(state_.cup().format());
+  fact.after = history_copy(after);
+}
+
+void season_follower::add_cup_draw(HistoryEntry::Kind kind, uint32_t stage,
+                                   const RecordedDraw* after) {
+  auto& fact = add(kind);
+  fact.stage = stage;
+  const auto& draws = state_.cup().draws();
+  if (const auto before = std::ranges::find(draws, stage, &RecordedDraw::stage);
+      before != draws.end())
+    fact.before = history_copy(*before);
+  if (after)
+    fact.after = history_copy(*after);
+}
+
 void season_follower::add_ends(const actors::FixtureManagerEvent& event) {
   for (const auto& team : event.relegated().teams())
     add(HistoryEntry::TEAM_RELEGATED).team = team;
@@ -238,6 +303,7 @@ history_fact& season_follower::add(HistoryEntry::Kind kind, std::string reason) 
   fact.kind = kind;
   fact.reason = std::move(reason);
   fact.names = names_;
+  fact.is_in_cup = state_.rules().cup();
   return fact;
 }
 

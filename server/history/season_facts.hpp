@@ -14,6 +14,9 @@ public:
   /// Applies the next event and adds what it says to `out`.
   void take(const actors::FixtureManagerEvent& event, std::vector<history_fact>& out);
 
+  /// Completes the facts of a record after its last event. `message` is the number of its cause.
+  void end_record(uint32_t message, std::vector<history_fact>& facts) const;
+
   /// Brings the counts of results in `state` up to date.
   void finish();
 
@@ -25,6 +28,8 @@ private:
   void add_match(HistoryEntry::Kind kind, const Fixture* before, const Fixture& after);
   void add_decisions(const SeasonRules& after, const std::string& reason);
   void add_ends(const actors::FixtureManagerEvent& event);
+  void add_cup_format(const CupFormat& after);
+  void add_cup_draw(HistoryEntry::Kind kind, uint32_t stage, const RecordedDraw* after);
   void describe(const actors::FixtureManagerEvent& event);
   void learn_names(const google::protobuf::RepeatedPtrField<TeamRef>& teams);
   const Fixture* match(uint32_t number) const;
