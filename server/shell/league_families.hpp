@@ -10,6 +10,12 @@ namespace touchline::shell {
 /// leagues, table, fixtures, results, teams, team, squad, ledger.
 std::vector<command> league_family();
 
+/// cups, cup.
+std::vector<command> cup_family();
+
+/// cup create, cup draw.
+std::vector<command> cup_action_family();
+
 /// fixtures draft, season simulate, season replay.
 std::vector<command> season_family();
 

@@ -146,6 +146,13 @@ result show_table(session& with, const invocation& how) {
                                                                         {"GD", true},
                                                                         {"Points", true}},
                                                                        {}}};
+  if (table->rows().empty()) {
+    out.table.reset();
+    out.csv = nodes::format_tables({*table}, nodes::output_format::csv);
+    out.before = table->league_name() + " has no table. Show its rounds with `cup "
+                 + how.argument(0) + "`.\n";
+    return out;
+  }
   for (auto& x : table->rows()) {
     auto difference = int64_t{x.goals_for()} - x.goals_against();
     out.table->rows.push_back(
@@ -245,7 +252,7 @@ std::vector<command> league_family() {
     {"leagues",
      {},
      {},
-     "List the divisions and their current seasons",
+     "List the divisions and cups, and their current seasons",
      "",
      "leagues",
      nullptr,
@@ -253,7 +260,7 @@ std::vector<command> league_family() {
     {"table",
      {league, season},
      {},
-     "Show a division's table",
+     "Show a division's table, or a cup's group tables",
      latest,
      "table en.1 2022-23",
      nullptr,

@@ -50,18 +50,22 @@ public:
         add_minute_book(x);
     }
     std::ranges::move(league_family(), std::back_inserter(all));
+    std::ranges::move(cup_family(), std::back_inserter(all));
     std::ranges::move(season_family(), std::back_inserter(all));
+    std::ranges::move(cup_action_family(), std::back_inserter(all));
   }
 
   void change_help(help_contents& help) const override {
     const auto acting = std::ranges::find_if(
       help.groups, [](const command_group& x) { return x.names.front() == "send"; });
     auto behind = acting->names.begin();
-    for (const auto& x : season_family())
-      behind = acting->names.insert(behind + 1, x.name);
+    for (const auto& family : {season_family(), cup_action_family()})
+      for (const auto& x : family)
+        behind = acting->names.insert(behind + 1, x.name);
     command_group leagues{"View leagues", {}};
-    for (const auto& x : league_family())
-      leagues.names.push_back(x.name);
+    for (const auto& family : {league_family(), cup_family()})
+      for (const auto& x : family)
+        leagues.names.push_back(x.name);
     help.groups.insert(acting, std::move(leagues));
     help.about_messages
       = "`help messages` lists the messages for running a league, such as entering results and\n"
