@@ -51,7 +51,7 @@ listed_names::heading listed_names::heading_of(const storage::store& from,
     }
   if (!known.value.name.empty())
     return known.value;
-  return {division.key, began_as_cup(from, address)};
+  return {division.key, nodes::began_as_cup(from, address)};
 }
 
 /// Two leagues are joined only if both say so.

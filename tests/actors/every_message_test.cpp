@@ -50,6 +50,7 @@ const std::string decided_text = "league: 'nl' season: '2022-23' ";
 const std::string small_picture = "\\211PNG\\r\\n\\032\\n\\000\\000\\000\\rIHDR"
                                   "\\000\\000\\000\\001\\000\\000\\000\\001";
 
+const std::string cup_text = "league: 'it.101' season: '2022-23' ";
 const std::string below_text = "league: 'nl.2' season: '2022-23' ";
 
 /// The commands, each after what it needs.
@@ -159,6 +160,17 @@ std::vector<example> commands() {
          {"result.create", below_text + "home: 'ivy' away: 'gum' score { home: 2 away: 1 }"},
          {"season.next", decided_text + "lower: 'nl.2'"},
          {"season.remove", "league: 'nl.2' season: '2023-24'"},
+         {"cup.create",
+          cup_text
+            + "league_name: 'Cup' start: '2022-09-04' teams { team: 'box' name: 'Box' } "
+              "teams { team: 'lime' name: 'Lime' } teams { team: 'pine' name: 'Pine' }"},
+         {"cup.update", cup_text + "format { draw: DRAWN_BRACKET }"},
+         {"cup.updateround", cup_text + "stage: 1 round { name: 'Opener' } mask: 'name'"},
+         {"cup.draw", cup_text + "seed: 1"},
+         {"cup.canceldraw", cup_text + "stage: 1"},
+         {"cup.draw", cup_text + "ties { home: 'box' away: 'lime' }"},
+         {"result.create",
+          cup_text + "home: 'box' away: 'lime' score { home: 1 } date: '2022-09-04'"},
          {"site.update", "league: 'de.1' colour: '#0b3d27' crest: '" + small_picture + "'"},
          {"person.hide", "league: 'de.1' name: 'C'"},
          {"person.hide", "league: 'de.1' name: 'B' team: 'birch'"},
@@ -205,6 +217,7 @@ std::vector<example> reads() {
           {"team.get", "league: 'de.1' team: 'cedar'"},
           {"team.list", "league: 'de.1'"},
           {"league.get", "league: 'de.1'"},
+          {"cup.get", cup_text},
           {"goal.list", season_text},
           {"site.get", "league: 'de.1'"},
           {"crest.get", "league: 'de.1'"},

@@ -516,6 +516,25 @@ async function runDivisions(client: League) {
   };
 }
 
+/** A cup of four teams, from its creation to its winner. */
+async function runCup(client: League) {
+  const season = '/v1/leagues/{league}/seasons/{season}';
+  const params = { path: { league: 'shire.101', season: '2090-91', stage: 1 } };
+  const teams = ['Oak', 'Yew', 'Ivy', 'Fig'].map(name => ({ team: name.toLowerCase(), name }));
+  const body = { league_name: 'Shire Cup', teams, start: '2090-09-03' };
+  await done(client.POST(`${season}/cup`, { params, body }));
+  await done(client.PATCH(`${season}/cup`, { params, body: { format: { draw: 'DRAWN_BRACKET' } } }));
+  await done(client.PATCH(`${season}/cup/rounds/{stage}`, { params, body: { round: { name: 'Last four' } } }));
+  await done(client.POST(`${season}/cup/draws`, { params, body: {} }));
+  await done(client.DELETE(`${season}/cup/draws/{stage}`, { params }));
+  const semiFinals = [{ home: 'oak', away: 'yew' }, { home: 'ivy', away: 'fig' }];
+  await done(client.POST(`${season}/cup/draws`, { params, body: { ties: semiFinals } }));
+  for (const match of [...semiFinals, { home: 'oak', away: 'ivy' }])
+    await done(client.POST(`${season}/results`, { params, body: { ...match, score: { home: 1, away: 0 } } }));
+  const { stages, winner } = await done(client.GET(`${season}/cup`, { params }));
+  return { rounds: stages?.map(x => x.name), winner };
+}
+
 /** A club that is there twice, under other names. */
 async function nameClubs(client: League) {
   const season = '/v1/leagues/{league}/seasons/{season}';
@@ -749,5 +768,6 @@ export async function useLeague(
   await agreeOnTransfer(client);
   await decideSeason(client);
   const rethought = await rethinkSeason(client);
-  return { ...told, rethought, clubs: await nameClubs(client), town: await runDivisions(client) };
+  const clubs = await nameClubs(client);
+  return { ...told, rethought, clubs, town: await runDivisions(client), cup: await runCup(client) };
 }

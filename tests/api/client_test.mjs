@@ -135,6 +135,10 @@ test('the program takes a league of two divisions to its second season', () => {
   });
 });
 
+test('the program plays a cup', () => {
+  assert.deepEqual(told.cup, { rounds: ['Last four', 'Final'], winner: 'oak' });
+});
+
 test('a calendar subscribes with a link until that is revoked', () => {
   const subscribed = { matches: 12, links: ['Parents'], before: 200, after: 401 };
   assert.deepEqual(told.subscribed, subscribed);

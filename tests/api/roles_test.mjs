@@ -34,6 +34,12 @@ const rights = rowsOf(`
   club.remove          pyramid  -        -         -        all
   club.update          pyramid  -        -         -        all
   crest.get            all      all      all       all      all
+  cup.canceldraw       pyramid  -        -         -        all
+  cup.create           pyramid  -        -         -        all
+  cup.draw             pyramid  -        -         -        all
+  cup.get              all      all      all       all      all
+  cup.update           pyramid  -        -         -        all
+  cup.updateround      pyramid  -        -         -        all
   decision.undo        pyramid  -        -         -        all
   desk.get             pyramid  teams    -         -        all
   desk.update          pyramid  -        -         -        all
@@ -308,6 +314,10 @@ function bodyOf(name, scope, n) {
       calendar: { start: '2022-08-06', end: '2023-05-28', days: [{ weekday: 6 }] }
     },
     'club.create': { club: `club-${n}`, name: `Club ${n}` },
+    'cup.create': { league_name: 'A Cup', teams: fixtureList(['c1', 'c2', 'c3', 'c4']).teams },
+    'cup.draw': {},
+    'cup.update': { format: { third_place: n % 2 === 0 } },
+    'cup.updateround': { round: { name: `Round ${n}` } },
     'club.update': { name: `Club ${n}` },
     'fixtures.change': { matches: [{ number: 1, time: `15:${10 + (n % 50)}` }] },
     'ground.create': { name: `Ground ${n}` },
@@ -415,6 +425,8 @@ async function send(operation, scope, token) {
     ...scope,
     account: isOfSomeone ? scope.someone : scope.account,
     ...(operation.name === 'league.reserve' && { league: `${scope.pyramid}.9` }),
+    ...(operation.name.startsWith('cup.') && { league: `${scope.pyramid}.101` }),
+    stage: 1,
     season: isNewSeason ? '2029-30' : scope.season,
     token: callers.find(x => x.account === scope.account)?.spare ?? '0'.repeat(32),
     shirt_number: operation.name === 'player.delete' ? 9 : 7,
@@ -634,6 +646,13 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
   // A result is corrected and taken back after it was recorded, nothing is decided about a season
   // that is over, and a new password makes the tokens void.
   const last = [
+    'cup.create',
+    'cup.update',
+    'cup.updateround',
+    'cup.draw',
+    'cup.get',
+    'cup.forecast',
+    'cup.canceldraw',
     'lineup.report',
     'match.report',
     'player.approve',

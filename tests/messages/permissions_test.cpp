@@ -237,6 +237,13 @@ const std::vector<expected_row> table{
   {"sponsor.adopt", {}},
   {"team.carried", {league, nobody, nobody, nobody}},
   {"info.clubteams", {}},
+  {"cup.create", {league, nobody, nobody, nobody}},
+  {"cup.get", {any, any, any, any}},
+  {"cup.draw", {league, nobody, nobody, nobody}},
+  {"cup.canceldraw", {league, nobody, nobody, nobody}},
+  {"cup.update", {league, nobody, nobody, nobody}},
+  {"cup.updateround", {league, nobody, nobody, nobody}},
+  {"cup.updatetables", {}},
   {"season.restore", {league, nobody, nobody, nobody}},
   {"fairplay.update", {}},
 };
