@@ -42,6 +42,8 @@ json to_json(const pyramid_audit& x) {
            {"problems", x.problems}};
   for (auto& [currency, money] : x.money)
     out["money"][currency] = to_json(money);
+  if (!x.cups.empty())
+    out["cups"] = x.cups;
   return out;
 }
 
@@ -49,6 +51,8 @@ void print_text(const pyramid_audit& x) {
   std::cout << x.pyramid << '\n';
   for (auto& [league, teams] : x.leagues)
     std::cout << "  " << league << ": " << counted(teams, "team") << '\n';
+  for (const auto& [cup, teams] : x.cups)
+    std::cout << "  " << cup << ": a cup of " << counted(teams, "team") << '\n';
   std::cout << "  players: " << x.players_in_squads << " in squads, " << x.players_in_transfer
             << " being transferred\n";
   for (auto& [currency, money] : x.money)

@@ -15,6 +15,7 @@
 #include "messages/values.hpp"
 #include "nodes/records/stored_flows.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "server/history/cup_audit.hpp"
 
 #include <fmt/format.h>
 
@@ -47,6 +48,8 @@ struct stored_pyramid {
   PyramidState pyramid;
   /// The season that each league plays, or played last.
   std::vector<FixtureManagerState> seasons;
+  /// The cups that the team manager knows.
+  std::vector<FixtureManagerState> cups;
   /// Messages on their way, and dead letters.
   const std::vector<open_step>* open = nullptr;
 
@@ -109,6 +112,11 @@ load_result load_seasons(const audit_source& from, stored_pyramid& out) {
   for (auto& [league, season] : seasons)
     if (auto loaded
         = load(from, "fixture-manager/" + league + '/' + season, out.seasons.emplace_back());
+        !loaded)
+      return loaded;
+  for (const auto& cup : out.index.cups())
+    if (auto loaded = load(from, "fixture-manager/" + cup.league() + '/' + cup.season(),
+                           out.cups.emplace_back());
         !loaded)
       return loaded;
   return {};
@@ -213,6 +221,21 @@ void audit_seasons(const stored_pyramid& x, pyramid_audit& out) {
                                + season.season() + ": " + at->second + " and " + season.league()
                                + '.');
     }
+}
+
+void audit_cups(const stored_pyramid& x, pyramid_audit& out) {
+  const auto is_behind = std::ranges::count(*x.open, "team-manager/" + x.key, &open_step::to) > 0;
+  for (const auto& cup : x.cups) {
+    // It was removed, and the team manager has still to hear of that.
+    if (!cup.has_cup())
+      continue;
+    out.cups[cup.league() + '/' + cup.season()] = static_cast<uint32_t>(cup.teams_size());
+    std::ranges::move(cup_problems(cup), std::back_inserter(out.problems));
+    for (const auto& team : cup.teams())
+      if (!is_behind && std::ranges::count(x.index.teams(), team.team(), &TeamEntry::team) == 0)
+        out.problems.push_back(fmt::format("Team {} of cup {} is unknown to the team manager.",
+                                           team.team(), cup.league()));
+  }
 }
 
 // -- players --------------------------------------------------------------------------------------
@@ -459,6 +482,7 @@ tl::expected<std::vector<pyramid_audit>, std::string> audit_states(
     audit_teams(*stored, out);
     audit_tiers(*stored, out);
     audit_seasons(*stored, out);
+    audit_cups(*stored, out);
     audit_players(*stored, out);
     audit_money(*stored, out);
     add_partners(stored->pyramid.league(), partners);

@@ -49,6 +49,8 @@ struct pyramid_audit {
   std::string pyramid;
   /// Teams by league.
   std::map<std::string, uint32_t> leagues;
+  /// Teams by cup and season, as "en.101/2022-23".
+  std::map<std::string, uint32_t> cups;
   /// Players in squads, and players who were let go for a transfer that has not ended.
   uint64_t players_in_squads = 0;
   uint64_t players_in_transfer = 0;
@@ -60,7 +62,8 @@ struct pyramid_audit {
 
 /// Checks every pyramid of a store: each team in one league, the same for all who know it; each
 /// player in one squad or in a named state of a transfer; each ledger equal to its balance, and no
-/// money lost or made. What a message that is on its way will change is not held against anyone.
+/// money lost or made; each cup's teams known, and its matches as its bracket needs them.
+/// What a message that is on its way will change is not held against anyone.
 /// Fails with one sentence when the store cannot be read.
 tl::expected<std::vector<pyramid_audit>, std::string> audit_store(const storage::store& from);
 
