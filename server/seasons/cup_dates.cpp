@@ -23,36 +23,54 @@ std::vector<std::string> dates_of_round(const FixtureList& cup, size_t round) {
 
 using dates_by_team = std::map<std::string, std::set<std::string>>;
 
-void add_possible_dates(const actors::cup_model& model, const cups::slot& place,
-                        std::span<const std::string> dates, dates_by_team& out) {
-  const auto add = [&](cups::team team) {
-    if (team != cups::no_team && !cups::has_withdrawn(model.state, team))
-      out[model.key_of(team)].insert(dates.begin(), dates.end());
-  };
-  add(place.who);
-  std::ranges::for_each(place.candidates, add);
-}
+/// Goes through a cup's rounds in order.
+class possible_date_finder {
+public:
+  explicit possible_date_finder(const actors::cup_model& model) : model_{model} {}
 
-void add_round(const actors::cup_model& model, const cups::cup_round& round,
-               std::span<const std::string> dates, dates_by_team& out) {
-  if (!round.is_drawn)
+  void add_round(const cups::cup_round& round, std::span<const std::string> dates) {
+    std::set<cups::team> all;
     for (const auto& place : round.slots)
-      add_possible_dates(model, place, dates, out);
-  for (const auto& tie : round.ties) {
-    if (tie.is_decided())
-      continue;
-    const auto existing = std::ranges::count_if(
-      tie.matches, [](const cups::needed_match& x) { return x.found.has_value(); });
-    const auto later = dates.subspan(std::min(static_cast<size_t>(existing), dates.size()));
-    for (const auto side : {tie.home, tie.away})
-      add_possible_dates(model, round.slots[side], later, out);
+      all.merge(teams_of(place));
+    if (!round.is_drawn)
+      add(all, dates);
+    in_round_.push_back(std::move(all));
+    for (const auto& tie : round.ties) {
+      if (tie.is_decided())
+        continue;
+      const auto existing = std::ranges::count_if(
+        tie.matches, [](const cups::needed_match& x) { return x.found.has_value(); });
+      const auto later = dates.subspan(std::min(static_cast<size_t>(existing), dates.size()));
+      for (const auto side : {tie.home, tie.away})
+        add(teams_of(round.slots[side]), later);
+    }
+    for (const auto& group : round.groups)
+      if (!group.is_complete)
+        for (const auto member : group.slots)
+          add(teams_of(round.slots[member]), dates.first(group.table.empty() ? dates.size() : 0));
   }
-  for (const auto& group : round.groups)
-    if (!group.is_complete)
-      for (const auto member : group.slots)
-        add_possible_dates(model, round.slots[member],
-                           dates.first(group.table.empty() ? dates.size() : 0), out);
-}
+
+  dates_by_team take() && { return std::move(found_); }
+
+private:
+  /// A place lists no candidates that depend on a round which has not been drawn.
+  std::set<cups::team> teams_of(const cups::slot& place) const {
+    if (!place.is_known && place.candidates.empty() && place.from_round < in_round_.size())
+      return in_round_[place.from_round];
+    return {place.candidates.begin(), place.candidates.end()};
+  }
+
+  void add(const std::set<cups::team>& teams, std::span<const std::string> dates) {
+    for (const auto team : teams)
+      if (!cups::has_withdrawn(model_.state, team))
+        found_[model_.key_of(team)].insert(dates.begin(), dates.end());
+  }
+
+  const actors::cup_model& model_;
+  /// The teams that can still play in each round so far.
+  std::vector<std::set<cups::team>> in_round_;
+  dates_by_team found_;
+};
 
 void keep_earlier(std::string& earliest, const std::string& date) {
   if (!date.empty() && (earliest.empty() || date < earliest))
@@ -85,10 +103,10 @@ std::vector<DateRange> reserved_cup_dates(const LeagueSeason& season) {
 
 dates_by_team possible_match_dates(const FixtureList& cup) {
   const auto model = actors::model_of_cup(actors::parts_of_cup(cup));
-  dates_by_team out;
+  possible_date_finder finder{model};
   for (size_t round = 0; round < model.bracket.rounds.size(); ++round)
-    add_round(model, model.bracket.rounds[round], dates_of_round(cup, round), out);
-  return out;
+    finder.add_round(model.bracket.rounds[round], dates_of_round(cup, round));
+  return std::move(finder).take();
 }
 
 cup_match_window window_of(const FixtureList& cup, const Fixture& match) {
