@@ -529,10 +529,14 @@ async function runCup(client: League) {
   await done(client.DELETE(`${season}/cup/draws/{stage}`, { params }));
   const semiFinals = [{ home: 'oak', away: 'yew' }, { home: 'ivy', away: 'fig' }];
   await done(client.POST(`${season}/cup/draws`, { params, body: { ties: semiFinals } }));
+  const forecast = await eventually(
+    async () => (await client.GET(`${season}/cup/forecast`, { params })).data,
+    "the cup's forecast"
+  );
   for (const match of [...semiFinals, { home: 'oak', away: 'ivy' }])
     await done(client.POST(`${season}/results`, { params, body: { ...match, score: { home: 1, away: 0 } } }));
   const { stages, winner } = await done(client.GET(`${season}/cup`, { params }));
-  return { rounds: stages?.map(x => x.name), winner };
+  return { rounds: stages?.map(x => x.name), forecast: forecast.teams?.length, winner };
 }
 
 /** A club that is there twice, under other names. */

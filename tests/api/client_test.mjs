@@ -136,7 +136,7 @@ test('the program takes a league of two divisions to its second season', () => {
 });
 
 test('the program plays a cup', () => {
-  assert.deepEqual(told.cup, { rounds: ['Last four', 'Final'], winner: 'oak' });
+  assert.deepEqual(told.cup, { rounds: ['Last four', 'Final'], forecast: 4, winner: 'oak' });
 });
 
 test('a calendar subscribes with a link until that is revoked', () => {

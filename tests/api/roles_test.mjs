@@ -37,6 +37,7 @@ const rights = rowsOf(`
   cup.canceldraw       pyramid  -        -         -        all
   cup.create           pyramid  -        -         -        all
   cup.draw             pyramid  -        -         -        all
+  cup.forecast         all      all      all       all      all
   cup.get              all      all      all       all      all
   cup.update           pyramid  -        -         -        all
   cup.updateround      pyramid  -        -         -        all

@@ -239,6 +239,7 @@ const std::vector<expected_row> table{
   {"info.clubteams", {}},
   {"cup.create", {league, nobody, nobody, nobody}},
   {"cup.get", {any, any, any, any}},
+  {"cup.forecast", {any, any, any, any}},
   {"cup.draw", {league, nobody, nobody, nobody}},
   {"cup.canceldraw", {league, nobody, nobody, nobody}},
   {"cup.update", {league, nobody, nobody, nobody}},
