@@ -127,7 +127,7 @@ test('the shell creates, draws and shows a cup', async () => {
   const preview = await shell('cup draw vale.101 --preview');
   assert.match(preview, /Warning: \w+ have 2 matches/);
   const drawn = await shell(`cup draw vale.101 --seed ${/--seed (\d+)/.exec(preview)[1]}`);
-  const rows = text => text.split('\n').filter(x => x.includes(sunday(0)) || x.includes(' bye'));
+  const rows = text => text.split('\n').filter(x => x.includes(sunday(0)) || x.endsWith(' bye'));
   assert.deepEqual(rows(drawn), rows(preview));
   await shell(`send cup.canceldraw league=vale.101 season=${year} stage=1`);
   assert.match(await shell('cup draw vale.101 --ties ash-bay'), /^FAILED .*HOME:AWAY/);
