@@ -1,3 +1,6 @@
 touchline_tests(cup_rule_tests
   TESTS bracket_test cup_test tie_test
   LINKS touchline_installed_league)
+touchline_node_test(cup_public_page_test cups/public_pages_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)
