@@ -321,7 +321,7 @@ const hadWaiting = (() => {
 /** The pages of administrators, by the name in the address; admin/pages.js has them. */
 const adminPages = [
   ...['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
-  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend']
+  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups']
 ];
 const roomNames = [...adminPages, 'club', 'referee', 'do'];
 const isOfOffice = where =>

@@ -5,7 +5,7 @@ import { pyramidOf } from './league_data.js';
 import { go, to } from './route.js';
 
 /** Admin pages that show all divisions at once, so that only the league is chosen. */
-const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'calendar', 'rollover'];
+const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'calendar', 'rollover', 'cups'];
 
 /**
  * The entries of /v1/leagues as divisions. One that was a separate league also has the seasons that

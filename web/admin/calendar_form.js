@@ -30,11 +30,11 @@ function divisionDays(calendar, { league, name }, usual, change) {
   );
 }
 
-function breaksTitle(closed) {
+function rangesTitle(title, ranges) {
   const dates = x => [x.start, x.end].filter(Boolean).map(dayOfSeason).join(' – ');
-  const shown = closed.filter(x => x.start).map(dates);
-  if (shown.length > 2) return `${texts.breaks} (${shown.length})`;
-  return shown.length ? `${texts.breaks}: ${shown.join('; ')}` : texts.breaks;
+  const shown = ranges.filter(x => x.start).map(dates);
+  if (shown.length > 2) return `${title} (${shown.length})`;
+  return shown.length ? `${title}: ${shown.join('; ')}` : title;
 }
 
 /**
@@ -68,13 +68,23 @@ export function calendarFields({ calendar, change, teams, divisions }) {
       change: days => change({ days })
     }),
     folded(
-      breaksTitle(calendar.closed),
+      rangesTitle(texts.breaks, calendar.closed),
       dateRanges({
         name: 'break',
         ranges: calendar.closed,
         add: texts.addBreak,
         hasReason: true,
         change: closed => change({ closed })
+      })
+    ),
+    folded(
+      rangesTitle(texts.cupDates, calendar.cup_dates ?? []),
+      p({ class: 'quiet' }, texts.cupDatesHelp),
+      dateRanges({
+        name: 'cup-date',
+        ranges: calendar.cup_dates ?? [],
+        add: texts.addCupDate,
+        change: cup_dates => change({ cup_dates })
       })
     ),
     folded(

@@ -5,6 +5,7 @@ import { sendAndWarn } from '../office/last_change.js';
 import { aboutOf, move } from '../office/matches.js';
 import { latest } from '../office/outbox.js';
 import { usualTime } from '../office/weeks.js';
+import { Displaced } from './displaced.js';
 import { action, checkField, Form, pair, problem, textField } from './forms.js';
 import { grouped, homeGroundOf } from './league_matches.js';
 import { changedMatches, Preview, previewOf, sendChange } from './preview.js';
@@ -43,10 +44,11 @@ export class ChangeForm extends Component {
       date: isOne ? match.date : '',
       time: (isOne && match.time) || usual,
       venue: this.firstVenue,
-      withReturn: true,
+      withReturn: chosen.some(x => !x.division.isCup),
       reason: kind === 'move' && isOne && match.state !== 'SCHEDULED' ? (match.reason ?? '') : ''
     };
     this.preview = new Preview(() => this.setState({}));
+    this.displaced = new Displaced(() => this.setState({}));
   }
 
   /** @returns {any} What happens to each match, as fields of a MatchChange. */
@@ -63,30 +65,48 @@ export class ChangeForm extends Component {
     };
   }
 
+  /** The DivisionChanges of the chosen matches. */
+  ownChanges() {
+    const fields = this.fields();
+    return grouped(this.props.chosen, x => x.division.where.league).map(([league, all]) => ({
+      league,
+      matches: all.map(({ match }) => ({ number: match.number, revision: match.revision, ...fields }))
+    }));
+  }
+
+  /** Asks which league matches give way, if a cup match gets a new date. */
+  followDisplaced() {
+    const { where, kind, chosen } = this.props;
+    const movesCupMatch = kind === 'move' && chosen.some(x => x.division.isCup);
+    this.displaced.follow(where, movesCupMatch && this.hasPreview ? { changes: this.ownChanges() } : null);
+  }
+
   /** The schedule.change; previews leave out the reason, so that typing it asks nothing. */
   change(reason = '') {
-    const { chosen, closedDate } = this.props;
-    const fields = this.fields();
+    const { closedDate } = this.props;
     return {
-      divisions: grouped(chosen, x => x.division.where.league).map(([league, all]) => ({
-        league,
-        matches: all.map(({ match }) => ({ number: match.number, revision: match.revision, ...fields }))
-      })),
+      divisions: this.displaced.change?.divisions ?? this.ownChanges(),
       close: closedDate ? [{ start: closedDate, reason }] : [],
       reason
     };
   }
 
   /** A match with a result has no preview, and neither has a date that is still being typed. */
+  get hasPreview() {
+    const { kind, chosen } = this.props;
+    return kind !== 'move' || (this.state.date >= '1000' && !chosen[0].match.score);
+  }
+
   question() {
-    const { where, kind, chosen } = this.props;
-    const isReady = kind !== 'move' || (this.state.date >= '1000' && !chosen[0].match.score);
-    return isReady ? previewOf(where, this.change()) : null;
+    const isReady = this.hasPreview && !this.displaced.isSearching;
+    return isReady ? previewOf(this.props.where, this.change()) : null;
   }
 
   async save() {
     const { where, kind, chosen } = this.props;
     const { preview } = this;
+    this.followDisplaced();
+    if (await this.displaced.isNews()) return null;
     if (preview.outcome?.ok === false) preview.forget();
     preview.follow(this.question());
     const wasShown = preview.outcome !== null;
@@ -141,13 +161,15 @@ export class ChangeForm extends Component {
   previewed() {
     const { season, kind, chosen } = this.props;
     const { outcome } = this.preview;
-    if (!outcome) return this.question() && p({ class: 'quiet' }, texts.change.checking);
+    if (!outcome) return this.hasPreview && p({ class: 'quiet' }, texts.change.checking);
     if (!outcome.ok) return problem(outcome.body.detail);
     const { matches, warnings } = outcome.body;
     const takesSlot = kind === 'move' || kind === 'reverse';
     return div(
       { class: 'preview' },
-      (chosen.length > 1 || kind === 'reverse') && changedMatches(season, matches),
+      (chosen.length > 1 || kind === 'reverse') &&
+        changedMatches(season, matches.filter(x => !this.displaced.change || this.displaced.isCause(x))),
+      this.displaced.view(season),
       el(Warnings, { clashes: warnings }),
       takesSlot && !warnings.length && p({ class: 'quiet', role: 'status' }, texts.change.noClashes)
     );
@@ -156,7 +178,10 @@ export class ChangeForm extends Component {
   render({ kind, chosen, closedDate, close }, { withReturn, reason }) {
     // The server does not know the revision of an entry that is still on its way.
     const isBehind = chosen.some(x => latest(aboutOf(x.division.where, x.match))?.state === 'waiting');
-    if (!isBehind) this.preview.follow(this.question());
+    if (!isBehind) {
+      this.followDisplaced();
+      this.preview.follow(this.question());
+    }
     const { matches = chosen, warnings = [] } = this.preview.outcome?.body ?? {};
     return div(
       { class: 'change-form' },
@@ -173,6 +198,7 @@ export class ChangeForm extends Component {
         kind === 'move' && this.moveFields(),
         kind === 'void' && p({}, texts.change.voidHelp),
         kind === 'reverse' &&
+          chosen.some(x => !x.division.isCup) &&
           checkField({
             label: texts.change.withReturn,
             name: 'with-return',

@@ -4,6 +4,7 @@ import {
   classes,
   Component,
   div,
+  el,
   form,
   input,
   label,
@@ -13,6 +14,7 @@ import {
   span,
   textarea
 } from '../components/elements.js';
+import { Consequences } from '../office/consequences.js';
 import { mayDiscard, unsaved } from '../office/unsaved.js';
 import { texts } from './texts/shared.js';
 
@@ -115,7 +117,7 @@ const isChoice = event => event.target.matches('select, [type=checkbox], [type=r
 
 /**
  * A form with its buttons. It is disabled while it saves, shows a refusal, and asks before edits
- * are lost. Its children are the fields. Properties:
+ * are lost or later cup matches are cancelled. Its children are the fields. Properties:
  * - `save()` gives the outcome of `send` or `ask` (office/outbox.js), or nothing to do nothing.
  * - `done(body)`, optional, gets the answer after a success.
  * - `submit`, optional, is the text of the main button.
@@ -125,25 +127,30 @@ const isChoice = event => event.target.matches('select, [type=checkbox], [type=r
 export class Form extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { isBusy: false, isEdited: Boolean(properties.isUnsaved), refused: '' };
+    this.state = { isBusy: false, isEdited: Boolean(properties.isUnsaved), refused: '', confirm: null };
   }
 
-  async submit(event) {
-    event.preventDefault();
+  /**
+   * @param {HTMLFormElement} whole
+   * @param {() => any} save
+   */
+  async submit(whole, save) {
     if (this.state.isBusy) return;
-    const whole = event.currentTarget;
-    this.setState({ isBusy: true, refused: '' });
-    const outcome = await this.props.save();
+    this.setState({ isBusy: true, refused: '', confirm: null });
+    const outcome = await save();
+    const confirm = outcome?.confirm && (() => this.submit(whole, outcome.confirm));
     const refused = outcome && !outcome.ok ? (outcome.body?.detail ?? texts.failed) : '';
-    this.setState({ isBusy: false, refused, ...(outcome?.ok ? { isEdited: false } : {}) });
+    this.setState({ isBusy: false, refused, confirm, ...(outcome?.ok ? { isEdited: false } : {}) });
     if (!outcome?.ok) return;
     // `done` may leave the page before the form is drawn again.
     whole.dataset.unsaved = 'no';
     this.props.done?.(outcome.body);
   }
 
-  render({ children, submit = texts.save, cancel }, { isBusy, isEdited, refused }) {
-    const edit = () => this.setState({ isEdited: true });
+  render({ children, submit = texts.save, cancel }, { isBusy, isEdited, refused, confirm }) {
+    // A confirmation would send what the form held before this edit.
+    const unconfirmed = confirm ? { refused: '', confirm: null } : {};
+    const edit = () => this.setState({ isEdited: true, ...unconfirmed });
     const leave = event => {
       const isKept = isEdited && !mayDiscard(event.currentTarget.form.parentNode);
       if (!isKept) cancel();
@@ -155,18 +162,23 @@ export class Form extends Component {
         // Drawing between a box's or a list's `input` and `change` events would reset it.
         onInput: event => isChoice(event) || edit(),
         onChange: event => isChoice(event) && edit(),
-        onSubmit: event => this.submit(event)
+        onSubmit: event => {
+          event.preventDefault();
+          this.submit(event.currentTarget, this.props.save);
+        }
       },
       children,
-      problem(refused),
-      div(
-        { class: 'form-buttons' },
-        button(
-          { type: 'submit', class: 'button main', disabled: isBusy },
-          isBusy ? texts.saving : submit
-        ),
-        cancel && action(texts.cancel, leave)
-      )
+      !confirm && problem(refused),
+      confirm
+        ? el(Consequences, { sentence: refused, confirm, cancel: () => this.setState(unconfirmed) })
+        : div(
+            { class: 'form-buttons' },
+            button(
+              { type: 'submit', class: 'button main', disabled: isBusy },
+              isBusy ? texts.saving : submit
+            ),
+            cancel && action(texts.cancel, leave)
+          )
     );
   }
 }

@@ -15,6 +15,7 @@ import {
 } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
 import { phraseText } from '../components/phrases.js';
+import { Consequences } from '../office/consequences.js';
 import { send } from '../office/outbox.js';
 import { action, problem } from './forms.js';
 import { seasonPath } from './league_season.js';
@@ -50,28 +51,31 @@ function detailsOf(entry) {
 
 /** Properties: `entry`, a HistoryEntry; `context`, texts that stand below its sentence. */
 export class HistoryEntry extends Component {
-  async undo() {
+  undo() {
     const { entry } = this.props;
     const { undo } = entry;
     if (undo.confirmation && !confirm(phraseText(undo.confirmation_phrase, undo.confirmation))) return;
-    this.setState({ isBusy: true, refused: '' });
-    const outcome = await send({
-      method: undo.method,
-      path: undo.path,
-      body: undo.body ? JSON.parse(undo.body) : undefined,
-      label: texts.undoOf(sentenceOf(entry))
-    });
+    const body = undo.body ? JSON.parse(undo.body) : undefined;
+    this.showOutcome(send({ method: undo.method, path: undo.path, body, label: texts.undoOf(sentenceOf(entry)) }));
+  }
+
+  /** @param {Promise<import('../office/outbox.js').Outcome>} answer */
+  async showOutcome(answer) {
+    const { undo } = this.props.entry;
+    this.setState({ isBusy: true, refused: '', resend: null });
+    const outcome = await answer;
     this.setState({
       isBusy: false,
       // The button stays disabled until the server's list no longer has this command.
       sent: outcome.ok ? undo : null,
       refused: outcome.ok ? '' : outcome.body.detail,
+      resend: outcome.confirm,
       warnings: outcome.body.warnings,
       notes: outcome.body.notes?.map((x, i) => phraseText(outcome.body.notes_phrases?.[i], x))
     });
   }
 
-  render({ entry, context }, { isBusy, sent, refused, warnings, notes = [] }) {
+  render({ entry, context }, { isBusy, sent, refused, resend, warnings, notes = [] }) {
     const isUndone = entry.state === 'UNDONE';
     const obstacle =
       !entry.undoes && (phraseText(entry.obstacle_phrase, entry.obstacle) || texts.obstacles[entry.state]);
@@ -85,13 +89,19 @@ export class HistoryEntry extends Component {
         p({ class: 'quiet' }, [...context, entry.undoes && texts.undoing].filter(Boolean).join(' · ')),
         obstacle && p({ class: 'quiet' }, obstacle),
         ...notes.map(x => p({ role: 'status' }, x)),
-        problem(refused)
+        !resend && problem(refused)
       ),
       isUndone && span({ class: 'tag' }, texts.undone),
       entry.undo &&
         action(texts.undo, () => this.undo(), 'small', {
           disabled: isBusy || sent === entry.undo,
           'aria-label': texts.undoOf(sentenceOf(entry))
+        }),
+      resend &&
+        el(Consequences, {
+          sentence: refused,
+          confirm: () => this.showOutcome(resend()),
+          cancel: () => this.setState({ refused: '', resend: null })
         }),
       el(Warnings, { clashes: warnings })
     );

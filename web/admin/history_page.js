@@ -9,6 +9,7 @@ import { HistoryEntry, readHistory } from './history_entry.js';
 import { grouped } from './league_matches.js';
 import { readLeagueSeason } from './league_season.js';
 import { texts } from './texts/history.js';
+import { texts as shared } from './texts/shared.js';
 
 /** The first `count` pages, as far as they have arrived. */
 function readPages(where, league, count) {
@@ -18,7 +19,7 @@ function readPages(where, league, count) {
   return pages;
 }
 
-/** @param {Map<string, string>} names Of the divisions, by key. */
+/** @param {Map<string, string>} names Of the competitions, by key. */
 function days(entries, names) {
   const row = entry =>
     el(HistoryEntry, {
@@ -55,7 +56,8 @@ export class HistoryPage extends Component {
 
   render({ where }, { league = '' }) {
     const season = readLeagueSeason(where);
-    const names = new Map((season.data?.league.divisions ?? []).map(x => [x.league, x.name]));
+    const { divisions = [], cups = [] } = season.data?.league ?? {};
+    const names = new Map([...divisions, ...cups].map(x => [x.league, x.name]));
     return div(
       { class: 'middle' },
       heading(texts.title),
@@ -63,7 +65,7 @@ export class HistoryPage extends Component {
         div(
           { class: 'history-filter' },
           selectField({
-            label: texts.division,
+            label: cups.length ? shared.competition : texts.division,
             name: 'division',
             value: league,
             options: [['', texts.allDivisions], ...names],

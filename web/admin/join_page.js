@@ -60,7 +60,7 @@ const namesOf = divisions => divisions.map(x => x.name || x.league).join(', ');
 const candidatesIn = (entries, own) =>
   [...new Set(entries.map(x => x.pyramid))]
     .filter(pyramid => pyramid !== own)
-    .map(pyramid => ({ pyramid, divisions: entries.filter(x => x.pyramid === pyramid) }));
+    .map(pyramid => ({ pyramid, divisions: entries.filter(x => x.pyramid === pyramid && !x.cup) }));
 
 /** Signs in as the other league's administrator, beside the present account. Gives an outcome. */
 async function findCandidate(account, password, own) {

@@ -1,13 +1,13 @@
-// The matches of all of a league's divisions, and how the admin pages describe them.
+// The matches of all of a league's competitions, and how the admin pages describe them.
 import { groundOf, venueText } from '../grounds.js';
-import { countsInTable, isByGoals, isVoid } from '../match_rules.js';
-import { expected, pairOf } from '../office/matches.js';
+import { countsInTable, isByGoals, isSuperseded, isVoid } from '../match_rules.js';
+import { expected, pairOf, stateText } from '../office/matches.js';
 import { texts as office } from '../office/texts.js';
-import { dayOfSeason, scoreText } from '../words.js';
+import { dayOfSeason, roundName, scoreText } from '../words.js';
 import { texts } from './texts/matches.js';
 
 /**
- * A match of one of a league's divisions.
+ * A match of one of a league's divisions or cups.
  * @typedef {object} LeagueMatch
  * @property {string} key Unique in the league.
  * @property {import('./league_season.js').DivisionView} division
@@ -23,12 +23,14 @@ export const matchKey = (league, number) => `${league}/${number}`;
  */
 export const matchesOf = divisions =>
   divisions.flatMap(division =>
-    division.fixtures.map(stored => ({
-      key: matchKey(division.where.league, stored.number),
-      division,
-      match: expected(division.where, stored),
-      stored
-    }))
+    division.fixtures
+      .filter(x => !isSuperseded(x))
+      .map(stored => ({
+        key: matchKey(division.where.league, stored.number),
+        division,
+        match: expected(division.where, stored),
+        stored
+      }))
   );
 
 /** @param {{division: any, match: any}} x */
@@ -53,10 +55,12 @@ export const clashingKeys = season =>
   new Set(season.clashes.flatMap(x => x.matches.map(y => matchKey(y.league, y.number))));
 
 /**
- * Why a match does not count in the table, such as "Decider"; empty when it does.
+ * Why a match does not count in the table, such as "Decider"; empty when it does. For a cup
+ * match, its round.
  * @param {{division: any, match: any}} x
  */
 export function kindOf({ division, match }) {
+  if (division.isCup) return roundName(match.round);
   if (isVoid(match) || countsInTable(match, division.entry.list.rules)) return '';
   return match.decider ? texts.decider : match.play_off ? texts.playOff : texts.notCounted;
 }
@@ -66,7 +70,7 @@ export function kindOf({ division, match }) {
  * @param {{division: any, match: any}} x
  */
 export function outcomeOf({ division: { names }, match }) {
-  if (!match.score) return match.state === 'SCHEDULED' ? '' : office.match.states[match.state];
+  if (!match.score) return match.state === 'SCHEDULED' ? '' : stateText(match);
   if (isByGoals(match.score)) return scoreText(match.score);
   return office.match.awarded(match.score.award, names.get(match.home), names.get(match.away));
 }

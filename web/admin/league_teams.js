@@ -18,7 +18,7 @@ import { divisionsOf, seasonPath, teamId } from './league_season.js';
 
 /** The league's newest season and a division that has it, if that is later than this season. */
 export function laterSeason(season) {
-  const later = season.divisions.flatMap(({ division }) => {
+  const later = divisionsOf(season).flatMap(({ entry: { division } }) => {
     const newest = leagueEntry(division.league)?.seasons.at(-1) ?? '';
     return newest > season.season ? [{ league: division.league, season: newest }] : [];
   });

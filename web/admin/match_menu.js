@@ -1,7 +1,8 @@
 // Everything that an administrator does to one match, on This week and on the match's page.
 import { a, button, Component, div, el, fieldset, h2, legend, p, section } from '../components/elements.js';
-import { isByGoals, isOpen, takesResult } from '../match_rules.js';
+import { isByGoals, isOpen, isUnarranged, takesResult } from '../match_rules.js';
 import { note } from '../office/audience.js';
+import { allowsVoid, isCupTie } from '../office/cup_ties.js';
 import { deskOf } from '../office/desk.js';
 import { announce, LastChange, sendAndWarn } from '../office/last_change.js';
 import { ReportForm } from '../office/match_report.js';
@@ -9,11 +10,12 @@ import { aboutOf, postpone, removeMatch, takeBack } from '../office/matches.js';
 import { drop, refusal, send } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';
 import { mayDiscard } from '../office/unsaved.js';
+import { entryConsequences } from '../office/waiting.js';
 import { go, toLeague } from '../route.js';
 import { ChangeForm } from './change_form.js';
 import { action, problem } from './forms.js';
 import { matchesOf, matchKey, titleOf } from './league_matches.js';
-import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { RefereeChoice } from './referee_choice.js';
 import { AbandonForm, ResultForm, ScorersForm, WalkoverForm } from './result_forms.js';
 import { texts } from './texts/matches.js';
@@ -115,8 +117,10 @@ export class MatchMenu extends Component {
 
   render({ item, close }) {
     const { match } = item;
-    const { where, names } = item.division;
+    const { where, names, isCup, entry } = item.division;
     const { score } = match;
+    const mayPostpone = takesResult(match) && !isUnarranged(match);
+    const mayVoid = allowsVoid(entry.list, match);
     const { verbs } = texts.change;
     const undoResult = () => sendAndWarn(takeBack(where, match, names));
     return div(
@@ -132,26 +136,26 @@ export class MatchMenu extends Component {
         words.result,
         this.opener('result', score ? words.correctResult : words.enterResult),
         score && isByGoals(score) && score.home + score.away > 0 && this.opener('scorers', words.scorers),
-        this.opener('walkover', words.walkover),
+        this.opener('walkover', score && isCupTie(match) ? words.overturn : words.walkover),
         this.opener('abandon', words.abandon),
         deskOf(where)?.rules?.cards && this.opener('report', words.report),
         score && this.choice(words.removeResult, undoResult, 'main'),
         !score && ['ABANDONED', 'VOID'].includes(match.state) && this.choice(words.reinstate, undoResult)
       ),
-      takesResult(match) &&
+      mayPostpone &&
         this.group(
           words.postponeFor,
           ...words.reasons.map(x => this.choice(x, () => send(postpone(where, match, names, x)))),
           this.opener('postpone', words.otherReason)
         ),
-      takesResult(match) && p({}, note(office.audience.chosenReason)),
+      mayPostpone && p({}, note(office.audience.chosenReason)),
       this.group(
         words.fixture,
         this.opener('move', verbs.move),
         isOpen(match) && this.opener('reverse', verbs.reverse),
-        isOpen(match) && this.opener('void', verbs.void),
-        score && this.opener('annul', verbs.void),
-        !score && this.choice(words.remove, () => this.remove(), 'main')
+        isOpen(match) && mayVoid && this.opener('void', verbs.void),
+        score && mayVoid && this.opener('annul', verbs.void),
+        !score && !isCup && this.choice(words.remove, () => this.remove(), 'main')
       ),
       el(RefereeChoice, { item }),
       close &&
@@ -171,7 +175,7 @@ export class MatchMenu extends Component {
 export function MatchAdmin({ where, number }) {
   const season = readLeagueSeason(where).data;
   const key = matchKey(where.league, number);
-  const item = season && matchesOf(divisionsOf(season)).find(x => x.key === key);
+  const item = season && matchesOf(competitionsOf(season)).find(x => x.key === key);
   if (!item) return null;
   const refused = refusal(aboutOf(where, item.match));
   const clashes = season.clashes.filter(x =>
@@ -182,7 +186,10 @@ export function MatchAdmin({ where, number }) {
       { class: 'card match-admin', key },
       h2({}, words.title),
       el(Warnings, { clashes }),
-      refused && div({}, problem(refused.sentence), action(office.dismiss, () => drop(refused), 'small')),
+      refused &&
+        (refused.needsConfirmation
+          ? entryConsequences(refused)
+          : div({}, problem(refused.sentence), action(office.dismiss, () => drop(refused), 'small'))),
       el(MatchMenu, { season, item })
     ),
     el(LastChange, { key: 'last' })

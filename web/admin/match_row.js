@@ -16,17 +16,19 @@ import {
 import { icon } from '../components/pieces.js';
 import { reasonOf } from '../match_reason.js';
 import { crest } from '../league_pieces.js';
-import { allowsShootout, hasShootout, isByGoals, takesResult } from '../match_rules.js';
+import { isByGoals, takesResult } from '../match_rules.js';
 import { accountsOf, pyramidOf } from '../office/catalogue.js';
+import { allowsExtraTime, needsShootout, offersShootout } from '../office/cup_ties.js';
 import { deskOf, saidOf } from '../office/desk.js';
 import { sendAndWarn } from '../office/last_change.js';
 import { aboutOf, expected, move, recordScore, takeBack } from '../office/matches.js';
 import { drop, latest, lost, refusal, send } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';
 import { mayDiscard, unsaved } from '../office/unsaved.js';
+import { entryConsequences } from '../office/waiting.js';
 import { isDue, today, usualTime } from '../office/weeks.js';
 import { toLeague } from '../route.js';
-import { day } from '../words.js';
+import { day, scoreNote } from '../words.js';
 import { kindOf, line, outcomeOf, refereeOf, titleOf, venueOf } from './league_matches.js';
 import { MatchMenu } from './match_menu.js';
 import { RefereeChoice, usesReferees } from './referee_choice.js';
@@ -155,10 +157,10 @@ export class MatchRow extends Component {
     return `goals-${position ? `d${position + 1}-` : ''}${this.match.number}-${side}`;
   }
 
-  /** A decider cannot end level, so its shoot-out is asked for first. */
+  /** A decider or a cup tie cannot end level, so its shoot-out is asked for first. */
   record(score) {
     const { match, division } = this;
-    if (match.decider && score.home === score.away)
+    if (needsShootout(division.entry.list, match, score))
       this.setState({ menu: { part: 'result', typed: score } });
     else send(recordScore(division.where, match, division.names, score));
   }
@@ -235,6 +237,7 @@ export class MatchRow extends Component {
   }
 
   refused(entry) {
+    if (entry.needsConfirmation) return entryConsequences(entry);
     const typed = goalsOf(entry.shown?.score);
     const recorded = goalsOf(this.props.item.stored.score);
     const isRace = typed && recorded && entry.code !== 'invalid-argument';
@@ -262,10 +265,12 @@ export class MatchRow extends Component {
     if (this.typing.isHalf && !this.typing.isLong)
       return span({ class: 'entry-half' }, words.oneSide);
     const goals = goalsOf(match.score);
-    if (goals && !hasShootout(goals))
-      return goals.home === goals.away && allowsShootout(match, entry.list.rules)
-        ? linkButton(words.addShootout, () => this.setState({ menu: { part: 'result' } }))
-        : span({ class: 'entry-done' }, unseen(words.saved));
+    if (goals && !scoreNote(goals)) {
+      const openResult = () => this.setState({ menu: { part: 'result' } });
+      if (offersShootout(entry.list, match, goals)) return linkButton(words.addShootout, openResult);
+      if (allowsExtraTime(entry.list, match)) return linkButton(words.addExtraTime, openResult);
+      return span({ class: 'entry-done' }, unseen(words.saved));
+    }
     const outcome = outcomeOf({ division, match });
     const date = match.state === 'POSTPONED' && match.postponed_from;
     const restore = () =>

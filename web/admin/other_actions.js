@@ -1,4 +1,4 @@
-// For the Settings page: a division's rare actions as generated forms, its downloads and imports.
+// For the Settings page: a competition's rare actions as generated forms, its downloads and imports.
 import { a, button, Component, div, el, h2, li, p, section, span, ul } from '../components/elements.js';
 import { headers } from '../components/account.js';
 import { CalendarLink } from '../office/calendar_link.js';
@@ -8,12 +8,13 @@ import { texts as office } from '../office/texts.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { leaguePath, toLeague } from '../route.js';
 import { problem, selectField } from './forms.js';
-import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { texts } from './texts/matches.js';
+import { texts as shared } from './texts/shared.js';
 
 /** Messages that have a designed form, or that only clubs, referees and programs send. */
 const elsewhere =
-  /^(?:result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|restore|update)|team\.(?:create|fine|withdraw))$/u;
+  /^(?:cup|result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|restore|update)|team\.(?:create|fine|withdraw))$/u;
 
 /** The order of the known actions; others come first. Removing a season is last. */
 const order = ['desk.update', 'league.update', 'team.merge', 'season.close', 'season.reopen', 'season.remove'];
@@ -24,8 +25,12 @@ const isOfDivision = x =>
   x.inPath.includes('league') &&
   x.inPath.every(y => y === 'league' || y === 'season');
 
-const actionsOf = ({ where, entry }) =>
+/** A cup refuses these, or its own page has them. */
+const ofDivisionsOnly = ['team.merge', 'season.close', 'season.reopen', 'season.remove'];
+
+const actionsOf = ({ where, entry, isCup }) =>
   [...catalogue().values()]
+    .filter(x => !isCup || !ofDivisionsOnly.includes(x.name))
     .filter(x => x.name !== (entry.list?.complete ? 'season.close' : 'season.reopen'))
     .filter(x => !elsewhere.test(x.name) && may(x.name, where))
     .filter(x => isOfDivision(x) || order.includes(x.name))
@@ -55,7 +60,7 @@ export class OtherActions extends Component {
 
   render(properties, { league, failed }) {
     const season = readLeagueSeason(properties.where).data;
-    const divisions = season ? divisionsOf(season) : [];
+    const divisions = season ? competitionsOf(season) : [];
     const division = divisions.find(x => x.where.league === league) ?? divisions[0];
     if (!division) return null;
     const { where } = division;
@@ -66,7 +71,7 @@ export class OtherActions extends Component {
         h2({}, texts.other.title),
         divisions.length > 1 &&
           selectField({
-            label: texts.division,
+            label: divisions.some(x => x.isCup) ? shared.competition : texts.division,
             name: 'actions-division',
             value: where.league,
             options: divisions.map(x => [x.where.league, x.name]),

@@ -3,6 +3,7 @@ import { el } from '../components/elements.js';
 import { SignedInPage } from '../office/signed_in_page.js';
 import { SitePage } from '../office/site_page.js';
 import { CalendarPage } from './calendar_page.js';
+import { CupsPage } from './cups_page.js';
 import { DisciplinePage } from './discipline_page.js';
 import { HistoryPage } from './history_page.js';
 import { JoinPage } from './join_page.js';
@@ -24,6 +25,7 @@ const pages = {
   weekend: WeekPage,
   schedule: SchedulePage,
   teams: TeamsPage,
+  cups: CupsPage,
   people: PeoplePage,
   discipline: DisciplinePage,
   money: MoneyPage,

@@ -5,7 +5,7 @@ import { announce } from '../office/last_change.js';
 import { ask, send } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';
 import { line, outcomeOf, titleOf, venueOf, whenOf } from './league_matches.js';
-import { divisionsOf, seasonPath } from './league_season.js';
+import { competitionsOf, seasonPath } from './league_season.js';
 import { texts } from './texts/matches.js';
 
 /** The answer to a component's newest question that changes nothing on the server. */
@@ -22,7 +22,7 @@ export class Preview {
 
   /**
    * Asks, unless the question is the same as the last one.
-   * @param {{path: string, body: object, patience?: number} | null} question Null for none.
+   * @param {{method?: string, path: string, body: object, patience?: number} | null} question Null for none.
    * @param {string} [stamp] Asks again when this changes.
    */
   follow(question, stamp = '') {
@@ -77,9 +77,10 @@ export async function sendChange(where, change, label, done) {
  * Each match after and before a change.
  * @param {any} season The LeagueSeason.
  * @param {{league: string, before: any, after: any}[]} matches
+ * @param {string} [title]
  */
-export function changedMatches(season, matches) {
-  const divisions = divisionsOf(season);
+export function changedMatches(season, matches, title = texts.change.willChange(matches.length)) {
+  const divisions = competitionsOf(season);
   const describe = x =>
     isOpen(x.match) && x.match.date
       ? line(whenOf(x.match), venueOf(season, x))
@@ -100,7 +101,7 @@ export function changedMatches(season, matches) {
   };
   return div(
     { class: 'changed-matches' },
-    p({ class: 'summary-line' }, texts.change.willChange(matches.length)),
+    p({ class: 'summary-line' }, title),
     ul({ class: 'plain' }, ...matches.map(item))
   );
 }

@@ -1,18 +1,25 @@
 // Forms for how a match ended. Each takes `item`, a LeagueMatch, and `close()`.
-import { Component, el, fieldset, legend } from '../components/elements.js';
+import { Component, el, fieldset, legend, p } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
-import { allowsShootout, hasShootout, isByGoals } from '../match_rules.js';
+import { hasShootout, isByGoals } from '../match_rules.js';
 import { audienceNote } from '../office/audience.js';
 import { squadOf, teamPath } from '../office/catalogue.js';
-import { abandon, aboutOf, awardMatch, recordScore, setScorers } from '../office/matches.js';
+import {
+  allowsExtraTime,
+  allowsVoid,
+  isCupTie,
+  needsShootout,
+  offersShootout
+} from '../office/cup_ties.js';
+import { abandon, aboutOf, awardMatch, awardOf, recordScore, setScorers } from '../office/matches.js';
 import { latest, send } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';
 import { today } from '../office/weeks.js';
 import { leaguePath } from '../route.js';
 import { day } from '../words.js';
 import { reasonField } from './change_form.js';
-import { Form, numberField, pair, selectField, textField } from './forms.js';
+import { checkField, Form, numberField, pair, selectField, textField } from './forms.js';
 import { texts } from './texts/matches.js';
 
 const sides = ['home', 'away'];
@@ -57,6 +64,8 @@ export class ResultForm extends Component {
     this.state = {
       goals: typedOf(played?.home, played?.away),
       shootout: typedOf(penalties?.shootout_home, penalties?.shootout_away),
+      /** @type {boolean | undefined} Undefined until it is chosen. */
+      extraTime: played?.extra_time,
       reason: ''
     };
   }
@@ -64,8 +73,14 @@ export class ResultForm extends Component {
   get asksShootout() {
     const { division, match } = this.props.item;
     const { home, away } = this.state.goals;
-    const isLevel = home !== '' && away !== '' && Number(home) === Number(away);
-    return isLevel && allowsShootout(match, division.entry.list.rules);
+    const isTyped = home !== '' && away !== '';
+    return isTyped && offersShootout(division.entry.list, match, numbersOf(this.state.goals));
+  }
+
+  /** Where a round has extra time, it comes before penalties. */
+  get hadExtraTime() {
+    const { division, match } = this.props.item;
+    return allowsExtraTime(division.entry.list, match) && (this.state.extraTime ?? this.asksShootout);
   }
 
   save() {
@@ -76,6 +91,7 @@ export class ResultForm extends Component {
     const { home, away } = numbersOf(shootout);
     const score = {
       ...numbersOf(goals),
+      ...(this.hadExtraTime ? { extra_time: true } : {}),
       ...(this.asksShootout && shootout.home ? { shootout_home: home, shootout_away: away } : {})
     };
     return queue(recordScore(division.where, match, division.names, score, reason.trim()));
@@ -83,10 +99,19 @@ export class ResultForm extends Component {
 
   render({ item, close, typed }, { goals, shootout, reason }) {
     const words = texts.result;
+    const { list } = item.division.entry;
     return el(
       Form,
       { save: () => this.save(), done: close, cancel: close, submit: words.save, isUnsaved: typed },
       scoreBoxes(item, 'goals', words.goals, goals, x => this.setState({ goals: x }), true),
+      allowsExtraTime(list, item.match) &&
+        checkField({
+          label: office.match.extraTime,
+          name: 'extra-time',
+          value: this.hadExtraTime,
+          change: x => this.setState({ extraTime: x })
+        }),
+      this.asksShootout && isCupTie(item.match) && p({ role: 'status' }, office.match.levelTie),
       this.asksShootout &&
         scoreBoxes(
           item,
@@ -94,7 +119,7 @@ export class ResultForm extends Component {
           words.shootout,
           shootout,
           x => this.setState({ shootout: x }),
-          item.match.decider
+          needsShootout(list, item.match, numbersOf(goals))
         ),
       item.match.score && reasonField(reason, x => this.setState({ reason: x }))
     );
@@ -117,8 +142,9 @@ export class WalkoverForm extends Component {
   render({ item, close }, { award, goals, reason }) {
     const words = texts.result;
     const { match, division } = item;
-    const hasWinner = award !== 'TO_NOBODY';
-    const score = { ...numbersOf(hasWinner ? goals : typedOf()), award };
+    const asksGoals = award !== 'TO_NOBODY' && !isCupTie(match);
+    const score = asksGoals ? { ...numbersOf(goals), award } : awardOf(match, award);
+    const winner = (team, walkover) => (isCupTie(match) ? team : walkover(team));
     const save = () => queue(awardMatch(division.where, match, division.names, score, reason.trim()));
     return el(
       Form,
@@ -131,12 +157,13 @@ export class WalkoverForm extends Component {
         change: x => this.setState({ award: x }),
         options: [
           ['', words.choose],
-          ['TO_HOME', words.homeWalkover(division.names.get(match.home))],
-          ['TO_AWAY', words.awayWalkover(division.names.get(match.away))],
+          ['TO_HOME', winner(division.names.get(match.home), words.homeWalkover)],
+          ['TO_AWAY', winner(division.names.get(match.away), words.awayWalkover)],
           ['TO_NOBODY', words.bothLose]
         ]
       }),
-      hasWinner &&
+      isCupTie(match) && p({ class: 'quiet' }, words.decidesTie),
+      asksGoals &&
         scoreBoxes(item, 'goals', words.awardedScore, goals, x => this.setState({ goals: x })),
       reasonField(reason, x => this.setState({ reason: x }))
     );
@@ -174,7 +201,9 @@ export class AbandonForm extends Component {
         name: 'outcome',
         value: outcome,
         change: x => this.setState({ outcome: x }),
-        options: Object.entries(words.outcomes)
+        options: Object.entries(words.outcomes).filter(
+          ([x]) => x !== 'ANNULLED' || allowsVoid(division.entry.list, match)
+        )
       }),
       outcome === 'STANDS' &&
         scoreBoxes(item, 'goals', words.scoreThen, goals, x => this.setState({ goals: x }), true),

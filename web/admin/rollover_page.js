@@ -13,7 +13,7 @@ import { go, toLeague } from '../route.js';
 import { calendarFields } from './calendar_form.js';
 import { DraftSummary } from './draft_summary.js';
 import { action, Form, problem, selectField, textField } from './forms.js';
-import { readLeagueSeason, seasonPath } from './league_season.js';
+import { cupsOf, readLeagueSeason, seasonPath } from './league_season.js';
 import { laterSeason } from './league_teams.js';
 import {
   draftNextSeason,
@@ -297,7 +297,11 @@ export class RolloverPage extends Component {
         a({ class: 'button main', href: toLeague(later, 'schedule') }, texts.open(later.season))
       );
     if (unfinishedDivisions(season).length > 0) return el(SeasonEnding, { where, season });
-    return el(Rollover, { where, season, confirming: x => this.setState({ isConfirming: x }) });
+    const cups = cupsOf(season).filter(x => !x.entry.list.complete);
+    return [
+      cups.length > 0 && p({ class: 'hint' }, texts.unfinishedCups(cups.map(x => x.name))),
+      el(Rollover, { where, season, confirming: x => this.setState({ isConfirming: x }) })
+    ];
   }
 
   render() {

@@ -1,4 +1,4 @@
-// The rules of a division: points, tie-breaks, format and withdrawals.
+// The rules of a division or of a cup's groups: points, tie-breaks, format and withdrawals.
 import { read } from '../components/data.js';
 import { a, button, Component, details, div, el, h2, li, p, summary, ul } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
@@ -9,7 +9,7 @@ import { unsaved } from '../office/unsaved.js';
 import { go, leaguePath, toLeague } from '../route.js';
 import { dayOfSeason, scoreText, versus } from '../words.js';
 import { checkField, confirmation, Form, selectField } from './forms.js';
-import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { addMatches, missingMatches } from './missing_matches.js';
 import {
   bonusFields,
@@ -21,6 +21,7 @@ import {
 import { differences, rulesOf, updateOf, valuesOf } from './rule_values.js';
 import { refused } from './setup_pieces.js';
 import { texts } from './texts/rules.js';
+import { texts as sharedTexts } from './texts/shared.js';
 import { Warnings } from './warnings.js';
 
 /**
@@ -222,9 +223,9 @@ class RulesForm extends Component {
           pointsFields(values, set),
           bonusFields(values, set),
           tieBreakFields(values, set),
-          formatFields(values, set, own.entry.list),
-          withdrawalFields(values, set),
-          all.length > 1 &&
+          !own.isCup && [formatFields(values, set, own.entry.list), withdrawalFields(values, set)],
+          !own.isCup &&
+            all.length > 1 &&
             checkField({
               name: 'toAll',
               label: texts.toAll,
@@ -248,7 +249,10 @@ export function RulesPage({ where }) {
   const head = divisionHeading(where, texts.title);
   const missing = instead(table, texts.theRules) ?? instead(season, texts.theRules);
   if (missing) return div({}, head, missing);
-  const all = divisionsOf(season.data).filter(x => x.fixtures.length > 0);
+  const hasGroups = cup => cup.entry.list.cup.format.rounds.some(x => x.groups);
+  const all = competitionsOf(season.data).filter(x =>
+    x.isCup ? hasGroups(x) || x.where.league === where.league : x.fixtures.length > 0
+  );
   const own = all.find(x => x.where.league === where.league);
   return div(
     { class: 'narrow rules-page' },
@@ -256,7 +260,7 @@ export function RulesPage({ where }) {
     all.length > 1 &&
       selectField({
         name: 'division',
-        label: texts.division,
+        label: all.some(x => x.isCup) ? sharedTexts.competition : texts.division,
         value: where.league,
         options: all.map(x => [x.where.league, x.name]),
         change: league => go(toLeague({ ...where, league }, 'rules'))
@@ -265,7 +269,7 @@ export function RulesPage({ where }) {
       el(RulesForm, {
         key: where.league,
         own,
-        all,
+        all: all.filter(x => !x.isCup),
         table: table.data,
         calendar: season.data.calendar
       })

@@ -1,4 +1,4 @@
-// Fixtures, for administrators: the matches of all divisions, to filter, select and change.
+// Fixtures, for administrators: the matches of all competitions, to filter, select and change.
 import {
   a,
   Component,
@@ -15,6 +15,7 @@ import {
 } from '../components/elements.js';
 import { empty, heading, instead } from '../components/pieces.js';
 import { isOpen, needsDate } from '../match_rules.js';
+import { allowsVoid } from '../office/cup_ties.js';
 import { announce, LastChange } from '../office/last_change.js';
 import { amend, toLeague } from '../route.js';
 import { day } from '../words.js';
@@ -33,9 +34,11 @@ import {
   titleOf,
   venueOf
 } from './league_matches.js';
-import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { competitionsOf, readLeagueSeason, teamId } from './league_season.js';
 import { RearrangeForm } from './rearrange_form.js';
+import { texts as cupTexts } from './texts/cups.js';
 import { texts } from './texts/matches.js';
+import { texts as shared } from './texts/shared.js';
 import { Warnings } from './warnings.js';
 
 /** @typedef {import('./league_matches.js').LeagueMatch} LeagueMatch */
@@ -57,6 +60,12 @@ const shows = {
 const filterNames = ['division', 'team', 'ground', 'show'];
 
 const teamKey = (division, team) => `${division.where.league}/${team}`;
+
+/** The league's id for the team that a `teamKey` names. It is the same in all its competitions. */
+function idOfKey(season, key) {
+  const [league, team] = key.split('/');
+  return teamId(season.league.pyramid, league, team);
+}
 
 /** The filters are in the address's query, so that they survive a visit to a match's page. */
 export class SchedulePage extends Component {
@@ -157,14 +166,19 @@ export class SchedulePage extends Component {
     const teams = divisions
       .filter(x => ['', x.where.league].includes(filters.division))
       .flatMap(x => x.teams.map(y => [teamKey(x, y.team), y.name]))
+      .filter(([key], i, all) => all.findIndex(([x]) => idOfKey(season, x) === idOfKey(season, key)) === i)
       .sort((x, y) => x[1].localeCompare(y[1]));
+    const hasCups = divisions.some(x => x.isCup);
     return div(
       { class: 'fixture-filters' },
       divisions.length > 1 &&
         choice(
           'division',
-          texts.division,
-          [['', words.allDivisions], ...divisions.map(x => [x.where.league, x.name])],
+          hasCups ? shared.competition : texts.division,
+          [
+            ['', hasCups ? words.allCompetitions : words.allDivisions],
+            ...divisions.map(x => [x.where.league, x.name])
+          ],
           { team: '' }
         ),
       choice('team', words.team, [['', words.allTeams], ...teams]),
@@ -182,9 +196,13 @@ export class SchedulePage extends Component {
     const { division, team, ground, show } = this.filters;
     const { most } = this.state;
     const clashing = clashingKeys(season);
+    const isOfTeam = x =>
+      [x.match.home, x.match.away].some(
+        y => idOfKey(season, teamKey(x.division, y)) === idOfKey(season, team)
+      );
     const shown = all
       .filter(x => shows[show](x, clashing) && ['', x.division.where.league].includes(division))
-      .filter(x => !team || [x.match.home, x.match.away].some(y => teamKey(x.division, y) === team))
+      .filter(x => !team || isOfTeam(x))
       .filter(x => !ground || groundOfMatch(season, x)?.ground_id === ground)
       .sort((x, y) => x.match.date.localeCompare(y.match.date));
     if (!shown.length) return empty(words.noneShown, words.noneShownHelp);
@@ -222,7 +240,9 @@ export class SchedulePage extends Component {
       action(words.clear, () => this.setState({ selected: new Set() }), 'small'),
       div(
         { class: 'form-buttons' },
-        ...Object.entries(texts.change.verbs).map(([kind, verb]) => action(verb, () => this.open(kind))),
+        ...Object.entries(texts.change.verbs)
+          .filter(([kind]) => kind !== 'void' || chosen.every(x => allowsVoid(x.division.entry.list, x.match)))
+          .map(([kind, verb]) => action(verb, () => this.open(kind))),
         action(texts.rearrange.title, () => this.open('rearrange'))
       )
     );
@@ -245,7 +265,7 @@ export class SchedulePage extends Component {
     if (form === 'rearrange') return page(texts.rearrange.title, RearrangeForm, { chosen });
     if (form === 'add')
       return page(texts.add.title, AddMatchForm, {
-        divisions: divisions.filter(x => x.fixtures.length > 0),
+        divisions: divisions.filter(x => !x.isCup && x.fixtures.length > 0),
         league: this.filters.division || where.league
       });
     // The selected matches are no longer open once they are void.
@@ -262,7 +282,7 @@ export class SchedulePage extends Component {
     const absent = instead(source, texts.theMatches, 8);
     if (absent) return div({}, heading(words.title), absent);
     const season = source.data;
-    const divisions = divisionsOf(season);
+    const divisions = competitionsOf(season);
     const all = matchesOf(divisions);
     const calendar = a({ class: 'button', href: toLeague(where, 'calendar') }, words.calendar);
     const teams = a({ class: 'button main', href: toLeague(where, 'teams') }, texts.toTeams);
@@ -278,6 +298,7 @@ export class SchedulePage extends Component {
           { class: 'toolbar' },
           action(texts.rearrange.title, () => this.open('rearrange')),
           action(texts.add.title, () => this.open('add')),
+          a({ class: 'button', href: toLeague(where, 'cups', 'new') }, cupTexts.create),
           calendar
         ),
         this.filterBar(season, divisions),

@@ -58,7 +58,7 @@ export function SettingsPage({ where }) {
     texts.title,
     el(PublicSwitch, { where }),
     card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new')),
-    card(texts.season, links(where, 'calendar', 'rules', 'import', 'history', 'end', 'rollover')),
+    card(texts.season, links(where, 'calendar', 'rules', 'cups', 'import', 'history', 'end', 'rollover')),
     el(OtherActions, { where })
   );
 }

@@ -1,4 +1,4 @@
-// What waits for the league's decision in one division. Each task is settled where it is shown.
+// What waits for the league's decision in one competition. Each task is settled where it is shown.
 import { button, Component, div, el, li, p, span, strong } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { isByGoals, isSameScore } from '../match_rules.js';
@@ -13,7 +13,7 @@ import {
   saidOf
 } from '../office/desk.js';
 import { sendAndWarn } from '../office/last_change.js';
-import { aboutOf, awardMatch, recordScore } from '../office/matches.js';
+import { aboutOf, awardMatch, awardOf, recordScore } from '../office/matches.js';
 import { texts as office } from '../office/texts.js';
 import { later, today } from '../office/weeks.js';
 import { leaguePath } from '../route.js';
@@ -132,7 +132,7 @@ function ineligibleTask(item, lineUp) {
     players.map(x => words.ineligible(names.get(lineUp.team), x.name, phraseText(x.phrase, x.barred))).join(' '),
     match.score &&
       act(office.match.awarded(award, names.get(match.home), names.get(match.away)), () =>
-        awardMatch(where, match, names, { home: 0, away: 0, award }, words.ineligibleReason)
+        awardMatch(where, match, names, awardOf(match, award), words.ineligibleReason)
       )
   );
 }

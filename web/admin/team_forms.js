@@ -95,7 +95,7 @@ export function TeamForm({ where, season, team, open, close, done }) {
     el(Editing, { initial, draw }),
     buttons(
       link(texts.squad, 'people', 'squads', team.team),
-      season.divisions.length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
+      divisionsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
       team.isListed &&
         !team.isWithdrawn &&
         link(texts.withdraw, 'do', 'team.withdraw', `team=${team.team}`)

@@ -45,9 +45,10 @@ export function venueValues(season, { choice, name, pitch }) {
 
 /**
  * @param {{season: any, venue: Venue, change: (venue: Venue) => void, homeGround?: any,
- *   mayKeep?: boolean}} properties `mayKeep` offers to leave several matches where they are.
+ *   mayKeep?: boolean, homeLabel?: string}} properties `mayKeep` offers to leave several matches
+ *   where they are. `homeLabel` replaces the name of the choice of no particular ground.
  */
-export function venueFields({ season, venue, change, homeGround, mayKeep }) {
+export function venueFields({ season, venue, change, homeGround, mayKeep, homeLabel }) {
   const words = texts.venue;
   const chosen =
     venue.choice === home ? homeGround : season.grounds.find(x => x.ground_id === venue.choice);
@@ -59,7 +60,7 @@ export function venueFields({ season, venue, change, homeGround, mayKeep }) {
       change: choice => change({ ...venue, choice, pitch: '' }),
       options: [
         ...(mayKeep ? [[unchanged, words.keep]] : []),
-        [home, words.home(homeGround?.name)],
+        [home, homeLabel ?? words.home(homeGround?.name)],
         ...season.grounds.map(x => [x.ground_id, x.name]),
         [other, words.other]
       ]

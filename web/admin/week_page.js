@@ -1,4 +1,4 @@
-// This week: the matches of all divisions by date, and what needs the secretary's attention.
+// This week: the matches of all competitions by date, and what needs the secretary's attention.
 import {
   a,
   button,
@@ -31,9 +31,10 @@ import { leaguePath, replace, toLeague } from '../route.js';
 import { positionText } from '../table_positions.js';
 import { day } from '../words.js';
 import { ChangeForm } from './change_form.js';
+import { drawTask } from './cup_tasks.js';
 import { action } from './forms.js';
 import { clashingKeys, grouped, matchesOf } from './league_matches.js';
-import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { MatchRow, typedLeague } from './match_row.js';
 import { task, tasksOf } from './tasks.js';
 import { texts } from './texts/matches.js';
@@ -48,7 +49,7 @@ const link = (label, href, kind = '') => a({ class: 'button ' + kind, href, key:
 
 /** The table of the division whose results are being typed. */
 function SmallTable({ division }) {
-  const known = read(leaguePath(division.where) + 'table').data;
+  const known = division.isCup ? null : read(leaguePath(division.where) + 'table').data;
   if (!known?.rows.length) return null;
   return section(
     { class: 'card flush small-table', 'aria-label': words.table },
@@ -85,7 +86,8 @@ function SmallTable({ division }) {
 function Attention({ where, season, divisions, all, otherWeeks }) {
   const { attention } = texts;
   const playing = divisions.filter(x => x.fixtures.length > 0);
-  const isOver = playing.every(x => x.entry.list.complete) && !hasLaterSeason(where);
+  const cups = divisions.filter(x => x.isCup);
+  const isOver = [...playing, ...cups].every(x => x.entry.list.complete) && !hasLaterSeason(where);
   const isLate = x => isDue(x.match);
   const late = otherWeeks.flatMap(x => x.items).filter(isLate);
   const undated = all.filter(x => needsDate(x.match));
@@ -100,6 +102,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
         attention.seasonOverHelp,
         link(attention.nextSeason, toLeague(where, 'rollover'), 'main')
       ),
+    ...cups.map(drawTask),
     ...playing.flatMap(x => tasksOf(x, all)),
     clashes.length > 0 &&
       task(
@@ -130,7 +133,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   ].filter(Boolean);
   return div(
     {},
-    ...playing.map(x => el(Ties, { where: x.where, key: x.where.league })),
+    ...playing.filter(x => !x.isCup).map(x => el(Ties, { where: x.where, key: x.where.league })),
     tasks.length > 0 &&
       section(
         { class: 'card tasks', 'aria-label': attention.title },
@@ -227,7 +230,7 @@ export function WeekPage({ where }) {
   const absent = instead(source, texts.theMatches, 8);
   if (absent) return div({}, heading(words.title), absent);
   const season = source.data;
-  const divisions = divisionsOf(season);
+  const divisions = competitionsOf(season);
   const all = matchesOf(divisions);
   const weeks = weeksOf(all);
   if (!weeks.length)

@@ -2,7 +2,7 @@
 // and who may.
 import { holder } from '../components/account.js';
 import { read, redraw } from '../components/data.js';
-import { divisionEntries, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
+import { leagueEntry, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
 import { leaguePath } from '../route.js';
 
 /**
@@ -208,41 +208,45 @@ export const isOfficial = (who, league = '') =>
 export const refereePath = (where, account) =>
   `/v1/leagues/${encodeURIComponent(where.league)}/seasons/${encodeURIComponent(where.season)}/referees/${encodeURIComponent(account)}`;
 
-/** The divisions that play a season and whose teams and matches an account's keys refer to. */
-export const divisionsOfAccount = (who, where) =>
-  divisionEntries(where)
+/** The divisions and cups of a season whose teams and matches an account's keys refer to. */
+export const competitionsOfAccount = (who, where) =>
+  (read('/v1/leagues').data?.leagues ?? [])
+    .filter(x => pyramidFor(x) === pyramidFor(where))
     .filter(x => rightsIn(who, x.league))
     .filter(x => x.seasons.includes(where.season))
     .map(x => ({ league: x.league, season: where.season }));
 
-/** Whether an account was asked to referee in any division; undefined until that is known. */
+/** Whether an account was asked to referee in any competition; undefined until that is known. */
 export function isReferee(who, where) {
   if (!who) return false;
-  const all = divisionsOfAccount(who, where).map(x => read(refereePath(x, who.account)));
+  const all = competitionsOfAccount(who, where).map(x => read(refereePath(x, who.account)));
   if (all.some(x => x.data?.appointments.length > 0)) return true;
   return all.every(x => x.data || x.problem) ? false : undefined;
 }
 
 /**
- * The teams that the signed-in account speaks for in a season, each with its division; null until
- * they are known.
+ * The teams that the signed-in account speaks for in a season, each with its division, or with a cup
+ * if it is a guest; null until they are known.
  * @returns {{where: {league: string, season: string}, team: string, name: string}[] | null}
  */
 export function ownTeams(where) {
   const who = me();
   const leagues = read('/v1/leagues');
   if (!who || [leagues, readRights()].some(x => !x.data && !x.problem)) return null;
-  const lists = divisionsOfAccount(who, where).map(x => ({
+  const lists = competitionsOfAccount(who, where).map(x => ({
     where: x,
     source: read(leaguePath(x) + 'fixtures')
   }));
   if (lists.some(x => !x.source.data && !x.source.problem)) return null;
-  return lists.flatMap(x =>
+  const all = lists.flatMap(x =>
     (x.source.data?.teams ?? [])
       .filter(y => rightsIn(who, x.where.league)?.teams.includes(y.team))
       .filter(y => !x.source.data.rules?.moved?.includes(y.team))
       .map(({ team, name }) => ({ where: x.where, team, name }))
   );
+  const isSame = (x, y) => x.team === y.team && pyramidOf(x.where.league) === pyramidOf(y.where.league);
+  // Cups are listed after the divisions.
+  return all.filter(x => !leagueEntry(x.where.league)?.cup || all.find(y => isSame(x, y)) === x);
 }
 
 /** The club that an account speaks for in a league, the first of several; empty for none. */

@@ -22,7 +22,8 @@ import {
 import { SquadEditor } from '../admin/squad_editor.js';
 import { read } from '../components/data.js';
 import { readGrounds, venueText } from '../grounds.js';
-import { isOpen, isSameScore, isVoid } from '../match_rules.js';
+import { leagueEntry } from '../league_data.js';
+import { isOpen, isSameScore, isUnarranged, isVoid } from '../match_rules.js';
 import { crest } from '../league_pieces.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../route.js';
@@ -30,7 +31,16 @@ import { navLink } from '../components/address.js';
 import { day, dayOfSeason, scoreText, weekdayAndTime } from '../words.js';
 import { audienceNote } from './audience.js';
 import { CalendarLink } from './calendar_link.js';
-import { accountsOf, may, me, ownTeam, ownTeams, pyramidOf, usesTransfers } from './catalogue.js';
+import {
+  accountsOf,
+  competitionsOfAccount,
+  may,
+  me,
+  ownTeam,
+  ownTeams,
+  pyramidOf,
+  usesTransfers
+} from './catalogue.js';
 import {
   aboutReport,
   aboutRequest,
@@ -43,7 +53,7 @@ import {
   saidOf
 } from './desk.js';
 import { LastChange } from './last_change.js';
-import { expected, pairOf } from './matches.js';
+import { cupRoundOf, expected, pairOf, stateText } from './matches.js';
 import { LineUpCard, RegisterCard } from './line_up.js';
 import { latest, refusal, send } from './outbox.js';
 import { RequestForm } from './request_form.js';
@@ -55,6 +65,54 @@ import { isDue, today } from './weeks.js';
 
 const other = (match, team) => (match.home === team ? match.away : match.home);
 
+/**
+ * One of a team's matches, with what its cards need to know about its division or cup.
+ * @typedef {object} TeamMatch
+ * @property {string} key
+ * @property {{league: string, season: string}} where
+ * @property {any} list The FixtureList.
+ * @property {Map<string, string>} names
+ * @property {any} desk
+ * @property {string} team
+ * @property {any} match
+ * @property {any} [said] The reports that are still open.
+ */
+
+const noDesk = { reports: [], consents: [], closed: [], rules: null };
+
+/** @returns {TeamMatch[]} */
+function matchesIn(where, list, team) {
+  const names = new Map(list.teams.map(x => [x.team, x.name]));
+  const desk = deskOf(where, team) ?? noDesk;
+  return list.fixtures
+    .map(x => expected(where, x))
+    .filter(x => (x.home === team || x.away === team) && !isVoid(x))
+    .map(match => ({
+      key: `${where.league}/${match.number}`,
+      where,
+      list,
+      names,
+      desk,
+      team,
+      match,
+      said: desk.reports.find(x => x.number === match.number)
+    }));
+}
+
+/** A team's matches in the league's cups, other than the competition at `where`. */
+const cupMatchesOf = (where, team) =>
+  competitionsOfAccount(me(), where)
+    .filter(x => x.league !== where.league && leagueEntry(x.league).cup)
+    .filter(x => pyramidOf(x.league) === pyramidOf(where.league))
+    .flatMap(x => {
+      const list = read(leaguePath(x) + 'fixtures').data;
+      return list?.teams.some(y => y.team === team) ? matchesIn(x, list, team) : [];
+    });
+
+/** @param {TeamMatch} item */
+const openRequests = ({ list, match }) =>
+  list.requests.filter(x => x.number === match.number && x.state === 'OPEN');
+
 // -- results --------------------------------------------------------------------------------------
 
 /** A match that is over: what both clubs have said, and what is missing. */
@@ -64,7 +122,7 @@ class ResultCard extends Component {
     this.state = { typing: false };
   }
 
-  render({ where, names, team, match, said, rules }, { typing }) {
+  render({ where, names, team, match, said, list }, { typing }) {
     const all = said ? saidOf(names, match, said) : [];
     const last = latest(aboutReport(where, match));
     const no = refusal(aboutReport(where, match));
@@ -84,6 +142,7 @@ class ResultCard extends Component {
     return section(
       { class: 'card report', 'aria-label': pairOf(names, match) },
       h2({}, pairOf(names, match)),
+      match.stage > 0 && p({}, cupRoundOf(list, match)),
       p({ class: 'quiet' }, [day(match.date), match.time].filter(Boolean).join(', ')),
       no && p({ class: 'bad-words', role: 'alert' }, no.sentence),
       match.score && p({}, texts.tasks.recorded(match.score)),
@@ -91,7 +150,7 @@ class ResultCard extends Component {
       mine && p({}, texts.club.youSaid(mine)),
       mine && !match.score && p({ role: 'status' }, differs ? texts.club.differs : theirs ? '' : texts.club.waits(deadline)),
       typing || (!mine && !theirs && !match.score)
-        ? el(ScoreEntry, { names, match, rules, from: mine ?? theirs?.score ?? match.score, done })
+        ? el(ScoreEntry, { names, match, list, from: mine ?? theirs?.score ?? match.score, done })
         : div(
             { class: 'toolbar' },
             !mine &&
@@ -134,89 +193,80 @@ class LastResult extends Component {
 class Coming extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { moving: 0 };
+    this.state = { moving: '' };
   }
 
-  render({ where, names, team, matches, requests }, { moving }) {
-    const groundOf = readGrounds(where);
-    const asked = match => requests.find(x => x.number === match.number && x.state === 'OPEN');
+  /** @param {TeamMatch} item */
+  row(item) {
+    const { key, where, list, names, team, match } = item;
+    const isMoving = this.state.moving === key;
+    const opponent = names.get(other(match, team)) ?? other(match, team);
+    const venue = venueText(match, readGrounds(where)(match));
+    return li(
+      { key },
+      div(
+        { class: 'coming-match' },
+        crest(other(match, team), opponent, 26),
+        div(
+          { class: 'grow' },
+          strong({}, (match.home === team ? texts.club.atHome : texts.club.away)(opponent)),
+          match.stage > 0 && p({}, cupRoundOf(list, match)),
+          p(
+            { class: 'quiet' },
+            [match.date ? day(match.date) : stateText(match), match.time, venue]
+              .filter(Boolean)
+              .join(', ')
+          )
+        ),
+        !openRequests(item).length &&
+          (match.date || isUnarranged(match)) &&
+          may('fixture.request', { league: where.league, team }) &&
+          button(
+            {
+              type: 'button',
+              class: 'button small',
+              'aria-expanded': String(isMoving),
+              'aria-label': (match.date ? texts.club.otherDayFor : texts.club.proposeDateFor)(opponent),
+              onClick: event =>
+                mayDiscard(event.currentTarget.closest('.coming')) &&
+                this.setState({ moving: isMoving ? '' : key })
+            },
+            match.date ? texts.club.otherDay : texts.club.proposeDate
+          )
+      ),
+      isMoving &&
+        el(RequestForm, { where, team, match, names, close: () => this.setState({ moving: '' }) })
+    );
+  }
+
+  render({ matches }) {
     return section(
       { class: 'card' },
       h2({}, texts.club.coming),
       matches.length === 0 && p({ class: 'quiet' }, texts.club.nothingComes),
-      ul(
-        { class: 'plain coming' },
-        ...matches.map(x =>
-          li(
-            { key: x.number },
-            div(
-              { class: 'coming-match' },
-              crest(other(x, team), names.get(other(x, team)) ?? '?', 26),
-              div(
-                { class: 'grow' },
-                strong(
-                  {},
-                  (x.home === team ? texts.club.atHome : texts.club.away)(
-                    names.get(other(x, team)) ?? other(x, team)
-                  )
-                ),
-                p(
-                  { class: 'quiet' },
-                  [x.date ? day(x.date) : texts.match.states.POSTPONED, x.time, venueText(x, groundOf(x))]
-                    .filter(Boolean)
-                    .join(', ')
-                )
-              ),
-              !asked(x) &&
-                x.date &&
-                may('fixture.request', { league: where.league, team }) &&
-                button(
-                  {
-                    type: 'button',
-                    class: 'button small',
-                    'aria-expanded': String(moving === x.number),
-                    'aria-label': texts.club.otherDayFor(names.get(other(x, team))),
-                    onClick: event =>
-                      mayDiscard(event.currentTarget.closest('.coming')) &&
-                      this.setState({ moving: moving === x.number ? 0 : x.number })
-                  },
-                  texts.club.otherDay
-                )
-            ),
-            moving === x.number &&
-              el(RequestForm, {
-                where,
-                team,
-                match: x,
-                names,
-                close: () => this.setState({ moving: 0 })
-              })
-          )
-        )
-      )
+      ul({ class: 'plain coming' }, ...matches.map(x => this.row(x)))
     );
   }
 }
 
-/** What this club has asked for, and what others ask of it. */
-function Requests({ where, names, team, byNumber, requests, consents }) {
-  const open = requests.filter(x => {
-    const match = byNumber.get(x.number);
-    return x.state === 'OPEN' && match && (match.home === team || match.away === team);
-  });
+/**
+ * What this club has asked for, and what others ask of it.
+ * @param {{matches: TeamMatch[]}} properties
+ */
+function Requests({ matches }) {
+  const open = matches.flatMap(item => openRequests(item).map(request => ({ ...item, request })));
   if (!open.length) return null;
   return section(
     { class: 'card tasks' },
     h2({}, texts.club.requests),
     ul(
       {},
-      ...open.map(x => {
-        const match = byNumber.get(x.number);
+      ...open.map(({ where, names, desk, team, match, request: x }) => {
         const isOwn = x.team === team;
-        const word = consents.find(y => y.request === x.request);
+        const word = desk.consents.find(y => y.request === x.request);
         const name = names.get(isOwn ? other(match, team) : team);
         return li(
-          { class: 'task', key: x.request },
+          { class: 'task', key: aboutRequest(where, x) },
           strong(
             {},
             pairOf(names, match),
@@ -356,7 +406,9 @@ const links = [
   ['results', 'team', ['M5 5h14v15H5z', 'M8 12l3 3 5-6']]
 ];
 
-const byDay = (x, y) =>
+const mostComing = 5;
+
+const byDay = ({ match: x }, { match: y }) =>
   (x.date || '9').localeCompare(y.date || '9') || x.time.localeCompare(y.time);
 
 /**
@@ -367,7 +419,10 @@ export function ClubPage({ where }) {
   const own = ownTeams(where);
   if (!own) return div({ class: 'middle' }, heading(texts.club.title), instead({}, texts.match.theMatches, 6));
   const first = own.find(x => x.where.league === where.league) ?? own[0];
-  const shown = where.rest[0] ? { where, team: where.rest[0] } : first;
+  const [named] = where.rest;
+  // In a cup, the page is that of the team's division, which includes its cup matches.
+  const ofDivision = leagueEntry(where.league)?.cup ? own.find(x => x.team === named) : null;
+  const shown = named ? { where: { ...where, ...ofDivision?.where }, team: named } : first;
   const team = shown?.team ?? ownTeam(me(), where.league);
   return el(TeamMatches, { where: shown?.where ?? where, team, own, key: team });
 }
@@ -392,18 +447,13 @@ function TeamMatches({ where, team, own }) {
       el(SquadEditor, { where, team }),
       p({}, a({ class: 'more', href: toLeague(where, 'club', team) }, texts.back.club))
     );
-  const fixtures = source.data.fixtures.map(x => expected(where, x));
-  const matches = fixtures
-    .filter(x => (x.home === team || x.away === team) && !isVoid(x))
-    .sort(byDay);
-  const desk = deskOf(where, team) ?? { reports: [], consents: [], closed: [], rules: null };
-  const said = new Map(desk.reports.map(x => [x.number, x]));
-  const due = matches.filter(isDue);
-  const disputed = matches.filter(x => x.score && said.has(x.number));
-  const coming = matches.filter(x => isOpen(x) && !due.includes(x));
-  const common = { where, names, team, rules: source.data.rules };
+  const matches = [...matchesIn(where, source.data, team), ...cupMatchesOf(where, team)].sort(byDay);
+  const desk = deskOf(where, team) ?? noDesk;
+  const due = matches.filter(x => isDue(x.match));
+  const disputed = matches.filter(x => x.match.score && x.said);
+  const coming = matches.filter(x => isOpen(x.match) && !due.includes(x));
   const tiles = links.filter(([part]) => part !== 'transfers' || usesTransfers(where));
-  const lately = matches.filter(x => x.score && !disputed.includes(x)).at(-1);
+  const lately = matches.filter(x => x.match.score && !disputed.includes(x)).at(-1);
   return div(
     { class: 'middle club' },
     heading(names.get(team)),
@@ -419,27 +469,18 @@ function TeamMatches({ where, team, own }) {
         )
       ),
     due.length + disputed.length > 0 && h2({ class: 'club-part' }, texts.club.due),
-    ...[...due, ...disputed].map(x =>
-      el(ResultCard, { key: x.number, ...common, match: x, said: said.get(x.number) })
-    ),
-    el(Requests, {
-      ...common,
-      byNumber: new Map(fixtures.map(x => [x.number, x])),
-      requests: source.data.requests,
-      consents: desk.consents
-    }),
-    el(Offers, common),
+    ...[...due, ...disputed].map(x => el(ResultCard, x)),
+    el(Requests, { matches }),
+    el(Offers, { where, names, team }),
+    // The next cup match is listed even if it is a long way off, or has no date.
     el(Coming, {
-      ...common,
-      matches: coming.slice(0, 5),
-      requests: source.data.requests
+      matches: coming.filter((x, i) => i < mostComing || x === coming.find(y => y.match.stage > 0))
     }),
-    desk.rules?.line_ups &&
-      [due.at(-1) ?? lately, coming[0]]
-        .filter(Boolean)
-        .map(x => el(LineUpCard, { key: 'line-up' + x.number, ...common, match: x, desk })),
+    [due.at(-1) ?? lately, coming[0]]
+      .filter(x => x?.desk.rules?.line_ups)
+      .map(x => el(LineUpCard, { ...x, key: 'line-up' + x.key })),
     desk.rules?.registration && el(RegisterCard, { where, team, desk }),
-    lately && el(LastResult, { key: lately.number, ...common, match: lately }),
+    lately && el(LastResult, lately),
     div(
       { class: 'office-tiles' },
       ...tiles.map(([part, page, drawing]) =>

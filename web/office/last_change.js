@@ -4,6 +4,7 @@ import { button, div, el, p } from '../components/elements.js';
 import { redraw } from '../components/data.js';
 import { icon } from '../components/pieces.js';
 import { Warnings } from '../admin/warnings.js';
+import { Consequences } from './consequences.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
 
@@ -13,6 +14,7 @@ import { texts } from './texts.js';
  * @property {any[]} [warnings]
  * @property {import('./outbox.js').Command | null} [undo]
  * @property {boolean} [isRefusal]
+ * @property {() => void} [confirm] Accepts the consequences that `text` lists.
  */
 
 /** @type {Change | null} */
@@ -36,25 +38,31 @@ export async function sendAndWarn(command, text = command.label) {
   return outcome;
 }
 
-async function undoLast(command) {
+/** @param {Promise<import('./outbox.js').Outcome>} sent */
+async function undoLast(sent) {
   announce({ text: texts.lastChange.undoing });
-  const { ok, body } = await send(command);
+  const { ok, body, confirm } = await sent;
   announce(
     ok
       ? { text: texts.lastChange.undone, warnings: body.warnings }
-      : { text: body.detail ?? texts.form.failed, isRefusal: true }
+      : { text: body.detail ?? texts.form.failed, isRefusal: true, confirm: confirm && (() => undoLast(confirm())) }
   );
 }
 
 /** Belongs at the end of a page, where it sticks to the bottom of the screen. */
 export function LastChange() {
   if (!last) return null;
-  const { text, warnings, undo, isRefusal } = last;
+  const { text, warnings, undo, isRefusal, confirm } = last;
+  if (confirm)
+    return div(
+      { class: 'last-change' },
+      el(Consequences, { sentence: text, confirm, cancel: () => announce(null) })
+    );
   return div(
     { class: 'confirmation last-change', role: isRefusal ? 'alert' : 'status' },
     p({ class: isRefusal ? 'bad-words' : '' }, text),
     undo &&
-      button({ type: 'button', class: 'button', onClick: () => undoLast(undo) }, texts.lastChange.undo),
+      button({ type: 'button', class: 'button', onClick: () => undoLast(send(undo)) }, texts.lastChange.undo),
     button(
       {
         type: 'button',

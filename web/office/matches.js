@@ -1,6 +1,8 @@
 // What can be said about a match, as commands; and how the match looks when they have arrived.
+import { isUnarranged } from '../match_rules.js';
 import { leaguePath } from '../route.js';
-import { dayOfSeason, scoreText, versus } from '../words.js';
+import { dayOfSeason, roundName, scoreText, versus } from '../words.js';
+import { isCupTie } from './cup_ties.js';
 import { latest } from './outbox.js';
 import { texts } from './texts.js';
 
@@ -16,6 +18,23 @@ export function expected(where, x) {
 
 /** "Ash Rovers v Elm Town". */
 export const pairOf = (names, x) => versus(names.get(x.home) ?? x.home, names.get(x.away) ?? x.away);
+
+/** "League Cup, Semi-finals". */
+export const cupRoundOf = (list, match) => `${list.league_name}, ${roundName(match.round)}`;
+
+/** Why a match has no date, or no result: "Postponed", "Date to be arranged". */
+export const stateText = match =>
+  isUnarranged(match) ? texts.match.undated : texts.match.states[match.state];
+
+/**
+ * An award without goals of its own. A cup tie that is overturned keeps the goals that were scored.
+ * @param {any} match
+ * @param {string} award
+ */
+export function awardOf(match, award) {
+  const { home = 0, away = 0 } = (isCupTie(match) && award !== 'TO_NOBODY' && match.score) || {};
+  return { home, away, award };
+}
 
 const pathOf = (where, x) => `${leaguePath(where)}fixtures/${x.number}`;
 

@@ -12,6 +12,10 @@ const jobs = {
   weekend: { room: '', drawing: [...calendar, 'M8.5 13l2.5 2.5 4.5-5'] },
   schedule: { room: '', drawing: [...calendar, 'M5 10h14'] },
   teams: { room: '', drawing: ['M5 4h14v9c0 4-3 6-7 8-4-2-7-4-7-8z'] },
+  cups: {
+    room: 'wide-only',
+    drawing: ['M3 5h5v6H3', 'M8 8h5v8H8', 'M3 13h5v6H3', 'M13 12h8']
+  },
   people: {
     room: 'wide-only',
     drawing: ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6', 'M17 8v6', 'M14 11h6']

@@ -20,7 +20,7 @@ import { texts } from './texts.js';
 
 /**
  * @typedef {Command & {key: string, account: string, tries: number, at: number,
- *   state: 'waiting' | 'refused' | 'done', sentence: string, code: string}} Entry
+ *   state: 'waiting' | 'refused' | 'done', sentence: string, code: string, needsConfirmation?: boolean}} Entry
  */
 
 /**
@@ -28,6 +28,8 @@ import { texts } from './texts.js';
  * @property {boolean} ok
  * @property {number} status
  * @property {any} body Of the answer; of a refusal its problem.
+ * @property {() => Promise<Outcome>} [confirm] Set if the command was refused only because it would
+ *   cancel later cup matches. Sends it again, accepting that.
  */
 
 const place = 'touchline.outbox';
@@ -131,6 +133,28 @@ export function drop(entry) {
   redraw();
 }
 
+/** Whether a refusal only lists what the command would do to a cup's later matches. */
+export const asksForConfirmation = outcome => outcome.body.phrase?.code === 'cup.confirm-consequences';
+
+/**
+ * An entry as a new command.
+ * @param {Entry} entry
+ * @param {boolean} isConfirmed
+ */
+const resend = ({ method, path, body, label, about, shown }, isConfirmed) =>
+  send({ method, path, body: isConfirmed ? { ...body, confirm: true } : body, label, about, shown });
+
+/**
+ * Accepts the consequences of a refused entry. Those that rested on it are sent again after it.
+ * @param {Entry} entry
+ */
+export function confirmEntry(entry) {
+  const [first, ...later] = entries.filter(x => x.about === entry.about && x.state === 'refused');
+  if (!first) return;
+  resend(first, true);
+  for (const x of later) resend(x, false);
+}
+
 /** Somebody signed in, or wants to know now. */
 export function retry() {
   failures = 0;
@@ -227,6 +251,8 @@ async function deliver(entry) {
  * @param {Outcome} outcome
  */
 function finish(entry, outcome) {
+  const needsConfirmation = !outcome.ok && asksForConfirmation(outcome);
+  if (needsConfirmation) outcome.confirm = () => resend(entry, true);
   if (outcome.ok) {
     entry.state = 'done';
     setTimeout(() => {
@@ -242,7 +268,8 @@ function finish(entry, outcome) {
         Object.assign(x, {
           state: 'refused',
           sentence: outcome.body.detail,
-          code: outcome.body.code ?? ''
+          code: outcome.body.code ?? '',
+          needsConfirmation
         });
   } else {
     entries = entries.filter(x => x !== entry);

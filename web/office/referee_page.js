@@ -4,11 +4,12 @@ import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
 import { empty, heading, instead } from '../components/pieces.js';
 import { readGrounds, venueText } from '../grounds.js';
+import { isSuperseded } from '../match_rules.js';
 import { leaguePath } from '../route.js';
 import { day, scoreText } from '../words.js';
-import { divisionsOfAccount, refereePath } from './catalogue.js';
+import { competitionsOfAccount, refereePath } from './catalogue.js';
 import { ReportForm } from './match_report.js';
-import { aboutOf, pairOf } from './matches.js';
+import { aboutOf, cupRoundOf, pairOf, stateText } from './matches.js';
 import { send } from './outbox.js';
 import { ScoreEntry } from './score_entry.js';
 import { texts } from './texts.js';
@@ -33,7 +34,7 @@ class RefereeMatch extends Component {
   }
 
   render(properties, { score, writes }) {
-    const { where, match, names, asked, sheet, lineUps, account, hasCards, rules } = properties;
+    const { where, match, names, asked, sheet, lineUps, account, hasCards, list } = properties;
     const venue = venueText(match, readGrounds(where)(match));
     const isDue = match.date && match.date <= today();
     const choice = (accepts, kind) =>
@@ -44,9 +45,10 @@ class RefereeMatch extends Component {
     return section(
       { class: 'card report' },
       h2({}, pairOf(names, match)),
+      match.stage > 0 && p({}, cupRoundOf(list, match)),
       p(
         { class: 'quiet' },
-        [match.date ? day(match.date) : texts.match.states.POSTPONED, match.time, venue]
+        [match.date ? day(match.date) : stateText(match), match.time, venue]
           .filter(Boolean)
           .join(', ')
       ),
@@ -64,7 +66,7 @@ class RefereeMatch extends Component {
         el(ScoreEntry, {
           names,
           match,
-          rules,
+          list,
           submit: x => texts.referee.goOn(scoreText(x)),
           done: x => this.setState({ score: x, writes: true })
         }),
@@ -91,7 +93,7 @@ class RefereeMatch extends Component {
   }
 }
 
-/** The properties of a RefereeMatch for each appointment in one division. */
+/** The properties of a RefereeMatch for each appointment in one competition. */
 function appointmentsOf({ where, own, list }, account) {
   if (!own.data || !list.data) return [];
   const names = new Map(list.data.teams.map(x => [x.team, x.name]));
@@ -103,18 +105,18 @@ function appointmentsOf({ where, own, list }, account) {
       match: list.data.fixtures.find(x => x.number === asked.number),
       asked,
       account,
-      rules: list.data.rules,
+      list: list.data,
       hasCards: own.data.cards,
       sheet: own.data.sheets.find(x => x.number === asked.number),
       lineUps: own.data.line_ups
     }))
-    .filter(x => x.match);
+    .filter(x => x.match && !isSuperseded(x.match));
 }
 
-/** /league/LEAGUE/SEASON/referee: the matches in all divisions of the league. */
+/** /league/LEAGUE/SEASON/referee: the matches in all competitions of the league. */
 export function RefereePage({ where }) {
   const account = holder()?.account ?? '';
-  const others = divisionsOfAccount({ account }, where).filter(x => x.league !== where.league);
+  const others = competitionsOfAccount({ account }, where).filter(x => x.league !== where.league);
   const divisions = [where, ...others].map(x => ({
     where: x,
     own: read(refereePath(x, account)),

@@ -1,15 +1,16 @@
 // A score for two thumbs.
-import { button, classes, Component, div, span, strong } from '../components/elements.js';
-import { numberField, pair } from '../admin/forms.js';
-import { allowsShootout, hasShootout } from '../match_rules.js';
+import { button, classes, Component, div, p, span, strong } from '../components/elements.js';
+import { checkField, numberField, pair } from '../admin/forms.js';
+import { hasShootout } from '../match_rules.js';
 import { crest } from '../league_pieces.js';
 import { icon } from '../components/pieces.js';
+import { allowsExtraTime, isCupTie, offersShootout } from './cup_ties.js';
 import { texts } from './texts.js';
 import { unsaved } from './unsaved.js';
 
 const mostGoals = 36;
 
-/** Two numbers, each under a thumb. */
+/** Two numbers, each under a thumb. `list` is the FixtureList of the match's competition. */
 export class ScoreEntry extends Component {
   constructor(properties) {
     super(properties);
@@ -17,16 +18,21 @@ export class ScoreEntry extends Component {
     const penalties = hasShootout(from)
       ? { home: String(from.shootout_home), away: String(from.shootout_away) }
       : { home: '', away: '' };
-    this.state = { home: from.home, away: from.away, penalties, isChanged: false };
+    const { home, away, extra_time: extraTime } = from;
+    this.state = { home, away, extraTime, penalties, isChanged: false };
   }
 
-  render({ names, match, rules, done, submit = texts.club.report }, state) {
+  render({ names, match, list, done, submit = texts.club.report }, state) {
     const { penalties } = state;
-    const asksShootout = state.home === state.away && allowsShootout(match, rules);
+    const asksShootout = offersShootout(list, match, state);
+    const isLevelTie = asksShootout && isCupTie(match);
+    const asksExtraTime = allowsExtraTime(list, match);
+    const hadExtraTime = asksExtraTime && (state.extraTime ?? asksShootout);
     const typed = asksShootout ? [penalties.home, penalties.away].filter(Boolean).length : 0;
     const score = {
       home: state.home,
       away: state.away,
+      ...(hadExtraTime ? { extra_time: true } : {}),
       ...(typed === 2
         ? { shootout_home: Number(penalties.home), shootout_away: Number(penalties.away) }
         : {})
@@ -69,12 +75,20 @@ export class ScoreEntry extends Component {
     return div(
       { class: 'score-entry', ...unsaved(state.isChanged) },
       div({ class: 'score-sides' }, side('home'), side('away')),
+      asksExtraTime &&
+        checkField({
+          label: texts.match.extraTime,
+          name: 'extra-time',
+          value: hadExtraTime,
+          change: extraTime => this.setState({ extraTime, isChanged: true })
+        }),
+      isLevelTie && p({ class: 'quiet' }, texts.match.levelTie),
       asksShootout && pair(penaltyBox('home'), penaltyBox('away')),
       button(
         {
           type: 'button',
           class: 'button main whole-width',
-          disabled: typed === 1,
+          disabled: typed === 1 || (isLevelTie && typed === 0),
           onClick: () => done(score)
         },
         submit(score)

@@ -14,6 +14,7 @@ export const texts = translated('office', {
     weekend: 'This week',
     schedule: 'Fixtures',
     teams: 'Teams and clubs',
+    cups: 'Cups',
     people: 'People',
     discipline: 'Discipline',
     money: 'Money',
@@ -24,6 +25,7 @@ export const texts = translated('office', {
     office: 'More',
     short: { weekend: 'This week', teams: 'Teams' },
     help: {
+      cups: 'Create a cup or a tournament, and make the draws',
       people: 'Club officials, referees and invitations',
       discipline: 'Deductions, suspensions and fines',
       money: 'Balances and sponsors',
@@ -35,6 +37,8 @@ export const texts = translated('office', {
 
   lastChange: { undo: 'Undo', undoing: 'Undoing…', undone: 'The change was undone.' },
 
+  consequences: { title: 'Not saved yet', confirm: 'Confirm change', cancel: 'Cancel' },
+
   outbox: {
     full: most =>
       `${most} changes are already waiting to be sent from this device. Reconnect before you enter more.`,
@@ -43,6 +47,7 @@ export const texts = translated('office', {
     goes: 'Nothing is lost. Sending will resume when you are back online.',
     signIn: 'Sign in again to finish sending.',
     now: 'Try now',
+    unconfirmed: count => `${many(count, 'change needs', 'changes need')} your confirmation`,
     refused: count => `${many(count, 'change was', 'changes were')} not saved`
   },
 
@@ -142,6 +147,9 @@ export const texts = translated('office', {
       VOID: 'Void',
       REMOVED: 'Deleted'
     },
+    undated: 'Date to be arranged',
+    extraTime: 'After extra time',
+    levelTie: 'The tie is level. Enter the result of the penalty shoot-out.',
     takenBack: 'Result removed',
     scorers: 'Scorers',
     moved: (date, time) => `Move to ${date}${time ? ' at ' + time : ''}`,
@@ -220,6 +228,8 @@ export const texts = translated('office', {
     nothingComes: 'You have no more matches this season.',
     atHome: club => `Home to ${club}`,
     away: club => `Away to ${club}`,
+    proposeDate: 'Propose date',
+    proposeDateFor: club => `Propose date for the match against ${club}`,
     otherDay: 'Rearrange',
     otherDayFor: club => `Rearrange the match against ${club}`,
     ask: 'Send request',

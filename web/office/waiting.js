@@ -4,6 +4,7 @@ import {
   button,
   details,
   div,
+  el,
   li,
   p,
   span,
@@ -12,8 +13,21 @@ import {
   ul
 } from '../components/elements.js';
 import { holder } from '../components/account.js';
-import { drop, lost, needsSignIn, open, retry } from './outbox.js';
+import { Consequences } from './consequences.js';
+import { confirmEntry, drop, lost, needsSignIn, open, retry } from './outbox.js';
 import { texts } from './texts.js';
+
+/**
+ * Asks about an entry that would cancel later cup matches.
+ * @param {import('./outbox.js').Entry} entry
+ */
+export const entryConsequences = (entry, isRevealed = true) =>
+  el(Consequences, {
+    sentence: entry.sentence,
+    confirm: () => confirmEntry(entry),
+    cancel: () => drop(entry),
+    isRevealed
+  });
 
 /** Nothing while everything goes its way: a moment's wait is no news. */
 export function Waiting() {
@@ -44,18 +58,30 @@ export function Waiting() {
     refused.length > 0 &&
       details(
         {},
-        summary({}, strong({}, texts.outbox.refused(refused.length))),
+        summary(
+          {},
+          strong(
+            {},
+            refused.every(x => x.needsConfirmation)
+              ? texts.outbox.unconfirmed(refused.length)
+              : texts.outbox.refused(refused.length)
+          )
+        ),
         ul(
           {},
           ...refused.map(x =>
             li(
               { key: x.key },
               strong({}, x.label),
-              p({}, x.sentence),
-              button(
-                { type: 'button', class: 'button small', onClick: () => drop(x) },
-                texts.dismiss
-              )
+              x.needsConfirmation
+                ? entryConsequences(x, false)
+                : [
+                    p({}, x.sentence),
+                    button(
+                      { type: 'button', class: 'button small', onClick: () => drop(x) },
+                      texts.dismiss
+                    )
+                  ]
             )
           )
         )

@@ -14,7 +14,7 @@ export function later(date, days) {
   return at.toISOString().slice(0, 10);
 }
 
-const mondayOf = date => later(date, -((new Date(date + 'T00:00:00Z').getUTCDay() + 6) % 7));
+export const mondayOf = date => later(date, -((new Date(date + 'T00:00:00Z').getUTCDay() + 6) % 7));
 
 /** A postponed match belongs to the week in which it was missing. */
 export const dayOf = x => x.date || x.postponed_from;

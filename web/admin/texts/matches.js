@@ -56,6 +56,7 @@ export const texts = translated('matches', {
     typeBoth: 'Type both teams’ goals, then save.',
     notSavedYet: 'Not saved yet.',
     whichScore: 'You typed three digits. Which score did you mean?',
+    addExtraTime: 'Add extra time',
     addShootout: 'Add shoot-out',
     cancel: 'Cancel'
   },
@@ -101,6 +102,7 @@ export const texts = translated('matches', {
     correctResult: 'Correct result',
     scorers: 'Scorers',
     walkover: 'Walkover',
+    overturn: 'Overturn result',
     abandon: 'Abandon',
     report: 'Cards and report',
     removeResult: 'Remove result',
@@ -126,6 +128,7 @@ export const texts = translated('matches', {
     awayWalkover: team => `${team} (away walkover)`,
     bothLose: 'Neither team: both lose',
     awardedScore: 'Score in the table (optional)',
+    decidesTie: 'This decides the whole tie. Any goals that were scored stay on record.',
     award: 'Award match',
     outcome: 'What happens now?',
     outcomes: {
@@ -197,6 +200,7 @@ export const texts = translated('matches', {
     noneShown: 'No matches',
     noneShownHelp: 'Change the filters to see more matches.',
     allDivisions: 'All divisions',
+    allCompetitions: 'All competitions',
     team: 'Team',
     allTeams: 'All teams',
     ground: 'Ground',

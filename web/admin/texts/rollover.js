@@ -1,6 +1,6 @@
 // Texts of Start next season, and of ending a season.
 import { translated } from '../../components/language.js';
-import { many } from '../../texts/english_grammar.js';
+import { listed, many } from '../../texts/english_grammar.js';
 
 export const texts = translated('rollover', {
   title: 'Start next season',
@@ -9,6 +9,8 @@ export const texts = translated('rollover', {
   startedHelp: 'Open it to see its fixtures, or to start the season after it.',
   open: season => `Open ${season}`,
 
+  unfinishedCups: names =>
+    `Still to be finished: ${listed(names)}. You can enter cup results after the next season has started.`,
   unfinished: 'The season is not over',
   /** Continues the link `enterResults`. */
   orEndNow: ', or end these divisions now.',

@@ -4,6 +4,7 @@ import { listed, many } from '../../texts/english_grammar.js';
 
 export const texts = translated('shared', {
   clashes: count => many(count, 'clash', 'clashes'),
+  competition: 'Competition',
   save: 'Save',
   saving: 'Saving…',
   cancel: 'Cancel',

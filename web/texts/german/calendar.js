@@ -19,6 +19,10 @@ export const calendar = {
   addDay: 'Regelspieltag hinzufügen',
   breaks: 'Spielpausen',
   addBreak: 'Spielpause hinzufügen',
+  cupDates: 'Pokaltermine',
+  cupDatesHelp:
+    'An diesen Terminen werden keine Ligaspiele angesetzt. Ein neuer Pokal nutzt sie für seine Runden.',
+  addCupDate: 'Pokaltermin hinzufügen',
   winterBreak: 'Weihnachtspause',
   from: 'Von',
   to: 'Bis (optional)',

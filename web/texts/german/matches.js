@@ -59,6 +59,7 @@ export const matches = {
     typeBoth: 'Geben Sie die Tore beider Mannschaften ein und speichern Sie dann.',
     notSavedYet: 'Noch nicht gespeichert.',
     whichScore: 'Sie haben drei Ziffern eingegeben. Welches Ergebnis meinen Sie?',
+    addExtraTime: 'Verlängerung eintragen',
     addShootout: 'Elfmeterschießen eintragen',
     cancel: 'Abbrechen'
   },
@@ -107,6 +108,7 @@ export const matches = {
     correctResult: 'Ergebnis korrigieren',
     scorers: 'Torschützen',
     walkover: 'Kampflose Wertung',
+    overturn: 'Ergebnis umwerten',
     abandon: 'Spielabbruch',
     report: 'Karten und Spielbericht',
     removeResult: 'Ergebnis entfernen',
@@ -131,6 +133,7 @@ export const matches = {
   result: {
     goals: 'Tore',
     shootout: 'Elfmeterschießen',
+    decidesTie: 'Die Wertung entscheidet die ganze Begegnung. Erzielte Tore bleiben vermerkt.',
     save: 'Ergebnis speichern',
     winner: 'Wertung für',
     choose: 'Auswählen …',
@@ -216,6 +219,7 @@ export const matches = {
     noneShown: 'Keine Spiele',
     noneShownHelp: 'Ändern Sie die Filter, um mehr Spiele zu sehen.',
     allDivisions: 'Alle Staffeln',
+    allCompetitions: 'Alle Wettbewerbe',
     team: 'Mannschaft',
     allTeams: 'Alle Mannschaften',
     ground: 'Sportplatz',

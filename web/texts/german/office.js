@@ -17,6 +17,7 @@ export const office = {
     weekend: 'Diese Woche',
     schedule: 'Spielplan',
     teams: 'Mannschaften und Vereine',
+    cups: 'Pokale',
     people: 'Personen',
     discipline: 'Sportgericht',
     money: 'Finanzen',
@@ -27,6 +28,7 @@ export const office = {
     office: 'Mehr',
     short: { weekend: 'Woche', teams: 'Teams' },
     help: {
+      cups: 'Pokal oder Turnier anlegen und auslosen',
       people: 'Vereinsvertreter, Schiedsrichter und Einladungen',
       discipline: 'Punktabzüge, Sperren und Geldstrafen',
       money: 'Kontostände und Sponsoren',
@@ -42,7 +44,14 @@ export const office = {
     undone: 'Die Änderung wurde rückgängig gemacht.'
   },
 
+  consequences: {
+    title: 'Noch nicht gespeichert',
+    confirm: 'Änderung bestätigen',
+    cancel: 'Abbrechen'
+  },
+
   outbox: {
+    unconfirmed: count => `${many(count, 'Änderung wartet', 'Änderungen warten')} auf Ihre Bestätigung`,
     full: most =>
       `Auf diesem Gerät warten bereits ${most} Änderungen auf die Übertragung. Stellen Sie die Verbindung wieder her, bevor Sie weitere eingeben.`,
     notReached:
@@ -160,6 +169,9 @@ export const office = {
         ? 'Wertung gegen beide Mannschaften'
         : `Wertung für ${award === 'TO_HOME' ? home : away}`,
     inFuture: date => `Dieses Spiel findet erst am ${date} statt. Trotzdem ein Ergebnis speichern?`,
+    undated: 'Termin noch offen',
+    extraTime: 'Nach Verlängerung',
+    levelTie: 'Es steht unentschieden. Tragen Sie das Ergebnis des Elfmeterschießens ein.',
     penalties: team => `Elfmeterschießen: ${team}`
   },
 
@@ -230,6 +242,8 @@ export const office = {
     nothingComes: 'Sie haben in dieser Saison keine Spiele mehr.',
     atHome: club => `Heimspiel gegen ${club}`,
     away: club => `Auswärtsspiel gegen ${club}`,
+    proposeDate: 'Termin vorschlagen',
+    proposeDateFor: club => `Termin vorschlagen für das Spiel gegen ${club}`,
     otherDay: 'Verlegen',
     otherDayFor: club => `Spiel gegen ${club} verlegen`,
     ask: 'Antrag senden',

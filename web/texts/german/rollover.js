@@ -1,5 +1,5 @@
 // German texts of Start next season, and of ending a season.
-import { many, teams } from './grammar.js';
+import { listed, many, teams } from './grammar.js';
 
 /** @typedef {typeof import('../../admin/texts/rollover.js').texts} English */
 
@@ -11,6 +11,8 @@ export const rollover = {
   startedHelp: 'Öffnen Sie sie, um ihren Spielplan zu sehen oder die folgende Saison zu starten.',
   open: season => `${season} öffnen`,
 
+  unfinishedCups: names =>
+    `Noch nicht beendet: ${listed(names)}. Pokalergebnisse können Sie auch nach dem Start der nächsten Saison eintragen.`,
   unfinished: 'Die Saison ist noch nicht beendet',
   orEndNow: ' oder beenden Sie diese Staffeln jetzt.',
   openMatches: (division, count) =>

@@ -6,6 +6,7 @@ import { clashes, listed } from './grammar.js';
 /** @type {import('./translation.js').Translation<English>} */
 export const shared = {
   clashes,
+  competition: 'Wettbewerb',
   save: 'Speichern',
   saving: 'Wird gespeichert …',
   cancel: 'Abbrechen',

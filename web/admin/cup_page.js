@@ -1,0 +1,143 @@
+// A cup's admin page: its rounds with their draws, and the actions for the whole cup.
+import { a, Component, div, el, h2, li, p, section, span, ul } from '../components/elements.js';
+import { isOpen } from '../match_rules.js';
+import { mondayOf } from '../office/weeks.js';
+import { toLeague } from '../route.js';
+import { versus } from '../words.js';
+import { dueDraw, matchesOfStage, nameOf, roundLine, roundOf } from './cup_data.js';
+import { DrawForm } from './cup_draw.js';
+import { RemoveForm, RenameForm, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
+import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from './cup_round_forms.js';
+import { action, confirmation } from './forms.js';
+import { outcomeOf, whenOf } from './league_matches.js';
+import { cupsOf } from './league_season.js';
+import { buttons, findDatesLink, item, page, showFromTop } from './setup_pieces.js';
+import { texts } from './texts/cups.js';
+import { Warnings } from './warnings.js';
+
+const link = (words, href, kind = '') => a({ class: 'button small ' + kind, href }, words);
+
+/** Properties: `where`; `season`, the LeagueSeason; `cup`, the Cup. */
+export class CupPage extends Component {
+  constructor(properties) {
+    super(properties);
+    /** @type {{form: {title: string, component: any, properties: object} | null, saved: any}} */
+    this.state = { form: null, saved: null };
+  }
+
+  get competition() {
+    return cupsOf(this.props.season).find(x => x.where.league === this.props.where.league);
+  }
+
+  /** A button that opens a form. The form takes the page's place, as a phone has no room for both. */
+  opener(words, component, { title = words, kind = 'small', ...properties } = {}) {
+    const open = () => this.setState({ form: { title, component, properties }, saved: null }, showFromTop);
+    return action(words, open, kind, title === words ? {} : { 'aria-label': `${words}: ${title}` });
+  }
+
+  /** A tie's line, with a link to each of its matches. */
+  tie(tie) {
+    const { competition: division } = this;
+    const matchLink = match =>
+      a(
+        { href: toLeague(this.props.where, 'match', String(match.number)), key: match.number },
+        outcomeOf({ division, match }) || whenOf(match)
+      );
+    return li(
+      { key: tie.number },
+      span({ class: 'grow' }, versus(nameOf(tie.home), nameOf(tie.away))),
+      division && tie.matches.filter(x => x.number > 0).map(matchLink)
+    );
+  }
+
+  level(stage) {
+    const row = ({ place, rows }) => {
+      const title = texts.order.level(place, rows.map(x => x.name), rows[0].points);
+      return li({ key: title }, item(title, '', this.opener(texts.order.open, OrderForm, { title, stage, rows })));
+    };
+    const all = levelTeams(stage);
+    return all.length > 0 && ul({ class: 'setup-list cup-level' }, ...all.map(row));
+  }
+
+  round(stage) {
+    const { where, cup } = this.props;
+    const title = nameOf(stage);
+    const matches = matchesOfStage(stage);
+    const next = matches.filter(isOpen).map(x => x.date).filter(Boolean).sort()[0];
+    const kind = stage === dueDraw(cup) ? 'main' : 'small';
+    const drawOpener = (words, more) =>
+      this.opener(words, DrawForm, { title: texts.draw.title(title), stage, ...more });
+    return section(
+      { class: 'card stack cup-round', key: stage.stage, 'aria-label': title },
+      h2({}, title, stage.complete && span({ class: 'tag good' }, texts.round.complete)),
+      p({ class: 'quiet' }, roundLine(cup, stage)),
+      stage.ties.length > 0 && !stage.complete && ul({ class: 'cup-ties' }, ...stage.ties.map(x => this.tie(x))),
+      this.level(stage),
+      buttons(
+        stage.ready_to_draw && [
+          drawOpener(texts.draw.atRandom, { kind }),
+          drawOpener(texts.draw.byHand, { isByHand: true, kind: kind === 'main' ? '' : kind })
+        ],
+        next && link(texts.round.enterResults, toLeague(where, 'weekend', mondayOf(next)), 'main'),
+        this.opener(texts.round.open, RoundForm, { title, stage }),
+        roundOf(cup, stage).order.length > 0 && this.opener(texts.clearOrder.open, ClearOrderForm, { title, stage }),
+        this.hasDraw(stage) &&
+          !matches.some(x => x.score && x.cause !== 'TEAM_WITHDREW') &&
+          this.opener(texts.cancelDraw.open, CancelDrawForm, { title, stage })
+      )
+    );
+  }
+
+  actions() {
+    const { where, cup } = this.props;
+    const hasUndrawnEntrants = cup.stages.some(
+      x => x.teams.some(side => side.source === 'ENTRANT') && !matchesOfStage(x).some(y => y.score) && !this.hasDraw(x)
+    );
+    return section(
+      { class: 'card stack' },
+      h2({}, texts.wholeCup),
+      p({ class: 'quiet' }, texts.teamCount(cup.teams.length)),
+      buttons(
+        hasUndrawnEntrants && this.opener(texts.teams.open, TeamsForm),
+        cup.format.tournament && this.opener(texts.tournament.open, TimetableForm),
+        cup.format.rounds.some(x => x.groups) && link(texts.groupRules, toLeague(where, 'rules')),
+        !cup.complete && this.opener(texts.withdrawal.open, WithdrawForm),
+        this.opener(texts.renaming.open, RenameForm),
+        this.opener(texts.removal.open, RemoveForm)
+      )
+    );
+  }
+
+  hasDraw(stage) {
+    return Boolean(this.competition?.entry.list.cup.draws.some(x => x.stage === stage.stage));
+  }
+
+  render({ where, season, cup }, { form, saved }) {
+    if (form) {
+      const close = () => this.setState({ form: null }, showFromTop);
+      const done = (text, answer) => this.setState({ form: null, saved: { ...answer, text } }, showFromTop);
+      const context = { where, season, cup, close, done };
+      return page(form.title, div({ class: 'card' }, el(form.component, { ...context, ...form.properties })));
+    }
+    const winner = cup.teams.find(x => x.team === cup.winner);
+    const clashes = saved?.warnings ?? [];
+    return page(
+      cup.league_name,
+      saved &&
+        confirmation(
+          [saved.text, saved.displaced].filter(Boolean).join(' '),
+          el(Warnings, { clashes }),
+          clashes.length > 0 && findDatesLink(where)
+        ),
+      winner && p({ class: 'summary-line setup-lead' }, texts.wonBy(winner.name)),
+      div(
+        { class: 'toolbar' },
+        link(texts.toBracket, toLeague(where, 'table')),
+        link(texts.toMatches, `${toLeague(where, 'schedule')}?division=${encodeURIComponent(where.league)}&show=all`),
+        link(texts.toCups, toLeague(where, 'cups'))
+      ),
+      ...cup.stages.map(x => this.round(x)),
+      this.actions()
+    );
+  }
+}

@@ -1,0 +1,17 @@
+// What a cup adds to the list "Needs attention".
+import { a } from '../components/elements.js';
+import { dueDraw, nameOf, readCup, toCupAdmin } from './cup_data.js';
+import { task } from './tasks.js';
+import { texts } from './texts/cups.js';
+
+/**
+ * The task of drawing a cup's next round, once all of its teams are known.
+ * @param {import('./league_season.js').DivisionView} competition
+ */
+export function drawTask({ where, name, entry }) {
+  const cup = entry.list.complete ? null : readCup(where).data;
+  const stage = cup && dueDraw(cup);
+  if (!stage) return null;
+  const link = a({ class: 'button main', href: toCupAdmin(where) }, texts.makeDraw);
+  return task(`draw/${where.league}`, name, texts.readyToDraw(nameOf(stage)), link);
+}

@@ -1,0 +1,63 @@
+// Cups: the season's list at …/cups, Create cup at …/cups/new, and a cup's own page at …/cups/manage.
+import { a, div, el, li, p, span, strong, ul } from '../components/elements.js';
+import { loadStyle } from '../components/load_style.js';
+import { instead } from '../components/pieces.js';
+import { leagueEntry } from '../league_data.js';
+import { toLeague } from '../route.js';
+import { CreateCupForm } from './cup_create.js';
+import { dueDraw, nameOf, readCup, toCupAdmin } from './cup_data.js';
+import { CupPage } from './cup_page.js';
+import { line } from './league_matches.js';
+import { cupsOf, readLeagueSeason } from './league_season.js';
+import { readCalendar, teamsOf } from './league_teams.js';
+import { buttons, page } from './setup_pieces.js';
+import { texts } from './texts/cups.js';
+
+/** A league without fixtures has no calendar to propose. */
+const noCalendar = { start: '', end: '', days: [], midweek: [], closed: [] };
+
+/** @type {Promise<unknown> | undefined} */
+let cupsStyle;
+
+/** How far a cup has got. */
+function progressOf(cup) {
+  const winner = cup.teams.find(x => x.team === cup.winner);
+  const due = dueDraw(cup);
+  if (due) return texts.readyToDraw(nameOf(due));
+  const current = cup.stages.find(x => !x.complete);
+  return winner ? texts.wonBy(winner.name) : current && nameOf(current);
+}
+
+function cupList(where, season) {
+  const row = ({ where: own, name, teams }) => {
+    const cup = readCup(own).data;
+    const detail = line(texts.teamCount(teams.length), cup && progressOf(cup));
+    return li({ key: own.league }, a({ href: toCupAdmin(own) }, strong({}, name), span({ class: 'quiet' }, detail)));
+  };
+  const cups = cupsOf(season);
+  return div(
+    { class: 'card stack' },
+    cups.length ? ul({ class: 'setup-list setup-links' }, ...cups.map(row)) : p({}, texts.none),
+    buttons(a({ class: 'button main', href: toLeague(where, 'cups', 'new') }, texts.create))
+  );
+}
+
+function newCup(where, season) {
+  const calendar = readCalendar(where, season);
+  const teams = teamsOf(season);
+  if (!calendar.data && !calendar.problem) return instead(calendar, texts.theCups);
+  return div({ class: 'card' }, el(CreateCupForm, { season, teams, calendar: calendar.data ?? noCalendar }));
+}
+
+export function CupsPage({ where }) {
+  cupsStyle ??= loadStyle('/page/admin/cups.css');
+  const source = readLeagueSeason(where);
+  const season = source.data;
+  const [part] = where.rest;
+  if (part === 'new') return page(texts.create, instead(source, texts.theCups) ?? newCup(where, season));
+  if (part !== 'manage') return page(texts.title, instead(source, texts.theCups) ?? cupList(where, season));
+  const cup = readCup(where);
+  const missing = instead(cup, texts.theCups) ?? instead(source, texts.theCups);
+  if (missing) return page(leagueEntry(where.league)?.name ?? texts.title, missing);
+  return el(CupPage, { where, season, cup: cup.data });
+}
