@@ -7,6 +7,7 @@ import './weekly_tasks.mjs';
 import './people_tasks.mjs';
 import './settings_tasks.mjs';
 import './season_tasks.mjs';
+import './cup_tasks.mjs';
 import './new_site_tasks.mjs';
 import './demo_command.mjs';
 import assert from 'node:assert/strict';

@@ -1,11 +1,12 @@
 // Create cup: a name and the teams are enough. Everything else has a default.
 import { read } from '../components/data.js';
 import { Component, details, div, el, p, summary } from '../components/elements.js';
+import { stageName } from '../cup/cup_words.js';
 import { send } from '../office/outbox.js';
 import { today } from '../office/weeks.js';
 import { go, leaguePath } from '../route.js';
 import { dayOfSeason } from '../words.js';
-import { cupPath, nameOf, sizeOf, toCupAdmin } from './cup_data.js';
+import { cupPath, sizeOf, toCupAdmin } from './cup_data.js';
 import { kickOffOn, proposeDates } from './cup_dates.js';
 import { tournamentOf } from './cup_fields.js';
 import { furtherOptions } from './cup_options.js';
@@ -122,7 +123,7 @@ export class CreateCupForm extends Component {
       cup.stages.flatMap((stage, i) => {
         const own = cup.format.rounds[i].dates;
         if (!own.includes(date)) return [];
-        return own.length > 1 ? words.dateOfRound(nameOf(stage), own.indexOf(date) + 1) : nameOf(stage);
+        return own.length > 1 ? words.dateOfRound(stageName(stage), own.indexOf(date) + 1) : stageName(stage);
       });
     const field = (date, i) =>
       textField({
@@ -158,7 +159,7 @@ export class CreateCupForm extends Component {
     const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
     const dates = (answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)).filter(Boolean);
     const span = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
-    return words.summary(cup.teams.length, rounds, span, nameOf(first), sizeOf(cup, first));
+    return words.summary(cup.teams.length, rounds, span, stageName(first), sizeOf(cup, first));
   }
 
   render({ season }) {

@@ -1,6 +1,6 @@
 // Reads a cup for the admin pages, and describes its rounds.
 import { read } from '../components/data.js';
-import { phraseText } from '../components/phrases.js';
+import { roundOf } from '../cup/tree.js';
 import { leaguePath, toLeague } from '../route.js';
 import { dayOfSeason } from '../words.js';
 import { line } from './league_matches.js';
@@ -16,12 +16,6 @@ export const readCup = where => read(cupPath(where));
 
 /** @param {Where} where */
 export const toCupAdmin = where => toLeague(where, 'cups', 'manage');
-
-/** The name of a CupStage or a CupSide, in the language of the page. */
-export const nameOf = x => phraseText(x.phrase, x.name);
-
-/** The settings of a CupStage. */
-export const roundOf = (cup, stage) => cup.format.rounds[stage.stage - 1];
 
 /** The matches of a CupStage whose teams are known. */
 export const matchesOfStage = stage =>

@@ -1,9 +1,11 @@
 // Draws a round, at random or from a hat. One confirmation saves the draw and moves the league
 // matches that give way to it.
 import { Component, div, el, li, ol, p, strong } from '../components/elements.js';
+import { sideName, stageName } from '../cup/cup_words.js';
+import { roundOf } from '../cup/tree.js';
 import { unsaved } from '../office/unsaved.js';
 import { versus } from '../words.js';
-import { cupPath, groupName, nameOf, roundLine, roundOf } from './cup_data.js';
+import { cupPath, groupName, roundLine } from './cup_data.js';
 import { drawnSides, fullHat, hatFields, typedDraw } from './cup_hat.js';
 import { Displaced } from './displaced.js';
 import { action, Form, problem } from './forms.js';
@@ -19,8 +21,8 @@ const words = texts.draw;
  * @param {boolean} hasGroups
  */
 function drawList(entries, hasGroups) {
-  const tie = ([home, away]) => versus(nameOf(home), away ? nameOf(away) : '…');
-  const group = (sides, i) => [strong({}, groupName(i)), ': ', shared.listed(sides.map(nameOf))];
+  const tie = sides => versus(sideName(sides[0]), sides[1] ? sideName(sides[1]) : '…');
+  const group = (sides, i) => [strong({}, groupName(i)), ': ', shared.listed(sides.map(sideName))];
   return ol(
     { class: hasGroups ? 'cup-draw plain' : 'cup-draw' },
     ...entries.map((x, i) => li({ key: i }, hasGroups ? group(x, i) : tie(x)))
@@ -62,7 +64,7 @@ export class DrawForm extends Component {
       method: 'POST',
       path: `${cupPath(where)}/draws`,
       body: this.draw,
-      label: words.title(nameOf(stage))
+      label: words.title(stageName(stage))
     });
   }
 
@@ -74,11 +76,11 @@ export class DrawForm extends Component {
       Form,
       {
         save: () => this.save(),
-        done: answer => done(words.saved(nameOf(stage)), answer),
+        done: answer => done(words.saved(stageName(stage)), answer),
         cancel: close,
         submit: moves ? words.confirmAndMove(moves) : words.confirm
       },
-      drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(nameOf))),
+      drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName))),
       displaced.isSearching && p({ class: 'quiet', role: 'status' }, texts.displaced.searching),
       displaced.view(season),
       !displaced.isSearching && !moves && el(Warnings, { clashes: this.preview.outcome?.body.warnings })

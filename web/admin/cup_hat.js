@@ -1,6 +1,8 @@
 // Records a draw from a hat: the secretary taps the teams in the order in which they come out.
 import { button, div, p } from '../components/elements.js';
-import { groupName, nameOf, roundOf } from './cup_data.js';
+import { sideName } from '../cup/cup_words.js';
+import { roundOf } from '../cup/tree.js';
+import { groupName } from './cup_data.js';
 import { action, selectField } from './forms.js';
 import { buttons } from './setup_pieces.js';
 import { texts } from './texts/cups.js';
@@ -72,12 +74,12 @@ export function hatFields(cup, stage, hat, change) {
         disabled: next === undefined || drawn.includes(position),
         onClick: () => change({ ...hat, drawn: [...drawn, position] })
       },
-      nameOf(side)
+      sideName(side)
     );
   const balls = stage.teams
     .map((side, position) => ({ side, position }))
     .filter(x => !x.side.vacant)
-    .sort((x, y) => nameOf(x.side).localeCompare(nameOf(y.side)));
+    .sort((x, y) => sideName(x.side).localeCompare(sideName(y.side)));
   const undo = () => change({ ...hat, drawn: drawn.slice(0, -1) });
   return [
     hasGroups &&

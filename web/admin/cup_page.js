@@ -1,10 +1,12 @@
 // A cup's admin page: its rounds with their draws, and the actions for the whole cup.
 import { a, Component, div, el, h2, li, p, section, span, ul } from '../components/elements.js';
+import { sideName, stageName } from '../cup/cup_words.js';
+import { roundOf } from '../cup/tree.js';
 import { isOpen } from '../match_rules.js';
 import { mondayOf } from '../office/weeks.js';
 import { toLeague } from '../route.js';
 import { versus } from '../words.js';
-import { dueDraw, matchesOfStage, nameOf, roundLine, roundOf } from './cup_data.js';
+import { dueDraw, matchesOfStage, roundLine } from './cup_data.js';
 import { DrawForm } from './cup_draw.js';
 import { RemoveForm, RenameForm, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
 import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from './cup_round_forms.js';
@@ -29,8 +31,14 @@ export class CupPage extends Component {
     return cupsOf(this.props.season).find(x => x.where.league === this.props.where.league);
   }
 
-  /** A button that opens a form. The form takes the page's place, as a phone has no room for both. */
-  opener(words, component, { title = words, kind = 'small', ...properties } = {}) {
+  /**
+   * A button that opens a form. The form takes the page's place, as a phone has no room for both.
+   * @param {string} words
+   * @param {any} component
+   * @param {Record<string, any>} [more] The form's `title` and properties, and the button's `kind`.
+   */
+  opener(words, component, more = {}) {
+    const { title = words, kind = 'small', ...properties } = more;
     const open = () => this.setState({ form: { title, component, properties }, saved: null }, showFromTop);
     return action(words, open, kind, title === words ? {} : { 'aria-label': `${words}: ${title}` });
   }
@@ -45,7 +53,7 @@ export class CupPage extends Component {
       );
     return li(
       { key: tie.number },
-      span({ class: 'grow' }, versus(nameOf(tie.home), nameOf(tie.away))),
+      span({ class: 'grow' }, versus(sideName(tie.home), sideName(tie.away))),
       division && tie.matches.filter(x => x.number > 0).map(matchLink)
     );
   }
@@ -61,7 +69,7 @@ export class CupPage extends Component {
 
   round(stage) {
     const { where, cup } = this.props;
-    const title = nameOf(stage);
+    const title = stageName(stage);
     const matches = matchesOfStage(stage);
     const next = matches.filter(isOpen).map(x => x.date).filter(Boolean).sort()[0];
     const kind = stage === dueDraw(cup) ? 'main' : 'small';

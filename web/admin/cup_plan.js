@@ -74,12 +74,12 @@ export const timeZoneOf = season =>
   (season.divisions.map(x => x.list?.rules?.time_zone).find(Boolean) ?? '');
 
 /** TieRules as the form has them, without settings that their format does not use. */
-export const tieRulesOf = ({ format, extra_time, away_goals, neutral, replays }) => ({
+export const tieRulesOf = ({ format, extra_time, away_goals, neutral, replays = 0 }) => ({
   format,
   extra_time: Boolean(extra_time),
   away_goals: format === 'TWO_LEGS' && Boolean(away_goals),
   neutral: Boolean(neutral),
-  replays: (format === 'REPLAY' && replays) || 0
+  replays: format === 'REPLAY' ? replays : 0
 });
 
 /**

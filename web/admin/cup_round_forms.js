@@ -1,8 +1,10 @@
 // The forms that change one round of a cup. Each takes a CupFormContext and the CupStage `stage`.
 import { Component, el, p } from '../components/elements.js';
+import { stageName } from '../cup/cup_words.js';
+import { roundOf } from '../cup/tree.js';
 import { rulesOfRound } from '../office/cup_ties.js';
 import { send } from '../office/outbox.js';
-import { cupPath, groupName, nameOf, roundOf } from './cup_data.js';
+import { cupPath, groupName } from './cup_data.js';
 import { fieldGroup, groundFields, groundValues, orderField, tieRuleFields } from './cup_fields.js';
 import { tieRulesOf } from './cup_plan.js';
 import { Displaced } from './displaced.js';
@@ -22,7 +24,7 @@ const roundUpdate = (where, stage, round, revision) => ({
   method: 'PATCH',
   path: `${cupPath(where)}/rounds/${stage.stage}`,
   body: { round, mask: Object.keys(round), revision },
-  label: nameOf(stage)
+  label: stageName(stage)
 });
 
 /** The label of each date that a round can have. */
@@ -138,7 +140,7 @@ export class RoundForm extends Component {
         label: words.name,
         name: 'name',
         maxlength: 100,
-        placeholder: nameOf(stage),
+        placeholder: stageName(stage),
         value: name,
         change: x => this.setState({ name: x }),
         note: publishedName()

@@ -1,6 +1,7 @@
 // What a cup adds to the list "Needs attention".
 import { a } from '../components/elements.js';
-import { dueDraw, nameOf, readCup, toCupAdmin } from './cup_data.js';
+import { stageName } from '../cup/cup_words.js';
+import { dueDraw, readCup, toCupAdmin } from './cup_data.js';
 import { task } from './tasks.js';
 import { texts } from './texts/cups.js';
 
@@ -13,5 +14,5 @@ export function drawTask({ where, name, entry }) {
   const stage = cup && dueDraw(cup);
   if (!stage) return null;
   const link = a({ class: 'button main', href: toCupAdmin(where) }, texts.makeDraw);
-  return task(`draw/${where.league}`, name, texts.readyToDraw(nameOf(stage)), link);
+  return task(`draw/${where.league}`, name, texts.readyToDraw(stageName(stage)), link);
 }

@@ -2,10 +2,11 @@
 import { a, div, el, li, p, span, strong, ul } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
 import { instead } from '../components/pieces.js';
+import { stageName } from '../cup/cup_words.js';
 import { leagueEntry } from '../league_data.js';
 import { toLeague } from '../route.js';
 import { CreateCupForm } from './cup_create.js';
-import { dueDraw, nameOf, readCup, toCupAdmin } from './cup_data.js';
+import { dueDraw, readCup, toCupAdmin } from './cup_data.js';
 import { CupPage } from './cup_page.js';
 import { line } from './league_matches.js';
 import { cupsOf, readLeagueSeason } from './league_season.js';
@@ -23,9 +24,9 @@ let cupsStyle;
 function progressOf(cup) {
   const winner = cup.teams.find(x => x.team === cup.winner);
   const due = dueDraw(cup);
-  if (due) return texts.readyToDraw(nameOf(due));
+  if (due) return texts.readyToDraw(stageName(due));
   const current = cup.stages.find(x => !x.complete);
-  return winner ? texts.wonBy(winner.name) : current && nameOf(current);
+  return winner ? texts.wonBy(winner.name) : current && stageName(current);
 }
 
 function cupList(where, season) {
