@@ -1,5 +1,4 @@
 // Reads a cup for the admin pages, and describes its rounds.
-import { read } from '../components/data.js';
 import { roundOf } from '../cup/tree.js';
 import { leaguePath, toLeague } from '../route.js';
 import { dayOfSeason } from '../words.js';
@@ -10,9 +9,6 @@ import { texts } from './texts/cups.js';
 
 /** @param {Where} where */
 export const cupPath = where => leaguePath(where) + 'cup';
-
-/** @param {Where} where */
-export const readCup = where => read(cupPath(where));
 
 /** @param {Where} where */
 export const toCupAdmin = where => toLeague(where, 'cups', 'manage');

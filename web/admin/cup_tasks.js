@@ -1,7 +1,8 @@
 // What a cup adds to the list "Needs attention".
 import { a } from '../components/elements.js';
 import { stageName } from '../cup/cup_words.js';
-import { dueDraw, readCup, toCupAdmin } from './cup_data.js';
+import { readCup } from '../league_data.js';
+import { dueDraw, toCupAdmin } from './cup_data.js';
 import { task } from './tasks.js';
 import { texts } from './texts/cups.js';
 

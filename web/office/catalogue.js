@@ -2,7 +2,7 @@
 // and who may.
 import { holder } from '../components/account.js';
 import { read, redraw } from '../components/data.js';
-import { leagueEntry, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
+import { competitionEntries, leagueEntry, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
 import { leaguePath } from '../route.js';
 
 /**
@@ -210,8 +210,7 @@ export const refereePath = (where, account) =>
 
 /** The divisions and cups of a season whose teams and matches an account's keys refer to. */
 export const competitionsOfAccount = (who, where) =>
-  (read('/v1/leagues').data?.leagues ?? [])
-    .filter(x => pyramidFor(x) === pyramidFor(where))
+  competitionEntries(where)
     .filter(x => rightsIn(who, x.league))
     .filter(x => x.seasons.includes(where.season))
     .map(x => ({ league: x.league, season: where.season }));
