@@ -338,6 +338,12 @@ describe('cups', () => {
     await open(page, 'Teams');
     await read(page, 'Red Lion');
     assert.doesNotMatch(await page.innerText('main'), /Senior Cup|Yew/u);
+    await open(page, 'People', 'Squads');
+    const squads = await page.locator('[name=squad-team] option').allTextContents();
+    assert.deepEqual(squads.filter(x => /^(Red Lion|Yew) \(/u.test(x)), [
+      'Red Lion (Premier Division)',
+      'Yew (Summer Sixes)'
+    ]);
     await open(page, 'Settings');
     await page.getByLabel('Competition').selectOption({ label: 'Senior Cup' });
     assert.doesNotMatch(await page.innerText('.actions'), /Merge|End the season|Reopen|cup\./u);

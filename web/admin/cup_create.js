@@ -87,7 +87,7 @@ export class CreateCupForm extends Component {
   }
 
   /** The cup.create. Without `cup`, its preview, which tells how many dates the rounds need. */
-  command(answers, cup) {
+  creation(answers, cup) {
     const { season, calendar } = this.props;
     const name = cup ? answers.name.trim() : words.example;
     const where = { league: cupKey(season, cup ? name : ''), season: season.season };
@@ -109,11 +109,11 @@ export class CreateCupForm extends Component {
   async save() {
     const { answers, preview } = this;
     if (preview.outcome?.ok === false) preview.forget();
-    preview.follow(this.command(answers));
+    preview.follow(this.creation(answers));
     const planned = await preview.answer;
     // A refused preview is already shown above the button.
     if (!planned?.ok) return null;
-    return send({ method: 'POST', ...this.command(answers, planned.body), label: answers.name });
+    return send({ method: 'POST', ...this.creation(answers, planned.body), label: answers.name });
   }
 
   dateFields(answers, change, cup) {
@@ -165,7 +165,7 @@ export class CreateCupForm extends Component {
   render({ season }) {
     const { answers, preview } = this;
     const change = fields => this.setState(x => ({ edits: { ...x.edits, ...fields } }));
-    preview.follow(this.command(answers));
+    preview.follow(this.creation(answers));
     const { outcome } = preview;
     if (outcome?.ok) this.cup = outcome.body;
     const { cup } = this;

@@ -107,7 +107,7 @@ export const furtherOptions = (season, answers, change, entrants) =>
         fieldGroup(
           texts.rules.title,
           tieRuleFields(answers.rules, rules => change({ rules })),
-          !answers.rules.neutral && tick(answers, change, 'hasNeutralFinal')
+          p({ class: 'quiet' }, words.finalHelp)
         ),
       lateEntryFields(answers, change, entrants)
     )

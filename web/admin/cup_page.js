@@ -96,7 +96,7 @@ export class CupPage extends Component {
     );
   }
 
-  actions() {
+  wholeCup() {
     const { where, cup } = this.props;
     const hasUndrawnEntrants = cup.stages.some(
       x => x.teams.some(side => side.source === 'ENTRANT') && !matchesOfStage(x).some(y => y.score) && !this.hasDraw(x)
@@ -145,7 +145,7 @@ export class CupPage extends Component {
         link(texts.toCups, toLeague(where, 'cups'))
       ),
       ...cup.stages.map(x => this.round(x)),
-      this.actions()
+      this.wholeCup()
     );
   }
 }

@@ -23,7 +23,6 @@ export const usualAnswers = {
   hasGroups: false,
   groups: { count: '2', advance: '2', best_placed: '0', meetings: '1' },
   rules: { format: 'ONE_MATCH', extra_time: false, away_goals: false, neutral: false },
-  hasNeutralFinal: false,
   third_place: false,
   plate: false,
   keepsClubsApart: false,
@@ -110,13 +109,10 @@ export const clubsWithSeveral = entrants =>
  * @param {Entrant[]} entrants
  */
 export function formatOf(answers, entrants) {
-  const rules = tieRulesOf(answers.isTournament ? usualAnswers.rules : answers.rules);
-  const neutral = rules.neutral || answers.hasNeutralFinal;
   return {
     draw: answers.draw,
     rounds: givenRounds(answers, entrants),
-    rules,
-    final_rules: { extra_time: rules.extra_time, neutral },
+    rules: tieRulesOf(answers.isTournament ? usualAnswers.rules : answers.rules),
     preliminary_round: answers.firstRound === 'preliminary',
     third_place: answers.third_place,
     plate: answers.plate,

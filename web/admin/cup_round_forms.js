@@ -1,12 +1,13 @@
 // The forms that change one round of a cup. Each takes a CupFormContext and the CupStage `stage`.
 import { Component, el, p } from '../components/elements.js';
+import { texts as publicTexts } from '../components/language.js';
 import { stageName } from '../cup/cup_words.js';
 import { roundOf } from '../cup/tree.js';
-import { rulesOfRound } from '../office/cup_ties.js';
+import { isScheduled } from '../match_rules.js';
 import { send } from '../office/outbox.js';
-import { cupPath, groupName } from './cup_data.js';
+import { cupPath } from './cup_data.js';
 import { fieldGroup, groundFields, groundValues, orderField, tieRuleFields } from './cup_fields.js';
-import { tieRulesOf } from './cup_plan.js';
+import { tieRulesOf, usualAnswers } from './cup_plan.js';
 import { Displaced } from './displaced.js';
 import { Form, pair, textField } from './forms.js';
 import { grouped } from './league_matches.js';
@@ -44,7 +45,7 @@ export class RoundForm extends Component {
     const { cup, stage, season } = properties;
     const round = roundOf(cup, stage);
     const { name, dates, time } = round;
-    const rules = tieRulesOf(rulesOfRound(cup.format, stage.stage));
+    const rules = tieRulesOf(round.rules ?? usualAnswers.rules);
     this.state = { name, dates, time, rules, venue: venueNow(season, round) };
     /** The cup as the user saw it, so that someone else's change is not overwritten. */
     this.cup = cup;
@@ -69,15 +70,17 @@ export class RoundForm extends Component {
   followDates() {
     const { where, stage } = this.props;
     const { format } = this.cup;
-    const { dates } = this.changes;
-    const rounds = replaced(format.rounds, stage.stage - 1, { ...roundOf(this.cup, stage), dates });
-    const isMoved = stage.drawn && dates?.every(x => !x || x >= '1000');
+    const round = roundOf(this.cup, stage);
+    const { changes } = this;
+    // The name and the rules move nothing, and would ask again at every keystroke.
+    const changed = { ...round, ...changes, name: round.name, rules: round.rules };
+    const rounds = replaced(format.rounds, stage.stage - 1, changed);
+    const isMoved = stage.drawn && changes.dates?.every(x => !x || x >= '1000');
     const body = { format: { ...format, rounds }, preview: true };
     this.preview.follow(isMoved ? { method: 'PATCH', path: cupPath(where), body } : null);
-    const { time } = this.state;
     const matches = (this.preview.outcome?.body.matches ?? [])
-      .filter(x => x.date)
-      .map(x => ({ number: x.number, date: x.date, time: 'time' in this.changes ? time : x.time }));
+      .filter(isScheduled)
+      .map(({ number, date, time, ground, ground_id }) => ({ number, date, time, ground, ground_id }));
     this.displaced.follow(where, matches.length ? { changes: [{ league: where.league, matches }] } : null);
   }
 
@@ -157,7 +160,7 @@ export class RoundForm extends Component {
  */
 export const levelTeams = stage =>
   [
-    ...stage.groups.map((x, i) => ({ place: groupName(i), table: x.complete ? x.table : [] })),
+    ...stage.groups.map(x => ({ place: publicTexts.cup.group(x.name), table: x.complete ? x.table : [] })),
     { place: texts.order.bestPlaced, table: stage.complete ? stage.best_placed : [] }
   ].flatMap(({ place, table }) =>
     grouped(table, x => x.points)

@@ -3,7 +3,7 @@ import { read } from '../components/data.js';
 import { pyramidOf, pyramidOfAccount, refreshAccounts } from '../office/catalogue.js';
 import { emailLanguage, mailIn } from '../office/mail.js';
 import { send } from '../office/outbox.js';
-import { divisionsOf, teamId } from './league_season.js';
+import { competitionsByTeam, teamId } from './league_season.js';
 
 /**
  * A club, or a team that belongs to none.
@@ -34,7 +34,7 @@ export const tenantsOf = league => [
  * @returns {ClubView[]}
  */
 export function clubsOf(season) {
-  const divisions = divisionsOf(season);
+  const divisions = competitionsByTeam(season);
   // Joined leagues may have teams of the same name.
   const isShared = name => divisions.filter(x => x.teams.some(y => y.name === name)).length > 1;
   const teams = divisions.flatMap(({ where, name: division, teams: members }) =>

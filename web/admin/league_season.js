@@ -58,3 +58,17 @@ export const competitionsOf = season =>
 export const divisionsOf = season => competitionsOf(season).filter(x => !x.isCup);
 
 export const cupsOf = season => competitionsOf(season).filter(x => x.isCup);
+
+/**
+ * The competitions with each team only once: the divisions, and then the cups with their guests.
+ * @returns {DivisionView[]}
+ */
+export function competitionsByTeam(season) {
+  const seen = new Set();
+  return competitionsOf(season).map(competition => {
+    const idOf = x => teamId(season.league.pyramid, competition.where.league, x.team);
+    const teams = competition.teams.filter(x => !competition.isCup || !seen.has(idOf(x)));
+    for (const x of teams) seen.add(idOf(x));
+    return { ...competition, teams };
+  });
+}

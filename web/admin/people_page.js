@@ -23,7 +23,7 @@ import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { ClubOfficials, officialsOf } from './club_officials.js';
 import { action, selectField } from './forms.js';
 import { clubsOf, createAccount, isReadingLink, isUnclaimed, tenantsOf } from './invitations.js';
-import { divisionsOf, readLeagueSeason } from './league_season.js';
+import { competitionsByTeam, readLeagueSeason } from './league_season.js';
 import { SquadEditor } from './squad_editor.js';
 import { texts } from './texts/people.js';
 import { texts as squads } from './texts/squads.js';
@@ -152,7 +152,7 @@ const refereesTab = (where, season, { accounts }) =>
 
 /** The address names the team: …/LEAGUE/SEASON/people/squads/TEAM. */
 function squadsTab(where, season) {
-  const divisions = divisionsOf(season);
+  const divisions = competitionsByTeam(season).filter(x => !x.isCup || x.teams.length > 0);
   const teams = divisions.flatMap(division =>
     [...division.teams]
       .sort((x, y) => x.name.localeCompare(y.name))

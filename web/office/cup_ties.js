@@ -6,19 +6,7 @@ import { allowsShootout, isVoid } from '../match_rules.js';
 /** Whether a match belongs to a knock-out round of a cup. */
 export const isCupTie = match => match.tie > 0;
 
-/**
- * The TieRules of a round.
- * @param {any} format A CupFormat with all of its rounds.
- * @param {number} stage From 1.
- */
-export function rulesOfRound(format, stage) {
-  const round = format.rounds[stage - 1];
-  const isLast = format.rounds[stage]?.section !== round.section;
-  const ofFinals = format.final_rules ?? { format: 'ONE_MATCH', extra_time: format.rules?.extra_time };
-  return round.rules ?? (isLast ? ofFinals : format.rules) ?? { format: 'ONE_MATCH' };
-}
-
-const rulesOfTie = (list, match) => rulesOfRound(list.cup.format, match.stage);
+const rulesOfTie = (list, match) => list.cup.format.rounds[match.stage - 1].rules;
 
 const otherLeg = (list, match) =>
   list.fixtures.find(

@@ -69,7 +69,7 @@ export const texts = translated('cups', {
     firstRound: 'If not all teams can play in the first round',
     firstRounds: { preliminary: 'Play a preliminary round', byes: 'Give byes in round 1' },
     keepsClubsApart: 'Keep a club’s teams apart',
-    hasNeutralFinal: 'Final at a neutral ground',
+    finalHelp: 'The final is one match at a neutral ground. You can change each round later.',
     lateTitle: 'Late entry',
     addLate: 'Add teams that enter later',
     lateRound: 'These teams enter',

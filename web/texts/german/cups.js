@@ -72,7 +72,7 @@ export const cups = {
     firstRound: 'Wenn nicht alle in der ersten Runde spielen können',
     firstRounds: { preliminary: 'Vorrunde spielen', byes: 'Freilose in Runde 1' },
     keepsClubsApart: 'Mannschaften eines Vereins trennen',
-    hasNeutralFinal: 'Finale auf neutralem Platz',
+    finalHelp: 'Das Finale ist ein Spiel auf neutralem Platz. Jede Runde lässt sich später ändern.',
     lateTitle: 'Späterer Einstieg',
     addLate: 'Später einsteigende Mannschaften hinzufügen',
     lateRound: 'Diese Mannschaften steigen ein',
