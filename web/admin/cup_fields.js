@@ -5,7 +5,7 @@ import { texts } from './texts/cups.js';
 import { venueFields, venueNow, venueValues } from './venue_fields.js';
 
 /** As on the server. */
-const mostPitches = 32;
+const mostPitches = 64;
 
 /** The properties that tie a field to one of the values. */
 export const bound = (values, change, name, label) => ({

@@ -1,9 +1,9 @@
 // The matches of all of a league's competitions, and how the admin pages describe them.
 import { groundOf, venueText } from '../grounds.js';
 import { countsInTable, isByGoals, isSuperseded, isVoid } from '../match_rules.js';
-import { expected, pairOf, stateText } from '../office/matches.js';
+import { expected, pairOf, roundInCup, stateText } from '../office/matches.js';
 import { texts as office } from '../office/texts.js';
-import { dayOfSeason, roundName, scoreText } from '../words.js';
+import { dayOfSeason, scoreText } from '../words.js';
 import { texts } from './texts/matches.js';
 
 /**
@@ -60,7 +60,7 @@ export const clashingKeys = season =>
  * @param {{division: any, match: any}} x
  */
 export function kindOf({ division, match }) {
-  if (division.isCup) return roundName(match.round);
+  if (division.isCup) return roundInCup(division.where, match);
   if (isVoid(match) || countsInTable(match, division.entry.list.rules)) return '';
   return match.decider ? texts.decider : match.play_off ? texts.playOff : texts.notCounted;
 }

@@ -1,7 +1,9 @@
 // What can be said about a match, as commands; and how the match looks when they have arrived.
+import { roundOfMatch } from '../cup/cup_words.js';
+import { readCup } from '../league_data.js';
 import { isUnarranged } from '../match_rules.js';
 import { leaguePath } from '../route.js';
-import { dayOfSeason, roundName, scoreText, versus } from '../words.js';
+import { dayOfSeason, scoreText, versus } from '../words.js';
 import { isCupTie } from './cup_ties.js';
 import { latest } from './outbox.js';
 import { texts } from './texts.js';
@@ -19,8 +21,14 @@ export function expected(where, x) {
 /** "Ash Rovers v Elm Town". */
 export const pairOf = (names, x) => versus(names.get(x.home) ?? x.home, names.get(x.away) ?? x.away);
 
+/** A cup match's round in the language of the page, or as it is stored while the cup is loading. */
+export function roundInCup(where, match) {
+  const cup = readCup(where).data;
+  return cup ? roundOfMatch(cup, match) : match.round;
+}
+
 /** "League Cup, Semi-finals". */
-export const cupRoundOf = (list, match) => `${list.league_name}, ${roundName(match.round)}`;
+export const cupRoundOf = (list, match) => `${list.league_name}, ${roundInCup(list, match)}`;
 
 /** Why a match has no date, or no result: "Postponed", "Date to be arranged". */
 export const stateText = match =>
