@@ -4,3 +4,6 @@ touchline_tests(cup_rule_tests
 touchline_node_test(cup_public_page_test cups/public_pages_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
+touchline_node_test(cup_play_through_test cups/play_through_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS cluster page)

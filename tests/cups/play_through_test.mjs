@@ -58,9 +58,11 @@ const cup = fits => known(cupPath + '/cup', fits);
 const leagueMatches = async () =>
   (await known(seasonPath)).divisions.filter(x => !x.division.cup).flatMap(x => x.list.fixtures);
 
-async function tap(name, within = page.locator('main')) {
+/** More may follow a colon in a button's name. */
+async function tap(label, within = page.locator('main')) {
   ++taps;
-  const [button, link] = ['button', 'link'].map(role => within.getByRole(role, { name, exact: true }));
+  const name = new RegExp(`^${label}(:.*)?$`, 'u');
+  const [button, link] = ['button', 'link'].map(role => within.getByRole(role, { name }));
   await button.or(link).first().click();
 }
 
@@ -73,7 +75,7 @@ const rowOf = tie =>
 async function confirmDraw() {
   await page.getByRole('button', { name: /^Confirm draw/u }).waitFor();
   await page.getByText('Checking the league’s fixtures…').waitFor({ state: 'detached' });
-  await tap(await page.getByRole('button', { name: /^Confirm draw/u }).innerText());
+  await tap('Confirm draw.*');
   await sees('Draw saved');
 }
 
@@ -145,6 +147,7 @@ after(async () => {
 test('a 19-team cup is created and drawn in six taps, which also move the league matches in its way', async () => {
   const before = await leagueMatches();
   await page.goto(`${cluster.base(gateway)}/league/valley.1/now/weekend`);
+  await page.locator('.entry').first().waitFor();
   await tap('Fixtures', page.locator('nav.bottom'));
   await tap('Create cup');
   ++taps;
