@@ -240,11 +240,28 @@ describe('cups', () => {
     cup = await cupNamed('Senior Cup', x => finalists(x).includes(semi.away));
     await open(page, 'History');
     await press(page.locator('.history-entry').first(), 'Undo');
-    await page.locator('.history-entry .consequences').waitFor();
-    await checkPage(page, 'cups-history');
-    assert.ok(finalists(await cupNamed('Senior Cup')).includes(semi.away));
-    await press(page, 'Confirm change');
     await cupNamed('Senior Cup', x => finalists(x).includes(semi.home));
+    assert.match(page.questions.at(-1), /\(Final\) is cancelled/u);
+  });
+
+  it('an undo from an outdated History shows the consequences that have arisen since', async () => {
+    const cup = await cupNamed('Senior Cup');
+    const [first, second] = cup.list.fixtures;
+    await api('DELETE', `${cup.path}/results/${first.number}`, { confirm: true });
+    await api('DELETE', `${cup.path}/results/${second.number}`, {});
+    await record(cup, second, 1, 0);
+    const page = await secretary(cup.page + '/history');
+    const entry = page.locator('.history-entry').first();
+    await read(entry, 'Undo');
+    await page.route('**/history?*', route => route.fulfill({ status: 304 }));
+    await record(cup, first, 3, 0);
+    await press(entry, 'Undo');
+    assert.match(await entry.locator('.consequences').innerText(), /\(Final\) is cancelled/u);
+    await checkPage(page, 'cups-history');
+    assert.ok((await cupNamed('Senior Cup')).stages[0].complete);
+    await press(entry, 'Confirm change');
+    await cupNamed('Senior Cup', x => !x.stages[0].ties[1].winner);
+    await record(cup, second, 1, 0);
   });
 
   it('a correction that was typed offline waits for its confirmation', async () => {
@@ -346,7 +363,10 @@ describe('cups', () => {
     ]);
     await open(page, 'Settings');
     await page.getByLabel('Competition').selectOption({ label: 'Senior Cup' });
-    assert.doesNotMatch(await page.innerText('.actions'), /Merge|End the season|Reopen|cup\./u);
+    assert.deepEqual(await page.locator('.actions a').allInnerTexts(), [
+      'Match reports, cards and referees',
+      'Squad sizes, transfer windows and privacy'
+    ]);
     await press(page, 'End season');
     await sees(page, 'The season is not over');
     assert.doesNotMatch(await page.innerText('main'), /Cup|Sixes/u);

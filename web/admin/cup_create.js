@@ -135,7 +135,7 @@ export class CreateCupForm extends Component {
         change: x => change({ dates: { ...answers.dates, [i]: x } })
       });
     return details(
-      {},
+      { class: 'cup-dates' },
       summary({}, words.dates),
       div(
         { class: 'stack' },

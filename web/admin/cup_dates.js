@@ -55,8 +55,8 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
   return chosen;
 }
 
-/** The calendar's usual kick-off on a date's weekday, or else on its first match day. */
+/** The calendar's usual kick-off on a date's weekday, or else on its first match day. The date may be empty. */
 export function kickOffOn({ days, midweek }, date) {
-  const day = [...days, ...midweek].find(x => x.weekday === weekdayOf(date)) ?? days[0];
+  const day = [...days, ...midweek].find(x => date && x.weekday === weekdayOf(date)) ?? days[0];
   return day?.kick_offs[0] ?? '';
 }

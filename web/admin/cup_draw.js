@@ -80,7 +80,7 @@ export class DrawForm extends Component {
         cancel: close,
         submit: moves ? words.confirmAndMove(moves) : words.confirm
       },
-      drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName))),
+      drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName).sort())),
       displaced.isSearching && p({ class: 'quiet', role: 'status' }, texts.displaced.searching),
       displaced.view(season),
       !displaced.isSearching && !moves && el(Warnings, { clashes: this.preview.outcome?.body.warnings })

@@ -89,7 +89,7 @@ function groupFields(answers, change) {
  */
 export const furtherOptions = (season, answers, change, entrants) =>
   details(
-    {},
+    { class: 'cup-options' },
     summary({}, words.title),
     div(
       { class: 'stack' },

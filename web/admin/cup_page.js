@@ -3,7 +3,7 @@ import { a, Component, div, el, h2, li, p, section, span, ul } from '../componen
 import { sideName, stageName } from '../cup/cup_words.js';
 import { roundOf } from '../cup/tree.js';
 import { isOpen } from '../match_rules.js';
-import { mondayOf } from '../office/weeks.js';
+import { mondayOf, today } from '../office/weeks.js';
 import { toLeague } from '../route.js';
 import { versus } from '../words.js';
 import { dueDraw, matchesOfStage, roundLine } from './cup_data.js';
@@ -13,18 +13,20 @@ import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from
 import { action, confirmation } from './forms.js';
 import { outcomeOf, whenOf } from './league_matches.js';
 import { cupsOf } from './league_season.js';
-import { buttons, findDatesLink, item, page, showFromTop } from './setup_pieces.js';
+import { buttons, clashesWithRemedy, item, page, showFromTop } from './setup_pieces.js';
 import { texts } from './texts/cups.js';
-import { Warnings } from './warnings.js';
 
 const link = (words, href, kind = '') => a({ class: 'button small ' + kind, href }, words);
+
+/** A walkover that follows from a withdrawal does not count. */
+const hasResults = stage => matchesOfStage(stage).some(x => x.score && x.cause !== 'TEAM_WITHDREW');
 
 /** Properties: `where`; `season`, the LeagueSeason; `cup`, the Cup. */
 export class CupPage extends Component {
   constructor(properties) {
     super(properties);
-    /** @type {{form: {title: string, component: any, properties: object} | null, saved: any}} */
-    this.state = { form: null, saved: null };
+    /** @type {{form: {title: string, component: any, properties: object} | null, saved: string}} */
+    this.state = { form: null, saved: '' };
   }
 
   get competition() {
@@ -39,7 +41,7 @@ export class CupPage extends Component {
    */
   opener(words, component, more = {}) {
     const { title = words, kind = 'small', ...properties } = more;
-    const open = () => this.setState({ form: { title, component, properties }, saved: null }, showFromTop);
+    const open = () => this.setState({ form: { title, component, properties }, saved: '' }, showFromTop);
     return action(words, open, kind, title === words ? {} : { 'aria-label': `${words}: ${title}` });
   }
 
@@ -90,7 +92,7 @@ export class CupPage extends Component {
         this.opener(texts.round.open, RoundForm, { title, stage }),
         roundOf(cup, stage).order.length > 0 && this.opener(texts.clearOrder.open, ClearOrderForm, { title, stage }),
         this.hasDraw(stage) &&
-          !matches.some(x => x.score && x.cause !== 'TEAM_WITHDREW') &&
+          !hasResults(stage) &&
           this.opener(texts.cancelDraw.open, CancelDrawForm, { title, stage })
       )
     );
@@ -99,7 +101,7 @@ export class CupPage extends Component {
   wholeCup() {
     const { where, cup } = this.props;
     const hasUndrawnEntrants = cup.stages.some(
-      x => x.teams.some(side => side.source === 'ENTRANT') && !matchesOfStage(x).some(y => y.score) && !this.hasDraw(x)
+      x => roundOf(cup, x).entrants.length > 0 && !hasResults(x) && !this.hasDraw(x)
     );
     return section(
       { class: 'card stack' },
@@ -123,20 +125,19 @@ export class CupPage extends Component {
   render({ where, season, cup }, { form, saved }) {
     if (form) {
       const close = () => this.setState({ form: null }, showFromTop);
-      const done = (text, answer) => this.setState({ form: null, saved: { ...answer, text } }, showFromTop);
+      const done = (text, { displaced = '' }) =>
+        this.setState({ form: null, saved: `${text} ${displaced}`.trim() }, showFromTop);
       const context = { where, season, cup, close, done };
       return page(form.title, div({ class: 'card' }, el(form.component, { ...context, ...form.properties })));
     }
     const winner = cup.teams.find(x => x.team === cup.winner);
-    const clashes = saved?.warnings ?? [];
+    const clashes = season.clashes.filter(
+      x => x.date >= today() && x.matches.some(y => y.league === where.league)
+    );
     return page(
       cup.league_name,
-      saved &&
-        confirmation(
-          [saved.text, saved.displaced].filter(Boolean).join(' '),
-          el(Warnings, { clashes }),
-          clashes.length > 0 && findDatesLink(where)
-        ),
+      confirmation(saved),
+      clashesWithRemedy(where, clashes),
       winner && p({ class: 'summary-line setup-lead' }, texts.wonBy(winner.name)),
       div(
         { class: 'toolbar' },

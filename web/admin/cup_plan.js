@@ -138,7 +138,7 @@ export function withDates(format, cup, dates, timeOn) {
   const planned = datesOfCup(cup);
   const rounds = cup.format.rounds.map((round, i) => {
     const own = round.dates.map(x => dates[planned.indexOf(x)] ?? '');
-    return { ...format.rounds[i], section: round.section, dates: own, time: own[0] ? timeOn(own[0]) : '' };
+    return { ...format.rounds[i], section: round.section, dates: own, time: timeOn(own[0] ?? '') };
   });
   return { ...format, rounds };
 }

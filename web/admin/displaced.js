@@ -80,8 +80,7 @@ export class Displaced {
       const path = `${seasonPath(where)}/changes`;
       const moved = await send({ method: 'POST', path, body: { divisions }, label: words.label });
       const displaced = moved.ok ? words.moved(count) : words.notMoved(moved.body.detail);
-      const warnings = moved.ok ? moved.body.warnings : outcome.body.warnings;
-      return { ...outcome, body: { ...outcome.body, warnings, displaced } };
+      return { ...outcome, body: { ...outcome.body, displaced } };
     };
     return send(command).then(moveLeagueMatches);
   }
