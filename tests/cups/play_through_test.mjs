@@ -36,7 +36,10 @@ const keyOf = name => name.toLowerCase().replace(/\W+/gu, '-');
 async function request(method, target, body) {
   const reply = await fetch(cluster.base(gateway) + target, {
     method,
-    headers: { 'Content-Type': 'application/json', ...(token && { Authorization: `Bearer ${token}` }) },
+    headers: {
+      'Content-Type': 'application/json',
+      ...(token && { Authorization: `Bearer ${token}` })
+    },
     body: body && JSON.stringify(body)
   });
   return { ok: reply.ok, body: await reply.json() };
@@ -104,7 +107,12 @@ const finished = stage => cup(x => x.stages[stage - 1].complete);
 before(
   async () => {
     await Promise.all([cluster.start(3), browser.start()]);
-    const first = { code: await cluster.firstCode(), account: 'erika', name: 'Erika', password: 'a whole sentence' };
+    const first = {
+      code: await cluster.firstCode(),
+      account: 'erika',
+      name: 'Erika',
+      password: 'a whole sentence'
+    };
     ({ token } = await ask('POST', '/v1/first-account', first));
     await ask('PATCH', pyramid, {
       settings: { name: 'Valley League', time_zone: 'Europe/London' },
@@ -132,7 +140,8 @@ before(
     page.expectsRefusals = true;
     page.on('dialog', x => x.accept());
     await page.addInitScript(
-      x => sessionStorage.setItem('touchline.token', JSON.stringify({ account: 'erika', token: x })),
+      x =>
+        sessionStorage.setItem('touchline.token', JSON.stringify({ account: 'erika', token: x })),
       token
     );
   },
@@ -169,11 +178,18 @@ test('a 19-team cup is created and drawn in six taps, which also move the league
 
   const { teams, format, stages } = await cup();
   assert.equal(teams.length, 19);
-  assert.deepEqual(format.rounds.flatMap(x => x.dates), cupDates);
-  assert.deepEqual(stages[0].ties.map(x => `${x.home.name} v ${x.away.name}`), shown);
+  assert.deepEqual(
+    format.rounds.flatMap(x => x.dates),
+    cupDates
+  );
+  assert.deepEqual(
+    stages[0].ties.map(x => `${x.home.name} v ${x.away.name}`),
+    shown
+  );
   assert.equal((await known(cupPath + '/fixtures')).rules.time_zone, 'Europe/London');
   const playing = stages[0].ties.flatMap(x => [x.home.team, x.away.team]);
-  const isInTheWay = x => x.date === firstDate && (playing.includes(x.home) || playing.includes(x.away));
+  const isInTheWay = x =>
+    x.date === firstDate && (playing.includes(x.home) || playing.includes(x.away));
   const moved = (await leagueMatches()).map((x, i) => x.date !== before[i].date);
   assert.deepEqual(moved, before.map(isInTheWay));
   assert.equal(announced, before.filter(isInTheWay).length);
@@ -183,7 +199,10 @@ test('a 19-team cup is created and drawn in six taps, which also move the league
 test('a level tie is refused without penalties', async () => {
   const [level, ...others] = await beginRound(1);
   const { number } = level.matches[0];
-  const refused = await request('POST', cupPath + '/results', { number, score: { home: 2, away: 2 } });
+  const refused = await request('POST', cupPath + '/results', {
+    number,
+    score: { home: 2, away: 2 }
+  });
   assert.equal(refused.body.phrase.code, 'cup.shoot-out-needed');
   await typeScore(level, 2, 2);
   const row = rowOf(level);
@@ -197,7 +216,10 @@ test('a level tie is refused without penalties', async () => {
   await tap('Save result', row);
   for (const tie of others) await typeScore(tie, 3, 0);
   const { stages } = await finished(1);
-  assert.deepEqual(stages[0].ties.map(x => x.winner), [level.away.team, ...others.map(x => x.home.team)]);
+  assert.deepEqual(
+    stages[0].ties.map(x => x.winner),
+    [level.away.team, ...others.map(x => x.home.team)]
+  );
 });
 
 test('the node that has the cup is killed during a round, and each result counts once', async () => {
@@ -232,7 +254,8 @@ test('a result is overturned after the next round was played, once the consequen
   await row.getByLabel('Awarded to').selectOption({ label: overturned.away.name });
   await tap('Award match', row);
   const consequences = await row.locator('.consequences').innerText();
-  for (const side of [cancelled.home, cancelled.away]) assert.ok(consequences.includes(side.name), consequences);
+  for (const side of [cancelled.home, cancelled.away])
+    assert.ok(consequences.includes(side.name), consequences);
   await checkPage(page, 'cup-consequences');
   assert.deepEqual((await cup()).stages, stages);
   await tap('Confirm change', row);

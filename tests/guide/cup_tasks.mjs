@@ -13,7 +13,8 @@ const guests = 'Guest teams, one on each line (optional)';
 const api = (method, target, body) => demo.api(accounts.secretary, method, target, body);
 const secretary = address => demo.phone(accounts.secretary, address ?? demo.address);
 const inDays = days => new Date(Date.now() + days * 86400000).toISOString().slice(0, 10);
-const sees = (page, text) => page.locator('main').getByText(text).locator('visible=true').first().waitFor();
+const sees = (page, text) =>
+  page.locator('main').getByText(text).locator('visible=true').first().waitFor();
 const round = (page, name) => page.locator(`.cup-round[aria-label="${name}"]`);
 const check = (page, name) => checkPage(page, `cups-${name}`, { whole: true });
 
@@ -37,14 +38,16 @@ const nameIn = (cup, team) => cup.teams.find(x => x.team === team).name;
 const titleIn = (cup, match) => `${nameIn(cup, match.home)} v ${nameIn(cup, match.away)}`;
 const manage = async name => secretary((await cupNamed(name)).page + '/cups/manage');
 const matchPage = (cup, match) => secretary(`${cup.page}/match/${match.number}`);
-const record = (cup, { number }, home, away) => api('POST', cup.path + '/results', { number, score: { home, away } });
+const record = (cup, { number }, home, away) =>
+  api('POST', cup.path + '/results', { number, score: { home, away } });
 
 /** Opens Create cup, and leaves only these teams ticked. */
 async function newCup(name, teams) {
   const page = await secretary();
   await open(page, 'Cups', 'Create cup');
   await fill(page, { 'Cup name': name });
-  if (teams) for (const box of await page.locator('.cup-division legend input').all()) await box.uncheck();
+  if (teams)
+    for (const box of await page.locator('.cup-division legend input').all()) await box.uncheck();
   for (const team of teams ?? []) await page.getByLabel(team, { exact: true }).check();
   return page;
 }
@@ -56,7 +59,8 @@ async function create(page) {
 
 async function drawFromHat(page, teams) {
   await press(page, 'Enter draw from a hat');
-  for (const team of teams) await page.locator('.cup-hat').getByRole('button', { name: team, exact: true }).click();
+  for (const team of teams)
+    await page.locator('.cup-hat').getByRole('button', { name: team, exact: true }).click();
 }
 
 async function confirmDraw(page) {
@@ -101,7 +105,10 @@ describe('cups', () => {
     assert.deepEqual(cup.teams.map(x => x.team).sort(), [...own.flat(), 'harbour-lights'].sort());
     assert.deepEqual([...cup.format.rounds[1].entrants].sort(), own[0].sort());
     const dates = cup.format.rounds.flatMap(x => x.dates);
-    assert.deepEqual(dates.filter(x => !reserved.includes(x)), []);
+    assert.deepEqual(
+      dates.filter(x => !reserved.includes(x)),
+      []
+    );
     assert.equal(dates.length, cup.stages.length);
     assert.equal(cup.stages.at(-1).section, 'THIRD_PLACE');
     assert.equal(cup.format.keep_apart.length, clubs.filter(x => x.teams.length > 1).length);
@@ -115,14 +122,19 @@ describe('cups', () => {
     await press(page, 'Change teams');
     await fill(page, { 'Harbour Lights': false, [guests]: 'Dockers\nMill Hands' });
     await press(page, 'Save 24 teams');
-    const { teams } = await cupNamed('Challenge Cup', x => x.teams.some(y => y.name === 'Mill Hands'));
+    const { teams } = await cupNamed('Challenge Cup', x =>
+      x.teams.some(y => y.name === 'Mill Hands')
+    );
     assert.ok(!teams.some(x => x.team === 'harbour-lights'));
     await press(page, 'Draw at random');
     await read(page, 'Confirm draw');
     const shown = await page.locator('.cup-draw li').allInnerTexts();
     await confirmDraw(page);
     const cup = await cupNamed('Challenge Cup');
-    assert.deepEqual(cup.list.fixtures.map(x => titleIn(cup, x)), shown);
+    assert.deepEqual(
+      cup.list.fixtures.map(x => titleIn(cup, x)),
+      shown
+    );
     await read(page, 'Show bracket');
     await press(page, 'Cancel the draw');
     await press(page.locator('form'), 'Cancel the draw');
@@ -134,12 +146,18 @@ describe('cups', () => {
     await press(page, 'Remove cup');
     await press(page.locator('form'), 'Remove cup');
     await page.waitForURL('**/cups');
-    await eventually(async () => (await season()).divisions.every(x => x.division.name !== 'Shield'), 'removal');
+    await eventually(
+      async () => (await season()).divisions.every(x => x.division.name !== 'Shield'),
+      'removal'
+    );
   });
 
   it('a draw from a hat is typed in, and a new date for its round moves league matches', async () => {
     const first = (await season()).divisions[0].list;
-    const teams = first.teams.filter(x => x.team !== 'red-lion').slice(0, 3).map(x => x.name);
+    const teams = first.teams
+      .filter(x => x.team !== 'red-lion')
+      .slice(0, 3)
+      .map(x => x.name);
     const page = await newCup('Senior Cup', ['Red Lion', ...teams]);
     await press(page, 'Further options', 'Dates');
     await fill(page, { 'Extra time before penalties': true });
@@ -174,15 +192,24 @@ describe('cups', () => {
     await page.getByRole('button', { name: /^Save round and move/u }).click();
     await sees(page, /Round saved\. \d league match(es)? moved\./u);
     const now = await season();
-    assert.notEqual(now.divisions[0].list.fixtures.find(x => x.number === displaced.number).date, displaced.date);
-    await cupNamed('Senior Cup', x => x.list.fixtures.every(y => y.date === displaced.date));
-    assert.deepEqual(now.clashes.filter(x => x.date === displaced.date), []);
+    assert.notEqual(
+      now.divisions[0].list.fixtures.find(x => x.number === displaced.number).date,
+      displaced.date
+    );
+    await cupNamed('Senior Cup', x =>
+      x.list.fixtures.every(y => y.date === displaced.date && y.time === '10:30')
+    );
+    assert.deepEqual(
+      now.clashes.filter(x => x.date === displaced.date),
+      []
+    );
   });
 
   it('a tie is moved together with the league matches in its way, and one undo reverses both', async () => {
     const cup = await cupNamed('Senior Cup');
     const [tie] = cup.list.fixtures;
-    const dates = async () => (await season()).divisions.flatMap(x => x.list.fixtures.map(y => y.date));
+    const dates = async () =>
+      (await season()).divisions.flatMap(x => x.list.fixtures.map(y => y.date));
     const before = await dates();
     const league = (await season()).divisions[0].list.fixtures;
     const { date, number } = league.find(x => x.date > tie.date && x.away === 'red-lion');
@@ -194,7 +221,10 @@ describe('cups', () => {
     await press(page, 'Move 2 matches');
     await cupNamed('Senior Cup', x => x.list.fixtures[0].date === date);
     await sees(page, /\d matches moved/u);
-    assert.notEqual((await season()).divisions[0].list.fixtures.find(x => x.number === number).date, date);
+    assert.notEqual(
+      (await season()).divisions[0].list.fixtures.find(x => x.number === number).date,
+      date
+    );
     await press(page, 'Undo');
     await sees(page, 'The change was undone.');
     assert.deepEqual(await dates(), before);
@@ -203,9 +233,13 @@ describe('cups', () => {
   it('a club and a referee report ties, with extra time and penalties', async () => {
     let cup = await cupNamed('Senior Cup');
     const [first, second] = cup.list.fixtures;
-    for (const { number } of [first, second]) await api('PATCH', `${cup.path}/fixtures/${number}`, { date: inDays(0) });
+    for (const { number } of [first, second])
+      await api('PATCH', `${cup.path}/fixtures/${number}`, { date: inDays(0) });
     await api('PATCH', cup.path + '/desk', { rules: { referees: true } });
-    await api('PUT', `${cup.path}/fixtures/${second.number}/referee`, { account: accounts.referee, name: 'Chris Bell' });
+    await api('PUT', `${cup.path}/fixtures/${second.number}/referee`, {
+      account: accounts.referee,
+      name: 'Chris Bell'
+    });
     const club = await demo.phone(accounts.club, demo.address);
     await open(club, 'My club');
     const card = club.locator('.report', { hasText: 'Senior Cup, Semi-finals' });
@@ -225,7 +259,10 @@ describe('cups', () => {
     const row = page.locator('.entry', { hasText: 'Semi-finals' }).first();
     await press(row, 'Accept 0–0 (a.e.t., 5–4 pens)');
     cup = await cupNamed('Senior Cup', x => x.stages[0].complete);
-    assert.deepEqual(cup.stages[0].ties.map(x => x.winner), [first.home, second.home]);
+    assert.deepEqual(
+      cup.stages[0].ties.map(x => x.winner),
+      [first.home, second.home]
+    );
   });
 
   it('a result is overturned, and undoing that from History asks again', async () => {
@@ -286,7 +323,7 @@ describe('cups', () => {
     const page = await manage('Senior Cup');
     await press(page, 'Withdraw a team');
     await fill(page, { Team: home.name });
-    await sees(page, `Awarded to ${away.name}`);
+    await sees(page, `${home.name} v ${away.name} (Final)`);
     await check(page, 'withdrawal');
     assert.deepEqual((await cupNamed('Senior Cup')).withdrawn, []);
     await press(page, 'Withdraw team');
@@ -327,7 +364,12 @@ describe('cups', () => {
     await press(page, 'Further options');
     await fill(page, { 'Start with groups': true, 'One-day tournament': true });
     assert.equal(await valueOf(page, 'Best-placed qualifiers'), '0');
-    await fill(page, { Date: inDays(250), Pitches: '2', 'Minutes per match': '12', 'Minutes of rest for a team': '10' });
+    await fill(page, {
+      Date: inDays(250),
+      Pitches: '2',
+      'Minutes per match': '12',
+      'Minutes of rest for a team': '10'
+    });
     await check(page, 'tournament');
     await create(page);
     await drawFromHat(page, teams);
@@ -336,8 +378,14 @@ describe('cups', () => {
     await fill(page, { 'First kick-off': '09:00' });
     await press(page, 'Save');
     const cup = await cupNamed('Summer Sixes', x => x.list.fixtures[0].time === '09:00');
-    assert.deepEqual(cup.stages[0].groups[0].teams.map(x => x.name), ['Ash', 'Elm', 'Oak']);
-    assert.deepEqual([...new Set(cup.list.fixtures.map(x => x.pitch))].sort(), ['Pitch 1', 'Pitch 2']);
+    assert.deepEqual(
+      cup.stages[0].groups[0].teams.map(x => x.name),
+      ['Ash', 'Elm', 'Oak']
+    );
+    assert.deepEqual([...new Set(cup.list.fixtures.map(x => x.pitch))].sort(), [
+      'Pitch 1',
+      'Pitch 2'
+    ]);
     for (const match of cup.stages[0].groups[0].matches) await record(cup, match, 1, 1);
     await press(beside(page, 'Group A'), 'Set order');
     for (let i = 0; i < 2; ++i) await page.getByLabel('Move Oak up').click();
@@ -357,10 +405,10 @@ describe('cups', () => {
     assert.doesNotMatch(await page.innerText('main'), /Senior Cup|Yew/u);
     await open(page, 'People', 'Squads');
     const squads = await page.locator('[name=squad-team] option').allTextContents();
-    assert.deepEqual(squads.filter(x => /^(Red Lion|Yew) \(/u.test(x)), [
-      'Red Lion (Premier Division)',
-      'Yew (Summer Sixes)'
-    ]);
+    assert.deepEqual(
+      squads.filter(x => /^(Red Lion|Yew) \(/u.test(x)),
+      ['Red Lion (Premier Division)', 'Yew (Summer Sixes)']
+    );
     await open(page, 'Settings');
     await page.getByLabel('Competition').selectOption({ label: 'Senior Cup' });
     assert.deepEqual(await page.locator('.actions a').allInnerTexts(), [
@@ -375,6 +423,25 @@ describe('cups', () => {
     await open(page, 'Cups');
     await sees(page, 'Won by');
     await check(page, 'list');
+  });
+
+  it('a cup can be finished after the next season has started, and keeps its key there', async () => {
+    const [senior, floodlit] = [await cupNamed('Senior Cup'), await cupNamed('Floodlit Cup')];
+    const page = await secretary();
+    await open(page, 'Settings', 'End season', 'End 3 divisions');
+    await sees(page, 'The season is over');
+    await open(page, 'Settings', 'Start next season');
+    await sees(page, 'Still to be finished: Floodlit Cup and Summer Sixes.');
+    await press(page, 'Continue to dates', 'Draft fixtures', 'Start 2027-28');
+    await page.waitForURL(x => !x.pathname.includes(senior.list.season));
+    await record(floodlit, floodlit.stages[1].ties[0].matches[0], 1, 0);
+    assert.ok((await api('GET', floodlit.path + '/cup')).winner);
+    await open(page, 'Cups', 'Create cup');
+    await fill(page, { 'Cup name': 'Senior Cup' });
+    await create(page);
+    const next = await cupNamed('Senior Cup');
+    assert.equal(next.league, senior.league);
+    assert.notEqual(next.season, senior.season);
     assert.deepEqual(demo.browser.watched.complaints, []);
   });
 });

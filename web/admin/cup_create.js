@@ -10,7 +10,15 @@ import { cupPath, sizeOf, toCupAdmin } from './cup_data.js';
 import { kickOffOn, proposeDates } from './cup_dates.js';
 import { tournamentOf } from './cup_fields.js';
 import { furtherOptions } from './cup_options.js';
-import { cupKey, datesOfCup, formatOf, isSeeded, timeZoneOf, usualAnswers, withDates } from './cup_plan.js';
+import {
+  cupKey,
+  datesOfCup,
+  formatOf,
+  isSeeded,
+  timeZoneOf,
+  usualAnswers,
+  withDates
+} from './cup_plan.js';
 import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
 import { Form, pair, problem, textField } from './forms.js';
 import { competitionsOf, cupsOf } from './league_season.js';
@@ -44,7 +52,7 @@ export class CreateCupForm extends Component {
   constructor(properties) {
     super(properties);
     /** Only what was changed, so that teams that are still loading are ticked too. */
-    this.state = { edits: {} };
+    this.state = { edits: /** @type {Record<string, any>} */ ({}) };
     this.preview = new Preview(() => this.setState({}));
     /** @type {any} The latest preview that succeeded. It stays in view while the next one loads. */
     this.cup = null;
@@ -58,7 +66,10 @@ export class CreateCupForm extends Component {
   get answers() {
     const ticked = this.listed.filter(x => !x.member?.isWithdrawn).map(x => x.id);
     const tournament = { ...usualAnswers.tournament, date: this.proposal(ticked, 1)[0] };
-    return { ...usualAnswers, ticked, tournament, ...this.state.edits };
+    const { edits } = this.state;
+    // A tournament has no time for a draw between its rounds.
+    const draw = edits.isTournament ? 'DRAWN_BRACKET' : usualAnswers.draw;
+    return { ...usualAnswers, ticked, tournament, draw, ...edits };
   }
 
   entrants(answers) {
@@ -83,7 +94,9 @@ export class CreateCupForm extends Component {
 
   /** A date for each of `datesOfCup`. */
   dates(answers, cup) {
-    return this.proposal(answers.ticked, datesOfCup(cup).length).map((x, i) => answers.dates[i] ?? x);
+    return this.proposal(answers.ticked, datesOfCup(cup).length).map(
+      (x, i) => answers.dates[i] ?? x
+    );
   }
 
   /** The cup.create. Without `cup`, its preview, which tells how many dates the rounds need. */
@@ -123,7 +136,9 @@ export class CreateCupForm extends Component {
       cup.stages.flatMap((stage, i) => {
         const own = cup.format.rounds[i].dates;
         if (!own.includes(date)) return [];
-        return own.length > 1 ? words.dateOfRound(stageName(stage), own.indexOf(date) + 1) : stageName(stage);
+        return own.length > 1
+          ? words.dateOfRound(stageName(stage), own.indexOf(date) + 1)
+          : stageName(stage);
       });
     const field = (date, i) =>
       textField({
@@ -157,7 +172,9 @@ export class CreateCupForm extends Component {
   summary(answers, cup) {
     const [first] = cup.stages;
     const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
-    const dates = (answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)).filter(Boolean);
+    const dates = (
+      answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)
+    ).filter(Boolean);
     const span = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
     return words.summary(cup.teams.length, rounds, span, stageName(first), sizeOf(cup, first));
   }
@@ -185,10 +202,16 @@ export class CreateCupForm extends Component {
       }),
       cupTeamsField(this.listed, answers, change),
       furtherOptions(season, answers, change, this.entrants(answers)),
-      cup && !answers.isTournament && datesOfCup(cup).length > 0 && this.dateFields(answers, change, cup),
+      cup &&
+        !answers.isTournament &&
+        datesOfCup(cup).length > 0 &&
+        this.dateFields(answers, change, cup),
       outcome?.ok === false
         ? problem(outcome.body.detail)
-        : p({ class: 'summary-line', role: 'status' }, cup ? this.summary(answers, cup) : words.planning)
+        : p(
+            { class: 'summary-line', role: 'status' },
+            cup ? this.summary(answers, cup) : words.planning
+          )
     );
   }
 }

@@ -24,7 +24,9 @@ export const dueDraw = cup =>
 /** "3 ties, 13 byes" or "4 groups". */
 export function sizeOf(cup, stage) {
   const { groups, ties } = roundOf(cup, stage);
-  return groups ? texts.round.groups(groups.count) : texts.round.ties(ties, stage.teams.length - 2 * ties);
+  return groups
+    ? texts.round.groups(groups.count)
+    : texts.round.ties(ties, stage.teams.length - 2 * ties);
 }
 
 /** A round's size, dates, kick-off and ground, on one line. */

@@ -18,7 +18,8 @@ export const bound = (values, change, name, label) => ({
 export const countField = (values, change, name, label) =>
   numberField({ ...bound(values, change, name, label), required: true, maxlength: 3 });
 
-export const fieldGroup = (name, ...fields) => fieldset({ class: 'group' }, legend({}, name), ...fields);
+export const fieldGroup = (name, ...fields) =>
+  fieldset({ class: 'group' }, legend({}, name), ...fields);
 
 /**
  * @param {any} rules TieRules.
@@ -28,7 +29,11 @@ export function tieRuleFields(rules, changed) {
   const words = texts.rules;
   const field = name => bound(rules, x => changed({ ...rules, ...x }), name, words[name]);
   return [
-    selectField({ ...field('format'), options: Object.entries(words.formats), note: words.penalties }),
+    selectField({
+      ...field('format'),
+      options: Object.entries(words.formats),
+      note: words.penalties
+    }),
     checkField(field('extra_time')),
     rules.format === 'TWO_LEGS' && checkField(field('away_goals')),
     checkField(field('neutral'))

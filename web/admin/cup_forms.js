@@ -1,5 +1,5 @@
 // The forms that change a whole cup. Each takes a CupFormContext.
-import { Component, div, el, li, p, ul } from '../components/elements.js';
+import { Component, el, p } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { audienceNote } from '../office/audience.js';
 import { send } from '../office/outbox.js';
@@ -8,7 +8,6 @@ import { cupPath } from './cup_data.js';
 import { tournamentFields, tournamentOf, tournamentValues } from './cup_fields.js';
 import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
 import { checkField, Form, problem, selectField, textField } from './forms.js';
-import { line, outcomeOf, titleOf } from './league_matches.js';
 import { cupsOf, divisionsOf } from './league_season.js';
 import { teamsOf } from './league_teams.js';
 import { Preview } from './preview.js';
@@ -29,7 +28,12 @@ const seasonOfCup = where => leaguePath(where).slice(0, -1);
 
 const competitionAt = (season, where) => cupsOf(season).find(x => x.where.league === where.league);
 
-const cupUpdate = (where, cup, body) => ({ method: 'PATCH', path: cupPath(where), body, label: cup.league_name });
+const cupUpdate = (where, cup, body) => ({
+  method: 'PATCH',
+  path: cupPath(where),
+  body,
+  label: cup.league_name
+});
 
 /** @param {CupFormContext} context */
 export function TeamsForm({ where, season, cup, done, close }) {
@@ -104,15 +108,7 @@ export class WithdrawForm extends Component {
   previewed() {
     const { outcome } = this.preview;
     if (!outcome?.ok) return problem(outcome?.body.detail);
-    const division = competitionAt(this.props.season, this.props.where);
-    const { text, phrase, matches } = outcome.body;
-    const row = match =>
-      li({ key: match.number }, line(titleOf({ division, match }), outcomeOf({ division, match })));
-    return div(
-      { class: 'hint stack', role: 'status' },
-      p({}, phraseText(phrase, text)),
-      matches.length > 0 && ul({ class: 'plain' }, ...matches.map(row))
-    );
+    return p({ class: 'hint', role: 'status' }, phraseText(outcome.body.phrase, outcome.body.text));
   }
 
   render({ cup, season, where, done, close }, { team, reason }) {
@@ -121,8 +117,13 @@ export class WithdrawForm extends Component {
       .filter(x => x.team === team || cup.withdrawn.every(y => y.team !== x.team))
       .sort((x, y) => x.name.localeCompare(y.name));
     // A result that arrives meanwhile changes the consequences.
-    const stamp = competitionAt(season, where)?.fixtures.map(x => x.revision).join();
-    this.preview.follow(team ? { path: this.path, body: { team, preview: true, confirm: true } } : null, stamp);
+    const stamp = competitionAt(season, where)
+      ?.fixtures.map(x => x.revision)
+      .join();
+    this.preview.follow(
+      team ? { path: this.path, body: { team, preview: true, confirm: true } } : null,
+      stamp
+    );
     return el(
       Form,
       {
@@ -159,7 +160,12 @@ export function RenameForm({ where, cup, done, close }) {
       Form,
       {
         save: () =>
-          send({ method: 'PATCH', path: seasonOfCup(where), body: { league_name: name.trim() }, label: name }),
+          send({
+            method: 'PATCH',
+            path: seasonOfCup(where),
+            body: { league_name: name.trim() },
+            label: name
+          }),
         done: answer => done(texts.renaming.saved, answer),
         cancel: close,
         submit: texts.renaming.open
@@ -182,12 +188,20 @@ export function RenameForm({ where, cup, done, close }) {
 export function RemoveForm({ where, season, cup, close }) {
   const words = texts.removal;
   const results = competitionAt(season, where)?.fixtures.filter(x => x.score).length ?? 0;
-  const other = [...divisionsOf(season), ...cupsOf(season)].find(x => x.where.league !== where.league);
+  const other = [...divisionsOf(season), ...cupsOf(season)].find(
+    x => x.where.league !== where.league
+  );
   const draw = ({ with_results }, change) =>
     el(
       Form,
       {
-        save: () => send({ method: 'DELETE', path: seasonOfCup(where), body: { with_results }, label: words.open }),
+        save: () =>
+          send({
+            method: 'DELETE',
+            path: seasonOfCup(where),
+            body: { with_results },
+            label: words.open
+          }),
         done: () => go(other ? toLeague(other.where, 'cups') : '/'),
         cancel: close,
         submit: words.open

@@ -25,7 +25,8 @@ const keyOf = side => side.team || side.candidates[0];
 function destinations(cup, stage, { filling }) {
   const { groups, ties } = roundOf(cup, stage);
   const teams = stage.teams.filter(x => !x.vacant).length;
-  if (!groups) return Array.from({ length: Math.min(teams, 2 * ties) }, (_, i) => Math.floor(i / 2));
+  if (!groups)
+    return Array.from({ length: Math.min(teams, 2 * ties) }, (_, i) => Math.floor(i / 2));
   const inTurn = Array.from({ length: teams }, (_, i) => i % groups.count);
   return filling === 'turns' ? inTurn : inTurn.sort((x, y) => x - y);
 }

@@ -1,10 +1,24 @@
 // The further options of a new cup. Each part takes the answers and a function that changes some.
 import { details, div, p, summary } from '../components/elements.js';
-import { bound, countField, fieldGroup, orderField, tieRuleFields, tournamentFields } from './cup_fields.js';
+import {
+  bound,
+  countField,
+  fieldGroup,
+  orderField,
+  tieRuleFields,
+  tournamentFields
+} from './cup_fields.js';
 import { clubsWithSeveral, isSeeded } from './cup_plan.js';
 import { action, checkField, pair, selectField } from './forms.js';
 import { grouped } from './league_matches.js';
-import { buttons, numberOptions, removable, replaced, teamChooser, without } from './setup_pieces.js';
+import {
+  buttons,
+  numberOptions,
+  removable,
+  replaced,
+  teamChooser,
+  without
+} from './setup_pieces.js';
 import { texts } from './texts/cups.js';
 
 /** @typedef {import('./cup_plan.js').Answers} Answers */
@@ -38,7 +52,11 @@ function lateEntryFields({ late }, change, entrants) {
     const free = entrants.filter(x => late.every(y => y === entry || !y.teams.includes(x.id)));
     const others = free.filter(x => !entry.teams.includes(x.id));
     const addDivision = ([name, all]) =>
-      action(words.addAll(name), () => set({ teams: [...entry.teams, ...all.map(x => x.id)] }), 'small');
+      action(
+        words.addAll(name),
+        () => set({ teams: [...entry.teams, ...all.map(x => x.id)] }),
+        'small'
+      );
     return removable(
       words.lateTitle,
       () => change({ late: without(late, i) }),
@@ -46,7 +64,10 @@ function lateEntryFields({ late }, change, entrants) {
         label: words.lateRound,
         name: `late-${i}-round`,
         value: entry.stage,
-        options: numberOptions(2, lastEntryRound).map(([x]) => [x, words.afterRounds(Number(x) - 1)]),
+        options: numberOptions(2, lastEntryRound).map(([x]) => [
+          x,
+          words.afterRounds(Number(x) - 1)
+        ]),
         change: stage => set({ stage })
       }),
       teamChooser({
@@ -60,7 +81,9 @@ function lateEntryFields({ late }, change, entrants) {
     );
   };
   const add = () =>
-    change({ late: [...late, { stage: String(Math.min(late.length + 2, lastEntryRound)), teams: [] }] });
+    change({
+      late: [...late, { stage: String(Math.min(late.length + 2, lastEntryRound)), teams: [] }]
+    });
   return fieldGroup(words.lateTitle, late.map(row), action(words.addLate, add, 'small'));
 }
 
@@ -74,7 +97,10 @@ function groupFields(answers, change) {
       pair(count('count'), count('advance')),
       pair(
         count('best_placed'),
-        selectField({ ...bound(groups, set, 'meetings', words.groups.meetings), options: numberOptions(1, 4) })
+        selectField({
+          ...bound(groups, set, 'meetings', words.groups.meetings),
+          options: numberOptions(1, 4)
+        })
       ),
       p({ class: 'quiet' }, words.groupsHelp)
     ]

@@ -9,7 +9,13 @@ import { versus } from '../words.js';
 import { dueDraw, matchesOfStage, roundLine } from './cup_data.js';
 import { DrawForm } from './cup_draw.js';
 import { RemoveForm, RenameForm, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
-import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from './cup_round_forms.js';
+import {
+  CancelDrawForm,
+  ClearOrderForm,
+  levelTeams,
+  OrderForm,
+  RoundForm
+} from './cup_round_forms.js';
 import { action, confirmation } from './forms.js';
 import { outcomeOf, whenOf } from './league_matches.js';
 import { cupsOf } from './league_season.js';
@@ -41,7 +47,8 @@ export class CupPage extends Component {
    */
   opener(words, component, more = {}) {
     const { title = words, kind = 'small', ...properties } = more;
-    const open = () => this.setState({ form: { title, component, properties }, saved: '' }, showFromTop);
+    const open = () =>
+      this.setState({ form: { title, component, properties }, saved: '' }, showFromTop);
     return action(words, open, kind, title === words ? {} : { 'aria-label': `${words}: ${title}` });
   }
 
@@ -62,8 +69,15 @@ export class CupPage extends Component {
 
   level(stage) {
     const row = ({ place, rows }) => {
-      const title = texts.order.level(place, rows.map(x => x.name), rows[0].points);
-      return li({ key: title }, item(title, '', this.opener(texts.order.open, OrderForm, { title, stage, rows })));
+      const title = texts.order.level(
+        place,
+        rows.map(x => x.name),
+        rows[0].points
+      );
+      return li(
+        { key: title },
+        item(title, '', this.opener(texts.order.open, OrderForm, { title, stage, rows }))
+      );
     };
     const all = levelTeams(stage);
     return all.length > 0 && ul({ class: 'setup-list cup-level' }, ...all.map(row));
@@ -73,7 +87,11 @@ export class CupPage extends Component {
     const { where, cup } = this.props;
     const title = stageName(stage);
     const matches = matchesOfStage(stage);
-    const next = matches.filter(isOpen).map(x => x.date).filter(Boolean).sort()[0];
+    const next = matches
+      .filter(isOpen)
+      .map(x => x.date)
+      .filter(Boolean)
+      .sort()[0];
     const kind = stage === dueDraw(cup) ? 'main' : 'small';
     const drawOpener = (words, more) =>
       this.opener(words, DrawForm, { title: texts.draw.title(title), stage, ...more });
@@ -81,7 +99,9 @@ export class CupPage extends Component {
       { class: 'card stack cup-round', key: stage.stage, 'aria-label': title },
       h2({}, title, stage.complete && span({ class: 'tag good' }, texts.round.complete)),
       p({ class: 'quiet' }, roundLine(cup, stage)),
-      stage.ties.length > 0 && !stage.complete && ul({ class: 'cup-ties' }, ...stage.ties.map(x => this.tie(x))),
+      stage.ties.length > 0 &&
+        !stage.complete &&
+        ul({ class: 'cup-ties' }, ...stage.ties.map(x => this.tie(x))),
       this.level(stage),
       buttons(
         stage.ready_to_draw && [
@@ -90,7 +110,8 @@ export class CupPage extends Component {
         ],
         next && link(texts.round.enterResults, toLeague(where, 'weekend', mondayOf(next)), 'main'),
         this.opener(texts.round.open, RoundForm, { title, stage }),
-        roundOf(cup, stage).order.length > 0 && this.opener(texts.clearOrder.open, ClearOrderForm, { title, stage }),
+        roundOf(cup, stage).order.length > 0 &&
+          this.opener(texts.clearOrder.open, ClearOrderForm, { title, stage }),
         this.hasDraw(stage) &&
           !hasResults(stage) &&
           this.opener(texts.cancelDraw.open, CancelDrawForm, { title, stage })
@@ -128,7 +149,10 @@ export class CupPage extends Component {
       const done = (text, { displaced = '' }) =>
         this.setState({ form: null, saved: `${text} ${displaced}`.trim() }, showFromTop);
       const context = { where, season, cup, close, done };
-      return page(form.title, div({ class: 'card' }, el(form.component, { ...context, ...form.properties })));
+      return page(
+        form.title,
+        div({ class: 'card' }, el(form.component, { ...context, ...form.properties }))
+      );
     }
     const winner = cup.teams.find(x => x.team === cup.winner);
     const clashes = season.clashes.filter(
@@ -142,7 +166,10 @@ export class CupPage extends Component {
       div(
         { class: 'toolbar' },
         link(texts.toBracket, toLeague(where, 'table')),
-        link(texts.toMatches, `${toLeague(where, 'schedule')}?division=${encodeURIComponent(where.league)}&show=all`),
+        link(
+          texts.toMatches,
+          `${toLeague(where, 'schedule')}?division=${encodeURIComponent(where.league)}&show=all`
+        ),
         link(texts.toCups, toLeague(where, 'cups'))
       ),
       ...cup.stages.map(x => this.round(x)),

@@ -88,8 +88,13 @@ export const tieRulesOf = ({ format, extra_time, away_goals, neutral, replays = 
  */
 function givenRounds({ late, hasGroups, groups }, entrants) {
   const entering = stage =>
-    entrants.map(x => x.id).filter(id => late.some(x => Number(x.stage) === stage && x.teams.includes(id)));
-  const last = Math.max(Number(hasGroups), ...late.map(x => Number(x.stage)).filter(x => entering(x).length));
+    entrants
+      .map(x => x.id)
+      .filter(id => late.some(x => Number(x.stage) === stage && x.teams.includes(id)));
+  const last = Math.max(
+    Number(hasGroups),
+    ...late.map(x => Number(x.stage)).filter(x => entering(x).length)
+  );
   const numbers = Object.fromEntries(Object.entries(groups).map(([name, x]) => [name, Number(x)]));
   return Array.from({ length: last }, (_, i) => ({
     entrants: entering(i + 1),

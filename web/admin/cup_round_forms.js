@@ -36,7 +36,10 @@ function dateLabels(stage, { groups }, rules) {
     return numbered(roundsNeeded(largest, groups.meetings || 1), words.matchday);
   }
   if (rules.format === 'TWO_LEGS') return words.legs;
-  return [words.date, ...(rules.format === 'REPLAY' ? numbered(rules.replays || 1, words.replay) : [])];
+  return [
+    words.date,
+    ...(rules.format === 'REPLAY' ? numbered(rules.replays || 1, words.replay) : [])
+  ];
 }
 
 export class RoundForm extends Component {
@@ -59,7 +62,13 @@ export class RoundForm extends Component {
     const { stage, season } = this.props;
     const all = dateLabels(stage, roundOf(this.cup, stage), rules).map((_, i) => dates[i] ?? '');
     while (all.at(-1) === '') all.pop();
-    return { name: name.trim(), dates: all, time, rules: tieRulesOf(rules), ...groundValues(season, venue) };
+    return {
+      name: name.trim(),
+      dates: all,
+      time,
+      rules: tieRulesOf(rules),
+      ...groundValues(season, venue)
+    };
   }
 
   get changes() {
@@ -80,8 +89,17 @@ export class RoundForm extends Component {
     this.preview.follow(isMoved ? { method: 'PATCH', path: cupPath(where), body } : null);
     const matches = (this.preview.outcome?.body.matches ?? [])
       .filter(isScheduled)
-      .map(({ number, date, time, ground, ground_id }) => ({ number, date, time, ground, ground_id }));
-    this.displaced.follow(where, matches.length ? { changes: [{ league: where.league, matches }] } : null);
+      .map(({ number, date, time, ground, ground_id }) => ({
+        number,
+        date,
+        time,
+        ground,
+        ground_id
+      }));
+    this.displaced.follow(
+      where,
+      matches.length ? { changes: [{ league: where.league, matches }] } : null
+    );
   }
 
   async save() {
@@ -105,7 +123,8 @@ export class RoundForm extends Component {
         name: `date-${i}`,
         type: 'date',
         value: dates[i] ?? '',
-        change: x => this.setState({ dates: labels.map((_, at) => (at === i ? x : (dates[at] ?? ''))) })
+        change: x =>
+          this.setState({ dates: labels.map((_, at) => (at === i ? x : (dates[at] ?? ''))) })
       });
     return [
       pair(
@@ -138,7 +157,10 @@ export class RoundForm extends Component {
       !isTournament && this.scheduleFields(),
       !isTournament &&
         !roundOf(this.cup, stage).groups &&
-        fieldGroup(texts.rules.title, tieRuleFields(rules, x => this.setState({ rules: x }))),
+        fieldGroup(
+          texts.rules.title,
+          tieRuleFields(rules, x => this.setState({ rules: x }))
+        ),
       textField({
         label: words.name,
         name: 'name',
@@ -160,7 +182,10 @@ export class RoundForm extends Component {
  */
 export const levelTeams = stage =>
   [
-    ...stage.groups.map(x => ({ place: publicTexts.cup.group(x.name), table: x.complete ? x.table : [] })),
+    ...stage.groups.map(x => ({
+      place: publicTexts.cup.group(x.name),
+      table: x.complete ? x.table : []
+    })),
     { place: texts.order.bestPlaced, table: stage.complete ? stage.best_placed : [] }
   ].flatMap(({ place, table }) =>
     grouped(table, x => x.points)
@@ -192,12 +217,21 @@ export function OrderForm({ where, cup, stage, rows, done, close }) {
 const question = ({ done, close }, words, command) =>
   el(
     Form,
-    { save: () => send(command), done: answer => done(words.saved, answer), cancel: close, submit: words.open },
+    {
+      save: () => send(command),
+      done: answer => done(words.saved, answer),
+      cancel: close,
+      submit: words.open
+    },
     p({}, words.help)
   );
 
 export const ClearOrderForm = context =>
-  question(context, texts.clearOrder, roundUpdate(context.where, context.stage, { order: [] }, context.cup.revision));
+  question(
+    context,
+    texts.clearOrder,
+    roundUpdate(context.where, context.stage, { order: [] }, context.cup.revision)
+  );
 
 export const CancelDrawForm = context =>
   question(context, texts.cancelDraw, {

@@ -75,7 +75,8 @@ export class Displaced {
     const count = this.matches.length;
     const divisions = this.change?.divisions.filter(x => !isOfCup(x)) ?? [];
     const moveLeagueMatches = async outcome => {
-      if (outcome.confirm) return { ...outcome, confirm: () => outcome.confirm().then(moveLeagueMatches) };
+      if (outcome.confirm)
+        return { ...outcome, confirm: () => outcome.confirm().then(moveLeagueMatches) };
       if (!outcome.ok || !divisions.length) return outcome;
       const path = `${seasonPath(where)}/changes`;
       const moved = await send({ method: 'POST', path, body: { divisions }, label: words.label });

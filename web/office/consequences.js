@@ -19,7 +19,10 @@ export const Consequences = ({ sentence, confirm, cancel, isRevealed = true }) =
     p({}, sentence),
     div(
       { class: 'form-buttons' },
-      button({ type: 'button', class: 'button main', onClick: confirm }, texts.consequences.confirm),
+      button(
+        { type: 'button', class: 'button main', onClick: confirm },
+        texts.consequences.confirm
+      ),
       button({ type: 'button', class: 'button', onClick: cancel }, texts.consequences.cancel)
     )
   );

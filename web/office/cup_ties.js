@@ -36,7 +36,9 @@ function endsLevel(list, match, { home, away }) {
  * @param {Score} goals
  */
 export const needsShootout = (list, match, goals) =>
-  isCupTie(match) ? endsLevel(list, match, goals) : Boolean(match.decider) && goals.home === goals.away;
+  isCupTie(match)
+    ? endsLevel(list, match, goals)
+    : Boolean(match.decider) && goals.home === goals.away;
 
 /** Whether a result form offers a shoot-out. The parameters are those of `needsShootout`. */
 export const offersShootout = (list, match, goals) =>
@@ -54,4 +56,5 @@ export function allowsExtraTime(list, match) {
 
 /** Whether a match can be made void. A tie needs a match that decides it. */
 export const allowsVoid = (list, match) =>
-  !isCupTie(match) || (rulesOfTie(list, match).format === 'TWO_LEGS' && Boolean(otherLeg(list, match)));
+  !isCupTie(match) ||
+  (rulesOfTie(list, match).format === 'TWO_LEGS' && Boolean(otherLeg(list, match)));

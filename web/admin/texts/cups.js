@@ -65,7 +65,8 @@ export const texts = translated('cups', {
       SEEDED_BRACKET: 'Seeded bracket',
       RESEEDED: 'Best seed plays worst seed'
     },
-    seedingHelp: 'Seeds, best first. They follow the divisions and their tables until you move a team.',
+    seedingHelp:
+      'Seeds, best first. They follow the divisions and their tables until you move a team.',
     firstRound: 'If not all teams can play in the first round',
     firstRounds: { preliminary: 'Play a preliminary round', byes: 'Give byes in round 1' },
     keepsClubsApart: 'Keep a club’s teams apart',
@@ -102,7 +103,8 @@ export const texts = translated('cups', {
 
   round: {
     open: 'Change round',
-    ties: (ties, byes) => (byes > 0 ? `${many(ties, 'tie')}, ${many(byes, 'bye')}` : many(ties, 'tie')),
+    ties: (ties, byes) =>
+      byes > 0 ? `${many(ties, 'tie')}, ${many(byes, 'bye')}` : many(ties, 'tie'),
     groups: count => many(count, 'group'),
     undated: 'Date to be arranged',
     complete: 'Complete',
@@ -157,7 +159,8 @@ export const texts = translated('cups', {
   order: {
     open: 'Set order',
     bestPlaced: 'Best-placed teams',
-    level: (place, teams, points) => `${place}: ${listed(teams)} are level on ${many(points, 'point')}`,
+    level: (place, teams, points) =>
+      `${place}: ${listed(teams)} are level on ${many(points, 'point')}`,
     help: 'Put the teams in order, highest first. Your order replaces the tie-breaks.',
     save: 'Save order',
     saved: 'Order saved.'

@@ -40,7 +40,8 @@ export const cups = {
     open: 'Mannschaften ändern',
     guests: 'Gäste',
     addGuests: 'Gäste von außerhalb der Liga, eine Mannschaft pro Zeile (optional)',
-    tooFew: 'Ein Pokal braucht mindestens zwei Mannschaften. Wählen Sie weitere aus oder fügen Sie Gäste hinzu.',
+    tooFew:
+      'Ein Pokal braucht mindestens zwei Mannschaften. Wählen Sie weitere aus oder fügen Sie Gäste hinzu.',
     save: count => `${teams(count)} speichern`,
     saved: count => `Gespeichert. Der Pokal hat ${teams(count)}.`
   },
@@ -55,7 +56,8 @@ export const cups = {
       best_placed: 'Weitere Bestplatzierte',
       meetings: 'Spiele pro Paarung'
     },
-    groupsHelp: 'Weitere Bestplatzierte kommen vom nächsten Platz, etwa die zwei besten Gruppendritten.',
+    groupsHelp:
+      'Weitere Bestplatzierte kommen vom nächsten Platz, etwa die zwei besten Gruppendritten.',
     third_place: 'Spiel um Platz 3',
     plate: 'Trostrunde für die zuerst Ausgeschiedenen',
     isTournament: 'Tagesturnier',
@@ -109,7 +111,8 @@ export const cups = {
 
   round: {
     open: 'Runde ändern',
-    ties: (count, byes) => (byes > 0 ? `${ties(count)}, ${many(byes, 'Freilos', 'Freilose')}` : ties(count)),
+    ties: (count, byes) =>
+      byes > 0 ? `${ties(count)}, ${many(byes, 'Freilos', 'Freilose')}` : ties(count),
     groups: count => many(count, 'Gruppe', 'Gruppen'),
     undated: 'Termin noch offen',
     complete: 'Beendet',
@@ -120,7 +123,8 @@ export const cups = {
     replay: number => (number === 1 ? 'Wiederholungsspiel' : `${number}. Wiederholungsspiel`),
     matchday: number => `${number}. Spieltag`,
     time: 'Anstoß',
-    matchesFollow: 'Offene Spiele folgen diesen Änderungen, sofern Sie sie nicht einzeln verlegt haben.',
+    matchesFollow:
+      'Offene Spiele folgen diesen Änderungen, sofern Sie sie nicht einzeln verlegt haben.',
     save: 'Runde speichern',
     saveAndMove: count => `Runde speichern und ${leagueMatches(count)} verlegen`,
     saved: 'Runde gespeichert.'
@@ -138,7 +142,8 @@ export const cups = {
   },
 
   hat: {
-    intoTie: (number, isHome) => `Begegnung ${number}: ${isHome ? 'Heimmannschaft' : 'Gastmannschaft'} antippen`,
+    intoTie: (number, isHome) =>
+      `Begegnung ${number}: ${isHome ? 'Heimmannschaft' : 'Gastmannschaft'} antippen`,
     intoGroup: group => `${group}: nächste Mannschaft antippen`,
     complete: 'Die Ziehung ist vollständig. Prüfen und bestätigen Sie sie.',
     undo: 'Letzte Mannschaft zurücknehmen',
