@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <utility>
 
 namespace touchline::league {
 
@@ -88,6 +89,9 @@ tl::expected<named_match, import_error> match_reader::read(const located_json& v
   match.stage = read_label(value, "stage");
   if (match.stage.empty())
     match.stage = read_label(value, "group");
+  if (const auto* group = value.find("group");
+      group != nullptr && group->type == kind::text && is_valid_name(group->text))
+    read.group = trimmed(group->text);
   if (const auto* ground = value.find("ground");
       ground != nullptr && ground->type == kind::text && is_valid_name(ground->text))
     match.ground = trimmed(ground->text);
@@ -368,13 +372,16 @@ void match_reader::read_minute(const located_json& value, goal& into) {
     return;
   const auto text = minute->type == kind::whole ? std::to_string(minute->number) : minute->text;
   const auto plus = text.find('+');
-  const auto played = whole_number(std::string_view{text}.substr(0, plus));
+  auto played = whole_number(std::string_view{text}.substr(0, plus));
   auto added = plus == std::string::npos ? std::optional{0}
                                          : whole_number(std::string_view{text}.substr(plus + 1));
   if (const auto* offset = value.find("offset"); !is_absent(offset) && offset->type == kind::whole)
     added = offset->number >= 0 && offset->number <= longest_stoppage
               ? std::optional{static_cast<int>(offset->number)}
               : std::nullopt;
+  // Some files count on after extra time.
+  if (played > last_minute && added == 0)
+    added = std::exchange(played, last_minute).value_or(0) - last_minute;
   if (!played || !added || *played < 1 || *played > last_minute || *added > longest_stoppage) {
     fail(
       import_code::bad_goal, *minute,

@@ -26,6 +26,10 @@ struct named_match {
   std::string away_key;
   std::string league; ///< where each match of a file says this by itself; so the next one
   std::string season;
+  std::string group; ///< where the file has a field for it; `match.stage` may repeat it
+  /// In Touchline's export of a cup, the match's round, from 1. Else 0.
+  std::size_t cup_round = 0;
+  std::string pitch;
 };
 
 /// Reads the matches of one file. Layouts: the score as `{"ft":[1,0],"ht":[0,0]}`, as `[1,0]`, or

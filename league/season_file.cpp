@@ -1,5 +1,7 @@
 #include "league/season_file.hpp"
 
+#include "league/cup_files/cup_layout.hpp"
+#include "league/cup_files/cup_reader.hpp"
 #include "league/file_errors.hpp"
 #include "league/files/football_json.hpp"
 #include "league/files/misspelling.hpp"
@@ -43,6 +45,21 @@ template <class Test>
 std::optional<team_index> only_of(const std::vector<season_team>& teams, const Test& test) {
   return std::count_if(teams.begin(), teams.end(), test) == 1 ? first_of(teams, test)
                                                               : std::nullopt;
+}
+
+// The season that the name gives, or else the file's name, or else the dates.
+season_label season_of(std::optional<season_label> named, const file_name_parts& file,
+                       std::span<const calendar_date> dates) {
+  if (named || file.season)
+    return named ? *named : *file.season;
+  int first = 0;
+  int last = 0;
+  for (const auto& date : dates)
+    if (date) {
+      first = first == 0 ? date.year : std::min(first, date.year);
+      last = std::max(last, date.year);
+    }
+  return label_of_years(first, last);
 }
 
 // Builds a season_file step by step; each step leaves the first error and the later ones do nothing
@@ -427,17 +444,9 @@ private:
   }
 
   void finish_label() {
-    int first = 0;
-    int last = 0;
-    for (const auto& match : season_.matches)
-      if (match.date) {
-        first = first == 0 ? match.date.year : std::min(first, match.date.year);
-        last = std::max(last, match.date.year);
-      }
-    if (!label_)
-      label_ = file_.season;
-    if (!label_)
-      label_ = label_of_years(first, last);
+    std::vector<calendar_date> dates;
+    std::ranges::transform(season_.matches, std::back_inserter(dates), &season_match::date);
+    label_ = season_of(label_, file_, dates);
     season_.season = label_->text;
     season_.start_year = label_->start_year;
     season_.country
@@ -479,7 +488,7 @@ public:
                          {{"most", max_season_matches}, {"teams", max_teams}}));
     leave_out_byes();
     leave_out_lone_teams();
-    if (source_.matches.empty())
+    if (source_.matches.empty() && !source_.is_exported_cup)
       return nothing_left();
     // Who was awarded a match has won it, with or without goals.
     for (auto& x : source_.matches)
@@ -495,24 +504,23 @@ public:
         at = seasons.insert(at, {name, {}});
       at->second.push_back(std::move(match));
     }
+    // A cup has no matches until its first draw.
+    if (seasons.empty())
+      seasons.emplace_back(source_.name, std::vector<named_match>{});
+    is_only_competition_ = seasons.size() == 1;
     for (auto& [said, matches] : seasons) {
       const auto name = with_both_years(said, matches);
-      auto refused = build(name, std::move(matches));
-      // A league's list has its cups between the league matches.
+      auto refused = build(name, std::move(matches), unpaired_of(said));
+      // A cup that cannot be read does not hold up the league matches around it.
       if (refused && refused->code == import_code::not_a_league && seasons.size() > 1)
-        source_.notes.push_back(phrase("file.cup-skipped",
-                                       "{name} is a knockout cup and is skipped. Only competitions "
-                                       "with a table can be imported.",
-                                       {{"name", in_quotes(name)}}));
+        source_.notes.push_back(phrase("cup-file.skipped", "{name} is not imported. {problem}",
+                                       {{"name", in_quotes(name)}, {"problem", refused->reason}}));
       else if (refused)
         return tl::unexpected{std::move(*refused)};
     }
+    add_cups();
     if (built_.empty())
-      return fail(
-        import_code::not_a_league,
-        phrase(
-          "file.only-cups",
-          "The file contains only knockout cups. Only competitions with a table can be imported."));
+      return fail(import_code::not_a_league, source_.notes.back());
     auto& first = built_.front();
     first.notes.insert(first.notes.begin(), source_.notes.begin(), source_.notes.end());
     first.left_out.insert(first.left_out.begin(), source_.left_out.begin(), source_.left_out.end());
@@ -530,6 +538,7 @@ private:
       // A team with a key is one, whatever it is called.
       if (!x.home_key.empty() || (!is_no_team(x.home) && !is_no_team(x.away)))
         return false;
+      unpaired_.push_back(x);
       places[is_no_team(x.home) ? x.home : x.away].push_back(place_phrase(x.place));
       return true;
     });
@@ -580,7 +589,7 @@ private:
   static std::string with_both_years(const std::string& name,
                                      const std::vector<named_match>& matches) {
     const auto [title, label] = split_league_name(name);
-    if (!label || label->text.size() > 4 || matches.front().season.empty()
+    if (!label || label->text.size() > 4 || matches.empty() || matches.front().season.empty()
         || std::none_of(matches.begin(), matches.end(),
                         [&](const auto& x) { return x.match.date.year == label->start_year + 1; }))
       return name;
@@ -598,17 +607,74 @@ private:
     return parts;
   }
 
-  std::optional<import_error> build(const std::string& name, std::vector<named_match> matches) {
+  std::vector<named_match> unpaired_of(const std::string& name) const {
+    std::vector<named_match> own;
+    std::ranges::copy_if(unpaired_, std::back_inserter(own),
+                         [&](const named_match& x) { return name_of(x) == name; });
+    return own;
+  }
+
+  // A cup without its teams and matches.
+  season_file named_cup(const std::string& name, const std::vector<named_match>& matches) const {
+    const auto [title, label] = split_league_name(trimmed(name));
+    std::vector<calendar_date> dates;
+    dates.reserve(matches.size());
+    for (const auto& x : matches)
+      dates.push_back(x.match.date);
+    auto season = season_of(label, file_, dates);
+    season_file cup;
+    cup.league = title;
+    cup.league_key = slug(title, "cup");
+    cup.season = std::move(season.text);
+    cup.start_year = season.start_year;
+    cup.exported = source_.exported;
+    return cup;
+  }
+
+  std::optional<import_error> take_cup(tl::expected<season_file, import_error> cup) {
+    if (cup) {
+      cups_.push_back(std::move(*cup));
+      return std::nullopt;
+    }
+    auto refused = fail(import_code::not_a_league, cup.error().message).value();
+    refused.reason = cup.error().message;
+    return refused;
+  }
+
+  // Cups follow the divisions, whose teams they share.
+  void add_cups() {
+    const auto is_one_division = !built_.empty() && std::ranges::all_of(built_, [this](auto& x) {
+      return x.league_key == built_.front().league_key;
+    });
+    for (auto& cup : cups_) {
+      auto layout = *cup.cup;
+      if (is_one_division)
+        layout.division = built_.front().league_key;
+      cup.cup = std::make_shared<const cup_layout>(std::move(layout));
+      built_.push_back(std::move(cup));
+    }
+  }
+
+  std::optional<import_error> build(const std::string& name, std::vector<named_match> matches,
+                                    const std::vector<named_match>& unpaired) {
+    if (source_.is_exported_cup)
+      return take_cup(read_exported_cup(matches, named_cup(name, matches)));
     auto parts = source_.exported.empty() ? find_parts(matches, name) : own_parts(matches);
+    if (source_.exported.empty())
+      if (auto stages = find_cup_stages(matches, unpaired);
+          is_cup(stages, name) || (parts.is_knock_out && !stages.main.empty())) {
+        // Without one of its matches, the rest of a cup would be misread.
+        if (is_only_competition_ && !source_.left_out.empty())
+          return source_.left_out.front();
+        return take_cup(read_cup(std::move(stages), named_cup(name, matches)));
+      }
     for (const auto& [place, part] : parts.split)
       matches[place].match.split_part = part;
-    if (parts.leagues.empty() && parts.notes.empty())
+    if (parts.leagues.empty())
       return fail(import_code::too_few,
                   phrase("file.no-league-matches", "The file contains no league matches. At least "
                                                    "one match must count towards a table."))
         .value();
-    if (parts.leagues.empty())
-      return fail(import_code::not_a_league, knockout_cup_problem()).value();
     const auto take = [&matches](const std::vector<std::size_t>& places) {
       std::vector<named_match> taken;
       for (const auto place : places)
@@ -641,6 +707,9 @@ private:
   std::string_view file_name_;
   file_name_parts file_;
   std::vector<season_file> built_;
+  std::vector<season_file> cups_;
+  bool is_only_competition_ = true;
+  std::vector<named_match> unpaired_; // byes, and matches of teams that are not known yet
 };
 
 } // namespace

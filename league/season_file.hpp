@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,6 +35,8 @@ struct season_team {
   std::string key;  ///< as the file has it, or a slug of the name, unique: `manchester-city-fc`
   std::vector<std::string> aliases; ///< other spellings within the same file
 };
+
+struct cup_layout;
 
 /// A checked season. Team indexes are places in `teams`, in the order in which the file first names
 /// them.
@@ -62,6 +65,8 @@ struct season_file {
   /// Matches that are not taken, with their place in the file and the reason.
   std::vector<import_error> left_out;
   std::string exported; ///< as in season_source
+  /// Set for a cup, which has up to 256 teams and all of its matches in `matches`.
+  std::shared_ptr<const cup_layout> cup;
 
   /// The team of that name or alias. If there is none, the only team whose name is the same but
   /// for case, accents, punctuation and words such as FC; if there is none either, the only team
@@ -87,8 +92,8 @@ struct rule_choice {
   bool points_per_game = false;
 };
 
-/// Concludes the seasons that a file's matches are: one, or one for each league, season, group or
-/// half season. Each has at least one match.
+/// Concludes the seasons that a file's matches are: one, or one for each league, season, group,
+/// half season or cup. Cups come last.
 /// @param file_name the file's name, with or without folders: `2022-23/en.1.json` tells the country
 ///        and the tier, and the season if the league's name has none
 tl::expected<std::vector<season_file>, import_error> conclude_seasons(season_source source,

@@ -50,7 +50,7 @@ enum class import_code : std::uint8_t {
   unknown_rule_set,
   unknown_team,
   bad_deduction,
-  not_a_league, ///< a knock-out cup
+  not_a_league, ///< a cup whose matches do not make a bracket
   in_doubt,     ///< something that only the caller can say: which number is the month
 };
 

@@ -53,6 +53,14 @@ struct calendar_event {
   std::optional<typed_match> match;
 };
 
+std::optional<typed_match> match_of_title(std::string_view title) {
+  constexpr std::string_view not_played = " (not played)";
+  auto match = read_typed_match(title);
+  if (match && match->away.ends_with(not_played))
+    match->away.resize(match->away.size() - not_played.size());
+  return match;
+}
+
 std::vector<calendar_event> events_of(std::string_view text) {
   std::vector<calendar_event> events;
   std::size_t depth = 0; // within an event; its alarms have titles too
@@ -66,12 +74,19 @@ std::vector<calendar_event> events_of(std::string_view text) {
       ++depth;
     } else if (depth > 0 && name == "END") {
       if (--depth == 0)
-        events.back().match = read_typed_match(events.back().properties["SUMMARY"]);
+        events.back().match = match_of_title(events.back().properties["SUMMARY"]);
     } else if (depth == 1) {
       events.back().properties[name] = property_value(line);
     }
   }
   return events;
+}
+
+std::string cup_of_calendar(std::string_view text) {
+  for (std::size_t lines = 0; !text.empty();)
+    if (const auto line = take_unfolded(text, lines); line.starts_with(calendar_cup_property))
+      return property_value(line);
+  return {};
 }
 
 void add_event(calendar_event& from, text_table& to) {
@@ -80,7 +95,11 @@ void add_event(calendar_event& from, text_table& to) {
   match->time.clear();
   if (event["STATUS"] == "CANCELLED" && match->score.empty())
     match->score = "postponed";
+  if (event.contains(calendar_void_property))
+    match->score = "void";
   to.rows.push_back(row_of(line, *match, event["LOCATION"]));
+  if (to.rows.front().cells.size() > to.rows.back().cells.size())
+    to.rows.back().cells.push_back(event[calendar_round_property]);
 }
 
 } // namespace
@@ -91,6 +110,13 @@ bool is_calendar(std::string_view text) noexcept {
 
 text_table read_calendar(std::string_view text) {
   text_table table{.rows = {typed_headings()}, .unit = "line"};
+  if (auto cup = cup_of_calendar(text); !cup.empty()) {
+    auto& headings = table.rows.front().cells;
+    headings.insert(headings.end(), {"cup_round", "season_rules"});
+    table_row rules{0, std::vector<std::string>(headings.size())};
+    rules.cells.back() = std::move(cup);
+    table.rows.push_back(std::move(rules));
+  }
   auto events = events_of(text);
   const auto has_only_dashes
     = std::ranges::all_of(events, [](auto& x) { return !x.match || x.match->has_dash; });

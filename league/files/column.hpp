@@ -31,6 +31,11 @@ enum class column : std::uint8_t {
   league,
   tier,
   stage,
+  group,
+  extra_time, ///< the score after it, or a word for yes
+  shoot_out,  ///< both teams' goals in one cell
+  cup_round,  ///< of Touchline's own lists; so is the next one
+  pitch,
   season_rules, ///< of Touchline's own lists, in one of the rows
 };
 

@@ -91,9 +91,14 @@ constexpr std::array headings = std::to_array<heading>({
   {column::season_rules, "seasonrules"},
   {column::tier, "tier"},
   {column::stage, "stage phase group gruppe groupe grupo girone poule grupa"},
+  {column::group, "group gruppe groupe grupo girone poule grupa pool"},
+  {column::extra_time, "extratime et aet verlangerung"},
+  {column::shoot_out, "penalties pens pen shootout penaltyshootout pso p elfmeterschiessen"},
+  {column::cup_round, "cupround"},
+  {column::pitch, "pitch"},
 });
 
-constexpr std::array<std::pair<std::string_view, column>, 15> said_names{
+constexpr std::array<std::pair<std::string_view, column>, 16> said_names{
   {{"round", column::round},
    {"date", column::date},
    {"time", column::time},
@@ -108,7 +113,8 @@ constexpr std::array<std::pair<std::string_view, column>, 15> said_names{
    {"ground", column::ground},
    {"season", column::season},
    {"league", column::league},
-   {"stage", column::stage}}};
+   {"stage", column::stage},
+   {"group", column::group}}};
 
 std::string joined_words(std::string_view name) {
   std::string joined;

@@ -32,7 +32,9 @@ public:
     source_.format = "football.json";
     if (const auto* items = foreign_matches(*document))
       return read_foreign(*items);
-    if (document->type == kind::object && document->find("fixtures") != nullptr)
+    if (document->type == kind::object
+        && (document->find("fixtures") != nullptr
+            || (document->find("cup") != nullptr && document->find("rules") != nullptr)))
       read_own_list(*document);
     else if (read_name(*document))
       read_matches(*document);
@@ -243,6 +245,8 @@ private:
     source_.format = "a fixture list of Touchline";
     if (document.find("rules") != nullptr)
       source_.exported = text_;
+    const auto* cup = document.find("cup");
+    source_.is_exported_cup = !source_.exported.empty() && cup != nullptr && is_object(*cup);
     auto league = text_of(document, "league_name");
     if (league.empty())
       league = text_of(document, "league");
@@ -251,8 +255,9 @@ private:
     if (const auto* teams = document.find("teams"))
       for (const auto& team : teams->items)
         names[text_of(team, "team")] = text_of(team, "name");
-    for (const auto& item : document.find("fixtures")->items)
-      read_own_fixture(item, names);
+    if (const auto* fixtures = document.find("fixtures"))
+      for (const auto& item : fixtures->items)
+        read_own_fixture(item, names);
   }
 
   void read_own_fixture(const located_json& item, const std::map<std::string, std::string>& names) {
@@ -274,6 +279,9 @@ private:
     match.time = text_of(item, "time");
     match.ground = text_of(item, "ground");
     match.reason = text_of(item, "reason");
+    read.pitch = text_of(item, "pitch");
+    if (text_of(item, "cause") != "BRACKET_CHANGED")
+      read.cup_round = static_cast<std::size_t>(std::max(0, number_of(item, "stage")));
     // Neither counts in the table.
     for (const auto* flag : {item.find("play_off"), item.find("decider")})
       match.is_play_off = match.is_play_off || (flag != nullptr && flag->truth);
@@ -302,6 +310,9 @@ private:
                           number_of(value, "shootout_away", max_shoot_out_goals)};
     if (penalties != score{})
       into.shoot_out = penalties;
+    if (const auto* extra_time = value.find("extra_time");
+        extra_time != nullptr && extra_time->truth)
+      into.extra_time = into.full_time;
     const auto awarded = text_of(value, "award");
     into.awarded_to = awarded == "TO_HOME"     ? award::home
                       : awarded == "TO_AWAY"   ? award::away

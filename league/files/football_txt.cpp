@@ -125,12 +125,27 @@ public:
     source_.format = "Football.TXT";
     for (std::string_view rest = text_; !rest.empty();) {
       ++line_;
-      read_line(trimmed(without_comment(take_line(rest))));
+      if (const auto line = without_comment(take_line(rest)); !is_match_report(line))
+        read_line(trimmed(line));
     }
     return std::move(source_);
   }
 
 private:
+  // "Penalties: 1-0 Masny, 1-1 Bonhof," or a line-up, and the lines that are indented below it.
+  bool is_match_report(std::string_view line) {
+    const auto indent = line.find_first_not_of(' ');
+    if (indent != std::string_view::npos && report_indent_ && indent > *report_indent_)
+      return true;
+    const auto colon = line.find(": ");
+    const auto is_report = colon != std::string_view::npos && indent > 0
+                           && line.find(',', colon) != std::string_view::npos
+                           && std::ranges::none_of(line.substr(0, colon), is_digit)
+                           && line.find(" v ") == std::string_view::npos;
+    report_indent_ = is_report ? std::optional{indent} : std::nullopt;
+    return is_report;
+  }
+
   void read_line(std::string_view line) {
     if (std::ranges::any_of(line,
                             [](unsigned char c) { return c < ' ' && c != '\r' && c != '\f'; }))
@@ -138,6 +153,10 @@ private:
                        phrase("file.control-characters",
                               "{text} contains control characters. Retype the line.",
                               {{"text", in_quotes(line)}}));
+    // "(37)" numbers a match. Other brackets hold scorers.
+    if (const auto end = line.find(") "); line.starts_with('(') && end != std::string_view::npos
+                                          && whole_number(line.substr(1, end - 1)))
+      line = trimmed(line.substr(end + 1));
     if (line.empty() || line.front() == '(')
       return;
     if (line.front() == '=')
@@ -150,6 +169,8 @@ private:
           line.remove_prefix(mark.size());
         return read_round(trimmed(line), level);
       }
+    if (const auto rest = without_leading_date(line); !rest.empty() && read_match(rest))
+      return;
     if (read_date(line) || read_match(line))
       return;
     // The older layout has rounds without a mark, at the beginning of a line.
@@ -196,6 +217,25 @@ private:
     if (level == 1)
       above_ = round_;
     stage_ = level == 1 ? title_stage_ : above_;
+  }
+
+  // What follows the date of "Thu Jul 4 20:00  Peru 0-0 Chile". Empty for any other line.
+  std::string_view without_leading_date(std::string_view line) {
+    const auto words = pieces_of(line, " ");
+    const std::size_t month = weekday_of(line) ? 1 : 0;
+    if (words.size() < month + 4
+        || (find_score(line) == std::string_view::npos
+            && line.find(" v ") == std::string_view::npos))
+      return {};
+    const auto name = words[month].substr(0, words[month].find('/'));
+    const auto last = month + (name == words[month] ? 1 : 0);
+    if (!is_listed(" jan january feb february mar march apr april may jun june jul july aug august "
+                   "sep sept september oct october nov november dec december ",
+                   name)
+        || (last > month && !whole_number(words[last]))
+        || !read_date(text_between(std::span{words}.first(last + 1))))
+      return {};
+    return text_between(std::span{words}.subspan(last + 1));
   }
 
   // "Fri Aug 1 20:30 @ Arena" is about the one match that follows.
@@ -256,11 +296,10 @@ private:
   bool read_match(std::string_view line) {
     named_match read;
     auto& match = read.match;
-    if (line.front() == '(') {
-      const auto end = line.find(')');
-      line = end == std::string_view::npos ? line : trimmed(line.substr(end + 1));
-    }
     take_time(line, match);
+    // "21:00 (20:00 UTC+1)" has the time at the ground too.
+    if (const auto end = line.find(')'); line.starts_with('(') && end != std::string_view::npos)
+      line = trimmed(line.substr(end + 1));
     take_state(line, match);
     take_ground_before(line, match);
     if (const auto at = line.find(" @ "); at != std::string_view::npos) {
@@ -269,7 +308,12 @@ private:
         match.ground = ground;
       line = trimmed(line.substr(0, at));
     }
+    const auto ending = take_ending(line);
     const auto has_teams = take_teams(line, read);
+    if (ending.extra_time)
+      match.extra_time = match.full_time;
+    if (ending.shoot_out)
+      match.shoot_out = ending.shoot_out;
     if (const auto word = broken_score(line, has_teams ? "-:\u2013" : "-\u2013");
         !word.empty() && !match.full_time && (has_teams || !is_round_name(line))) {
       leave_out(import_code::bad_score,
@@ -327,6 +371,18 @@ private:
       line = trimmed(line.substr(std::min(line.find(' '), line.size())));
   }
 
+  // "(aet, 4-2 pen)" behind the away team.
+  static written_score take_ending(std::string_view& line) {
+    const auto begin = line.rfind(" (");
+    if (begin == std::string_view::npos || !line.ends_with(')'))
+      return {};
+    const auto ending = read_written_score("0-0" + std::string{line.substr(begin)});
+    if (!ending || (!ending->extra_time && !ending->shoot_out))
+      return {};
+    line = trimmed(line.substr(0, begin));
+    return *ending;
+  }
+
   static void take_state(std::string_view& line, season_match& into) {
     const auto begin = line.rfind('[');
     if (begin == std::string_view::npos)
@@ -375,6 +431,7 @@ private:
   std::string text_;
   bool has_v_; // then hyphens are those of line-ups
   std::size_t line_ = 0;
+  std::optional<std::size_t> report_indent_;
   int first_year_ = 0;
   bool spans_years_ = true;
   std::string round_;

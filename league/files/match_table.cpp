@@ -5,6 +5,7 @@
 #include "league/files/column_names.hpp"
 #include "league/files/section_heading.hpp"
 #include "league/files/written_score.hpp"
+#include "league/listed_words.hpp"
 #include "league/season_label.hpp"
 #include "league/team_names.hpp"
 
@@ -377,11 +378,14 @@ private:
   }
 
   void read_row(const table_row& row) {
-    // Page breaks repeat the headings.
-    if (take_section(row) || row.cells == headings_.cells)
+    // Page breaks repeat the headings. A cup that has not been drawn has only its rules.
+    if ((cell(row, column::season_rules).empty() && take_section(row))
+        || row.cells == headings_.cells)
       return;
-    if (source_.exported.empty())
+    if (source_.exported.empty()) {
       source_.exported = cell(row, column::season_rules);
+      source_.is_exported_cup = !source_.exported.empty() && columns_.contains(column::cup_round);
+    }
     const auto [home, away] = teams_of(row);
     if (home.empty() && away.empty())
       return tell_lack_of_teams(row);
@@ -542,7 +546,25 @@ private:
         away = read_goals(cell(row, column::away_shoot_out));
         home && away)
       match.shoot_out = score{*home, *away};
+    read_extra_time_and_penalties(row, match);
     return true;
+  }
+
+  static bool is_yes(std::string_view text) {
+    const auto words = name_words(text);
+    return !words.empty() && has_entry(" true yes 1 wahr vrai ", words.front());
+  }
+
+  void read_extra_time_and_penalties(const table_row& row, season_match& match) const {
+    if (!match.full_time)
+      return;
+    const auto text = cell(row, column::extra_time);
+    if (const auto read = read_written_score(text); read && read->full_time)
+      match.extra_time = read->full_time;
+    else if (is_yes(text) || is_listed(" y x ja aet a-e-t ", text))
+      match.extra_time = match.full_time;
+    if (const auto read = read_written_score(cell(row, column::shoot_out)); read && read->full_time)
+      match.shoot_out = read->full_time;
   }
 
   phrase score_problem(std::string_view text) const {
@@ -603,15 +625,15 @@ private:
     match.round_number = number_in(match.round);
     match.stage = name_or_nothing(cell(row, column::stage));
     match.ground = name_or_nothing(cell(row, column::ground));
+    into.group = name_or_nothing(cell(row, column::group));
+    into.cup_round
+      = static_cast<std::size_t>(whole_number(cell(row, column::cup_round)).value_or(0));
+    into.pitch = name_or_nothing(cell(row, column::pitch));
     match.reason = name_or_nothing(cell(row, column::reason));
     into.league = columns_.contains(column::league) ? name_or_nothing(cell(row, column::league))
                                                     : competition_;
     into.season = cell(row, column::season);
-    const auto words = name_words(cell(row, column::play_off));
-    match.is_play_off
-      = !words.empty()
-        && (words.front() == "true" || words.front() == "yes" || words.front() == "1"
-            || words.front() == "wahr" || words.front() == "vrai");
+    match.is_play_off = is_yes(cell(row, column::play_off));
     read_state(row, match);
     // Touchline's own lists have goals for a match that was broken off only when they count.
     match.stands = columns_.contains(column::award) && match.status == match_status::abandoned;

@@ -287,7 +287,7 @@ private:
     if (auto after = matches_after_the_end(league); !after.empty())
       parts_.push_back({late_matches, std::move(after)});
     if (is_cup(league)) {
-      found_.notes.push_back(knockout_cup_problem());
+      found_.is_knock_out = true;
       found_.play_offs = std::move(league);
       return;
     }
@@ -468,11 +468,6 @@ private:
 };
 
 } // namespace
-
-phrase knockout_cup_problem() {
-  return phrase("file.cup",
-                "This is a knockout cup. Only competitions with a table can be imported.");
-}
 
 season_parts find_parts(std::span<const named_match> matches, std::string_view name) {
   return part_finder{matches, name}.find();

@@ -27,14 +27,12 @@ struct season_parts {
   std::map<std::size_t, std::size_t> split;
   std::vector<std::size_t> play_offs; ///< what follows the tables
   std::vector<phrase> notes;          ///< what does not count, and why: one sentence each
+  bool is_knock_out = false;
 };
 
 /// Tells leagues, groups and half seasons from play-offs and cups.
 /// @param name of the competition
 season_parts find_parts(std::span<const named_match> matches, std::string_view name);
-
-/// Why a knock-out cup is not imported.
-phrase knockout_cup_problem();
 
 /// How often every two teams meet, by the number of matches that most teams have; from 1. A match
 /// that stands there twice on one day is one.

@@ -10,6 +10,7 @@
 #include "league/files/table_layouts.hpp"
 #include "league/files/web_page.hpp"
 #include "league/files/workbook.hpp"
+#include "league/located_json.hpp"
 #include "league/season_label.hpp"
 #include "text/text_encoding.hpp"
 
@@ -64,12 +65,21 @@ std::string_view without_extension(std::string_view base) {
   return point == std::string_view::npos || point == 0 ? base : base.substr(0, point);
 }
 
+// The name and season in the rules of an exported cup.
+std::string name_of_export(std::string_view json) {
+  const auto document = parse_located_json(json);
+  const auto* name = document ? document->find("league_name") : nullptr;
+  const auto* season = document ? document->find("season") : nullptr;
+  return name == nullptr || season == nullptr ? std::string{} : name->text + ' ' + season->text;
+}
+
 class file_reader {
 public:
   file_reader(std::string_view file_name, const reading_choice& choice)
     : file_name_{file_name},
       file_{split_file_name(file_name)},
-      choice_{choice} {
+      choice_{choice},
+      is_named_{!choice.name.empty()} {
     if (choice_.name.empty())
       choice_.name = name_of_file();
     if (parse_season_label(choice_.season) && !split_league_name(choice_.name).second)
@@ -82,6 +92,8 @@ public:
     auto source = read_source(bytes);
     if (!source)
       return tl::unexpected{std::move(source.error())};
+    if (source->name.empty() && source->is_exported_cup && !is_named_)
+      source->name = name_of_export(source->exported);
     if (source->name.empty())
       source->name = choice_.name;
     source->meetings = choice_.meetings;
@@ -163,7 +175,7 @@ private:
       return fail(import_code::too_large, table.error());
     points_ = read_points(*table);
     auto source = read_tables({std::move(*table)}, "CSV");
-    if (source && !source->matches.empty())
+    if (source && (!source->matches.empty() || source->is_exported_cup))
       return source;
     const auto label = split_league_name(choice_.name).second;
     const auto lines = read_match_lines(text, label ? label->start_year : 0);
@@ -220,6 +232,7 @@ private:
   file_name_parts file_;
   std::vector<point_decision> points_;
   reading_choice choice_;
+  bool is_named_;
 };
 
 } // namespace

@@ -24,6 +24,7 @@ struct season_source {
   std::size_t meetings = 0; ///< as in reading_choice
   /// Of Touchline's own exports: a fixture list as JSON, with teams and rules. Else empty.
   std::string exported;
+  bool is_exported_cup = false;
 };
 
 /// What a person says of a file that does not say it itself.

@@ -186,12 +186,19 @@ std::optional<std::vector<pair_of_goals>> read_pairs(std::string_view text, writ
         state = *phrase;
         break;
       }
+      // "(home walkover) (a.e.t.)"
+      if (const auto bracket = text.substr(0, text.find(')')); in_brackets && bracket != text)
+        if (const auto said = read_match_state(bracket); said && said->status != none) {
+          state = *said;
+          text.remove_prefix(bracket.size());
+          continue;
+        }
       if (word == "p" || word == "p."
           || begins_with_any(word, {"pen", "i.e.", "n.e.", "elfm", "tab", "t.a.b", "pso"}))
         pairs.back().is_shoot_out = true;
       else if (begins_with_any(word, {"a.e.t", "aet", "n.v.", "nv", "a.p", "d.t.s", "dts", "et"}))
         pairs.back().is_extra_time = true;
-      else if (!begins_with_any(word, {"ft", "ht", "full", "half", "hz"})) {
+      else if (word != "on" && !begins_with_any(word, {"ft", "ht", "full", "half", "hz"})) {
         const auto said = read_match_state(word);
         if (!said)
           return std::nullopt;

@@ -161,6 +161,8 @@ int meet_wishes(const generation& what, std::string text) {
     auto kept = read_list(what.keep);
     if (!kept)
       return fail(kept.error());
+    if (kept->cup)
+      return fail(what.keep + " contains a cup. Give --keep the fixture list of a division.");
     text += '\n' + kept_lines(*kept);
     add_venues(*kept, grounds);
     old_list = kept_matches(*kept);

@@ -35,7 +35,11 @@ tl::expected<std::vector<league::season_file>, std::string> read_all(
     for (auto& season : contents->seasons) {
       for (auto& fault : season.left_out)
         std::cerr << fault.message << '\n';
-      seasons.push_back(std::move(season));
+      if (!season.cup)
+        seasons.push_back(std::move(season));
+      else if (contents->seasons.front().cup)
+        return tl::unexpected{file
+                              + " contains a cup. Import it, then ask for the cup's forecast."};
     }
   }
   return seasons;

@@ -108,7 +108,7 @@ void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen
   command->add_flag("--corrections", args.choice.corrections,
                     "Replace recorded results that differ from those in the file");
   command->add_option("--into", args.choice.league,
-                      "Key of the division to import into (default: derived from its name)");
+                      "Key of the division or cup to import into (default: derived from its name)");
   command->add_option("--season", args.choice.season, "Key of the season (default: from the file)");
   command
     ->add_option(

@@ -8,6 +8,7 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "server/imports/import_clashes.hpp"
+#include "server/imports/played_output.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/imports/season_player.hpp"
 #include "server/imports/single_target.hpp"
@@ -143,8 +144,8 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
                  ? "All " + std::to_string(last.recorded_before)
                      + " results were already recorded. Use --fresh to play the season again.\n"
                  : "";
-  auto status = print_result(format_tables({last.table}, output_format::text) + '\n'
-                             + sponsor_lines(last) + '\n' + (*access)->summary() + found);
+  auto status = print_result(format_played({last}, output_format::text) + '\n' + sponsor_lines(last)
+                             + '\n' + (*access)->summary() + found);
   if (status != 0 || !guest)
     return status;
   auto stayed = guest->stay();
@@ -165,14 +166,12 @@ int replay_season(const season_options& options, const std::filesystem::path& fi
   auto played = play_file(**access, options, *contents, choice, file.filename().string());
   if (!played)
     return fail(played.error().text);
-  std::vector<LeagueTable> tables;
   for (auto& season : *played) {
     tell_oddities(season.report);
     std::cerr << sponsor_lines(season);
-    tables.push_back(std::move(season.table));
   }
   std::cerr << (*access)->summary();
-  return print_result(format_tables(tables, options.format));
+  return print_result(format_played(*played, options.format));
 }
 
 int import_season(const season_options& options, const std::filesystem::path& file,
@@ -182,8 +181,6 @@ int import_season(const season_options& options, const std::filesystem::path& fi
   auto contents = read_import_file(file, reading);
   if (!contents)
     return fail(contents.error());
-  if (auto why = check_single_target(*contents, choice.league))
-    return fail(*why);
   auto access = open_access(options);
   if (!access)
     return fail(access.error().text);
@@ -191,6 +188,9 @@ int import_season(const season_options& options, const std::filesystem::path& fi
   taken.points = contents->points;
   progress display{is_preview ? nullptr : stderr};
   season_importer importer{**access, options.pace, display};
+  if (auto why
+      = check_single_target(*contents, choice.league, importer.goes_into_cup(*contents, choice)))
+    return fail(*why);
   auto reports = nlohmann::json::array();
   std::string text;
   auto has_questions = false;

@@ -1,5 +1,6 @@
 #include "server/exports/league_icalendar.hpp"
 
+#include "league/files/calendar_file.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/values.hpp"
 #include "server/exports/league_rows.hpp"
@@ -38,6 +39,15 @@ std::string utc_text(int64_t ms) {
 /// not played.
 const std::string& day_of(const Fixture& x) {
   return x.state() == POSTPONED ? x.postponed_from() : x.date();
+}
+
+/// The lines from which an import places a cup's match. Empty in a division.
+std::string cup_lines_of(const Fixture& x) {
+  const auto round = cup_round_of(x);
+  if (round.empty())
+    return {};
+  return calendar_line(league::calendar_round_property + (':' + round))
+         + (is_void(x) ? calendar_line(league::calendar_void_property + std::string{":TRUE"}) : "");
 }
 
 /// An instant where the league's time zone is known, else what the clocks at the ground show.
@@ -92,7 +102,7 @@ std::string event_of(const calendar_part& part, const Fixture& x,
          + calendar_line("DTSTAMP:" + utc_text(part.stamp_ms))
          + calendar_line("SEQUENCE:" + std::to_string(x.revision())) + begin_of(x, list)
          + (is_off ? calendar_line("STATUS:CANCELLED") : "")
-         + (is_free ? calendar_line("TRANSP:TRANSPARENT") : "")
+         + (is_free ? calendar_line("TRANSP:TRANSPARENT") : "") + cup_lines_of(x)
          + calendar_line("SUMMARY:" + calendar_text(summary))
          + (place.empty() ? "" : calendar_line("LOCATION:" + calendar_text(place)))
          + calendar_line("DESCRIPTION:" + calendar_text(about)) + calendar_line("END:VEVENT");
@@ -139,6 +149,8 @@ std::optional<std::string> season_calendar(const std::vector<calendar_part>& par
              + calendar_line("X-PUBLISHED-TTL:PT1H") + calendar_line("NAME:" + calendar_text(title))
              + calendar_line("X-WR-CALNAME:" + calendar_text(title))
              + (zone.empty() ? "" : calendar_line("X-WR-TIMEZONE:" + calendar_text(zone)));
+  if (team.empty() && list.has_cup())
+    out += calendar_line(league::calendar_cup_property + (':' + calendar_text(rules_cell(list))));
   return out + events + calendar_line("END:VCALENDAR");
 }
 

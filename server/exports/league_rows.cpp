@@ -78,22 +78,6 @@ std::vector<league::sheet_column> fixture_columns() {
           {"season_rules", text, 14}};
 }
 
-/// What an import needs beside the matches and the points, as a cell of the first row has it.
-std::string rules_cell(const FixtureList& list) {
-  FixtureList season;
-  for (auto& x : list.teams()) {
-    auto& team = *season.add_teams();
-    team.set_team(x.team());
-    team.set_name(x.name());
-  }
-  *season.mutable_rules() = list.rules();
-  season.mutable_rules()->clear_adjustments();
-  google::protobuf::util::JsonPrintOptions options;
-  options.preserve_proto_field_names = true;
-  std::string out;
-  return google::protobuf::util::MessageToJsonString(season, &out, options).ok() ? out : "";
-}
-
 /// What was decided about the points of each team, as a cell of its first match has it.
 std::map<std::string, std::string> points_of(const FixtureList& list) {
   std::map<std::string, std::vector<league::point_decision>> all;
@@ -110,7 +94,8 @@ std::map<std::string, std::string> points_of(const FixtureList& list) {
 std::vector<std::vector<std::string>> fixture_rows(const FixtureList& list, bool played_only) {
   std::vector<std::vector<std::string>> rows;
   auto names = team_names_of(list);
-  auto points = points_of(list);
+  // A cup's adjustments are in its rules.
+  auto points = list.has_cup() ? std::map<std::string, std::string>{} : points_of(list);
   auto points_once
     = [&points](const std::string& team) { return std::exchange(points[team], std::string{}); };
   for (auto& x : list.fixtures()) {
@@ -134,7 +119,7 @@ std::vector<std::vector<std::string>> fixture_rows(const FixtureList& list, bool
                     award_name(score.award()),
                     penalties(score.shootout_home()),
                     penalties(score.shootout_away()),
-                    is_league_match(x) ? "false" : "true",
+                    is_league_match(x) || list.has_cup() ? "false" : "true",
                     state_of(list, x),
                     x.ground(),
                     x.reason(),
@@ -158,7 +143,54 @@ void add_optional_column(sheet& to, const FixtureList& list, bool played_only,
       (row++)->push_back(cell_of(x));
 }
 
+void add_cup_columns(sheet& to, const FixtureList& list, bool played_only) {
+  constexpr int width = 11;
+  // Without a match, a row of its own carries the rules.
+  if (to.rows.empty()) {
+    to.rows.emplace_back(to.columns.size());
+    const auto rules
+      = std::ranges::find(to.columns, "season_rules", &league::sheet_column::heading);
+    to.rows.front()[static_cast<size_t>(rules - to.columns.begin())] = rules_cell(list);
+  }
+  to.columns.push_back({"extra_time", league::cell_kind::text, width});
+  to.columns.push_back({"cup_round", league::cell_kind::number, width});
+  auto row = to.rows.begin();
+  for (const auto& x : list.fixtures())
+    if (!played_only || x.has_score()) {
+      row->emplace_back(x.score().extra_time() ? "true" : "");
+      (row++)->push_back(cup_round_of(x));
+    }
+  to.rows.front().resize(to.columns.size());
+}
+
 } // namespace
+
+std::string cup_round_of(const Fixture& match) {
+  return match.stage() == 0 || match.cause() == BRACKET_CHANGED ? ""
+                                                                : std::to_string(match.stage());
+}
+
+std::string rules_cell(const FixtureList& list) {
+  FixtureList season;
+  for (auto& x : list.teams()) {
+    auto& team = *season.add_teams();
+    team.set_team(x.team());
+    team.set_name(x.name());
+  }
+  *season.mutable_rules() = list.rules();
+  if (list.has_cup()) {
+    *season.mutable_cup() = list.cup();
+    season.set_league(list.league());
+    season.set_league_name(list.league_name());
+    season.set_season(list.season());
+  } else {
+    season.mutable_rules()->clear_adjustments();
+  }
+  google::protobuf::util::JsonPrintOptions options;
+  options.preserve_proto_field_names = true;
+  std::string out;
+  return google::protobuf::util::MessageToJsonString(season, &out, options).ok() ? out : "";
+}
 
 sheet for_people(sheet x) {
   for (size_t i = x.columns.size(); i-- > 0;) {
@@ -188,6 +220,8 @@ sheet fixture_sheet(const FixtureList& list, bool played_only) {
                       [](const Fixture& x) { return x.pitch(); });
   add_optional_column(out, list, played_only, {"decider", league::cell_kind::text, width},
                       [](const Fixture& x) { return std::string{x.decider() ? "true" : ""}; });
+  if (list.has_cup())
+    add_cup_columns(out, list, played_only);
   return out;
 }
 

@@ -32,4 +32,12 @@ std::map<std::string, std::string> team_names_of(const FixtureList& list);
 /// The state in lower case, such as "postponed".
 std::string fixture_state_name(FixtureState state);
 
+/// What an import needs beside the matches, as JSON: the teams, the rules, and a cup's format and
+/// draws.
+std::string rules_cell(const FixtureList& list);
+
+/// The number of a cup match's round. Empty in a division, and if the bracket does not need the
+/// match any more.
+std::string cup_round_of(const Fixture& match);
+
 } // namespace touchline::front

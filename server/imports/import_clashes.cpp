@@ -111,6 +111,9 @@ void add_clash_notes(league_access& access, season_update& update, bool is_previ
   auto& report = update.report;
   if (!report.questions.empty() || (report.new_matches.empty() && report.moved.empty()))
     return;
+  // A cup's matches do not exist until their rounds are drawn.
+  if (update.cup && is_preview)
+    return;
   add_notes(is_preview ? previewed_clashes(access, update, division_of(update))
                        : read_clash_warnings(access, division_of(update)),
             report);

@@ -3,6 +3,7 @@
 
 #include "league/files/season_reader.hpp"
 #include "league/files/team_matching.hpp"
+#include "messages/cups.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
 #include "messages/runtime/error.hpp"
@@ -118,6 +119,10 @@ struct season_update {
   /// The first result that the league has otherwise, for who may not leave it so.
   std::optional<refusal> other_result;
   update_report report;
+  /// Set for a cup, which uses none of the messages above: the cup after the import. In a preview,
+  /// it has only the teams and the winner that the file shows.
+  std::optional<Cup> cup;
+  bool changes_cup = false;
 
   /// Whether there is nothing to be said.
   bool is_empty() const;

@@ -12,4 +12,25 @@ phrase reported_no_result() {
   return phrase("import.no-result", "no result");
 }
 
+phrase reported_place(const std::string& date, const std::string& time, const std::string& ground) {
+  auto details = time.empty() ? std::string{} : ' ' + time;
+  if (!ground.empty())
+    details += ", " + ground;
+  if (date.empty())
+    return phrase("import.no-date", "no date{details}", {{"details", details}});
+  return phrase("import.date", "{date, date}{details}", {{"date", date}, {"details", details}});
+}
+
+phrase reported_other_name(const std::string& name, const std::string& team) {
+  return phrase("import.other-name", "{name} is treated as {team}",
+                {{"name", name}, {"team", team}});
+}
+
+phrase reported_no_time_zone() {
+  return phrase(
+    "import.no-time-zone",
+    "The file gives times in UTC or with an offset, but the season has no time zone, so "
+    "they are not converted. Set the season's time zone, then import the file again.");
+}
+
 } // namespace touchline::nodes

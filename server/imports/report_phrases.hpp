@@ -12,4 +12,13 @@ phrase reported_state(FixtureState state);
 /// Stands in for the score of a match that has none.
 phrase reported_no_result();
 
+/// "2026-09-05 15:00, Northgate Park".
+phrase reported_place(const std::string& date, const std::string& time, const std::string& ground);
+
+/// A name in the file is read as a team that the league knows under another.
+phrase reported_other_name(const std::string& name, const std::string& team);
+
+/// Times with an offset could not be converted.
+phrase reported_no_time_zone();
+
 } // namespace touchline::nodes

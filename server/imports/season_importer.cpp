@@ -1,7 +1,11 @@
 #include "server/imports/season_importer.hpp"
 
 #include "actors/season_rules.hpp"
+#include "league/cup_files/cup_layout.hpp"
+#include "messages/pyramid.hpp"
+#include "server/imports/cup_sender.hpp"
 #include "server/imports/import_clashes.hpp"
+#include "server/seasons/league_season.hpp"
 
 #include <algorithm>
 #include <map>
@@ -34,9 +38,9 @@ std::string id_of(const league::season_file& file) {
 
 /// What was said of a match at one time may be said again at another, and is another command then.
 std::string scope_of(const std::string& season, const known_season& known) {
-  uint64_t changes = 0;
+  uint64_t changes = known.list ? known.list->cup().revision() : 0;
   if (!known.imports)
-    return season + "/0";
+    return season + '/' + std::to_string(changes);
   for (auto& x : known.imports->fixtures())
     changes += 1 + x.revision();
   const auto undone = known.imports->undone_imports();
@@ -102,6 +106,19 @@ void add_report(const season_update& next, update_report& to) {
 bool changes_season(const season_update& plan) {
   return !plan.record.before().empty() || !plan.record.added().empty() || !plan.rules.empty()
          || !plan.adjustments.empty() || !plan.leaving.empty() || plan.end;
+}
+
+/// The key of the league's cup of that name, or else the first free one.
+std::string key_for_cup(const League& league, const std::string& pyramid, const std::string& name) {
+  for (const auto& x : league.cups())
+    if (league::name_words(x.name()) == league::name_words(name))
+      return x.league();
+  constexpr int first_cup_number = 101;
+  for (auto number = first_cup_number;; ++number)
+    if (auto key = pyramid + '.' + std::to_string(number);
+        std::ranges::count(league.divisions(), key, &Division::league) == 0
+        && std::ranges::count(league.cups(), key, &Division::league) == 0)
+      return key;
 }
 
 Aliases without_aliases(const Teams& teams) {
@@ -217,20 +234,111 @@ tl::expected<known_season, refusal> season_importer::read_known(const std::strin
   return out;
 }
 
-tl::expected<season_update, refusal> season_importer::preview(const league::season_file& file,
-                                                              const import_choice& choice,
-                                                              const std::string& file_name) {
+bool season_importer::goes_into_cup(const league::file_contents& file,
+                                    const import_choice& choice) {
+  if (choice.league.empty() || file.seasons.empty())
+    return false;
+  const auto known = read_known(choice.league, choice.season.empty() ? file.seasons.front().season
+                                                                     : choice.season);
+  return known && known->list && known->list->has_cup();
+}
+
+tl::expected<void, refusal> season_importer::place_in_league(const league::season_file& file,
+                                                             destination& to) {
+  auto& target = to.target;
+  const std::string pyramid{pyramid_of(target.league)};
+  const auto league = read_league(access_, pyramid);
+  if (!league)
+    return tl::unexpected{league.error()};
+  const auto& list = to.known.list;
+  target.time_zone = list ? actors::time_zone_of(list->rules()) : league->settings().time_zone();
+  const auto names_division
+    = !file.cup->division.empty() || (target.league == pyramid && !league->divisions().empty())
+      || std::ranges::count(league->divisions(), target.league, &Division::league) > 0;
+  if (list ? !list->has_cup() : names_division) {
+    target.league = key_for_cup(*league, pyramid, file.league);
+    auto known = read_known(target.league, target.season);
+    if (!known)
+      return tl::unexpected{known.error()};
+    to.known = std::move(*known);
+  }
+  // Any of the league's teams can enter.
+  Aliases all = to.known.teams.value_or(Aliases{});
+  for (const auto* competitions : {&league->divisions(), &league->cups()})
+    for (const auto& competition : *competitions) {
+      if (pyramid_of(competition.league()) != pyramid)
+        continue;
+      AliasList question;
+      question.set_league(competition.league());
+      const auto teams = client_.read<Aliases>(std::move(question));
+      if (!teams)
+        return tl::unexpected{teams.error()};
+      for (const auto& x : teams->teams())
+        if (std::ranges::count(all.teams(), x.team(), &TeamNames::team) == 0)
+          *all.add_teams() = x;
+    }
+  to.known.teams = std::move(all);
+  return {};
+}
+
+tl::expected<season_importer::destination, refusal> season_importer::find_destination(
+  const league::season_file& file, const import_choice& choice) {
   auto target = target_of(file, choice);
   if (!target)
     return tl::unexpected{refusal{INVALID_ARGUMENT, target.error()}};
   auto known = read_known(target->league, target->season);
   if (!known)
     return tl::unexpected{known.error()};
-  scope_ = scope_of(target->season, *known);
-  auto plan = plan_update(file, *target, *known, choice, id_of(file), file_name);
-  if (known->list)
-    *plan.record.mutable_rules_before() = known->list->rules();
+  const auto is_cup_there = known->list && known->list->has_cup();
+  destination out{std::move(*target), std::move(*known), file.cup || is_cup_there};
+  if (file.cup)
+    if (auto done = place_in_league(file, out); !done)
+      return tl::unexpected{done.error()};
+  scope_ = scope_of(out.target.season, out.known);
+  return out;
+}
+
+tl::expected<season_update, refusal> season_importer::preview(const league::season_file& file,
+                                                              const import_choice& choice,
+                                                              const std::string& file_name) {
+  const auto to = find_destination(file, choice);
+  if (!to)
+    return tl::unexpected{to.error()};
+  if (to->is_cup)
+    return plan_cup_import(file, to->target, to->known, choice, file_name).map(preview_cup);
+  auto plan = plan_update(file, to->target, to->known, choice, id_of(file), file_name);
+  if (to->known.list)
+    *plan.record.mutable_rules_before() = to->known.list->rules();
   return plan;
+}
+
+tl::expected<season_update, refusal> season_importer::import_cup(const league::season_file& file,
+                                                                 const import_choice& choice,
+                                                                 const std::string& file_name) {
+  const auto run = [&]() -> tl::expected<season_update, refusal> {
+    const auto to = find_destination(file, choice);
+    if (!to)
+      return tl::unexpected{to.error()};
+    auto plan = plan_cup_import(file, to->target, to->known, choice, file_name);
+    if (!plan)
+      return tl::unexpected{plan.error()};
+    return send_cup(std::move(*plan), {client_, pace_, display_, stop_, scope_, id_of(file)});
+  };
+  auto done = run();
+  if (!done || !done->goes_on)
+    return done;
+  // The corrections may have made the cup's later rounds those of the file.
+  auto rest = run();
+  if (rest) {
+    auto& report = rest->report;
+    report.corrected = std::move(done->report.corrected);
+    for (const auto list :
+         {&update_report::new_matches, &update_report::moved, &update_report::results})
+      (report.*list)
+        .insert((report.*list).begin(), (done->report.*list).begin(), (done->report.*list).end());
+    rest->changes_cup = true;
+  }
+  return rest;
 }
 
 tl::expected<season_update, refusal> season_importer::import(const league::season_file& file,
@@ -239,6 +347,8 @@ tl::expected<season_update, refusal> season_importer::import(const league::seaso
   auto plan = preview(file, choice, file_name);
   if (!plan || !plan->report.questions.empty())
     return plan;
+  if (plan->cup)
+    return import_cup(file, choice, file_name);
   return carry_out(std::move(*plan), file, choice);
 }
 
@@ -296,15 +406,22 @@ tl::expected<played_season, refusal> season_importer::replay(
     return tl::unexpected{refusal{INVALID_ARGUMENT, plan->report.questions.front()}};
   if (plan->other_result && !choice.keep_recorded)
     return tl::unexpected{*plan->other_result};
-  if (auto done = prepare(plan->league, sponsors, rules); !done)
-    return tl::unexpected{done.error()};
-  auto update = carry_out(std::move(*plan), file, under_rules);
+  const auto is_cup = plan->cup.has_value();
+  if (!is_cup)
+    if (auto done = prepare(plan->league, sponsors, rules); !done)
+      return tl::unexpected{done.error()};
+  auto update = is_cup ? import_cup(file, under_rules, file_name)
+                       : carry_out(std::move(*plan), file, under_rules);
   if (!update)
     return tl::unexpected{update.error()};
   played_season out;
-  out.played_now = static_cast<uint32_t>(update->results.size());
+  out.played_now
+    = static_cast<uint32_t>(is_cup ? update->report.results.size() : update->results.size());
   out.recorded_before = update->report.known_results;
   out.report = std::move(update->report);
+  out.cup = std::move(update->cup);
+  if (is_cup)
+    return out;
   LeagueTableGet table;
   table.set_league(update->league);
   table.set_season(update->season);
@@ -463,6 +580,13 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
                         {{"season", season}, {"division", league}, {"id", import}})}};
   if (auto lost = check_undo(*known->imports, known->list->rules(), *at))
     return tl::unexpected{*lost};
+  if (known->list->has_cup() && (at->has_rules_before() || all.size() > 1))
+    return tl::unexpected{refusal{
+      CONFLICT,
+      phrase("cup-file.undo-later-import",
+             "An import can be undone only if it created the cup and no other import has followed. "
+             "Remove the results and cancel the draws that you do not want, or remove the cup and "
+             "import the earlier file again.")}};
   scope_ = scope_of(season, *known);
   if (at->has_rules_before() && at->rules_before().ending() == PLAYED_OUT
       && at->rules_after().ending() != PLAYED_OUT && known->list->rules().ending() != PLAYED_OUT) {
@@ -479,6 +603,8 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
       *known->imports->mutable_fixtures() = reopened->imports->fixtures();
   }
   season_update plan = plan_undo(*known->imports, *known->list, *at);
+  if (known->list->has_cup())
+    plan.removal.emplace().set_with_results(true);
   plan.league = league;
   plan.season = season;
   if (plan.removal) {

@@ -55,7 +55,25 @@ public:
   tl::expected<update_report, refusal> undo(const std::string& league, const std::string& season,
                                             const std::string& import);
 
+  /// Whether the choice names a cup that exists.
+  bool goes_into_cup(const league::file_contents& file, const import_choice& choice);
+
 private:
+  /// A season of a file, where it goes, and what is there already.
+  struct destination {
+    import_target target;
+    known_season known;
+    /// The file is a cup, or goes into one.
+    bool is_cup = false;
+  };
+
+  tl::expected<destination, refusal> find_destination(const league::season_file& file,
+                                                      const import_choice& choice);
+  /// Gives a cup its league's teams and time zone, and a key of its own if it has a division's.
+  tl::expected<void, refusal> place_in_league(const league::season_file& file, destination& to);
+  tl::expected<season_update, refusal> import_cup(const league::season_file& file,
+                                                  const import_choice& choice,
+                                                  const std::string& file_name);
   tl::expected<void, refusal> prepare(const std::string& league,
                                       const std::vector<SponsorCreate>& sponsors,
                                       const LeagueRules& rules);

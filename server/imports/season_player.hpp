@@ -2,6 +2,7 @@
 // of it came to rest.
 #pragma once
 
+#include "messages/cups.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
@@ -27,6 +28,8 @@ struct played_season {
   uint32_t recorded_before = 0;
   /// Of a season that came from a file.
   update_report report;
+  /// Set for a cup, whose `table` and `sponsors` are empty.
+  std::optional<Cup> cup;
 };
 
 /// Plays seasons on a league system, one after the other. Whatever was recorded before, in this

@@ -3,6 +3,7 @@
 #include "actors/old_records.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
+#include "league/cup_files/cup_layout.hpp"
 #include "league/file_errors.hpp"
 #include "league/files/team_matching.hpp"
 #include "league/match_reader.hpp"
@@ -72,26 +73,15 @@ place with_changes(place present, const place& before, const place& after) {
 }
 
 phrase text_of(const place& x) {
-  auto details = x.time.empty() ? std::string{} : ' ' + x.time;
-  if (!x.ground.empty())
-    details += ", " + x.ground;
-  if (x.date.empty())
-    return phrase("import.no-date", "no date{details}", {{"details", details}});
-  return phrase("import.date", "{date, date}{details}", {{"date", x.date}, {"details", details}});
+  return reported_place(x.date, x.time, x.ground);
 }
 
 /// The same match seen from the other side. Its ground is that of the former home team.
 void swap_sides(season_match& match) {
-  std::swap(match.home, match.away);
-  std::swap(match.home_goals, match.away_goals);
-  match.ground.clear();
-  if (match.awarded_level() || match.awarded_to == league::award::away)
-    match.awarded_to = league::award::home;
-  else if (match.awarded_to == league::award::home)
+  if (match.awarded_level())
     match.awarded_to = league::award::away;
-  for (auto* score : {&match.half_time, &match.full_time, &match.extra_time, &match.shoot_out})
-    if (*score)
-      std::swap((*score)->home, (*score)->away);
+  league::exchange_sides(match);
+  match.ground.clear();
 }
 
 class update_planner {
@@ -125,10 +115,7 @@ public:
     describe_season();
     plan_rules(file_, known_, choice_, season_, out_);
     if (!to_local_times(file_.matches, actors::time_zone_of(season_.rules())))
-      out_.report.notes.push_back(
-        phrase("import.no-time-zone",
-               "The file gives times in UTC or with an offset, but the season has no time zone, so "
-               "they are not converted. Set the season's time zone, then import the file again."));
+      out_.report.notes.push_back(reported_no_time_zone());
     auto later = take_later_matches();
     find_matches();
     plan_list();
@@ -230,8 +217,7 @@ private:
     if (fresh.empty())
       return;
     for (auto& name : fresh)
-      out_.report.other_names.push_back(phrase("import.other-name", "{name} is treated as {team}",
-                                               {{"name", name}, {"team", known.name}}));
+      out_.report.other_names.push_back(reported_other_name(name, known.name));
     add_aliases(known.key, fresh);
   }
 
@@ -819,7 +805,7 @@ private:
 bool season_update::is_empty() const {
   return teams.empty() && aliases.empty() && rules.empty() && !list && additions.empty()
          && moves.empty() && called_off.empty() && results.empty() && corrections.empty()
-         && adjustments.empty() && leaving.empty() && !end;
+         && adjustments.empty() && leaving.empty() && !end && !changes_cup;
 }
 
 tl::expected<import_target, phrase> target_of(const league::season_file& file,
@@ -831,9 +817,13 @@ tl::expected<import_target, phrase> target_of(const league::season_file& file,
   if (!choice.own_league)
     telling.rule_set.clear();
   auto own = league::rules_for(file, telling);
-  return import_target{choice.league.empty() ? league_key(file, telling, own ? *own : *rules)
-                                             : choice.league,
-                       choice.season.empty() ? file.season : choice.season, std::move(*rules)};
+  auto key = choice.league;
+  if (key.empty() && file.cup)
+    key = file.cup->division;
+  if (key.empty())
+    key = league_key(file, telling, own ? *own : *rules);
+  return import_target{std::move(key), choice.season.empty() ? file.season : choice.season,
+                       std::move(*rules)};
 }
 
 season_update plan_update(const league::season_file& file, const import_target& target,

@@ -15,6 +15,8 @@ struct import_target {
   std::string league;
   std::string season;
   league::rules rules;
+  /// For a new cup, that of its league's division.
+  std::string time_zone{};
 };
 
 /// The league and season that a file's season is for, and the rules if it is new.

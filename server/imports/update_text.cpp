@@ -1,5 +1,6 @@
 #include "server/imports/update_text.hpp"
 
+#include "server/seasons/cup_output.hpp"
 #include "text/counted.hpp"
 
 #include <nlohmann/json.hpp>
@@ -88,6 +89,8 @@ std::string update_text(const season_update& update, bool is_preview) {
     "Different in the file, but not changed (use --corrections to apply the file's changes)");
   add_list(out, x.left_out, "Skipped");
   add_list(out, x.notes, "Notes");
+  if (update.cup && !update.cup->winner().empty())
+    out += winner_line(*update.cup);
   if (x.questions.empty() && update.is_empty())
     out += "The season already matches the file.\n";
   return out;
@@ -117,24 +120,27 @@ nlohmann::json update_json(const season_update& update) {
   for (const auto& choice : x.team_questions)
     team_questions.push_back(
       {{"question", choice.question.text()}, {"name", choice.name}, {"similar", choice.similar}});
-  return {{"league", update.league},
-          {"season", update.season},
-          {"league_name", update.league_name},
-          {"new_teams", x.new_teams},
-          {"other_names", texts_of(x.other_names)},
-          {"other_names_phrases", phrases_of(x.other_names)},
-          {"new_matches", json_of(x.new_matches)},
-          {"moved", json_of(x.moved)},
-          {"called_off", json_of(x.called_off)},
-          {"results", json_of(x.results)},
-          {"corrected", json_of(x.corrected)},
-          {"kept", json_of(x.kept)},
-          {"left_out", std::move(left_out)},
-          {"notes", texts_of(x.notes)},
-          {"notes_phrases", phrases_of(x.notes)},
-          {"questions", texts_of(x.questions)},
-          {"questions_phrases", phrases_of(x.questions)},
-          {"team_questions", std::move(team_questions)}};
+  nlohmann::json out{{"league", update.league},
+                     {"season", update.season},
+                     {"league_name", update.league_name},
+                     {"new_teams", x.new_teams},
+                     {"other_names", texts_of(x.other_names)},
+                     {"other_names_phrases", phrases_of(x.other_names)},
+                     {"new_matches", json_of(x.new_matches)},
+                     {"moved", json_of(x.moved)},
+                     {"called_off", json_of(x.called_off)},
+                     {"results", json_of(x.results)},
+                     {"corrected", json_of(x.corrected)},
+                     {"kept", json_of(x.kept)},
+                     {"left_out", std::move(left_out)},
+                     {"notes", texts_of(x.notes)},
+                     {"notes_phrases", phrases_of(x.notes)},
+                     {"questions", texts_of(x.questions)},
+                     {"questions_phrases", phrases_of(x.questions)},
+                     {"team_questions", std::move(team_questions)}};
+  if (update.cup)
+    out.update(nlohmann::json(cup_result_json(*update.cup)));
+  return out;
 }
 
 } // namespace touchline::nodes

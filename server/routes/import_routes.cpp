@@ -77,7 +77,18 @@ json import_schema() {
      {"seasons",
       {{"type", "array"},
        {"items", {{"type", "object"}}},
-       {"description", "A report like this one for each season, if the file contains several."}}}});
+       {"description", "A report like this one for each season, if the file contains several."}}},
+     {"cup", flag("True for a cup. The fields below are present only then.")},
+     {"winner", text("The name of the team that won the cup, or empty.")},
+     {"winner_key", text("The key of that team.")},
+     {"runner_up", text()},
+     {"third", text()},
+     {"plate_winner", text()},
+     {"rounds",
+      {{"type", "array"},
+       {"items", {{"type", "object"}}},
+       {"description", "Each round's group tables or ties. Empty in a preview."}}}},
+    {"cup", "winner", "winner_key", "runner_up", "third", "plate_winner", "rounds"});
 }
 
 json wishes_schema() {
@@ -152,7 +163,7 @@ std::vector<route_parameter> import_parameters() {
     {"rules", "query",
      "The rule set, such as standard. By default it is chosen from the file name."},
     {"into", "query",
-     "The key of the division to import into. By default it is derived from the name."},
+     "The key of the division or cup to import into. By default it is derived from the name."},
     {"season", "query", "The key of the season. By default it is taken from the file."},
     {"preview", "query", "Set to true to see what would change, without saving anything"},
     {"corrections", "query", "Set to true to overwrite recorded results that differ from the file"},

@@ -206,8 +206,6 @@ tl::expected<posted_file, import_problem> read_import(const http_request& reques
     refused.value().headings = why.headings;
     return refused;
   }
-  if (auto why = nodes::check_single_target(*contents, file->choice.league))
-    return wrong_import(*why, "into");
   file->contents = std::move(*contents);
   file->choice.points = file->contents.points;
   for (auto& season : file->contents.seasons) {
@@ -227,6 +225,9 @@ http_response run_import(nodes::league_access& league, const posted_file& file, 
   nodes::progress silent{nullptr};
   nodes::season_importer importer{league, 0, silent};
   importer.speak_for(std::move(by));
+  if (auto why = nodes::check_single_target(file.contents, file.choice.league,
+                                            importer.goes_into_cup(file.contents, file.choice)))
+    return response_of(wrong_import(*why, "into").value());
   auto seasons = json::array();
   std::string first;
   if (!file.undo.empty()) {

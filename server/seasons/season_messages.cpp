@@ -92,9 +92,15 @@ SeasonRules to_season_rules(const league::season_file& file, const league::rules
 
 ResultCreate to_result(const league::season_file& file, const league::season_match& match,
                        bool league_shoot_outs) {
+  return to_result(file.teams[match.home].key, file.teams[match.away].key, match,
+                   league_shoot_outs);
+}
+
+ResultCreate to_result(const std::string& home, const std::string& away,
+                       const league::season_match& match, bool league_shoot_outs) {
   ResultCreate result;
-  result.set_home(file.teams[match.home].key);
-  result.set_away(file.teams[match.away].key);
+  result.set_home(home);
+  result.set_away(away);
   auto counted = match.as_result();
   auto& score = *result.mutable_score();
   score.set_home(counted.home_goals);

@@ -36,4 +36,8 @@ SeasonRules to_season_rules(const league::season_file& file, const league::rules
 ResultCreate to_result(const league::season_file& file, const league::season_match& match,
                        bool league_shoot_outs = false);
 
+/// The same between the teams with these keys.
+ResultCreate to_result(const std::string& home, const std::string& away,
+                       const league::season_match& match, bool league_shoot_outs = false);
+
 } // namespace touchline::nodes

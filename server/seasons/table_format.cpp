@@ -62,27 +62,11 @@ std::string trimmed(std::string line) {
 }
 
 std::string to_text(const LeagueTable& table) {
-  constexpr size_t shortest_name_column = 12;
-  size_t width = shortest_name_column;
-  for (auto& x : table.rows())
-    width = std::max(width, count_code_points(x.name()).value_or(0));
   std::string out = table.league_name() + ' ' + table.season();
   if (!table.complete())
     out += " (after " + std::to_string(table.results()) + " of " + std::to_string(table.fixtures())
            + " matches)";
-  out += "\n\n";
-  std::string head = "Pos  " + left("Team", width);
-  for (auto* title : {"P", "W", "D", "L", "F", "A"})
-    head += right(title, 5);
-  out += head + right("GD", 6) + right("Pts", 6) + '\n';
-  std::string group;
-  for (auto& x : table.rows()) {
-    if (x.group() != group)
-      out += '\n' + x.group() + '\n';
-    group = x.group();
-    out += trimmed(text_row(table, x, width));
-  }
-  return out + table_notes(table);
+  return out + "\n\n" + rows_text(table);
 }
 
 std::string to_csv(const std::vector<LeagueTable>& tables) {
@@ -95,6 +79,25 @@ std::string to_csv(const std::vector<LeagueTable>& tables) {
 }
 
 } // namespace
+
+std::string rows_text(const LeagueTable& table) {
+  constexpr size_t shortest_name_column = 12;
+  size_t width = shortest_name_column;
+  for (auto& x : table.rows())
+    width = std::max(width, count_code_points(x.name()).value_or(0));
+  std::string head = "Pos  " + left("Team", width);
+  for (auto* title : {"P", "W", "D", "L", "F", "A"})
+    head += right(title, 5);
+  auto out = head + right("GD", 6) + right("Pts", 6) + '\n';
+  std::string group;
+  for (auto& x : table.rows()) {
+    if (x.group() != group)
+      out += '\n' + x.group() + '\n';
+    group = x.group();
+    out += trimmed(text_row(table, x, width));
+  }
+  return out + table_notes(table);
+}
 
 std::string format_tables(const std::vector<LeagueTable>& tables, output_format format) {
   if (format == output_format::csv)

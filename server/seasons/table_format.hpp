@@ -17,6 +17,9 @@ namespace touchline::nodes {
 /// headings, and a season column when several.
 std::string format_tables(const std::vector<LeagueTable>& tables, output_format format);
 
+/// The headings, rows and notes of a table as text, without its title.
+std::string rows_text(const LeagueTable& table);
+
 /// The JSON object of a table.
 nlohmann::ordered_json table_json(const LeagueTable& table);
 

@@ -4,6 +4,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/tables.hpp"
 #include "nodes/records/message_json.hpp"
+#include "server/imports/played_output.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/imports/season_player.hpp"
 #include "server/seasons/clash_warnings.hpp"
@@ -141,7 +142,7 @@ result replay(session& with, const invocation& how) {
     return tl::unexpected{file.error()};
   nodes::import_choice choice;
   choice.rules.rule_set = how.value("--rules");
-  std::vector<LeagueTable> tables;
+  std::vector<nodes::played_season> seasons;
   for (auto& season : file->seasons) {
     auto played = play_noted(with, "season replay " + how.argument(0), [&](auto& display) {
       return nodes::season_importer{with.access(), *pace, display}.replay(
@@ -151,9 +152,12 @@ result replay(session& with, const invocation& how) {
     });
     if (!played)
       return stopped_season(with, played.error());
-    tables.push_back(std::move(played->table));
+    seasons.push_back(std::move(*played));
   }
-  return tables_report(tables);
+  report out{json::parse(nodes::format_played(seasons, nodes::output_format::json))};
+  out.before = nodes::format_played(seasons, nodes::output_format::text);
+  out.csv = nodes::format_played(seasons, nodes::output_format::csv);
+  return out;
 }
 
 // -- fixture lists --------------------------------------------------------------------------------

@@ -7,3 +7,6 @@ touchline_node_test(cup_public_page_test cups/public_pages_test.mjs
 touchline_node_test(cup_play_through_test cups/play_through_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS cluster page)
+touchline_node_test(real_cups_test cups/real_cups_test.mjs LABELS league)
+touchline_node_test(cup_import_test cups/cup_import_test.mjs LABELS league)
+touchline_node_test(cup_export_test cups/cup_export_test.mjs LABELS front)

@@ -187,9 +187,9 @@ BOOST_AUTO_TEST_CASE(a_day_ends_with_the_heading_of_another) {
 
 BOOST_AUTO_TEST_CASE(a_cup_below_the_league_matches_is_not_the_league) {
   const auto contents = read("5 September\nAsh 2-1 Bay\nCounty Cup\nAsh 5-0 Cob\n");
-  BOOST_TEST(contents.seasons.size() == 1U);
+  BOOST_TEST(contents.seasons.size() == 2U);
   BOOST_TEST(matches(contents.seasons[0]) == "2026-09-05 Ash 2-1 Bay; ");
-  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'County Cup 2026-27' is a knockout"));
+  BOOST_TEST((contents.seasons[1].league == "County Cup" && contents.seasons[1].cup));
 }
 
 BOOST_AUTO_TEST_CASE(what_became_of_a_match_is_no_part_of_a_name) {

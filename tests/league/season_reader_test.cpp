@@ -287,10 +287,10 @@ BOOST_AUTO_TEST_CASE(a_day_that_is_written_once_is_that_of_the_matches_below) {
              == "2026-09-05 Ash 2-1 Bay\n Bay v Cob\n");
 }
 
-BOOST_AUTO_TEST_CASE(a_cup_between_the_league_matches_is_left_out_and_named) {
+BOOST_AUTO_TEST_CASE(a_cup_between_the_league_matches_is_a_competition_of_its_own) {
   const auto contents = read("Date,Home,Away,Score,Competition\n2026-09-05,Ash,Bay,1-0,Premier\n"
                              "2026-09-12,Ash,Cob,3-0,League Cup\n");
-  BOOST_TEST_REQUIRE(contents.seasons.size() == 1U);
-  BOOST_TEST(contents.seasons[0].league == "Premier");
-  BOOST_TEST(contents.seasons[0].notes.at(0).starts_with("'League Cup 2026-27' is a knockout"));
+  BOOST_TEST_REQUIRE(contents.seasons.size() == 2U);
+  BOOST_TEST((contents.seasons[0].league == "Premier" && !contents.seasons[0].cup));
+  BOOST_TEST((contents.seasons[1].league == "League Cup" && contents.seasons[1].cup));
 }

@@ -22,7 +22,7 @@ import {
 } from '../components/elements.js';
 import { headers } from '../components/account.js';
 import { loadPhrases, phraseText, problemText } from '../components/phrases.js';
-import { refreshLeague } from '../league_data.js';
+import { pyramidOf, refreshLeague } from '../league_data.js';
 import { to } from '../route.js';
 import { withoutSeason } from '../words.js';
 import { note } from './audience.js';
@@ -155,7 +155,10 @@ export class ImportBox extends Component {
   /** Reserves the keys of new leagues. False when one is taken; throws on other errors. */
   async reserve() {
     if (this.props.where || this.updates) return true;
-    for (const { league, new_teams: names } of seasonsIn(this.state.plan)) {
+    const seasons = seasonsIn(this.state.plan);
+    for (const { league, cup, new_teams: names } of seasons) {
+      // A cup among a division's matches belongs to that division's league.
+      if (cup && seasons.some(x => !x.cup && pyramidOf(x.league) === pyramidOf(league))) continue;
       const outcome = await reserveKey(league, { attempt: this.attempt, names });
       if (outcome.ok) continue;
       if (outcome.body.code !== 'already-exists') throw new Error(outcome.body.detail);
