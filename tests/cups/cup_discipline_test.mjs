@@ -172,9 +172,9 @@ test('clubs ask to rearrange a tie and report it, and a level score needs a shoo
   await x.op('POST', x.path(x.cup, '/requests/1/answer'), { granted: true });
   const report = (who, team, score) => server.must(who, 'POST', x.path(x.cup, '/reports'), { team, number: 1, score });
   const penalties = { shootout_home: 3, shootout_away: 4 };
-  await assert.rejects(report(ash, 'ash', { home: 1, away: 1 }), /400 .*penalty shoot-out/);
-  await assert.rejects(report(ash, 'ash', { home: 2, away: 1, ...penalties }), /400 .*shoot-out/);
-  await assert.rejects(report(ash, 'ash', { home: 2, away: 1, extra_time: true }), /400 .*extra time/);
+  await assert.rejects(report(ash, 'ash', { home: 1, away: 1 }), /422 .*penalty shoot-out/);
+  await assert.rejects(report(ash, 'ash', { home: 2, away: 1, ...penalties }), /422 .*shoot-out/);
+  await assert.rejects(report(ash, 'ash', { home: 2, away: 1, extra_time: true }), /422 .*extra time/);
   assert.deepEqual((await x.desk(x.cup)).reports, []);
   await report(ash, 'ash', { home: 1, away: 1, ...penalties });
   await report(fir, 'fir', { home: 1, away: 1, ...penalties });
@@ -189,7 +189,7 @@ test("a referee reports a drawn first leg, and the club is fined at the league's
   await x.op('PUT', x.path(x.cup, '/fixtures/1/referee'), { account, name: 'Robin' });
   const cards = [{ team: 'ash', ...ann, kind: 'YELLOW' }];
   const report = score => server.must(account, 'POST', x.path(x.cup, '/match-reports'), { account, number: 1, score, cards });
-  await assert.rejects(report({ home: 1, away: 1, shootout_home: 5, shootout_away: 4 }), /400 .*shoot-out/);
+  await assert.rejects(report({ home: 1, away: 1, shootout_home: 5, shootout_away: 4 }), /422 .*shoot-out/);
   await report({ home: 1, away: 1 });
   await becomes(async () => (await x.fixtures(x.cup))[0].state, 'PLAYED');
   await becomes(async () => (await x.team('ash')).balances, [{ ...fine, minor_units: '-1000' }]);

@@ -89,7 +89,12 @@ test('a rollover ignores an unfinished cup and its guests, unless one is placed'
   for (const key of [x.first, x.second])
     for (const { number } of await x.fixtures(key)) await x.result(key, number, number, 0);
   const placements = [{ name: 'Yew', to_league: x.second }];
-  await x.op('POST', `/v1/pyramids/next/seasons/${season}/rollover`, { next_season: '2025-26', placements });
+  await x.op('POST', `/v1/pyramids/next/seasons/${season}/rollover`, {
+    next_season: '2025-26',
+    start: '2025-08-31',
+    end: '2025-12-14',
+    placements
+  });
   assert.deepEqual(await x.teams(x.first), ['ash', 'birch', 'cedar', 'elm']);
   assert.deepEqual(await x.teams(x.second), ['fir', 'oak', 'yew']);
   assert.equal((await x.team('pine')).league, x.cup);
