@@ -42,7 +42,6 @@ const left = (x, competition, of) => async () =>
 async function reachFinal(x) {
   await x.result(x.cup, 1, 1, 0);
   await x.result(x.cup, 2, 1, 0);
-  if ((await x.fixtures(x.cup)).length < 3) await x.draw(['ash birch']);
 }
 
 test("a cup follows its division's settings, except those that are changed for it", async () => {
@@ -51,6 +50,28 @@ test("a cup follows its division's settings, except those that are changed for i
   await x.setRules(x.first, { referees: true, red_card_matches: 2 });
   await becomes(async () => (await x.desk(x.cup)).rules.referees, true);
   assert.equal((await x.desk(x.cup)).rules.red_card_matches, 3);
+});
+
+test("undoing a change to a cup's settings makes it follow the division again", async () => {
+  const x = await newLeague('undo');
+  await x.setRules(x.cup, { yellow_cards: 4, suspension_scope: 'EACH_COMPETITION' });
+  const { entries } = await x.op('GET', `/v1/pyramids/undo/seasons/${season}/history?league=${x.cup}`);
+  const { method, path, body } = entries.find(y => y.kind === 'DESK_RULES').undo;
+  await x.op(method, path, JSON.parse(body));
+  await x.setRules(x.first, { yellow_cards: 3, suspension_scope: 'RED_CARDS_IN_ALL' });
+  await becomes(async () => (await x.desk(x.cup)).rules, (await x.desk(x.first)).rules);
+});
+
+test("the league's own suspension is not served by a cup match that was already played", async () => {
+  const x = await newLeague('ban');
+  const today = new Date().toISOString().slice(0, 10);
+  await x.op('PATCH', x.path(x.cup, '/fixtures/1'), { date: today, time: '23:59' });
+  await showAnn(x, x.first, 1, 'RED');
+  await x.result(x.cup, 1, 1, 0);
+  await becomes(left(x, x.first), []);
+  await x.op('POST', x.path(x.first, '/suspensions'), { team: 'ash', ...ann, matches: 2 });
+  await becomes(left(x, x.cup), [2]);
+  assert.deepEqual(await left(x, x.first)(), [2]);
 });
 
 test('a red card in the league is served in the cup match that comes next', async () => {

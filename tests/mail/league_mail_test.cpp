@@ -261,7 +261,6 @@ BOOST_AUTO_TEST_CASE(an_overturned_result_cancels_the_final_that_was_played) {
   x.create_cup(ONE_MATCH);
   x.home_win_in_cup(1);
   x.home_win_in_cup(2);
-  x.draw({{"ash", "birch"}});
   x.home_win_in_cup(3);
   BOOST_TEST(x.node->runtime().settle(60'000));
   x.give_address("ash");
