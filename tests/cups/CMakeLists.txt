@@ -10,3 +10,8 @@ touchline_node_test(cup_play_through_test cups/play_through_test.mjs
 touchline_node_test(real_cups_test cups/real_cups_test.mjs LABELS league)
 touchline_node_test(cup_import_test cups/cup_import_test.mjs LABELS league)
 touchline_node_test(cup_export_test cups/cup_export_test.mjs LABELS front)
+touchline_node_test(cup_teams_test cups/cup_teams_test.mjs LABELS cluster)
+touchline_node_test(cup_discipline_test cups/cup_discipline_test.mjs LABELS cluster)
+touchline_node_test(cup_discipline_page_test cups/discipline_pages_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)
