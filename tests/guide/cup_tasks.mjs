@@ -80,6 +80,20 @@ describe('cups', () => {
   afterEach(() => Promise.all(demo.browser.chromium.contexts().map(x => x.close())));
   after(() => demo.stop());
 
+  it('without reserved dates, the proposed ones are match days on which no team is busy', async () => {
+    const page = await newCup('Trial Cup');
+    await press(page, 'Dates');
+    const fields = await page.locator('.cup-dates [type=date]').all();
+    const dates = await Promise.all(fields.map(x => x.inputValue()));
+    const { divisions, calendar } = await season();
+    const busy = divisions.flatMap(x => x.list.fixtures.filter(y => !y.score).map(y => y.date));
+    const weekdays = [...calendar.days, ...calendar.midweek].map(x => x.weekday % 7);
+    const isFree = x =>
+      x > inDays(0) && !busy.includes(x) && weekdays.includes(new Date(x).getUTCDay());
+    assert.equal(dates.length, 5);
+    assert.deepEqual([...new Set(dates.filter(isFree))].sort(), dates);
+  });
+
   it('a new cup takes the reserved dates, with late entrants and a club’s teams kept apart', async () => {
     const reserved = [200, 207, 214, 221, 228, 235, 242].map(inDays);
     let page = await secretary();

@@ -19,7 +19,8 @@ function spread(dates, count) {
 
 /**
  * The calendar's reserved cup dates come first, then match days on which none of the cup's teams
- * plays, then other match days. Weeks after the season make up the rest.
+ * plays, then such midweek days, then the weeks after the season. No date displaces a league match,
+ * because once the free dates are used up, that match would have nowhere to go.
  * @param {object} from
  * @param {any} from.calendar A Calendar.
  * @param {string[]} from.taken The dates of other cups' rounds.
@@ -29,7 +30,7 @@ function spread(dates, count) {
  * @returns {string[]} In order.
  */
 export function proposeDates({ calendar, taken, matches, after }, count) {
-  const { days, closed, cup_dates: reserved = [], start, end } = calendar;
+  const { days, midweek, closed, cup_dates: reserved = [], start, end } = calendar;
   const busy = new Set(matches.filter(isOpen).map(x => x.date));
   const isMatchDay = date =>
     days.length
@@ -38,13 +39,14 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
   const ahead = Array.from({ length: horizonDays }, (_, i) => later(after, i + 1)).filter(
     x => !taken.includes(x)
   );
-  const matchDays = ahead.filter(x => isMatchDay(x) && x >= start && !isWithin(closed, x));
+  const isMidweek = date => midweek.some(x => x.weekday === weekdayOf(date));
+  const free = ahead.filter(x => x >= start && !isWithin(closed, x) && !busy.has(x));
   // A reserved weekend or fortnight stands for its match days.
   const ofRange = range => {
     const within = ahead.filter(x => isWithin([range], x));
     return within.some(isMatchDay) ? within.filter(isMatchDay) : within.slice(0, 1);
   };
-  const inSeason = matchDays.filter(x => x <= end);
+  const inSeason = free.filter(x => x <= end);
   /** @type {string[]} */
   const chosen = [];
   const add = (dates, pick) =>
@@ -52,12 +54,9 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
       ...pick([...new Set(dates)].filter(x => !chosen.includes(x)).sort(), count - chosen.length)
     );
   add(reserved.flatMap(ofRange), spread);
-  add(
-    inSeason.filter(x => !busy.has(x)),
-    spread
-  );
-  add(inSeason, spread);
-  add(matchDays, (dates, wanted) => dates.slice(0, wanted));
+  add(inSeason.filter(isMatchDay), spread);
+  add(inSeason.filter(isMidweek), spread);
+  add(free.filter(isMatchDay), (dates, wanted) => dates.slice(0, wanted));
   chosen.sort();
   while (chosen.length < count) chosen.push(later(chosen.at(-1) ?? after, week));
   return chosen;

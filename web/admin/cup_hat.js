@@ -91,7 +91,10 @@ export function hatFields(cup, stage, hat, change) {
         options: Object.entries(words.fillings),
         change: filling => change({ ...hat, filling })
       }),
-    p({ class: 'summary-line', role: 'status' }, next === undefined ? words.complete : prompt()),
+    p(
+      { class: 'summary-line cup-prompt', role: 'status' },
+      next === undefined ? words.complete : prompt()
+    ),
     next !== undefined && div({ class: 'cup-hat' }, ...balls.map(ball)),
     buttons(action(words.undo, undo, 'small', { disabled: !drawn.length }))
   ];

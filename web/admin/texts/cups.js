@@ -29,7 +29,7 @@ export const texts = translated('cups', {
       `${[many(teams, 'team'), many(rounds, 'round'), dates.join(' to ')].filter(Boolean).join(', ')}. ${first}: ${size}.`,
     dates: 'Dates',
     datesHelp:
-      'The calendar’s cup dates are proposed first, then free match days. Clear a date to arrange it later.',
+      'The calendar’s cup dates are proposed first, then free days, then the weeks after the season. Clear a date to arrange it later.',
     dateOfRound: (round, number) => `${round}, date ${number}`
   },
 

@@ -32,7 +32,7 @@ export const cups = {
       `${[teams(count), many(rounds, 'Runde', 'Runden'), dates.join(' bis ')].filter(Boolean).join(', ')} – ${first}: ${size}.`,
     dates: 'Termine',
     datesHelp:
-      'Vorgeschlagen werden zuerst die Pokaltermine des Rahmenterminplans, dann freie Spieltage. Leeren Sie ein Datum, um es später festzulegen.',
+      'Vorgeschlagen werden zuerst die Pokaltermine des Rahmenterminplans, dann freie Tage, dann die Wochen nach der Saison. Leeren Sie ein Datum, um es später festzulegen.',
     dateOfRound: (round, number) => `${round}, Termin ${number}`
   },
 
