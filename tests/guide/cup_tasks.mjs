@@ -332,6 +332,17 @@ describe('cups', () => {
     await cupNamed('Senior Cup', x => x.stages[0].ties[1].winner === semi.away);
   });
 
+  it('a generated form asks for the confirmation too', async () => {
+    const cup = await cupNamed('Senior Cup');
+    const semi = cup.list.fixtures[1];
+    const page = await secretary(`${cup.page}/do/result.correct/number=${semi.number}`);
+    await page.fill('[name="score.home"]', '4');
+    await page.fill('[name="score.away"]', '0');
+    await page.locator('form button[type=submit]').click();
+    await press(page.locator('form'), 'Confirm change');
+    await cupNamed('Senior Cup', x => x.stages[0].ties[1].winner === semi.home);
+  });
+
   it('a finalist withdraws after a preview, and the other team wins the cup', async () => {
     const { home, away } = (await cupNamed('Senior Cup')).stages[1].ties[0];
     const page = await manage('Senior Cup');

@@ -20,6 +20,7 @@ import { texts as ruleTexts } from '../admin/texts/rules.js';
 import { positionNames } from '../words.js';
 import { audienceNote } from './audience.js';
 import { addressed, me, sendsMail, squadOf, usesWages } from './catalogue.js';
+import { Consequences } from './consequences.js';
 import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from './form_hints.js';
 import { send } from './outbox.js';
 import { texts } from './texts.js';
@@ -146,7 +147,7 @@ export class CatalogueForm extends Component {
     const values = valuesOf(properties);
     this.before = structuredClone(values);
     if (decidedToday.has(operation.name)) values.date = today();
-    /** @type {{values: any, busy: boolean, problem: any}} */
+    /** @type {{values: any, busy: boolean, problem: any, resend?: (() => Promise<any>) | null}} */
     this.state = { values, busy: false, problem: null };
   }
 
@@ -188,12 +189,13 @@ export class CatalogueForm extends Component {
     const { fromSquad } = hintsOf(this.props.operation);
     if (fromSquad && ['team', 'buys', values.buys && 'with'].includes(path[0]))
       values[fromSquad] = undefined;
-    this.setState({ values });
+    // A confirmation would send what the form held before this edit.
+    this.setState({ values, ...(this.state.resend ? { resend: null, problem: null } : {}) });
   }
 
-  async submit(event) {
+  submit(event) {
     event.preventDefault();
-    const { operation, preset = {}, context, done } = this.props;
+    const { operation, preset = {}, context } = this.props;
     const { values } = this.state;
     const said = { ...preset };
     for (const field of operation.fields) {
@@ -216,12 +218,15 @@ export class CatalogueForm extends Component {
     const asked = question?.(said, context);
     if (asked && !confirm(asked)) return;
     Object.assign(said, adds?.(said, { league: context.league, squad: this.squad() }));
-    this.setState({ busy: true, problem: null });
-    const outcome = await send({
-      ...addressed(operation, said),
-      label: texts.actions[operation.name].title
-    });
-    this.setState({ busy: false, problem: outcome.ok ? null : outcome.body });
+    this.showOutcome(send({ ...addressed(operation, said), label: texts.actions[operation.name].title }));
+  }
+
+  /** @param {Promise<import('./outbox.js').Outcome>} answer */
+  async showOutcome(answer) {
+    const { done } = this.props;
+    this.setState({ busy: true, problem: null, resend: null });
+    const outcome = await answer;
+    this.setState({ busy: false, problem: outcome.ok ? null : outcome.body, resend: outcome.confirm });
     if (outcome.ok) done(outcome.body);
   }
 
@@ -474,17 +479,23 @@ export class CatalogueForm extends Component {
     );
   }
 
-  render({ operation, preset = {}, submit }, { values, busy, problem }) {
+  render({ operation, preset = {}, submit }, { values, busy, problem, resend }) {
     return form(
       { class: 'stack', onSubmit: event => this.submit(event) },
       ...inOrder(operation.fields)
         .filter(x => !(x.name in preset))
         .map(x => this.field(x, [x.name], values[x.name])),
-      problem && p({ class: 'bad-words', role: 'alert' }, problem.detail ?? texts.form.failed),
-      button(
-        { type: 'submit', class: 'button main', disabled: busy },
-        busy ? texts.form.busy : (submit ?? texts.form.submit)
-      )
+      problem && !resend && p({ class: 'bad-words', role: 'alert' }, problem.detail ?? texts.form.failed),
+      resend
+        ? el(Consequences, {
+            sentence: problem.detail,
+            confirm: () => this.showOutcome(resend()),
+            cancel: () => this.setState({ problem: null, resend: null })
+          })
+        : button(
+            { type: 'submit', class: 'button main', disabled: busy },
+            busy ? texts.form.busy : (submit ?? texts.form.submit)
+          )
     );
   }
 }

@@ -27,7 +27,7 @@ export const inOrder = (fields = []) => [...fields].sort((x, y) => placeOf(x) - 
 
 const forPrograms = words(`
   league season seed revision listed transfer player.player pyramid mask preview ground_id cause
-  without_windows without_bonuses without_goals`);
+  confirm without_windows without_bonuses without_goals`);
 
 const newKey = name => keyOf(name ?? '') || drawKey().slice(0, 8);
 const newPlayer = 'player.name';
@@ -78,7 +78,7 @@ const hints = {
   'season.close': { needs: 'how' },
   'season.update': {
     unasked: words(`
-      adjustments deciders deductions ending ending_reason expelled fair_play groups meetings mergers
+      adjustments cup deciders deductions ending ending_reason expelled fair_play groups meetings mergers
       moved points.bonuses rule_set simulation_model split start_year tier time_zone withdrawn`)
       .map(x => 'rules.' + x)
       .join(' ')
