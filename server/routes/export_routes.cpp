@@ -1,6 +1,7 @@
 // Routes that serve tables and fixtures in other forms than JSON messages.
 #include "server/routes/route_groups.hpp"
 
+#include "messages/cup_links.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
@@ -65,31 +66,63 @@ route_handler rendered(league_services& services, message_handler& messages,
   };
 }
 
+/// Reads for a request, which is refused if that fails.
+template <class Reply, class Message>
+void read_for_calendar(league_services& services, const shared_exchange& x, Message question,
+                       std::function<void(const Reply&)> then) {
+  const auto& info = *catalogue_data::find(number_of<Message>);
+  services.base.client.ask(
+    "front/" + info.name, info, std::make_shared<Message>(std::move(question)),
+    [x, then = std::move(then)](const answer& reply, int64_t) {
+      Reply body;
+      // During an upgrade, the cluster does not take the messages about cups, and has none.
+      if (reply.code == UNSUPPORTED)
+        return then(body);
+      if (!reply.ok() || !body.ParseFromString(reply.body))
+        return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+      then(body);
+    });
+}
+
 /// The calendar of the season that a team plays, or played last.
 void serve_current_calendar(league_services& services, message_handler& messages,
                             const shared_exchange& x) {
-  auto get = std::make_shared<TeamGet>();
-  get->set_league(x->path.field("league"));
-  get->set_team(x->path.field("team"));
-  auto with_team = [&services, &messages, x, get](const answer& reply, int64_t) {
-    TeamDetails team;
-    if (!reply.ok() || !team.ParseFromString(reply.body))
-      return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
-    if (team.season().empty())
-      return x->refuse(
-        wrong(NOT_FOUND, phrase("route.team-without-season",
-                                "{team, team} have not been entered in a season yet.",
-                                {{"team", excerpt(get->team())}})));
-    x->where.found = services.base.routes.find(number_of<FixtureListGet>);
-    x->where.fields = {{"league", team.league()}, {"season", team.season()}};
-    x->shown = calendar_of(services, *x, get->team());
-    x->request.query.clear();
-    messages.serve(x);
+  TeamGet get;
+  get.set_league(x->path.field("league"));
+  get.set_team(x->path.field("team"));
+  const auto serve
+    = [&services, &messages, x](const std::string& league, const std::string& season) {
+        const auto team = x->path.field("team");
+        if (season.empty())
+          return x->refuse(
+            wrong(NOT_FOUND, phrase("route.team-without-season",
+                                    "{team, team} have not been entered in a season yet.",
+                                    {{"team", excerpt(team)}})));
+        x->where.found = services.base.routes.find(number_of<FixtureListGet>);
+        x->where.fields = {{"league", league}, {"season", season}};
+        x->shown = calendar_of(services, *x, team);
+        x->request.query.clear();
+        messages.serve(x);
+      };
+  const auto with_team = [&services, x, serve](const TeamDetails& team) {
+    if (!team.season().empty())
+      return serve(team.league(), team.season());
+    // A guest has no season of its own, only those of its cups.
+    EnteredCupList question;
+    question.set_league(team.league());
+    read_for_calendar<EnteredCups>(
+      services, x, std::move(question), [serve, key = team.team()](const EnteredCups& all) {
+        const auto last
+          = std::find_if(all.cups().rbegin(), all.cups().rend(), [&key](const EnteredCup& cup) {
+              return std::ranges::count(cup.teams(), key) > 0;
+            });
+        const auto& cup = last == all.cups().rend() ? EnteredCup::default_instance() : *last;
+        serve(cup.league(), cup.season());
+      });
   };
-  const auto address = "team/" + std::string{pyramid_of(get->league())} + '/' + get->team();
-  services.when_shown(x, address, [&services, get, with_team] {
-    services.base.client.ask("front/team.get", *catalogue_data::find(number_of<TeamGet>), get,
-                             with_team);
+  const auto address = "team/" + std::string{pyramid_of(get.league())} + '/' + get.team();
+  services.when_shown(x, address, [&services, x, get, with_team] {
+    read_for_calendar<TeamDetails>(services, x, get, with_team);
   });
 }
 
