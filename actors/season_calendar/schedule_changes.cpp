@@ -260,9 +260,11 @@ decided<CalendarEvent> season_calendar::decide(const state& now,
   if (operation == now.operations().end() || operation->phase() != ScheduleOperation::LISTING)
     return result;
   const auto& divisions = operation->request().divisions();
+  // A league does not list cups, so any competition of a tenant that has joined it is accepted.
   const auto foreign = std::ranges::find_if(divisions, [&message](auto& x) {
-    return pyramid_of(x.league()) != message.pyramid()
-           && std::ranges::count(message.leagues(), x.league()) == 0;
+    const auto tenant = pyramid_of(x.league());
+    return tenant != message.pyramid()
+           && std::ranges::count(message.leagues(), tenant, pyramid_of) == 0;
   });
   if (foreign == divisions.end())
     check_divisions(*operation, result);

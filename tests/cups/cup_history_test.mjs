@@ -108,3 +108,37 @@ test('a withdrawal is undone with its walkover', async () => {
   assert.deepEqual(await liveMatches(town), ['ash:dale', 'bay:cove']);
   assert.equal((await again(town, entry)).state, 'UNDONE');
 });
+
+test('after random decisions, every undo that is offered is accepted', async () => {
+  const town = await new TownLeague(server, 'random').create();
+  const teams = 'ash bay cove dale elm fir';
+  const format = { draw: 'DRAWN_BRACKET', rules: { format: 'TWO_LEGS' }, third_place: true };
+  await town.createCup(teams, [], { start: sunday(6), format });
+  let state = 36;
+  const below = n => (state = (state * 48271) % 2147483647) % n;
+  let undone = 0;
+  for (let step = 0; step < 150; ++step) {
+    const number = 1 + below(Math.max((await town.matches()).length, 1));
+    const score = { home: below(4), away: below(4) };
+    const commands = [
+      ['POST', '/cup/draws', { seed: step }],
+      ...Array(4).fill(['POST', '/results', { number, score }]),
+      ['PUT', '/results', { number, score, confirm: true }],
+      ['PATCH', `/fixtures/${number}`, { date: sunday(6 + below(8)) }],
+      ['PATCH', `/cup/rounds/${1 + below(3)}`, { round: { time: `1${below(8)}:00` } }],
+      ['POST', '/withdrawals', { team: teams.split(' ')[below(30)], confirm: true }]
+    ];
+    const [method, path, body] = commands[below(commands.length)];
+    const { status, text } = await server.ask('op', method, town.cup + path, body);
+    assert.ok(status < 500, text);
+    const offered = (await historyOf(town)).filter(x => x.state === 'UNDOABLE');
+    if (offered.length === 0 || below(5) > 0) continue;
+    const entry = offered[below(offered.length)];
+    await undo(town, entry);
+    assert.equal((await again(town, entry))?.state ?? 'UNDONE', 'UNDONE', entry.text);
+    ++undone;
+  }
+  assert.ok(undone >= 15, `${undone}`);
+  const { status, output } = await front.run('', 'audit');
+  assert.equal(status, 0, output);
+});

@@ -138,3 +138,17 @@ test('the shell creates, draws and shows a cup', async () => {
   assert.match(await shell('fixtures vale.101'), /Bay .* Elm/);
   assert.match(await shell('cup vale.1'), /^FAILED/);
 });
+
+test('a cup goes with its league when that joins another', async () => {
+  const host = await new TownLeague(server, 'host').create();
+  await host.send('PATCH', '/v1/pyramids/vale', { settings: { name: 'Vale League' }, divisions: [{ league: 'vale.1', name: 'Vale One', tier: 1 }, { league: 'vale.2', name: 'Vale Two', tier: 2 }] });
+  await host.send('POST', '/v1/pyramids/host/joined-leagues', { joining: 'vale' });
+  const { leagues } = await host.get('/v1/leagues');
+  assert.equal(leagues.find(x => x.league === 'vale.101').pyramid, 'host');
+  assert.deepEqual((await host.get(host.season)).league.cups.map(x => x.league), ['vale.101']);
+  const tie = (await host.get(host.season)).divisions.at(-1).list.fixtures.find(x => x.home === 'bay' && x.away === 'elm');
+  const changes = [{ league: 'vale.101', matches: [{ number: tie.number, date: sunday(1) }] }];
+  const { change } = await host.send('POST', `${host.season}/rearrangement`, { changes });
+  const { matches } = await host.send('POST', `${host.season}/changes`, change);
+  assert.deepEqual(matches.map(x => x.league), ['vale.101', 'vale.1', 'vale.2']);
+});
