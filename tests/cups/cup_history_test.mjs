@@ -12,11 +12,15 @@ before(async () => {
 
 after(() => front.stop());
 
-const historyOf = async town => (await town.get(`${town.season}/history?league=${town.key}.101`)).entries;
+const historyOf = async town =>
+  (await town.get(`${town.season}/history?league=${town.key}.101`)).entries;
 const latest = async town => (await historyOf(town))[0];
 const again = async (town, { id }) => (await historyOf(town)).find(x => x.id === id);
 const undo = (town, { undo: { method, path, body } }) => town.send(method, path, JSON.parse(body));
-const liveMatches = async town => (await town.matches()).filter(x => !['REMOVED', 'VOID'].includes(x.state)).map(x => `${x.home}:${x.away}${x.score ? ` ${x.score.home}-${x.score.away}` : ''}`);
+const liveMatches = async town =>
+  (await town.matches())
+    .filter(x => !['REMOVED', 'VOID'].includes(x.state))
+    .map(x => `${x.home}:${x.away}${x.score ? ` ${x.score.home}-${x.score.away}` : ''}`);
 
 /** Ash v Dale and Bay v Cove, whose winners meet without a draw. */
 async function seededCup(key) {
@@ -29,35 +33,56 @@ async function seededCup(key) {
 test('a draw is recorded with its seed, and can be undone until it has a result', async () => {
   const town = await new TownLeague(server, 'draws').create();
   await town.createCup('ash bay elm fir', [7, 8]);
-  assert.deepEqual((await historyOf(town)).map(x => [x.kind, x.text]), [['CUP_CREATED', 'Town Cup was created with 4 teams']]);
+  assert.deepEqual(
+    (await historyOf(town)).map(x => [x.kind, x.text]),
+    [['CUP_CREATED', 'Town Cup was created with 4 teams']]
+  );
   await town.send('POST', `${town.cup}/cup/draws`, { seed: '18446744073709551615' });
   const random = await latest(town);
-  assert.equal(random.text, 'Semi-finals: the draw was made at random, with seed 18446744073709551615');
+  assert.equal(
+    random.text,
+    'Semi-finals: the draw was made at random, with seed 18446744073709551615'
+  );
   assert.deepEqual([random.undo.message, random.changed], ['cup.canceldraw', 2]);
   await undo(town, random);
   assert.deepEqual(await liveMatches(town), []);
   const cancelled = await latest(town);
-  assert.deepEqual([cancelled.text, cancelled.undoes], ['Semi-finals: the draw was cancelled', random.id]);
+  assert.deepEqual(
+    [cancelled.text, cancelled.undoes],
+    ['Semi-finals: the draw was cancelled', random.id]
+  );
   assert.equal((await again(town, random)).state, 'UNDONE');
 
   const { matches } = await town.draw('ash:elm bay:fir');
   const typed = await latest(town);
   assert.equal(typed.text, 'Semi-finals: the draw was made by hand');
-  assert.ok(typed.details.includes('Semi-finals: Ash v Elm on 25 October at 14:00'), typed.details.join());
+  assert.ok(
+    typed.details.includes('Semi-finals: Ash v Elm on 25 October at 14:00'),
+    typed.details.join()
+  );
   await town.result(matches[0].number, 1, 0);
   assert.equal((await again(town, typed)).state, 'CHANGED_SINCE');
   await undo(town, await latest(town));
   assert.equal((await again(town, typed)).state, 'UNDOABLE');
-  assert.match(JSON.stringify(await town.get(`${town.cup}/minutes`)), /the draw was made by hand\./);
+  assert.match(
+    JSON.stringify(await town.get(`${town.cup}/minutes`)),
+    /the draw was made by hand\./
+  );
 });
 
 test("a round's change is undone with the dates of its matches", async () => {
   const town = await seededCup('round');
   await town.send('PATCH', `${town.cup}/cup/rounds/1`, { round: { dates: [sunday(6)] } });
   const entry = await latest(town);
-  assert.deepEqual([entry.kind, entry.details[0]], ['CUP_ROUND_CHANGED', 'Dates: 25 October → 18 October']);
+  assert.deepEqual(
+    [entry.kind, entry.details[0]],
+    ['CUP_ROUND_CHANGED', 'Dates: 25 October → 18 October']
+  );
   await undo(town, entry);
-  assert.deepEqual((await town.matches()).map(x => x.date), [sunday(7), sunday(7)]);
+  assert.deepEqual(
+    (await town.matches()).map(x => x.date),
+    [sunday(7), sunday(7)]
+  );
   assert.equal((await again(town, entry)).state, 'UNDONE');
 });
 
@@ -75,7 +100,10 @@ test('the next round is a consequence of a result, and goes with it', async () =
   await town.result(1, 2, 0);
   await town.result(2, 0, 1);
   const entry = await latest(town);
-  assert.deepEqual([entry.kind, entry.text, entry.details], ['RESULT_ENTERED', 'Bay v Cove finished 0–1', ['Final: Ash v Cove on 1 November']]);
+  assert.deepEqual(
+    [entry.kind, entry.text, entry.details],
+    ['RESULT_ENTERED', 'Bay v Cove finished 0–1', ['Final: Ash v Cove on 1 November']]
+  );
   assert.equal(JSON.parse(entry.undo.body).matches.length, 1);
   await undo(town, entry);
   assert.deepEqual(await liveMatches(town), ['ash:dale 2-0', 'bay:cove']);
@@ -87,7 +115,11 @@ test('undoing an overturned result asks first, and brings the final back', async
   await town.result(2, 0, 1);
   await town.result(3, 3, 1);
   const final = await latest(town);
-  await town.send('PUT', `${town.cup}/results`, { number: 2, score: { home: 1, away: 0 }, confirm: true });
+  await town.send('PUT', `${town.cup}/results`, {
+    number: 2,
+    score: { home: 1, away: 0 },
+    confirm: true
+  });
   assert.equal((await again(town, final)).state, 'CHANGED_SINCE');
   const overturned = await latest(town);
   assert.equal(overturned.kind, 'RESULT_CORRECTED');

@@ -20,7 +20,8 @@ before(async () => {
 after(() => front.stop());
 
 const visit = async path => (await server.ask(undefined, 'GET', path)).text;
-const valuesOf = (name, feed) => [...feed.matchAll(new RegExp(`^${name}:(.*)\\r$`, 'gm'))].map(x => x[1]);
+const valuesOf = (name, feed) =>
+  [...feed.matchAll(new RegExp(`^${name}:(.*)\\r$`, 'gm'))].map(x => x[1]);
 
 test('cups follow the divisions in the list, and are never the first page', async () => {
   const { leagues } = JSON.parse(await visit('/v1/leagues'));
@@ -38,9 +39,18 @@ test('cups follow the divisions in the list, and are never the first page', asyn
 
 test("a league's season has its own cups, which are not divisions", async () => {
   const { league, divisions } = await town.get(town.season);
-  assert.deepEqual(league.divisions.map(x => x.league), ['town.1', 'town.2']);
-  assert.deepEqual(league.cups.map(x => x.league), ['town.101']);
-  assert.deepEqual(divisions.map(x => x.division.cup), [false, false, true]);
+  assert.deepEqual(
+    league.divisions.map(x => x.league),
+    ['town.1', 'town.2']
+  );
+  assert.deepEqual(
+    league.cups.map(x => x.league),
+    ['town.101']
+  );
+  assert.deepEqual(
+    divisions.map(x => x.division.cup),
+    [false, false, true]
+  );
   assert.equal(divisions[2].home_grounds.ash, 'ash-park');
   const next = await town.get('/v1/pyramids/town/seasons/2100-01');
   assert.deepEqual([next.league.cups, next.divisions.length], [[], 2]);
@@ -59,8 +69,14 @@ test("a team's calendar gains its cup matches, and keeps its league matches' IDs
   for (const at of [town.at(1), town.cup])
     assert.equal(valuesOf('UID', await visit(`${at}/teams/ash/fixtures.ics`)).length, 7);
   assert.equal(valuesOf('UID', await visit(`${town.at(1)}/fixtures.ics`)).length, 12);
-  assert.equal(valuesOf('UID', await visit('/v1/leagues/town.1/teams/cove/fixtures.ics')).length, 6);
-  assert.equal(valuesOf('UID', await visit('/v1/leagues/town.101/teams/visitors/fixtures.ics')).length, 1);
+  assert.equal(
+    valuesOf('UID', await visit('/v1/leagues/town.1/teams/cove/fixtures.ics')).length,
+    6
+  );
+  assert.equal(
+    valuesOf('UID', await visit('/v1/leagues/town.101/teams/visitors/fixtures.ics')).length,
+    1
+  );
 });
 
 test("struck text stays out of the cup's part of a calendar, and out of the cup", async () => {
@@ -81,27 +97,54 @@ test("visitors follow a cup's events, and the export has them", async () => {
 });
 
 test('a link to a knock-out cup is previewed with its matches', async () => {
-  assert.match(await visit(`/league/town.101/${year}`), /og:description" content="[^"]*Ash v Visitors/);
+  assert.match(
+    await visit(`/league/town.101/${year}`),
+    /og:description" content="[^"]*Ash v Visitors/
+  );
 });
 
 test('every form of a large cup with groups can be read', async () => {
   const big = new TownLeague(server, 'world');
   const keys = Array.from({ length: 96 }, (_, i) => `t${i}`).join(' ');
-  await big.createCup(keys, [], { start: sunday(0), format: { rounds: [{ groups: { count: 24, advance: 2 } }] } });
+  await big.createCup(keys, [], {
+    start: sunday(0),
+    format: { rounds: [{ groups: { count: 24, advance: 2 } }] }
+  });
   await big.send('POST', `${big.cup}/cup/draws`, { seed: 1 });
   await big.result(1, 2, 0);
-  await eventually(async () => (await big.get(`${big.cup}/table`)).rows.length === 96, 'the tables');
+  await eventually(
+    async () => (await big.get(`${big.cup}/table`)).rows.length === 96,
+    'the tables'
+  );
   for (const at of [big.cup, town.cup])
-    for (const form of ['table.csv', 'table.xlsx', 'fixtures.csv', 'fixtures.xlsx', 'results.csv', 'fixtures.ics', 'positions', 'minutes'])
+    for (const form of [
+      'table.csv',
+      'table.xlsx',
+      'fixtures.csv',
+      'fixtures.xlsx',
+      'results.csv',
+      'fixtures.ics',
+      'positions',
+      'minutes'
+    ])
       assert.equal((await server.ask(undefined, 'GET', `${at}/${form}`)).status, 200, form);
 });
 
 test('a league with an unfinished cup starts its next season', async () => {
-  for (const number of [1, 2]) await town.send('POST', `${town.at(number)}/end`, { how: 'WITHOUT_RESULT' });
+  for (const number of [1, 2])
+    await town.send('POST', `${town.at(number)}/end`, { how: 'WITHOUT_RESULT' });
   const plan = await town.send('POST', `${town.season}/rollover/preview`, {});
-  assert.deepEqual(plan.divisions.map(x => [x.league, x.teams.length]), [['town.1', 4], ['town.2', 4]]);
+  assert.deepEqual(
+    plan.divisions.map(x => [x.league, x.teams.length]),
+    [
+      ['town.1', 4],
+      ['town.2', 4]
+    ]
+  );
   assert.deepEqual([plan.issues, plan.leaving], [[], []]);
-  const next = await town.send('POST', `${town.season}/rollover`, { fingerprint: plan.fingerprint });
+  const next = await town.send('POST', `${town.season}/rollover`, {
+    fingerprint: plan.fingerprint
+  });
   assert.equal(next.season, '2100-01');
   await town.result(1, 1, 0);
 });
@@ -132,7 +175,9 @@ test('the shell creates, draws and shows a cup', async () => {
   await shell(`send cup.canceldraw league=vale.101 season=${year} stage=1`);
   assert.match(await shell('cup draw vale.101 --ties ash-bay'), /^FAILED .*HOME:AWAY/);
   await shell('cup draw vale.101 --ties ash:harbour-town,bay:elm');
-  await shell(`send result.create league=vale.101 season=${year} home=ash away=harbour-town score.home=0 score.away=2`);
+  await shell(
+    `send result.create league=vale.101 season=${year} home=ash away=harbour-town score.home=0 score.away=2`
+  );
   assert.match(await shell('cup vale.101'), /Ash +0 - 2 +Harbour Town +Harbour Town\n/);
   assert.match(await shell('table vale.101'), /Vale Cup has no table/);
   assert.match(await shell('fixtures vale.101'), /Bay .* Elm/);
@@ -141,14 +186,28 @@ test('the shell creates, draws and shows a cup', async () => {
 
 test('a cup goes with its league when that joins another', async () => {
   const host = await new TownLeague(server, 'host').create();
-  await host.send('PATCH', '/v1/pyramids/vale', { settings: { name: 'Vale League' }, divisions: [{ league: 'vale.1', name: 'Vale One', tier: 1 }, { league: 'vale.2', name: 'Vale Two', tier: 2 }] });
+  await host.send('PATCH', '/v1/pyramids/vale', {
+    settings: { name: 'Vale League' },
+    divisions: [
+      { league: 'vale.1', name: 'Vale One', tier: 1 },
+      { league: 'vale.2', name: 'Vale Two', tier: 2 }
+    ]
+  });
   await host.send('POST', '/v1/pyramids/host/joined-leagues', { joining: 'vale' });
   const { leagues } = await host.get('/v1/leagues');
   assert.equal(leagues.find(x => x.league === 'vale.101').pyramid, 'host');
-  assert.deepEqual((await host.get(host.season)).league.cups.map(x => x.league), ['vale.101']);
-  const tie = (await host.get(host.season)).divisions.at(-1).list.fixtures.find(x => x.home === 'bay' && x.away === 'elm');
+  assert.deepEqual(
+    (await host.get(host.season)).league.cups.map(x => x.league),
+    ['vale.101']
+  );
+  const tie = (await host.get(host.season)).divisions
+    .at(-1)
+    .list.fixtures.find(x => x.home === 'bay' && x.away === 'elm');
   const changes = [{ league: 'vale.101', matches: [{ number: tie.number, date: sunday(1) }] }];
   const { change } = await host.send('POST', `${host.season}/rearrangement`, { changes });
   const { matches } = await host.send('POST', `${host.season}/changes`, change);
-  assert.deepEqual(matches.map(x => x.league), ['vale.101', 'vale.1', 'vale.2']);
+  assert.deepEqual(
+    matches.map(x => x.league),
+    ['vale.101', 'vale.1', 'vale.2']
+  );
 });

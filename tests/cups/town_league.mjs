@@ -9,28 +9,53 @@ export const year = '2099-00';
 /** The date of a Sunday, counted from the season's first. */
 export const sunday = week => new Date(Date.UTC(2099, 8, 6 + 7 * week)).toISOString().slice(0, 10);
 
-export const calendar = { start: sunday(0), end: sunday(14), days: [{ weekday: 7, kick_offs: ['10:30'] }] };
-export const teamsOf = keys => keys.split(' ').map(team => ({ team, name: team[0].toUpperCase() + team.slice(1) }));
+export const calendar = {
+  start: sunday(0),
+  end: sunday(14),
+  days: [{ weekday: 7, kick_offs: ['10:30'] }]
+};
+export const teamsOf = keys =>
+  keys.split(' ').map(team => ({ team, name: team[0].toUpperCase() + team.slice(1) }));
 export const divisionTeams = ['ash bay cove dale', 'elm fir glen holt'];
 
 /** Starts a server with public reads, and signs the operator `op` in. */
 export async function startServer(name) {
   const front = new RealFront(name);
   const config = front.folder + '/front.conf';
-  writeFileSync(config, 'front {\npublic-reads = true\nevents { heartbeat = 200ms }\nlimits { requests-per-second = 100000 }\n}\n');
+  writeFileSync(
+    config,
+    'front {\npublic-reads = true\nevents { heartbeat = 200ms }\nlimits { requests-per-second = 100000 }\n}\n'
+  );
   await front.start('--config', config);
   const server = new Server(front.base);
   const code = /first\/(\S+)/.exec(await front.firstLink())[1];
-  await server.must(undefined, 'POST', '/v1/first-account', { code, account: 'op', name: 'Op', password });
+  await server.must(undefined, 'POST', '/v1/first-account', {
+    code,
+    account: 'op',
+    name: 'Op',
+    password
+  });
   await server.signIn('op');
   return { front, server };
 }
 
 /** Every team plays on each of the first six Sundays. */
 function fixturesOf([a, b, c, d]) {
-  const half = [[a, b], [c, d], [a, c], [d, b], [d, a], [b, c]];
+  const half = [
+    [a, b],
+    [c, d],
+    [a, c],
+    [d, b],
+    [d, a],
+    [b, c]
+  ];
   return [...half, ...half.map(x => [x[1], x[0]])].map(([home, away], i) => ({
-    number: i + 1, round: `Round ${(i >> 1) + 1}`, date: sunday(i >> 1), time: '10:30', home, away
+    number: i + 1,
+    round: `Round ${(i >> 1) + 1}`,
+    date: sunday(i >> 1),
+    time: '10:30',
+    home,
+    away
   }));
 }
 
@@ -66,7 +91,10 @@ export class TownLeague {
   describe() {
     return this.send('PATCH', `/v1/pyramids/${this.key}`, {
       settings: { name: 'Town League', time_zone: 'Europe/London' },
-      divisions: [{ name: 'Premier', tier: 1 }, { name: 'Division One', tier: 2 }]
+      divisions: [
+        { name: 'Premier', tier: 1 },
+        { name: 'Division One', tier: 2 }
+      ]
     });
   }
 
@@ -103,4 +131,5 @@ export class TownLeague {
   }
 }
 
-export const tiesOf = text => text.split(' ').map(x => ({ home: x.split(':')[0], away: x.split(':')[1] }));
+export const tiesOf = text =>
+  text.split(' ').map(x => ({ home: x.split(':')[0], away: x.split(':')[1] }));
