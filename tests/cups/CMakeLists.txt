@@ -18,3 +18,6 @@ touchline_node_test(cup_discipline_page_test cups/discipline_pages_test.mjs
 foreach(suite history scheduling season)
   touchline_node_test(cup_${suite}_test cups/cup_${suite}_test.mjs LABELS api)
 endforeach()
+touchline_node_test(cup_import_page_test cups/import_page_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)

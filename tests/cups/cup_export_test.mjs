@@ -102,3 +102,14 @@ test('a one-day tournament with a points deduction and an unfinished final', asy
   for (const match of await openMatches(at)) await enter(at, match, match.home < match.away ? { home: 1, away: 0 } : { home: 0, away: 1 });
   await assertRoundTrips(at);
 });
+
+test('a cup of 256 teams with long names', async () => {
+  const at = `/v1/leagues/county.101/seasons/${year}`;
+  const teams = Array.from({ length: 256 }, (_, i) => {
+    const place = `${String.fromCodePoint(65 + (i % 26), 97 + Math.floor(i / 26))}ington Park Wanderers Reserves`;
+    return { team: place.toLowerCase().replaceAll(' ', '-'), name: place };
+  });
+  await send('POST', `${at}/cup`, { league_name: 'County Cup', teams, start: sunday(0) });
+  await send('POST', `${at}/cup/draws`, { seed: 3 });
+  await assertRoundTrips(at);
+});
