@@ -110,8 +110,9 @@ bool has_better_chances(const cup_chances& a, const cup_chances& b) {
 }
 
 std::size_t matches_in(const cups::round_plan& round) {
+  // Four byes take about as long as a match.
   if (!round.has_groups())
-    return round.ties * std::min<std::size_t>(round.rules.most_matches(), 2);
+    return std::max(round.ties * round.rules.most_matches(), round.teams / 4);
   const auto size = (round.teams + round.groups.count - 1) / round.groups.count;
   return round.groups.meetings * round.teams * (size - 1) / 2;
 }

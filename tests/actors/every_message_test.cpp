@@ -218,6 +218,7 @@ std::vector<example> reads() {
           {"team.list", "league: 'de.1'"},
           {"league.get", "league: 'de.1'"},
           {"cup.get", cup_text},
+          {"cup.forecast", cup_text},
           {"goal.list", season_text},
           {"site.get", "league: 'de.1'"},
           {"crest.get", "league: 'de.1'"},

@@ -21,3 +21,6 @@ endforeach()
 touchline_node_test(cup_import_page_test cups/import_page_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
+
+touchline_node_test(cup_forecast_test cups/forecast_test.mjs LABELS cluster)
+touchline_node_test(cup_simulation_test cups/simulation_test.mjs)
