@@ -105,6 +105,8 @@ export class Demo {
         token: await this.tokenOf(account)
       });
     await page.goto(new URL(address, this.base).href);
+    // Until then the menu is a visitor's, whose Fixtures is another page.
+    if (account === accounts.secretary) await page.waitForSelector('nav.of-admin', { state: 'attached' });
     return page;
   }
 }
