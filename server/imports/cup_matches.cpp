@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace touchline::nodes {
@@ -55,10 +56,7 @@ public:
       plan_{plan},
       report_{plan.update.report} {
     const auto& before = plan.known;
-    is_new_ = !before.list || known.stage() == plan.redrawn_stage
-              || std::ranges::none_of(before.list->fixtures(), [&known](const Fixture& x) {
-                   return x.number() == known.number() && is_in_bracket(x);
-                 });
+    is_new_ = is_new_match(known, plan);
     if (before.imports && !is_new_)
       if (const auto at
           = std::ranges::find(before.imports->said(), known.number(), &Fixture::number);
@@ -213,6 +211,14 @@ bool is_in_bracket(const Fixture& match) {
   return match.state() != REMOVED && match.cause() != BRACKET_CHANGED;
 }
 
+bool is_new_match(const Fixture& match, const cup_import_plan& plan) {
+  const auto& before = plan.known.list;
+  return !before || match.stage() == plan.redrawn_stage
+         || std::ranges::none_of(before->fixtures(), [&match](const Fixture& x) {
+              return x.number() == match.number() && is_in_bracket(x);
+            });
+}
+
 std::vector<const Fixture*> find_cup_fixtures(
   std::span<const file_match> matches, const google::protobuf::RepeatedPtrField<TeamRef>& teams,
   const FixtureList& list) {
@@ -220,16 +226,22 @@ std::vector<const Fixture*> find_cup_fixtures(
   for (const auto& x : list.fixtures())
     if (is_in_bracket(x))
       unused[std::minmax(x.home(), x.away())].push_back(&x);
+  std::set<std::tuple<uint32_t, league::team_index, league::team_index>> hosted;
+  for (const auto& x : matches)
+    hosted.emplace(x.stage, x.match.home, x.match.away);
   std::vector<const Fixture*> found;
   found.reserve(matches.size());
   for (const auto& x : matches) {
     const auto& home = teams[x.match.home].team();
     auto& candidates = unused[std::minmax(home, teams[x.match.away].team())];
+    // If a round's matches of two teams are all at one ground, only their order tells them apart.
+    const auto is_told_by_ground
+      = x.stage == 0 || hosted.contains({x.stage, x.match.away, x.match.home});
     const auto fit = [&](const Fixture* known) {
       const auto is_loose = x.stage == 0;
       return std::tuple{is_loose || known->stage() == x.stage,
                         is_loose && x.match.date && known->date() == x.match.date.to_string(),
-                        known->home() == home,
+                        is_told_by_ground && known->home() == home,
                         is_loose && (has_result_of(*known, x, teams) || is_open(*known))};
     };
     const auto best = std::ranges::max_element(candidates, {}, fit);

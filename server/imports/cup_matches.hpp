@@ -12,6 +12,9 @@ namespace touchline::nodes {
 /// False for a match that the cup does not need any more.
 bool is_in_bracket(const Fixture& match);
 
+/// Whether this import has added a match to the cup.
+bool is_new_match(const Fixture& match, const cup_import_plan& plan);
+
 /// For each match of a file, the cup's match of the same teams, or null.
 std::vector<const Fixture*> find_cup_fixtures(
   std::span<const file_match> matches, const google::protobuf::RepeatedPtrField<TeamRef>& teams,

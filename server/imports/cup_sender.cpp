@@ -2,6 +2,7 @@
 
 #include "actors/cups/cup_model.hpp"
 #include "league/cups/draw.hpp"
+#include "messages/calendars.hpp"
 #include "messages/match_rules.hpp"
 
 #include <algorithm>
@@ -222,11 +223,28 @@ private:
       });
       for (const auto i : due) {
         is_done_[i] = true;
-        send_match(plan_.matches[i], *found[i]);
+        send_match(plan_.matches[i], at_ground_of(plan_.matches[i], *found[i]));
       }
       if (auto done = read_list(); !done)
         return done;
     }
+  }
+
+  /// A new match that the file has at the other team's ground is reversed before anything else.
+  Fixture at_ground_of(const file_match& match, Fixture known) {
+    if (match.stage == 0 || !is_open(known) || !is_new_match(known, plan_)
+        || plan_.teams[match.match.home].team() == known.home())
+      return known;
+    FixturesChange message;
+    auto& change = *message.add_matches();
+    change.set_number(known.number());
+    change.set_reverse(true);
+    change.set_ground(known.ground());
+    change.set_ground_id(known.ground_id());
+    change.set_pitch(known.pitch());
+    attempt(std::move(message), match_title(plan_.teams, known), known.number());
+    known.mutable_home()->swap(*known.mutable_away());
+    return known;
   }
 
   void send_match(const file_match& match, const Fixture& known) {

@@ -90,6 +90,21 @@ test('random draws, replays, a plate, an overturned result and a withdrawal', as
   await assertRoundTrips(at);
 });
 
+test('both legs at one ground, because the first was reversed', async () => {
+  const at = `/v1/leagues/legs.101/seasons/${year}`;
+  await send('POST', `${at}/cup`, {
+    league_name: 'Shield',
+    teams: teamsOf('ash bay cove dale'),
+    format: { draw: 'SEEDED_BRACKET', rules: { format: 'TWO_LEGS' } },
+    start: sunday(0)
+  });
+  const [first, second] = (await openMatches(at)).filter(x => x.tie === 1);
+  await send('POST', `${at}/fixtures/changes`, { matches: [{ number: first.number, reverse: true }] });
+  await enter(at, first, { home: 2, away: 0 });
+  await enter(at, second, { home: 1, away: 3, shootout_home: 5, shootout_away: 4 });
+  await assertRoundTrips(at);
+});
+
 test('a one-day tournament with a points deduction and an unfinished final', async () => {
   const at = `/v1/leagues/fives.101/seasons/${year}`;
   const tournament = { date: sunday(0), time: '10:00', match_minutes: 10, rest_minutes: 5, pitches: ['East', 'West'], ground: 'The Rec' };
