@@ -9,6 +9,7 @@
 #include "messages/match_desk.hpp"
 #include "messages/teams.hpp"
 #include "nodes/security/authentication.hpp"
+#include "server/demo/demo_cup.hpp"
 #include "server/demo/demo_season.hpp"
 #include "server/demo/demo_teams.hpp"
 #include "server/seasons/league_season.hpp"
@@ -54,7 +55,8 @@ public:
     for (const auto step :
          {&league_builder::describe, &league_builder::add_teams, &league_builder::add_clubs,
           &league_builder::add_grounds, &league_builder::add_calendar,
-          &league_builder::add_fixtures, &league_builder::choose_options, &league_builder::play}) {
+          &league_builder::add_fixtures, &league_builder::choose_options, &league_builder::play,
+          &league_builder::add_cup}) {
       (this->*step)();
       if (auto done = client_.finish().and_then([this] { return client_.settle(); }); !done)
         return done;
@@ -199,6 +201,14 @@ private:
       }
       play_until(client_, *list, actors::to_text(today_));
     }
+  }
+
+  void add_cup() {
+    CupCreate cup;
+    cup.set_league(league_key + ".101");
+    cup.set_season(season_);
+    cup.mutable_rules()->set_time_zone(time_zone);
+    play_cup(client_, std::move(cup), sunday_);
   }
 
   nodes::league_access& access_;

@@ -30,13 +30,18 @@ Message about(const FixtureList& list, const Fixture& match) {
   return out;
 }
 
-league::team_strength strength_of(const std::string& key) {
+league::team_strength strength_of(const std::string& key, const FixtureList& list) {
   constexpr double best = 0.4;
   constexpr double step = 0.08;
+  constexpr double division_step = 0.3;
   const auto own
     = std::ranges::find(teams(), key, [](const team& x) { return league::team_key(x.name); });
+  // A guest is as strong as an average team of the middle division.
+  if (own == teams().end())
+    return {-division_step, -division_step};
+  const auto below_top = list.rules().cup() ? static_cast<double>(own->division) : 0;
   const auto rank = own - std::ranges::find(teams(), own->division, &team::division);
-  const auto strength = best - (step * static_cast<double>(rank));
+  const auto strength = best - (step * static_cast<double>(rank)) - (division_step * below_top);
   return {strength, strength};
 }
 
@@ -55,21 +60,6 @@ void add_goals(ResultCreate& result, const std::string& key, uint32_t goals) {
         .name());
     goal.set_minute(1 + draw.below(minutes, 3));
   }
-}
-
-ResultCreate result_of(const FixtureList& list, const Fixture& match) {
-  constexpr league::match_parameters sunday_football{.away_goals = 1.6};
-  const auto goals = league::draw_scoreline(
-    strength_of(match.home()), strength_of(match.away()), sunday_football,
-    {.seed = league::counter_draw{0}.stream(list.league()).bits(0), .fixture = match.number()});
-  auto out = about<ResultCreate>(list, match);
-  out.set_home(match.home());
-  out.set_away(match.away());
-  out.mutable_score()->set_home(goals.home_goals);
-  out.mutable_score()->set_away(goals.away_goals);
-  add_goals(out, match.home(), goals.home_goals);
-  add_goals(out, match.away(), goals.away_goals);
-  return out;
 }
 
 bool is_own(const Fixture& match) {
@@ -149,6 +139,21 @@ void leave_work(nodes::season_client& client, const FixtureList& list, std::vect
 }
 
 } // namespace
+
+ResultCreate result_of(const FixtureList& list, const Fixture& match) {
+  constexpr league::match_parameters sunday_football{.away_goals = 1.6};
+  const auto goals = league::draw_scoreline(
+    strength_of(match.home(), list), strength_of(match.away(), list), sunday_football,
+    {.seed = league::counter_draw{0}.stream(list.league()).bits(0), .fixture = match.number()});
+  auto out = about<ResultCreate>(list, match);
+  out.set_home(match.home());
+  out.set_away(match.away());
+  out.mutable_score()->set_home(goals.home_goals);
+  out.mutable_score()->set_away(goals.away_goals);
+  add_goals(out, match.home(), goals.home_goals);
+  add_goals(out, match.away(), goals.away_goals);
+  return out;
+}
 
 void play_until(nodes::season_client& client, const FixtureList& list, const std::string& today) {
   std::vector<Fixture> by_date{list.fixtures().begin(), list.fixtures().end()};

@@ -75,8 +75,18 @@ async function typeScore(page, name, home, away) {
   await page.fill(`[name=${name}-away]`, String(away));
 }
 
+async function startWithoutCup() {
+  await demo.start();
+  const key = (await season()).season;
+  await api('DELETE', `/v1/leagues/millbrook.101/seasons/${key}`, { with_results: true });
+  await eventually(
+    async () => (await season()).divisions.every(x => !x.division.cup),
+    'the demo has no cup'
+  );
+}
+
 describe('cups', () => {
-  before(() => demo.start(), { timeout: 120000 });
+  before(startWithoutCup, { timeout: 120000 });
   afterEach(() => Promise.all(demo.browser.chromium.contexts().map(x => x.close())));
   after(() => demo.stop());
 

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { sees, tap } from '../new_league/secretary.mjs';
 import { leavePicture, pictures } from '../page/real_browser.mjs';
 import { accounts } from './demo.mjs';
-import { addGoals, demo, secretary, visitor } from './league.mjs';
+import { addGoals, demo, season, secretary, visitor } from './league.mjs';
 import { fill, open, picture, press, read } from './reader.mjs';
 
 /** Puts pictures that were left earlier side by side. */
@@ -28,6 +28,19 @@ test('a visitor sees the table at the address that the demo prints', async () =>
   await page.locator('main tbody tr').nth(9).waitFor();
   await sees(page, 'Ineligible player');
   await picture(page, 'table');
+});
+
+test('the cup has reached the quarter-finals, with a guest, and no tie within a club', async () => {
+  const cupPath = `/v1/leagues/millbrook.101/seasons/${(await season()).season}/cup`;
+  const cup = await demo.api(null, 'GET', cupPath);
+  assert.equal(cup.teams.at(-1).name, 'Lowfield Village');
+  assert.deepEqual(
+    cup.stages.map(x => x.ties.filter(tie => !tie.winner).length),
+    [0, 0, 4, 0, 0]
+  );
+  const clubOf = side => side.name.replace(' Reserves', '');
+  assert.ok(cup.stages.flatMap(x => x.ties).every(x => clubOf(x.home) !== clubOf(x.away)));
+  assert.deepEqual((await season()).clashes, []);
 });
 
 test('the secretary has the menu that the guide describes, and work to do', async () => {

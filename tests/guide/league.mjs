@@ -16,10 +16,11 @@ export const visitor = (address = demo.address) => demo.phone(null, address);
 /** The date so many days from today. */
 export const inDays = days => new Date(Date.now() + days * 86400000).toISOString().slice(0, 10);
 
-/** The newest season of all divisions. */
+/** The newest season of all divisions, without the cup. */
 export async function season() {
   const { leagues } = await api('GET', '/v1/leagues');
-  return api('GET', `/v1/pyramids/millbrook/seasons/${leagues[0].seasons.at(-1)}`);
+  const found = await api('GET', `/v1/pyramids/millbrook/seasons/${leagues[0].seasons.at(-1)}`);
+  return { ...found, divisions: found.divisions.filter(x => !x.division.cup) };
 }
 
 /** Every match by date, with its division's key, its teams' names and its title. */
