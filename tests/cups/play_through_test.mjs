@@ -263,8 +263,13 @@ test('a result is overturned after the next round was played, once the consequen
   const replaced = now.stages[2].ties[at];
   assert.ok([replaced.home.team, replaced.away.team].includes(overturned.away.team));
   assert.equal(now.stages[1].ties[0].matches[0].score.home, overturned.matches[0].score.home);
-  await page.getByLabel('Next week').click();
-  await typeScore(replaced, 0, 4);
+  // The round has been played, so the new match needs a date of its own.
+  await openCup();
+  await tap('Date to be arranged', roundCard(3));
+  await tap('Enter result');
+  await page.fill('[name=goals-home]', '0');
+  await page.fill('[name=goals-away]', '4');
+  await tap('Save result');
   await finished(3);
 });
 
