@@ -363,17 +363,4 @@ phrase describe_consequences(const state& now, std::span<const Fixture> changed)
   return sentences.empty() ? phrase{} : sentences.front();
 }
 
-void apply_cup_event(const event& fact, CupSetup& cup) {
-  auto& draws = *cup.mutable_draws();
-  if (fact.has_cup_formatted())
-    *cup.mutable_format() = fact.cup_formatted();
-  else if (fact.has_cup_drawn())
-    *draws.Add() = fact.cup_drawn();
-  else if (const auto at
-           = std::ranges::find(draws, fact.cup_draw_cancelled(), &RecordedDraw::stage);
-           at != draws.end())
-    draws.erase(at);
-  cup.set_revision(cup.revision() + 1);
-}
-
 } // namespace touchline::actors

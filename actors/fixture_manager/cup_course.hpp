@@ -44,6 +44,4 @@ std::vector<Fixture> matches_changed_by(const decision<FixtureManagerEvent>& mad
 /// What these changes mean, as sentences. `now` is the state before them.
 phrase describe_consequences(const FixtureManagerState& now, std::span<const Fixture> changed);
 
-void apply_cup_event(const FixtureManagerEvent& fact, CupSetup& cup);
-
 } // namespace touchline::actors

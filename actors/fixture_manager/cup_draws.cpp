@@ -5,7 +5,6 @@
 #include "actors/fixture_manager/match_moves.hpp"
 #include "league/counter_draw.hpp"
 #include "league/cups/draw.hpp"
-#include "league/cups/groups.hpp"
 #include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/fixture_manager/season_course.hpp"
 
-#include "actors/fixture_manager/cup_course.hpp"
+#include "actors/cups/cup_model.hpp"
 #include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
@@ -451,6 +451,19 @@ void apply_request(const FixtureRequest& x, state& now) {
   auto answered = std::ranges::find_if(all, [](auto& one) { return one.state() != OPEN; });
   if (answered != all.end())
     all.erase(answered);
+}
+
+void apply_cup_event(const event& fact, CupSetup& cup) {
+  auto& draws = *cup.mutable_draws();
+  if (fact.has_cup_formatted())
+    *cup.mutable_format() = fact.cup_formatted();
+  else if (fact.has_cup_drawn())
+    *draws.Add() = fact.cup_drawn();
+  else if (const auto at
+           = std::ranges::find(draws, fact.cup_draw_cancelled(), &RecordedDraw::stage);
+           at != draws.end())
+    draws.erase(at);
+  cup.set_revision(cup.revision() + 1);
 }
 
 /// What the files said last of matches, by number.

@@ -1,9 +1,6 @@
 #include "actors/match_desk/desk_links.hpp"
 
-#include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_reports.hpp"
-#include "actors/match_desk/match_desk.hpp"
-#include "actors/match_desk/next_season.hpp"
 
 #include <algorithm>
 #include <set>
@@ -206,31 +203,6 @@ void store_shared(const DeskShare& share, MatchDeskState& desk) {
     return;
   *all.Add() = record;
   std::ranges::sort(all, {}, &SharedRecord::league);
-}
-
-decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskLink& message,
-                                           const header&) {
-  decision<event> result;
-  if (message.cups().empty() ? !now.has_link() : has_same_bytes(now.link(), message))
-    return result;
-  event linked;
-  *linked.mutable_linked() = message;
-  if (!message.cups().empty() && !now.shared().empty())
-    ask_for_season(now, message.league(), message.season(), result);
-  if (!message.next_season().empty() && message.next_season() != now.link().next_season())
-    carry_over_cup(now, message.next_season(), result);
-  return std::move(result.record(std::move(linked)));
-}
-
-decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskShare& message,
-                                           const header&) {
-  decision<event> result;
-  // The sender needs this competition's matches, even if nobody has used this desk yet.
-  if (message.record().has_rules())
-    ask_for_season(now, message.league(), message.season(), result);
-  event shared;
-  *shared.mutable_shared() = message;
-  return std::move(result.record(std::move(shared)));
 }
 
 } // namespace touchline::actors

@@ -4,15 +4,13 @@
 #include "league/cups/groups.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <tuple>
 
 namespace touchline::cups {
 
 namespace {
-
-/// Seeds of one round: its entrants, and after them the teams from its groups.
-constexpr int seeds_per_round = 4 * static_cast<int>(max_cup_teams);
 
 class bracket_builder {
 public:
@@ -71,7 +69,7 @@ private:
   std::vector<slot> slots_of_round(std::size_t number) const {
     const auto& plan = cup_.format.rounds[number];
     auto slots = arriving_slots(number);
-    auto seed = -static_cast<int>(number) * seeds_per_round;
+    auto seed = first_seed_in(number);
     for (const auto who : plan.entrants)
       slots.push_back({.who = who, .is_known = true, .seed = seed++, .candidates = {who}});
     for (const auto who : plan.reinstated) {
@@ -79,7 +77,7 @@ private:
       const auto other = slot_of_team(slots, who);
       const auto is_undrawn = std::ranges::count(slots, slot_source::undrawn, &slot::source) > 0;
       slot place{.is_known = !is_undrawn && (!other || slots[*other].is_known),
-                 .seed = seeds_per_round};
+                 .seed = std::numeric_limits<int>::max()};
       if (!other && !is_undrawn) {
         place.who = who;
         place.candidates = {who};
@@ -240,45 +238,6 @@ bool fits_round(const round_draw& draw, const round_plan& plan) {
   return std::ranges::count(entry_of, nowhere) == 0
          && draw.entries.size() == (plan.has_groups() ? plan.groups.count : plan.survivors())
          && std::ranges::all_of(draw.matches, is_within_group);
-}
-
-std::vector<tie_leg> legs_of(const std::vector<needed_match>& matches, team first) {
-  std::vector<tie_leg> legs;
-  legs.reserve(matches.size());
-  for (const auto& x : matches)
-    legs.push_back({x.match.home == first, x.match.result, x.match.is_void});
-  return legs;
-}
-
-std::vector<needed_match> matches_of_round(const cup_round& round) {
-  std::vector<needed_match> all;
-  const auto add = [&all](const auto& tie_or_group) {
-    std::ranges::copy_if(tie_or_group.matches, std::back_inserter(all),
-                         [](const needed_match& x) { return x.match.home != no_team; });
-  };
-  std::ranges::for_each(round.ties, add);
-  std::ranges::for_each(round.groups, add);
-  std::ranges::stable_sort(all, {}, &needed_match::day);
-  return all;
-}
-
-bool has_withdrawn(const cup_state& cup, team who) {
-  return has_left_by(cup, who, max_cup_rounds);
-}
-
-bool has_left_by(const cup_state& cup, team who, std::size_t round) {
-  return std::ranges::any_of(
-    cup.withdrawn, [&](const cup_withdrawal& x) { return x.who == who && x.round <= round; });
-}
-
-league::award walkover_in(const cup_state& cup, const cup_match& match) {
-  if (has_withdrawn(cup, match.home))
-    return has_withdrawn(cup, match.away) ? league::award::nobody : league::award::away;
-  return has_withdrawn(cup, match.away) ? league::award::home : league::award::by_goals;
-}
-
-int first_seed_after(std::size_t round) {
-  return -static_cast<int>(round) * seeds_per_round + static_cast<int>(max_cup_teams);
 }
 
 } // namespace touchline::cups

@@ -1,6 +1,5 @@
 #include "league/cups/cup_format.hpp"
 
-#include "league/cups/groups.hpp"
 #include "league/fixture_list.hpp"
 
 #include <algorithm>
@@ -121,6 +120,10 @@ std::size_t plate_teams(const cup_format& format) {
 }
 
 } // namespace
+
+std::size_t smallest_group(const group_rules& rules) {
+  return std::max<std::size_t>(2, rules.advance + (rules.best_placed > 0 ? 1 : 0));
+}
 
 phrase too_many_rounds() {
   return phrase("cup.too-many-rounds", "A cup can have at most {most} rounds.",

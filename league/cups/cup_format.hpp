@@ -78,6 +78,9 @@ struct cup_format {
 /// their places within their section. Byes go to the earliest possible round.
 tl::expected<cup_format, phrase> plan_rounds(cup_format format);
 
+/// The fewest teams with which a group can fill its qualifying places.
+std::size_t smallest_group(const group_rules& rules);
+
 /// A format has more than `max_cup_rounds`.
 phrase too_many_rounds();
 

@@ -1,7 +1,7 @@
 // Draws: at random, by hand, and by seeding.
 #pragma once
 
-#include "league/cups/bracket.hpp"
+#include "league/cups/cup_state.hpp"
 
 #include <cstddef>
 #include <cstdint>

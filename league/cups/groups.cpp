@@ -187,10 +187,6 @@ void take_row(const group_rows& rows, slot& place) {
 
 } // namespace
 
-std::size_t smallest_group(const group_rules& rules) {
-  return std::max<std::size_t>(2, rules.advance + (rules.best_placed > 0 ? 1 : 0));
-}
-
 std::vector<group_pairing> pairings_of_group(const draw_entry& group, std::size_t meetings,
                                              const std::vector<draw_entry>& listed) {
   if (listed.empty())

@@ -1,15 +1,12 @@
 // The group stage of a cup: who plays whom, the tables, and who qualifies.
 #pragma once
 
-#include "league/cups/bracket.hpp"
+#include "league/cups/cup_state.hpp"
 
 #include <cstddef>
 #include <vector>
 
 namespace touchline::cups {
-
-/// The fewest teams with which a group can fill its qualifying places.
-std::size_t smallest_group(const group_rules& rules);
 
 /// A group's matches: those of `listed` that are between its teams, or else a round robin.
 std::vector<group_pairing> pairings_of_group(const draw_entry& group, std::size_t meetings,

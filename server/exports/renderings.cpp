@@ -78,26 +78,25 @@ rendering as_fixtures_workbook() {
 }
 
 rendering as_calendar(const std::string& team, calendar_reader read_parts) {
-  return {"text/calendar; charset=utf-8",
-          [team, read_parts = std::move(read_parts)](const Message& x,
-                                                     int64_t stamp_ms) -> text_result {
-            const auto parts = read_parts(static_cast<const FixtureList&>(x), stamp_ms);
-            if (!parts)
-              return tl::unexpected{parts.error()};
-            auto out = season_calendar(*parts, team);
-            if (out)
-              return *out;
-            problem why;
-            why.code = NOT_FOUND;
-            why.detail
-              = team.empty()
-                  ? phrase("export.no-fixtures", "This season has no fixtures with dates yet.")
-                  : phrase("export.no-team-fixtures",
-                           "{team, team} have no fixtures with dates in this season.",
-                           {{"team", excerpt(team)}});
-            return tl::unexpected{std::move(why)};
-          },
-          true};
+  return {
+    "text/calendar; charset=utf-8",
+    [team, read_parts = std::move(read_parts)](const Message& x, int64_t stamp_ms) -> text_result {
+      const auto parts = read_parts(static_cast<const FixtureList&>(x), stamp_ms);
+      if (!parts)
+        return tl::unexpected{parts.error()};
+      auto out = season_calendar(*parts, team);
+      if (out)
+        return *out;
+      problem why;
+      why.code = NOT_FOUND;
+      why.detail = team.empty()
+                     ? phrase("export.no-fixtures", "This season has no fixtures with dates yet.")
+                     : phrase("export.no-team-fixtures",
+                              "{team, team} have no fixtures with dates in this season.",
+                              {{"team", excerpt(team)}});
+      return tl::unexpected{std::move(why)};
+    },
+    true};
 }
 
 std::optional<rendering> csv_of(uint32_t number) {

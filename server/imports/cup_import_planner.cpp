@@ -1,4 +1,4 @@
-#include "server/imports/cup_import_plan.hpp"
+#include "server/imports/cup_import_planner.hpp"
 
 #include "actors/season_rules.hpp"
 #include "league/cup_files/group_order.hpp"
