@@ -94,7 +94,7 @@ function Cup({ where }) {
   cupViewsLoading ??= loadCupViews();
   const source = readCup(where);
   const missing = instead(cupViews ? source : {}, texts.cup.theCup, 10);
-  if (missing) return missing;
+  if (missing || !cupViews) return missing;
   const cup = source.data;
   if (what === 'fixtures' && !cup.format.tournament) return el(Matches, { where, cup });
   return el(cupViews.CupView, { cup, view: what, team: query.get('team') });

@@ -39,7 +39,7 @@ import { day, month } from './words.js';
  */
 function roundsOfDivision(fixtures) {
   const all = roundsOf(fixtures).map(x => ({ ...x, words: texts.round(x.name) }));
-  const begun = all.findLastIndex(x => x.fixtures.some(y => y.score));
+  const begun = all.map(x => x.fixtures.some(y => y.score)).lastIndexOf(true);
   return { all, current: Math.max(0, begun) };
 }
 

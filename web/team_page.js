@@ -420,8 +420,8 @@ function Ledger({ team }) {
       ...team.balances.map(x =>
         tile(words.balance, money(x), words.now, Number(x.minor_units) < 0 ? 'bad' : 'good')
       ),
-      ...team.totals.map((x, i) =>
-        tile(words.kinds[x.kind] ?? x.kind, money(x.amount), words.ever, '', i)
+      ...team.totals.map(x =>
+        tile(words.kinds[x.kind] ?? x.kind, money(x.amount), words.ever, '')
       )
     ),
     div(

@@ -288,7 +288,7 @@ std::optional<refusal> check_ties(const state& season, const cup_model& model) {
   return std::nullopt;
 }
 
-decided<event> follow_bracket(const state& before, state next, decision<event> result,
+decided<event> follow_bracket(const state& before, const state& next, decision<event> result,
                               cup_consent consent,
                               const google::protobuf::RepeatedPtrField<Fixture>& arranged) {
   auto after = next;

@@ -32,8 +32,9 @@ inline cup_consent consent_of(bool is_confirmed) {
 /// events. New matches take their date and ground from `arranged` if it has their teams. Refuses a
 /// tie whose results cannot be right, and a cancellation without consent.
 decided<FixtureManagerEvent> follow_bracket(
-  const FixtureManagerState& before, FixtureManagerState next, decision<FixtureManagerEvent> result,
-  cup_consent consent, const google::protobuf::RepeatedPtrField<Fixture>& arranged = {});
+  const FixtureManagerState& before, const FixtureManagerState& next,
+  decision<FixtureManagerEvent> result, cup_consent consent,
+  const google::protobuf::RepeatedPtrField<Fixture>& arranged = {});
 
 /// Why the results of a tie in a cup or in play-offs cannot be right, if so.
 std::optional<refusal> check_ties(const FixtureManagerState& season, const cup_model& model);

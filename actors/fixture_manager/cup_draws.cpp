@@ -261,14 +261,13 @@ decided<event> fixture_manager::decide(const state& now, const CupDraw& message,
     recorded.set_seed(seed);
   for (const auto& group : message.groups())
     recorded.add_names(group.name());
-  auto next = state_after(now, result);
+  const auto next = state_after(now, result);
   const auto text
     = describe_draw(name_of_round(parts_of_cup(now), model, *round), format.rounds[*round],
                     cups::pairs_not_kept_apart(format, slots, *draw));
   return answer_with_cup(
-    now,
-    follow_bracket(now, std::move(next), std::move(result), cup_consent::none, message.matches()),
-    text, message.preview());
+    now, follow_bracket(now, next, std::move(result), cup_consent::none, message.matches()), text,
+    message.preview());
 }
 
 decided<event> fixture_manager::decide(const state& now, const CupCancelDraw& message,
@@ -283,7 +282,7 @@ decided<event> fixture_manager::decide(const state& now, const CupCancelDraw& me
                   phrase("cup.not-drawn", "{round} has no draw to cancel.", {{"round", name}}));
   decision<event> result;
   result.events.emplace_back().set_cup_draw_cancelled(message.stage());
-  auto next = state_after(now, result);
+  const auto next = state_after(now, result);
   const auto without = model_of_cup(parts_of_cup(next));
   for (size_t round = 0; round < without.bracket.rounds.size(); ++round) {
     if (without.bracket.rounds[round].is_drawn)
@@ -299,7 +298,7 @@ decided<event> fixture_manager::decide(const state& now, const CupCancelDraw& me
                                      {{"round", other}}));
   }
   return answer_with_cup(
-    now, follow_bracket(now, std::move(next), std::move(result), cup_consent::unplayed),
+    now, follow_bracket(now, next, std::move(result), cup_consent::unplayed),
     phrase("cup.draw-cancelled", "The draw for {round} has been cancelled.", {{"round", name}}),
     false);
 }

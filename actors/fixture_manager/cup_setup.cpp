@@ -153,8 +153,8 @@ decided<event> change_format(const state& now, const team_refs& teams, const Cup
     change_fixtures(next, std::move(moved), result);
     result.events.back().set_follows_bracket(true);
   }
-  auto last = state_after(now, result);
-  return follow_bracket(now, std::move(last), std::move(result), consent);
+  const auto last = state_after(now, result);
+  return follow_bracket(now, last, std::move(result), consent);
 }
 
 phrase format_saved(const decided<event>& made) {
@@ -238,7 +238,7 @@ decided<event> fixture_manager::decide(const state& now, const CupCreate& messag
     x.clear_revision();
   *generated.mutable_rules() = std::move(rules);
   *result.events.emplace_back().mutable_cup_formatted() = std::move(plan->format);
-  auto next = state_after(now, result);
+  const auto next = state_after(now, result);
   for (int i = 0; i < next.teams_size(); ++i)
     result.send(list_of_team(next, i));
   const auto text = phrase(
@@ -246,9 +246,8 @@ decided<event> fixture_manager::decide(const state& now, const CupCreate& messag
     {{"cup", message.league_name()},
      {"teams", message.teams_size()},
      {"rounds", cups::main_rounds(plan->rounds)}});
-  return answer_with_cup(now,
-                         follow_bracket(now, std::move(next), std::move(result), cup_consent::none),
-                         text, message.preview());
+  return answer_with_cup(now, follow_bracket(now, next, std::move(result), cup_consent::none), text,
+                         message.preview());
 }
 
 decided<event> fixture_manager::decide(const state& now, const CupGet& message, const header&) {

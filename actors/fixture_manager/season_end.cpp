@@ -221,7 +221,7 @@ decided<event> go_on(const state& now, decision<event> result, bool is_confirmed
   auto next = state_after(now, result);
   if (now.rules().cup()) {
     tell_season(now, next, result);
-    return follow_bracket(now, std::move(next), std::move(result), consent_of(is_confirmed));
+    return follow_bracket(now, next, std::move(result), consent_of(is_confirmed));
   }
   const auto is_split_added = awaits_split(next.rules()) && !now.rules().has_split();
   if (now.completed() && now.decidable() && next.completed()

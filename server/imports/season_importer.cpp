@@ -3,6 +3,7 @@
 #include "actors/season_rules.hpp"
 #include "league/cup_files/cup_layout.hpp"
 #include "messages/pyramid.hpp"
+#include "server/imports/cup_import_planner.hpp"
 #include "server/imports/cup_sender.hpp"
 #include "server/imports/import_clashes.hpp"
 #include "server/seasons/league_season.hpp"

@@ -431,9 +431,11 @@ BOOST_AUTO_TEST_CASE(leagues_and_places_by_round_are_read_by_viewers) {
                         {bearer(viewer), {"If-None-Match", positions.header("etag")}});
   BOOST_TEST(again.status == 304);
   auto leagues = json::parse(node.ask("GET", "/v1/leagues", {bearer(viewer)}).body);
-  const json entry{{"league", "en.1"}, {"seasons", {"2022-23"}},    {"name", "A League"},
-                   {"tier", 1},        {"age_group", ""},           {"former_keys", json::array()},
-                   {"pyramid", "en"},  {"pyramid_name", "A League"}};
+  const json entry{{"league", "en.1"},   {"seasons", {"2022-23"}},
+                   {"name", "A League"}, {"tier", 1},
+                   {"age_group", ""},    {"former_keys", json::array()},
+                   {"pyramid", "en"},    {"pyramid_name", "A League"},
+                   {"cup", false}};
   BOOST_TEST(leagues == (json{{"leagues", json::array({entry})}}), leagues.dump());
 }
 

@@ -69,7 +69,7 @@ test('results are imported from a file and from a message, and an import is undo
   const page = await secretary();
   await open(page, 'Settings');
   await read(page, 'Other actions');
-  await fill(page, { Division: { index: 1 } });
+  await fill(page, { Competition: { index: 1 } });
   const rows = `Date,Home,Away,Result\n${first.date},${first.homeName},${first.awayName},5-4\n`;
   await fill(page, {
     'Choose a file': { name: 'results.csv', mimeType: 'text/csv', buffer: Buffer.from(rows) }
@@ -92,7 +92,7 @@ test('results are imported from a file and from a message, and an import is undo
 test('the table, fixtures and results are downloaded', async () => {
   const page = await secretary();
   await open(page, 'Settings');
-  await fill(page, { Division: { index: 1 } });
+  await fill(page, { Competition: { index: 1 } });
   await read(page, 'Download for a spreadsheet');
   for (const label of ['Table', 'Fixtures', 'Results']) {
     const [download] = await Promise.all([page.waitForEvent('download'), press(page, label)]);
