@@ -72,7 +72,7 @@ BOOST_AUTO_TEST_CASE(squads_follow_their_teams_through_two_rollovers) {
   league.settle();
   const auto listed = league.ask("GET", "/leagues")["leagues"];
   BOOST_TEST_REQUIRE(listed.size() == 3u);
-  BOOST_TEST(listed[0] == json::parse(R"({"league": "sun.2", "seasons": ["2026-27"],
+  BOOST_TEST(listed[0] == json::parse(R"({"league": "sun.2", "seasons": ["2026-27"], "cup": false,
     "name": "Premier", "tier": 1, "age_group": "", "former_keys": [], "pyramid": "sun",
     "pyramid_name": "Sunday League"})"));
   BOOST_TEST(listed[2]["name"] == "X");
