@@ -72,7 +72,9 @@ public:
 
   std::optional<refusal> follow() {
     do {
-      model_ = model_of_cup(parts_of_cup(cup_));
+      do
+        model_ = model_of_cup(parts_of_cup(cup_));
+      while (reopen_unfitting_matches());
       if (auto wrong = check_ties(cup_, model_))
         return wrong;
     } while (follow_withdrawals() || add_needed_matches());
@@ -101,6 +103,28 @@ private:
     for (const auto& round : model_.bracket.rounds)
       std::ranges::move(cups::matches_of_round(round), std::back_inserter(all));
     return all;
+  }
+
+  /// A match that returns has to be played again if its result no longer fits its tie, because the
+  /// round's rules have changed, for example. Refusing it would block the earlier round for ever.
+  bool reopen_unfitting_matches() {
+    auto has_changed = false;
+    for (const auto& round : model_.bracket.rounds)
+      for (const auto& tie : round.ties) {
+        if (tie.verdict.problem == cups::tie_problem::none)
+          continue;
+        const auto last = std::find_if(
+          tie.matches.rbegin(), tie.matches.rend(), [this](const auto& x) {
+            return x.found && returned_.contains(fixture_of(x).number()) && !is_open(fixture_of(x));
+          });
+        if (last == tie.matches.rend())
+          continue;
+        auto& match = change(fixture_of(*last).number());
+        match.clear_score();
+        reopen(match);
+        has_changed = true;
+      }
+    return has_changed;
   }
 
   /// A walkover in the first leg decides the tie, so the second waits for it.
@@ -180,11 +204,13 @@ private:
       const auto end = cup_.fixtures().begin() + listed;
       const auto earlier = std::find_if(cup_.fixtures().begin(), end, [&wanted](const Fixture& x) {
         return is_superseded(x) && place_in_cup(x) == place_in_cup(wanted)
-               && listed_teams(x) == listed_teams(wanted);
+               && (x.state() == VOID ? has_same_teams(x, wanted)
+                                     : listed_teams(x) == listed_teams(wanted));
       });
       if (earlier != end) {
         auto& match = change(earlier->number());
         bring_back(match);
+        returned_.insert(match.number());
         match.set_round(wanted.round());
         if (!match.has_score() && !match.has_listed_slot() && !is_void(match))
           take_slot(wanted, true, match);
@@ -227,6 +253,8 @@ private:
   std::vector<Fixture> arranged_;
   cup_model model_;
   std::set<uint32_t> changed_;
+  /// Those of them that had been cancelled before.
+  std::set<uint32_t> returned_;
   bool has_cancelled_pairing_ = false;
   bool has_cancelled_result_ = false;
 };

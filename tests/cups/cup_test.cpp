@@ -213,6 +213,17 @@ BOOST_FIXTURE_TEST_CASE(undoing_an_overturned_result_brings_back_every_later_res
   BOOST_TEST((cup().winner() == "a" && state.completed()));
 }
 
+BOOST_FIXTURE_TEST_CASE(an_annulled_result_does_not_return_if_the_rules_no_longer_allow_it,
+                        town_cup) {
+  start(4, seeded);
+  play_open_matches();
+  play("ab", 1, 1, "shootout_home: 4 shootout_away: 2");
+  take<ResultWithdraw>("number: 1 confirm: true");
+  take<CupRoundUpdate>("stage: 2 mask: 'rules' round { rules { format: REPLAY } }");
+  play("ad", 1, 0);
+  BOOST_TEST(matches() == "a-d 1-0, b-c 1-0, a-b");
+}
+
 BOOST_FIXTURE_TEST_CASE(a_team_that_withdraws_loses_its_next_tie_by_walkover, town_cup) {
   start(4, seeded);
   play("ad", 3, 0);
