@@ -168,4 +168,8 @@ bool is_superseded(const Fixture& match) {
   return match.cause() == BRACKET_CHANGED;
 }
 
+bool has_own_result(const Fixture& match) {
+  return match.has_score() && match.cause() != TEAM_WITHDREW;
+}
+
 } // namespace touchline::actors

@@ -75,4 +75,8 @@ cups::tie_problem problem_with_result(const cup_model& model, const Fixture& mat
 /// again.
 bool is_superseded(const Fixture& match);
 
+/// Whether a match has a result that was entered, rather than a walkover that follows from a
+/// withdrawal.
+bool has_own_result(const Fixture& match);
+
 } // namespace touchline::actors

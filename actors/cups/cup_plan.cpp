@@ -193,8 +193,8 @@ std::optional<phrase> check_planned_rounds(const cup_plan& plan) {
                     "The ties of a one-day tournament cannot have replays or two legs.");
     if (!round.has_groups())
       continue;
-    const auto largest = (round.teams + round.groups.count - 1) / round.groups.count;
-    if (round.teams * (largest - 1) / 2 * round.groups.meetings > cups::max_group_matches)
+    if (round.teams * (round.largest_group() - 1) / 2 * round.groups.meetings
+        > cups::max_group_matches)
       return too_many_group_matches();
   }
   return std::nullopt;

@@ -40,8 +40,7 @@ std::string leg_suffix(const cups::tie_rules& rules, size_t leg) {
 size_t matchdays_of(const cups::round_plan& round) {
   if (!round.has_groups())
     return round.rules.format == cups::tie_format::two_legs ? 2 : 1;
-  const auto largest = (round.teams + round.groups.count - 1) / round.groups.count;
-  return league::round_count(static_cast<uint32_t>(largest),
+  return league::round_count(static_cast<uint32_t>(round.largest_group()),
                              static_cast<uint32_t>(round.groups.meetings));
 }
 

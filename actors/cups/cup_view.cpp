@@ -191,15 +191,6 @@ Cup view_of_cup(const cup_parts& cup, const cup_model& model) {
   return out;
 }
 
-Cup view_of_cup(const FixtureList& list) {
-  const auto parts = parts_of_cup(list);
-  auto out = view_of_cup(parts, model_of_cup(parts));
-  out.set_league(list.league());
-  out.set_league_name(list.league_name());
-  out.set_season(list.season());
-  return out;
-}
-
 CupTablesUpdate group_tables(const cup_parts& cup, const cup_model& model) {
   CupTablesUpdate out;
   for (size_t round = 0; round < model.bracket.rounds.size(); ++round) {

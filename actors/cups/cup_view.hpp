@@ -10,8 +10,21 @@ namespace touchline::actors {
 /// Everything but the cup's key, name and season.
 Cup view_of_cup(const cup_parts& cup, const cup_model& model);
 
-/// The whole cup of a fixture list.
-Cup view_of_cup(const FixtureList& list);
+/// The whole cup of a FixtureList or a FixtureManagerState, given its model.
+template <class Season>
+Cup whole_cup(const Season& season, const cup_model& model) {
+  auto out = view_of_cup(parts_of_cup(season), model);
+  out.set_league(season.league());
+  out.set_league_name(season.league_name());
+  out.set_season(season.season());
+  return out;
+}
+
+/// The same for a caller that has no model yet.
+template <class Season>
+Cup whole_cup(const Season& season) {
+  return whole_cup(season, model_of_cup(parts_of_cup(season)));
+}
 
 /// The cup's teams without those that cup.update has taken out.
 google::protobuf::RepeatedPtrField<TeamRef> entered_teams(const cup_parts& cup);

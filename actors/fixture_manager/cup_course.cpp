@@ -23,11 +23,6 @@ auto place_in_cup(const Fixture& x) {
   return std::tuple{x.stage(), x.tie(), x.group(), x.leg()};
 }
 
-/// A result that was entered, rather than a walkover that follows from a withdrawal.
-bool has_own_result(const Fixture& x) {
-  return x.has_score() && x.cause() != TEAM_WITHDREW;
-}
-
 /// A match that was played stays in the list as void, so that its cards and its score are not lost.
 void supersede(Fixture& x) {
   if (has_own_result(x))

@@ -41,15 +41,6 @@ std::optional<phrase> check_new_cup(const CupCreate& message, const SeasonRules&
   return std::nullopt;
 }
 
-Cup cup_of_state(const state& now) {
-  const auto parts = parts_of_cup(now);
-  auto cup = view_of_cup(parts, model_of_cup(parts));
-  cup.set_league(now.league());
-  cup.set_league_name(now.league_name());
-  cup.set_season(now.season());
-  return cup;
-}
-
 /// A round that has been drawn or played must keep its teams and its number of ties or groups.
 std::optional<refusal> check_fixed_rounds(const state& now, const cup_model& before,
                                           const cup_model& after) {
@@ -185,9 +176,8 @@ std::optional<refusal> check_stage(const state& now, uint32_t stage) {
 }
 
 bool has_results_in(const state& now, uint32_t stage) {
-  return std::ranges::any_of(now.fixtures(), [stage](const Fixture& x) {
-    return x.stage() == stage && x.has_score() && x.cause() != TEAM_WITHDREW;
-  });
+  return std::ranges::any_of(
+    now.fixtures(), [stage](const Fixture& x) { return x.stage() == stage && has_own_result(x); });
 }
 
 decided<event> answer_with_cup(const state& now, decided<event> made, const phrase& text,
@@ -196,12 +186,13 @@ decided<event> answer_with_cup(const state& now, decided<event> made, const phra
     return made;
   const auto after = state_after(now, *made);
   const auto parts = parts_of_cup(after);
-  if (const auto model = model_of_cup(parts); !cup_schedule{parts, model}.ends_by_midnight())
+  const auto model = model_of_cup(parts);
+  if (!cup_schedule{parts, model}.ends_by_midnight())
     return refuse(INVALID_ARGUMENT,
                   phrase("cup.tournament-too-long",
                          "The tournament would not finish by midnight. Start earlier, shorten the "
                          "matches or add pitches."));
-  auto cup = cup_of_state(after);
+  auto cup = whole_cup(after, model);
   for (auto& x : matches_changed_by(*made))
     *cup.add_matches() = std::move(x);
   cup.set_text(text);
@@ -253,7 +244,7 @@ decided<event> fixture_manager::decide(const state& now, const CupCreate& messag
 decided<event> fixture_manager::decide(const state& now, const CupGet& message, const header&) {
   if (auto wrong = check_is_cup(now, message.league(), message.season()))
     return tl::unexpected{*wrong};
-  return decision<event>{}.answer_with(cup_of_state(now));
+  return decision<event>{}.answer_with(whole_cup(now));
 }
 
 decided<event> fixture_manager::decide(const state& now, const CupUpdate& message, const header&) {

@@ -1,6 +1,7 @@
 #include "actors/mail_manager/mail_manager.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/cups/cup_model.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -377,7 +378,7 @@ decided<event> mail_manager::decide(const state& now, const InfoFixtureChanged& 
                                     const header& head) {
   decision<event> result;
   // A result that was taken back moves nothing, and a season that is removed says so to each team.
-  const auto is_cancelled = message.fixture().cause() == BRACKET_CHANGED;
+  const auto is_cancelled = is_superseded(message.fixture());
   if (message.away().empty() || (message.result_withdrawn() && !is_cancelled)
       || message.fixture().has_score())
     return result;

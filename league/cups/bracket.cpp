@@ -57,8 +57,7 @@ private:
       const auto& from = out_.rounds[source];
       if (format.rounds[source].section == section)
         return from.survivors;
-      const auto feeds_third_place = format.has_third_place && source + 2 == main_rounds(format);
-      const auto split = from.losers.begin() + (feeds_third_place ? 2 : 0);
+      const auto split = from.losers.begin() + (feeds_third_place(format, source) ? 2 : 0);
       if (section == cup_section::third_place)
         return {from.losers.begin(), split};
       slots.insert(slots.end(), split, from.losers.end());

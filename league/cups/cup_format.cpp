@@ -112,10 +112,8 @@ bool can_have_third_place(const round_list& main) {
 
 std::size_t plate_teams(const cup_format& format) {
   std::size_t teams = 0;
-  for (const auto source : plate_sources(format)) {
-    const auto feeds_third_place = format.has_third_place && source + 2 == main_rounds(format);
-    teams += losers_of(format.rounds[source]) - (feeds_third_place ? 2 : 0);
-  }
+  for (const auto source : plate_sources(format))
+    teams += losers_of(format.rounds[source]) - (feeds_third_place(format, source) ? 2 : 0);
   return teams;
 }
 
@@ -182,6 +180,10 @@ std::vector<std::size_t> plate_sources(const cup_format& format) {
   if (starts_with_preliminary_round(format) && main_rounds(format) > 2)
     return {0, 1};
   return main_rounds(format) > 1 ? std::vector<std::size_t>{0} : std::vector<std::size_t>{};
+}
+
+bool feeds_third_place(const cup_format& format, std::size_t round) {
+  return format.has_third_place && round + 2 == main_rounds(format);
 }
 
 std::vector<std::size_t> source_rounds(const cup_format& format, std::size_t round) {

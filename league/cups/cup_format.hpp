@@ -56,6 +56,9 @@ struct round_plan {
 
   bool has_groups() const { return groups.count > 0; }
 
+  /// How many teams the largest group has. Only for a round with groups.
+  std::size_t largest_group() const { return (teams + groups.count - 1) / groups.count; }
+
   /// How many teams reach the next round.
   std::size_t survivors() const {
     return has_groups() ? groups.count * groups.advance + groups.best_placed : teams - ties;
@@ -92,6 +95,9 @@ bool starts_with_preliminary_round(const cup_format& format);
 
 /// The rounds whose losers play for the plate.
 std::vector<std::size_t> plate_sources(const cup_format& format);
+
+/// Whether two of a round's losers play for third place.
+bool feeds_third_place(const cup_format& format, std::size_t round);
 
 /// The rounds that a round's teams come from. Empty for the first round.
 std::vector<std::size_t> source_rounds(const cup_format& format, std::size_t round);

@@ -113,8 +113,7 @@ std::size_t matches_in(const cups::round_plan& round) {
   // Four byes take about as long as a match.
   if (!round.has_groups())
     return std::max(round.ties * round.rules.most_matches(), round.teams / 4);
-  const auto size = (round.teams + round.groups.count - 1) / round.groups.count;
-  return round.groups.meetings * round.teams * (size - 1) / 2;
+  return round.groups.meetings * round.teams * (round.largest_group() - 1) / 2;
 }
 
 } // namespace

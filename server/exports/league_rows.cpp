@@ -1,5 +1,6 @@
 #include "server/exports/league_rows.hpp"
 
+#include "actors/cups/cup_model.hpp"
 #include "league/files/point_decisions.hpp"
 #include "league/match_reader.hpp"
 #include "messages/match_rules.hpp"
@@ -166,8 +167,7 @@ void add_cup_columns(sheet& to, const FixtureList& list, bool played_only) {
 } // namespace
 
 std::string cup_round_of(const Fixture& match) {
-  return match.stage() == 0 || match.cause() == BRACKET_CHANGED ? ""
-                                                                : std::to_string(match.stage());
+  return match.stage() == 0 || actors::is_superseded(match) ? "" : std::to_string(match.stage());
 }
 
 std::string rules_cell(const FixtureList& list) {

@@ -1,5 +1,6 @@
 #include "server/imports/cup_matches.hpp"
 
+#include "actors/cups/cup_model.hpp"
 #include "actors/season_phrases.hpp"
 #include "league/cup_files/cup_layout.hpp"
 #include "league/file_errors.hpp"
@@ -208,7 +209,7 @@ private:
 } // namespace
 
 bool is_in_bracket(const Fixture& match) {
-  return match.state() != REMOVED && match.cause() != BRACKET_CHANGED;
+  return match.state() != REMOVED && !actors::is_superseded(match);
 }
 
 bool is_new_match(const Fixture& match, const cup_import_plan& plan) {

@@ -91,7 +91,7 @@ phrase slot_text(const Fixture& match, const std::string& venue) {
 
 /// Why a match without a result is off. Empty if it is still to be played.
 phrase match_off_text(const Fixture& match) {
-  if (match.cause() == BRACKET_CHANGED && is_void(match))
+  if (actors::is_superseded(match) && is_void(match))
     return phrase("email.cup-cancelled",
                   "cancelled, because the draw or an earlier result has changed");
   if (match.state() == POSTPONED)

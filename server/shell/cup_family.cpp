@@ -55,7 +55,7 @@ result show_cups(session& with, const invocation&) {
       return tl::unexpected{list.error()};
     if (!list->rules().cup())
       continue;
-    const auto cup = actors::view_of_cup(*list);
+    const auto cup = actors::whole_cup(*list);
     out.data.push_back({{"league", key},
                         {"season", *season},
                         {"name", cup.league_name()},

@@ -2,6 +2,7 @@
 
 #include "league/counter_draw.hpp"
 #include "league/cups/extra_time.hpp"
+#include "messages/match_rules.hpp"
 #include "server/seasons/season_plan.hpp"
 #include "server/simulation/cup_plan.hpp"
 
@@ -169,12 +170,8 @@ tl::expected<std::optional<cup_report>, refusal> report_cup(season_client& clien
     return std::nullopt;
   if (!cup)
     return tl::unexpected{cup.error()};
-  const auto name_of = [&](const std::string& key) {
-    const auto team = std::ranges::find(cup->teams(), key, &TeamRef::team);
-    return team == cup->teams().end() ? std::string{} : team->name();
-  };
-  return cup_report{cup->league(), cup->league_name(), name_of(cup->winner()),
-                    name_of(cup->runner_up())};
+  return cup_report{cup->league(), cup->league_name(), team_name_in(cup->teams(), cup->winner()),
+                    team_name_in(cup->teams(), cup->runner_up())};
 }
 
 } // namespace touchline::nodes
