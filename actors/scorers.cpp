@@ -6,6 +6,10 @@
 
 namespace touchline::actors {
 
+bool is_unnamed_own_goal(const Goal& goal) {
+  return goal.own_goal() && goal.player().empty();
+}
+
 std::optional<phrase> check_scorers(const Fixture& fixture, const Score& score,
                                     const google::protobuf::RepeatedPtrField<Goal>& goals) {
   static constexpr field_name scorer_name{"result.scorer-name", "The scorer's name"};
@@ -16,7 +20,7 @@ std::optional<phrase> check_scorers(const Fixture& fixture, const Score& score,
       return phrase("result.scorer-of-other-team",
                     "A goal is credited to \"{team, team}\", who are not playing in this match.",
                     {{"team", excerpt(goal.team())}});
-    if (auto wrong = check_name(scorer_name, goal.player()))
+    if (auto wrong = check_name(scorer_name, goal.player()); wrong && !is_unnamed_own_goal(goal))
       return wrong;
     ++(goal.team() == fixture.home() ? home : away);
   }

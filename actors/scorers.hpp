@@ -9,6 +9,9 @@
 
 namespace touchline::actors {
 
+/// An own goal needs no name, because a club seldom knows its opponents' players.
+bool is_unnamed_own_goal(const Goal& goal);
+
 /// The most goals of one team in one match; no first-class match has seen more than 36.
 inline constexpr uint32_t max_goals = 36;
 

@@ -3,8 +3,10 @@
 #include "actors/cups/cup_model.hpp"
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
+#include "actors/scorers.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
+#include "messages/match_rules.hpp"
 
 #include <algorithm>
 
@@ -136,6 +138,21 @@ decided<event> fixture_manager::decide(const state& now, const ResultSettle& mes
   if (head.allows(3))
     refused.set_phrase(made.error().text.json());
   return decision<event>{}.send(std::move(refused));
+}
+
+decided<event> fixture_manager::decide(const state& now, const ScorersSettle& message,
+                                       const header&) {
+  const auto found = fixture_of_any_state(now, message.number());
+  if (!found || !(*found)->has_score() || !is_same_score((*found)->score(), message.score())
+      || check_scorers(**found, message.score(), message.goals()))
+    return decision<event>{};
+  ScorersUpdate update;
+  update.set_league(message.league());
+  update.set_season(message.season());
+  *update.mutable_fixture() = match_for_desk(now, static_cast<int>(message.number()) - 1);
+  *update.mutable_teams() = message.teams();
+  *update.mutable_goals() = message.goals();
+  return decision<event>{}.send(std::move(update));
 }
 
 void fixture_manager::add_consequences(const state& before, decision<event>& made) {

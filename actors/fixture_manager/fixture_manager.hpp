@@ -9,6 +9,7 @@
 #include "messages/fixtures.hpp"
 #include "messages/imports.hpp"
 #include "messages/match_desk.hpp"
+#include "messages/scorers.hpp"
 #include "messages/seasons.hpp"
 #include "messages/sponsors.hpp"
 #include "messages/tables.hpp"
@@ -30,8 +31,8 @@ struct fixture_manager {
     SeasonReopen, SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed,
     SeasonSettle, InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
     SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle,
-    FairPlayUpdate, SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck, SeasonMoveTeam,
-    CupCreate, CupGet, CupUpdate, CupRoundUpdate, CupDraw, CupCancelDraw>;
+    ScorersSettle, FairPlayUpdate, SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck,
+    SeasonMoveTeam, CupCreate, CupGet, CupUpdate, CupRoundUpdate, CupDraw, CupCancelDraw>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -160,6 +161,9 @@ struct fixture_manager {
   /// Records what clubs have reported, as result.create does. A refusal is told to the match desk;
   /// a match that has changed since is left alone, as the desk is about to hear of it.
   static decided<event> decide(const state&, const ResultSettle&, const header&);
+
+  /// Passes scorers on to the statistics, unless the match has another score.
+  static decided<event> decide(const state&, const ScorersSettle&, const header&);
 
   /// Takes the disciplinary points from the match desk, as long as the table may still change.
   static decided<event> decide(const state&, const FairPlayUpdate&, const header&);

@@ -289,6 +289,20 @@ decided<event> stats_manager::decide(const state& now, const InfoFixtureComplete
   return std::move(result.record(scored(fixture, message.goals())));
 }
 
+decided<event> stats_manager::decide(const state& now, const ScorersUpdate& message,
+                                     const header&) {
+  const auto& fixture = message.fixture();
+  if (fixture.play_off() || !fixture.has_score() || is_outdated(now.scorers(), fixture))
+    return decision<event>{};
+  goal_list goals;
+  if (const auto known = now.scorers().find(fixture.number()); known != now.scorers().end())
+    for (const auto& goal : known->second.goals())
+      if (std::ranges::count(message.teams(), merged_key(now.rules(), goal.team())) == 0)
+        *goals.Add() = goal;
+  goals.MergeFrom(message.goals());
+  return decision<event>{}.record(scored(fixture, goals));
+}
+
 decided<event> stats_manager::decide(const state& now, const LeagueTableUpdateStats& message,
                                      const header&) {
   const auto& fixture = message.fixture();

@@ -8,6 +8,7 @@
 #include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/forecasts.hpp"
+#include "messages/scorers.hpp"
 #include "messages/site.hpp"
 #include "messages/tables.hpp"
 #include "messages/transfers.hpp"
@@ -37,7 +38,7 @@ struct stats_manager {
                                 InfoSeasonChanged, LeagueTableUpdateStats, LeagueTableUpdateData,
                                 InfoPlayerTransferredIn, InfoPlayerTransferredOut, LeagueTableGet,
                                 StatsGet, GoalList, ForecastGet, ForecastQualityGet, CupForecastGet,
-                                LeagueTableCheck, CupTablesUpdate>;
+                                LeagueTableCheck, CupTablesUpdate, ScorersUpdate>;
   using cached_reads = message_list<LeagueTableGet, StatsGet>;
 
   /// A team has its fixtures: gives it a row.
@@ -47,6 +48,9 @@ struct stats_manager {
   /// known. A correction that says nothing of the scorers leaves those that have room in its score;
   /// a result that counts again has those that it had.
   static decided<event> decide(const state&, const InfoFixtureCompleted&, const header&);
+
+  /// Replaces the scorers of the teams that it names, and keeps those of the other team.
+  static decided<event> decide(const state&, const ScorersUpdate&, const header&);
 
   /// A match was moved, or its result was taken back: that one counts no more.
   static decided<event> decide(const state&, const InfoFixtureChanged&, const header&);

@@ -56,6 +56,8 @@ public:
   worker planner;
   /// Reads whole leagues, for their administrators and for warnings.
   worker league_reader{max_waiting_league_reads};
+  /// Reads the matches of club officials and referees, so that they do not delay administrators.
+  worker account_match_reader{max_waiting_league_reads};
   /// Reads the history of leagues.
   worker historian;
 

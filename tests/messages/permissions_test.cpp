@@ -247,6 +247,8 @@ const std::vector<expected_row> table{
   {"cup.updatetables", {}},
   {"season.restore", {league, nobody, nobody, nobody}},
   {"fairplay.update", {}},
+  {"scorers.settle", {}},
+  {"scorers.update", {}},
 };
 
 /// Whom a message is about, seen from the account "en/me", which has the team "mine" and the
