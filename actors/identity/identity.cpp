@@ -1,10 +1,12 @@
 #include "actors/identity/identity.hpp"
 
+#include "actors/identity/email_index.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/operations.hpp"
+#include "messages/runtime/revision.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -259,6 +261,19 @@ decided<event> record_and_show(const IdentityState& now, const std::string& acco
   return std::move(result.record(std::move(fact)));
 }
 
+/// Like `record_and_show`, for an event that may change the email address.
+decided<event> record_and_index(const IdentityState& now, const std::string& account, event fact,
+                                const header& head) {
+  const auto& rights = fact.has_created() ? fact.created() : fact.changed();
+  auto links = email_index_changes(account, now.rights().mail(), rights.mail());
+  auto result = record_and_show(now, account, std::move(fact));
+  // Changes during an upgrade are indexed afterwards, with the accounts of the earlier release.
+  if (head.allows(added_in(*EmailIndexLink::descriptor())))
+    for (auto& link : links)
+      result->send(std::move(link));
+  return result;
+}
+
 Grant grant_of(const IdentityState& now, const std::string& account, const OpenGrant& open) {
   Grant result;
   result.set_account(account);
@@ -359,7 +374,7 @@ void apply_notice(IdentityState& now, const std::string& text) {
 
 decided<event> identity::change_mail(const state& now, const std::string& account,
                                      const std::string* address, const std::string* language,
-                                     const std::set<int>& unwanted) {
+                                     const std::set<int>& unwanted, const header& head) {
   if (!exists(now))
     return tl::unexpected{no_such_account(account)};
   auto rights = now.rights();
@@ -368,7 +383,7 @@ decided<event> identity::change_mail(const state& now, const std::string& accoun
   if (auto wrong = language ? set_language(rights, *language) : std::nullopt)
     return refuse(INVALID_ARGUMENT, *wrong);
   rights.mutable_without_mail()->Assign(unwanted.begin(), unwanted.end());
-  return record_and_show(now, account, changed(std::move(rights)));
+  return record_and_index(now, account, changed(std::move(rights)), head);
 }
 
 refusal too_many_guesses(int64_t wait_ms) {
@@ -400,7 +415,8 @@ std::optional<std::string> check_password_parameters(const PasswordParameters& x
 
 // -- accounts -------------------------------------------------------------------------------------
 
-decided<event> identity::decide(const state& now, const AccountCreate& message, const header&) {
+decided<event> identity::decide(const state& now, const AccountCreate& message,
+                                const header& head) {
   event fact;
   auto& rights = *fact.mutable_created();
   rights.set_name(message.name());
@@ -419,10 +435,11 @@ decided<event> identity::decide(const state& now, const AccountCreate& message, 
                   phrase("account.name-taken",
                          "An account called {account} already exists. Choose another name.",
                          {{"account", message.account()}}));
-  return record_and_show(now, message.account(), std::move(fact));
+  return record_and_index(now, message.account(), std::move(fact), head);
 }
 
-decided<event> identity::decide(const state& now, const AccountUpdate& message, const header&) {
+decided<event> identity::decide(const state& now, const AccountUpdate& message,
+                                const header& head) {
   if (!exists(now))
     return tl::unexpected{no_such_account(message.account())};
   if (auto stale = check_seen_revision(
@@ -447,8 +464,9 @@ decided<event> identity::decide(const state& now, const AccountUpdate& message, 
   if (auto wrong = check_rights(message.account(), rights))
     return refuse(INVALID_ARGUMENT, *wrong);
   auto role = rights.role();
-  return tell_of_operator(now, message.account(), role,
-                          record_and_show(now, message.account(), changed(std::move(rights))));
+  return tell_of_operator(
+    now, message.account(), role,
+    record_and_index(now, message.account(), changed(std::move(rights)), head));
 }
 
 decided<event> identity::decide(const state& now, const AccountInvite& message, const header&) {

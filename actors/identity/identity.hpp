@@ -112,7 +112,7 @@ struct identity {
   /// they are null.
   static decided<event> change_mail(const state& now, const std::string& account,
                                     const std::string* address, const std::string* language,
-                                    const std::set<int>& unwanted);
+                                    const std::set<int>& unwanted, const header& head);
 };
 
 } // namespace touchline::actors

@@ -199,7 +199,7 @@ decided<event> league_accounts::decide(const state& now, const AccountInvite& me
 }
 
 decided<event> league_accounts::decide(const state& now, const AccountSetMail& message,
-                                       const header&) {
+                                       const header& head) {
   std::set<int> without{now.rights().without_mail().begin(), now.rights().without_mail().end()};
   for (auto mail_kind : message.off())
     if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED
@@ -210,7 +210,7 @@ decided<event> league_accounts::decide(const state& now, const AccountSetMail& m
   const auto* address = message.has_mail() ? &message.mail() : nullptr;
   const auto* language = message.has_language() ? &message.language() : nullptr;
   return with_mail(now, message.account(),
-                   change_mail(now, message.account(), address, language, without));
+                   change_mail(now, message.account(), address, language, without, head));
 }
 
 decided<event> league_accounts::decide(const state& now, const AccountLosePassword& message,

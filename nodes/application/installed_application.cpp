@@ -1,5 +1,6 @@
 #include "nodes/application/installed_application.hpp"
 
+#include "actors/identity/email_index.hpp"
 #include "actors/identity/identity.hpp"
 #include "actors/operations/operations.hpp"
 #include "actors/runtime/entity.hpp"
@@ -27,8 +28,9 @@ installation& installed() {
 
 /// Adds what the application has left to the defaults.
 void complete(detail::application_parts& app) {
-  for (auto& own : {actors::kind_of_context<actors::identity>(),
-                    actors::kind_of_context<actors::audit_trail>()})
+  for (auto& own :
+       {actors::kind_of_context<actors::identity>(), actors::kind_of_context<actors::email_index>(),
+        actors::kind_of_context<actors::audit_trail>()})
     if (std::ranges::find(app.kinds, own.name, &actors::entity_kind::name) == app.kinds.end())
       app.kinds.push_back(own);
   for (auto& kind : app.kinds)

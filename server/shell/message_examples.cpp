@@ -38,6 +38,8 @@ std::string_view example_of(std::string_view message) {
     example{"decision.undo", "league=sunday season=2026-27 number=3 reason=\"wrong match\""},
     example{"desk.get", "league=sunday season=2026-27"},
     example{"desk.update", "league=sunday season=2026-27 rules.one_report_hours=24"},
+    example{"emailindex.get", "digest=status"},
+    example{"emailindex.link", "digest=6f1ed002ab5595859014ebf0951522d9 account=sunday/ann"},
     example{"fixture.add", "league=sunday season=2026-27 home=ash away=elm date=2027-05-31"},
     example{"fixture.answer", "league=sunday season=2026-27 request=1 granted=true"},
     example{"fixture.consent", "league=sunday season=2026-27 request=1 team=elm agrees=true"},

@@ -183,6 +183,8 @@ std::vector<example> commands() {
          {"account.unlock", account_text},
          {"account.setmail", account_text + "mail: 'keeper@example.org' off: WEEKLY_SHEET"},
          {"account.losepassword", account_text},
+         {"emailindex.link", account_text + "digest: '0123'"},
+         {"emailindex.complete", ""},
          // The invitation waits a moment for another one, the second letter does not.
          {"mail.take", "pyramid: 'en' lease_ms: 60000"},
          {"mail.report",
@@ -234,6 +236,7 @@ std::vector<example> reads() {
           {"pyramid.get", "pyramid: 'en'"},
           {"account.get", account_text},
           {"account.challenge", account_text},
+          {"emailindex.get", "digest: '0123'"},
           {"mail.get", "pyramid: 'en'"},
           {"token.check", account_text + "token: '00112233445566778899aabbccddeeff'"}};
 }
@@ -241,8 +244,8 @@ std::vector<example> reads() {
 /// The same message for the same receiver, but for one field: a text, a number or a part.
 std::shared_ptr<google::protobuf::Message> with_another_content(const example& x) {
   using google::protobuf::FieldDescriptor;
-  static const std::set<std::string> of_the_address{"league", "season", "account", "pyramid",
-                                                    "team"};
+  static const std::set<std::string> of_the_address{"league",  "season", "account",
+                                                    "pyramid", "team",   "digest"};
   auto result = make(x);
   const auto& type = *result->GetDescriptor();
   const auto& reflection = *result->GetReflection();

@@ -342,7 +342,8 @@ BOOST_AUTO_TEST_CASE(an_account_with_an_address_gets_its_invitation_by_mail) {
   auto update = about<AccountUpdate>(arsenal);
   update.set_mail("Jane <Jane@Example.org>");
   BOOST_TEST(account.read<AccountDetails>(update).mail() == "Jane@example.org");
-  BOOST_TEST(account.told == (std::vector<std::string>{"mail.subscribe", "mail.write"}),
+  BOOST_TEST(account.told
+               == (std::vector<std::string>{"emailindex.link", "mail.subscribe", "mail.write"}),
              boost::test_tools::per_element());
   // Nothing about mail has changed.
   update.Clear();

@@ -76,7 +76,7 @@ bool is_for_nodes(std::string_view address) {
 }
 
 bool is_for_operators(std::string_view address) {
-  return address.starts_with("identity/");
+  return address.starts_with("identity/") || address.starts_with("email-index/");
 }
 
 std::string entity_of(const nodes::StoreQuery& x) {

@@ -35,14 +35,6 @@ http_response done(const json& body) {
   return out;
 }
 
-/// Says as well when another password may come.
-http_response refused(const refusal& why, const nodes::authentication& door) {
-  auto out = problem_of(why);
-  if (why.code == TOO_MANY_ATTEMPTS)
-    out.retry_after_ms = door.wait_ms() > 0 ? door.wait_ms() : actors::first_wait_ms;
-  return response_of(out);
-}
-
 http_response activate(const std::string& account, const json& body, nodes::authentication& door) {
   auto code = body["invitation"].get<std::string>();
   // The code begins with the account that it is for.
@@ -60,7 +52,7 @@ http_response set_password(const std::string& account, const json& body,
                            nodes::authentication& door) {
   auto set = door.set_password(account, body["password"].get<std::string>(),
                                body["new_password"].get<std::string>());
-  return set ? done({{"account", account}}) : refused(set.error(), door);
+  return set ? done({{"account", account}}) : response_of(password_problem(set.error(), door));
 }
 
 } // namespace
@@ -75,21 +67,39 @@ std::span<const credential_field> credential_fields(uint32_t number) {
   return {};
 }
 
-/// To others than who revokes it, the text of a token says nothing.
-http_response issue_token(const std::string& account, const std::string& password,
-                          int64_t lifetime_ms, nodes::authentication& door,
-                          const nodes::identity_key& key) {
-  auto token = door.log_in(account, password, lifetime_ms);
-  if (!token)
-    return refused(token.error(), door);
+json credentials_schema(std::span<const credential_field> fields) {
+  json out{{"type", "object"}, {"properties", json::object()}, {"required", json::array()}};
+  for (const auto& x : fields) {
+    out["properties"][x.name] = {{"type", x.type}, {"description", x.description}};
+    if (x.required)
+      out["required"].push_back(x.name);
+  }
+  return out;
+}
+
+problem password_problem(const refusal& why, const nodes::authentication& door) {
+  auto out = problem_of(why);
+  if (why.code == TOO_MANY_ATTEMPTS)
+    out.retry_after_ms = door.wait_ms() > 0 ? door.wait_ms() : actors::first_wait_ms;
+  return out;
+}
+
+http_response token_response(const std::string& token, const nodes::identity_key& key) {
   // Read as of long ago, before it expires.
-  auto grant = nodes::read_token(key, *token, 0);
-  return grant ? done({{"account", account},
-                       {"token", *token},
+  auto grant = nodes::read_token(key, token, 0);
+  return grant ? done({{"account", grant->account()},
+                       {"token", token},
                        {"token_type", "Bearer"},
                        {"id", grant->token()},
                        {"expires_ms", grant->expires_ms()}})
                : response_of(problem_of(grant.error()));
+}
+
+http_response issue_token(const std::string& account, const std::string& password,
+                          int64_t lifetime_ms, nodes::authentication& door,
+                          const nodes::identity_key& key) {
+  auto token = door.log_in(account, password, lifetime_ms);
+  return token ? token_response(*token, key) : response_of(password_problem(token.error(), door));
 }
 
 tl::expected<json, problem> read_credentials(uint32_t number, const http_request& request) {

@@ -34,6 +34,15 @@ tl::expected<nlohmann::json, problem> read_credentials(uint32_t number,
 tl::expected<nlohmann::json, problem> read_credentials(std::span<const credential_field> fields,
                                                        const http_request& request);
 
+/// The JSON schema of a body with these fields.
+nlohmann::json credentials_schema(std::span<const credential_field> fields);
+
+/// The refusal of a password, with the time after which another may be tried.
+problem password_problem(const refusal& why, const nodes::authentication& door);
+
+/// The response that hands out a token.
+http_response token_response(const std::string& token, const nodes::identity_key& key);
+
 /// Logs in, for `lifetime_ms` or, with 0, as long as usual: the token with its id, by which it is
 /// revoked.
 http_response issue_token(const std::string& account, const std::string& password,

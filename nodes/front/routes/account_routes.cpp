@@ -3,6 +3,7 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/account_list.hpp"
+#include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/json_response.hpp"
 
@@ -13,15 +14,6 @@ namespace touchline::front {
 namespace json_schema {
 
 namespace {
-
-json first_account_schema() {
-  json out{{"type", "object"}, {"properties", json::object()}, {"required", json::array()}};
-  for (auto& x : first_account_fields()) {
-    out["properties"][x.name] = {{"type", x.type}, {"description", x.description}};
-    out["required"].push_back(x.name);
-  }
-  return out;
-}
 
 json first_account_state_schema() {
   return object_of({{"open", flag()}, {"mail", flag("True if the server can send email.")}},
@@ -68,7 +60,7 @@ void add_account_routes(route_list& routes, gateway& services, first_account& fi
     {"POST", "/v1/first-account", "first-account.create", permission::anyone,
      on_worker(services.account_worker, create),
      route_description{.summary = "Create the first operator account, using the set-up code",
-                       .request = {"FirstAccount", json_schema::first_account_schema()},
+                       .request = {"FirstAccount", credentials_schema(first_account_fields())},
                        .response = {"Token"}}});
 }
 
