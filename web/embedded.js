@@ -17,8 +17,6 @@ import './phrase_rules.js';
 import { translations } from './texts/translations.js';
 import { dayOfSeason, withoutSeason } from './words.js';
 
-offerLanguages(translations);
-
 const minuteMs = 60000;
 const listed = 6;
 
@@ -129,5 +127,7 @@ function Embedded() {
 const root = document.getElementById('app');
 const draw = oncePerFrame(() => render(el(Embedded, {}), root));
 
-begin(draw, minuteMs);
-draw();
+offerLanguages(translations).then(() => {
+  begin(draw, minuteMs);
+  draw();
+});

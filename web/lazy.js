@@ -21,6 +21,13 @@ const again = (asked, pauseMs = 2000) =>
     redraw();
   }, pauseMs);
 
+export const loadingPage = () =>
+  div(
+    {},
+    heading('\u00a0'),
+    div({ class: 'loading', role: 'status' }, texts.missing.loading(texts.frame.thePage))
+  );
+
 /**
  * A page in a file of its own. Until it is there, it says that it comes.
  * @param {() => Promise<any>} load Gives the component.
@@ -50,12 +57,7 @@ export function later(load, isPart = false) {
           () => again(asked)
         );
       }
-      if (isPart) return null;
-      return div(
-        {},
-        heading('\u00a0'),
-        div({ class: 'loading', role: 'status' }, texts.missing.loading(texts.frame.thePage))
-      );
+      return isPart ? null : loadingPage();
     }
   };
 }

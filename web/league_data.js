@@ -1,7 +1,7 @@
 // Which league a division belongs to, and keeping its data fresh: the event stream says when to
 // request it again.
 import { invalidate, read, refresh, setPathRules } from './components/data.js';
-import { leaguePath } from './route.js';
+import { leaguePath, pyramidOf } from './route.js';
 
 /** @param {string} url */
 const isOfLeague = url => url.startsWith('/v1/leagues') || url.startsWith('/v1/pyramids/');
@@ -37,8 +37,7 @@ export function leagueChanged() {
   setTimeout(() => refresh(isOfLeague), wait);
 }
 
-/** The tenant of a division's key: "england" of "england.2". */
-export const pyramidOf = league => league.replace(/(.)\.\d+$/u, '$1');
+export { pyramidOf };
 
 /** A division's entry in /v1/leagues; undefined while that is loading. */
 export const leagueEntry = league => read('/v1/leagues').data?.leagues.find(x => x.league === league);

@@ -1,11 +1,17 @@
 // Chooses a league's division and a season.
 import { div, el, label, option, select, unseen } from './components/elements.js';
+import { read } from './components/data.js';
 import { texts } from './components/language.js';
+import { divisionName } from './division_heading.js';
 import { pyramidOf } from './league_data.js';
 import { go, to } from './route.js';
 
 /** Admin pages that show all divisions at once, so that only the league is chosen. */
 const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'calendar', 'rollover', 'cups'];
+
+/** With more leagues than this, only the current one is listed, and the search finds the others. */
+const mostLeagues = 12;
+const searchValue = '?';
 
 /**
  * The entries of /v1/leagues as divisions. One that was a separate league also has the seasons that
@@ -23,7 +29,9 @@ function divisionsOf(entries) {
 }
 
 /** `page` is the page that is kept when another division or season is chosen. */
-export function Picker({ where, page, leagues, isTruncated, nameOf }) {
+export function Picker({ where, page }) {
+  const { leagues = [], truncated = false } = read('/v1/leagues').data ?? {};
+  const nameOf = x => x.name || (x.league === where.league && divisionName(where)) || '…';
   const isShown = x => x.league === where.league || x.former_keys?.includes(where.league);
   const divisions = divisionsOf(
     leagues.some(isShown) ? leagues : [...leagues, { league: where.league, seasons: [where.season] }]
@@ -32,18 +40,21 @@ export function Picker({ where, page, leagues, isTruncated, nameOf }) {
   const open = (division, season) =>
     go(to('league', division.keys.get(season) ?? division.league, season, page));
   const choose = event => {
+    if (event.currentTarget.value === searchValue) return go(to('search'));
     const chosen = divisions.find(x => x.league === event.currentTarget.value);
     const keepsSeason = chosen.pyramid === shown.pyramid && chosen.keys.has(where.season);
-    open(chosen, keepsSeason ? where.season : ([...chosen.keys.keys()].at(-1) ?? ''));
+    return open(chosen, keepsSeason ? where.season : ([...chosen.keys.keys()].at(-1) ?? ''));
   };
   const byLeague = new Map();
   for (const x of divisions) byLeague.set(x.pyramid, [...(byLeague.get(x.pyramid) ?? []), x]);
-  const options = [...byLeague].map(([key, all]) => {
-    const name = all[0].pyramid_name || nameOf(all[0].league);
+  const isShortened = truncated || byLeague.size > mostLeagues;
+  const listed = [...byLeague].filter(([key]) => !isShortened || key === shown.pyramid);
+  const options = listed.map(([key, all]) => {
+    const name = all[0].pyramid_name || nameOf(all[0]);
     const one = (x, words) => option({ key: x.league, value: x.league }, words);
-    if (ofWholeLeague.includes(page) || (all.length === 1 && name === nameOf(all[0].league)))
+    if (ofWholeLeague.includes(page) || (all.length === 1 && name === nameOf(all[0])))
       return one(all.includes(shown) ? shown : all[0], name);
-    return el('optgroup', { key, label: name }, ...all.map(x => one(x, nameOf(x.league))));
+    return el('optgroup', { key, label: name }, ...all.map(x => one(x, nameOf(x))));
   });
   return div(
     { class: 'picker' },
@@ -53,7 +64,7 @@ export function Picker({ where, page, leagues, isTruncated, nameOf }) {
       select(
         { value: shown.league, onChange: choose },
         ...options,
-        isTruncated && option({ disabled: true }, texts.frame.moreLeagues)
+        isShortened && option({ value: searchValue }, texts.frame.search + '…')
       )
     ),
     label(

@@ -2,32 +2,57 @@
 // What only those need who are signed in stands behind #, and so do codes: no server sees them.
 import { currentAddress, place } from './components/address.js';
 
-/** {area, league, season, page, rest, query} */
+/** @typedef {{league: string, season: string}} Competition A season of a division or cup. */
+
+/**
+ * @typedef {object} Where
+ * @property {string} area "league" for a competition's pages, "home" for a league's home page,
+ *   "start" for "/", "nowhere" for an unknown address, or else the address's first name.
+ * @property {string} pyramid The league's key, if the page is about a whole league or a team of it.
+ * @property {string} league The competition's key.
+ * @property {string} season
+ * @property {string} page
+ * @property {string[]} rest
+ * @property {URLSearchParams} query
+ */
+
+/** Areas whose second name is a league's key. */
+const leagueAreas = ['notices', 'privacy', 'legal', 'team'];
+/** Areas that the server answers too. The others are behind "#". */
+const publicAreas = ['league', 'search', ...leagueAreas];
+
+/** The tenant of a division's key: "england" of "england.2". */
+export const pyramidOf = league => league.replace(/(.)\.\d+$/u, '$1');
+
+/** @returns {Where} */
 export function current() {
   const { names, query } = currentAddress();
-  const [first, ...more] = names;
-  if (first === 'league')
-    return {
-      area: 'league',
-      league: more[0] ?? '',
-      season: more[1] ?? '',
-      page: more[2] ?? 'table',
-      rest: more.slice(3),
-      query
-    };
-  if (first === 'cluster')
-    return { area: 'cluster', page: more[0] ?? 'overview', rest: more.slice(1), query };
-  if (first === 'account') return { area: 'account', page: 'account', rest: more, query };
-  // What only the office knows. A code may have slashes of its own.
-  if (first === 'office') return { area: first, page: more[0] ?? '', rest: more.slice(1), query };
-  if (first === 'first' || first === 'invitation')
-    return { area: first, page: '', rest: [more.join('/')], query };
-  return { area: first ? 'nowhere' : 'start', page: '', rest: [], query };
+  const [first, second = '', ...more] = names;
+  const at = (area, known = {}) => ({
+    ...{ area, pyramid: '', league: '', season: '', page: '', rest: [], query },
+    ...known
+  });
+  if (first === 'league') {
+    const [season = '', page = 'table', ...rest] = more;
+    const isHome = second && !season && pyramidOf(second) === second;
+    return isHome ? at('home', { pyramid: second }) : at(first, { league: second, season, page, rest });
+  }
+  if (leagueAreas.includes(first) && second) return at(first, { pyramid: second, rest: more });
+  if (first === 'cluster') return at(first, { page: second || 'overview', rest: more });
+  if (first === 'office') return at(first, { page: second, rest: more });
+  if (['account', 'search', 'due'].includes(first))
+    return at(first, { page: first, rest: names.slice(1) });
+  // A code may contain slashes.
+  if (first === 'first' || first === 'invitation') return at(first, { rest: [names.slice(1).join('/')] });
+  return at(first ? 'nowhere' : 'start');
 }
 
 /** An address for links; as location.hash it leads there too. */
 export const to = (...names) =>
-  (names[0] === 'league' ? '/' : '#/') + names.map(encodeURIComponent).join('/');
+  (publicAreas.includes(names[0]) ? '/' : '#/') + names.map(encodeURIComponent).join('/');
+
+/** @param {string} path */
+const isPublicPath = path => publicAreas.includes(path.split(/[/?]/u)[1]);
 
 export const toLeague = (where, ...names) => to('league', where.league, where.season, ...names);
 
@@ -67,7 +92,7 @@ export function amend(address) {
 /** The address in the bar is the one that can be shared, however one came here. */
 export function settle() {
   if (location.hash.length <= 1) return;
-  const isOfLeague = /^#\/?league\//u.test(location.hash);
+  const isOfLeague = isPublicPath(place());
   const address = isOfLeague ? place() : '/' + location.hash;
   if (isOfLeague || location.pathname !== '/') history.replaceState(null, '', address);
 }
@@ -82,7 +107,7 @@ export function followLinks() {
       return;
     const to_ = new URL(link.href, location.href);
     const isHere =
-      to_.origin === location.origin && (to_.pathname === '/' || /^\/league\//u.test(to_.pathname));
+      to_.origin === location.origin && (to_.pathname === '/' || isPublicPath(to_.pathname));
     if (!isHere) return;
     event.preventDefault();
     go(to_.pathname + to_.search + to_.hash);

@@ -62,6 +62,16 @@ export class RealBrowser {
     const page = await context.newPage();
     // On a busy machine everything takes its time.
     page.setDefaultTimeout(patienceMs);
+    // The server's HTML stays until the page has its data. Tests are about the page that follows it.
+    if (options.javaScriptEnabled !== false)
+      for (const name of ['goto', 'reload']) {
+        const navigate = page[name].bind(page);
+        page[name] = async (...all) => {
+          const response = await navigate(...all);
+          await page.locator('#app.served').waitFor({ state: 'detached' });
+          return response;
+        };
+      }
     page.on('request', x => this.watched.hosts.add(new URL(x.url()).host));
     page.on('pageerror', x => this.watched.complaints.push(`${x.message}\n${x.stack}`));
     page.on('console', x => {

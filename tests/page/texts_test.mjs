@@ -1,6 +1,6 @@
 // The page's words come from its text modules, so that all of them can be translated.
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
@@ -27,24 +27,27 @@ const { scoreText, versus, weekdayNames } = await load('words.js');
 
 function useLanguage(tag) {
   location.search = `?language=${tag}`;
-  offerLanguages(translations);
+  return offerLanguages(translations);
 }
 
-test('a score is written home first, also in a shoot-out', () => {
-  useLanguage('en');
+test('a score is written home first, also in a shoot-out', async () => {
+  await useLanguage('en');
   assert.equal(scoreText({ home: 12, away: 0 }), '12–0');
   assert.equal(scoreText({ home: 1, away: 1, shootout_away: 3 }), '1–1 (0–3 pens)');
   assert.equal(scoreText({ home: 2, away: 1, extra_time: true }), '2–1 (a.e.t.)');
 });
 
-test('scores, pairings and weekdays follow the language', () => {
-  const samples = tag => {
-    useLanguage(tag);
+test('scores, pairings and weekdays follow the language', async () => {
+  const samples = async tag => {
+    await useLanguage(tag);
     return [scoreText({ home: 2, away: 1 }), versus('Ash', 'Bay'), weekdayNames().at(-1)];
   };
-  assert.deepEqual(samples('en'), ['2–1', 'Ash v Bay', 'Sunday']);
-  assert.deepEqual(samples('de'), ['2:1', 'Ash – Bay', 'Sonntag']);
+  assert.deepEqual(await samples('en'), ['2–1', 'Ash v Bay', 'Sunday']);
+  assert.deepEqual(await samples('de'), ['2:1', 'Ash – Bay', 'Sonntag']);
 });
+
+const filesIn = at =>
+  existsSync(path.join(folder, at)) ? readdirSync(path.join(folder, at)).map(x => path.join(at, x)) : [];
 
 const modules = readdirSync(path.join(folder, 'admin/texts'))
   .map(file => [path.basename(file, '.js'), `admin/texts/${file}`])
@@ -59,9 +62,14 @@ const outlineOf = (texts, prefix = '') =>
     .sort();
 
 test('German has every text that English has, and no other', async () => {
-  const { phrases, ...german } = translations.de;
+  const { phrases, sections, ...german } = await translations.de.load();
   assert.ok(phrases);
   assert.deepEqual(outlineOf(german), outlineOf(translations.en));
+  await useLanguage('en');
+  const onDemand = {};
+  for (const file of filesIn('site/texts'))
+    onDemand[path.basename(file, '.js')] = (await load(file)).texts;
+  assert.deepEqual(outlineOf(sections), outlineOf(onDemand));
   const english = {};
   // The query keeps these copies apart from those that the next test loads.
   for (const [part, file] of modules)
@@ -71,7 +79,7 @@ test('German has every text that English has, and no other', async () => {
 
 test('each text module of the signed-in pages exports only the part named after it', async () => {
   const parts = Object.fromEntries(modules.map(([part]) => [part, { part }]));
-  useLanguage('de');
+  await useLanguage('de');
   await loadParts({ de: async () => ({ parts }) });
   for (const [part, file] of modules) assert.deepEqual({ ...(await load(file)) }, { texts: { part } });
 });

@@ -90,18 +90,6 @@ export function read(url) {
   return x;
 }
 
-/**
- * Goes on when what first.js has asked for is there, or after a moment. Drawing the page without
- * it takes a slow phone longer than the answer does.
- */
-export function afterEarlyReplies(then) {
-  const momentMs = 300;
-  const early = [...(globalThis.earlyReplies?.keys() ?? [])];
-  if (!early.length) return then();
-  const all = Promise.all(early.map(url => load(read(url))));
-  Promise.race([all, new Promise(done => setTimeout(done, momentMs))]).then(then);
-}
-
 /** What has ended changes hardly ever: it is asked for once. */
 export function readOnce(url) {
   const x = read(url);
@@ -146,9 +134,7 @@ async function load(x) {
     };
     if (x.etag) asked.headers['If-None-Match'] = x.etag;
     asked.cache = 'no-store';
-    const early = globalThis.earlyReplies?.get(x.url);
-    globalThis.earlyReplies?.delete(x.url);
-    const reply = (await early) ?? (await fetch(x.url, asked));
+    const reply = await fetch(x.url, asked);
     if (reply.status === 304) {
       changed = x.problem !== null;
       x.problem = null;

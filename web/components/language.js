@@ -34,15 +34,24 @@ export const localeOf = () =>
     ? texts.locale
     : (navigator.languages.find(x => x.startsWith(language + '-')) ?? texts.locale);
 
+/** @param {string} tag If its texts cannot be loaded, the language stays as it is. */
+async function use(tag) {
+  const loaded = all[tag].load ? await all[tag].load().catch(() => null) : all[tag];
+  if (!loaded) return;
+  language = tag;
+  texts = loaded;
+  document.documentElement.lang = tag;
+}
+
 /**
- * Replaces the common English texts. Call it before anything is drawn.
- * @param {Record<string, object>} translations By language tag; each has every name of `common`.
+ * Replaces the common English texts. Wait for it before anything is drawn.
+ * @param {Record<string, object>} translations By language tag. Each has every name of `common`, or
+ *   only `name` and a function `load` that fetches them.
  */
 export function offerLanguages(translations) {
   all = translations;
-  language = wanted();
   texts = all[language];
-  document.documentElement.lang = language;
+  return use(wanted());
 }
 
 /** @type {Record<string, any> | null} The texts of code that is loaded later, by part. */
@@ -66,10 +75,8 @@ export async function loadParts(loaders) {
 export const translated = (part, english) => parts?.[part] ?? english;
 
 /** Everything is said in another language from now on. */
-export function speak(tag) {
-  language = tag;
-  texts = all[tag];
-  document.documentElement.lang = tag;
+export async function speak(tag) {
+  await use(tag);
   try {
     localStorage.setItem(key, tag);
   } catch {

@@ -1,14 +1,16 @@
 // The texts of the public pages, in German. Texts named like `theTable`, here and in german/, are in
 // the accusative, because they are the objects of the sentences in `missing`.
 import { listed, many, ofMatches, points } from './german/grammar.js';
+import { sections } from './german/sections.js';
 
 /** @typedef {typeof import('./english.js').english} English */
 
-/** @type {import('./german/translation.js').Translation<English> & {phrases: string}} */
+/** @type {import('./german/translation.js').Translation<English> & {phrases: string, sections: object}} */
 export const german = {
   name: 'Deutsch',
   locale: 'de-DE',
   phrases: '/page/texts/german/server.json',
+  sections,
   notRead:
     'Diese Seiten wurden maschinell übersetzt. Noch hat sie niemand geprüft, der Deutsch spricht.',
   notReached: 'Der Server ist nicht erreichbar.',
@@ -31,10 +33,15 @@ export const german = {
     broken: 'Ein Fehler ist aufgetreten',
     brokenTitle: 'Diese Seite kann nicht angezeigt werden',
     brokenHelp: 'Laden Sie die Seite neu oder versuchen Sie es später noch einmal.',
-    toTheStart: 'Touchline: zur Tabelle',
+    toTheStart: 'Startseite',
     skip: 'Zum Inhalt springen',
     pages: 'Hauptmenü',
     pagesBelow: 'Unteres Menü',
+    home: 'Start',
+    myTeam: 'Mein Team',
+    search: 'Liga, Verein oder Mannschaft suchen',
+    privacy: 'Datenschutzerklärung',
+    legal: 'Impressum',
     club: 'Mein Verein',
     referee: 'Meine Spiele',
     table: 'Tabelle',
@@ -47,7 +54,6 @@ export const german = {
     scorers: 'Torjäger',
     league: 'Liga',
     moreLeagues: 'Nicht alle Ligen sind aufgeführt',
-    moreLeaguesHelp: path => `Ergänzen Sie die Adresse um die Saison, etwa ${path}/2026-27.`,
     season: 'Saison',
     offline: 'Offline',
     lost: 'Verbindung unterbrochen',
@@ -66,8 +72,8 @@ export const german = {
     iHaveIt: 'Einrichtungscode eingeben',
     nothing: 'Seite nicht gefunden',
     nowhere: 'Diese Seite gibt es nicht',
-    nowhereHelp: 'Prüfen Sie die Adresse oder gehen Sie zur Tabelle.',
-    toTable: 'Zur Tabelle',
+    nowhereHelp: 'Prüfen Sie die Adresse oder gehen Sie zur Startseite.',
+    toStart: 'Zur Startseite',
     theLeagues: 'die Ligen',
     noSeason: 'Noch keine Saison',
     noSeasonHelp: league =>

@@ -1,0 +1,1 @@
+# The web app for supporters, clubs and referees.

@@ -1,0 +1,123 @@
+// The top of every page, on screen and on paper.
+import { holder } from '../components/account.js';
+import { connection, isStreaming, read, redraw } from '../components/data.js';
+import { a, circle, div, el, header, path, span, strong, svg, unseen } from '../components/elements.js';
+import { accountIcon } from '../components/frame.js';
+import { texts } from '../components/language.js';
+import { icon } from '../components/pieces.js';
+import { divisionName } from '../division_heading.js';
+import { Picker } from '../league_picker.js';
+import { adminPages } from '../pages.js';
+import { to } from '../route.js';
+import { todayInWords } from '../words.js';
+import { Navigation } from './navigation.js';
+
+/** @typedef {{scope: import('./scope.js').Scope}} Properties */
+
+/** Crests that could not be loaded: an image request carries no token, so private ones fail. */
+const missingCrests = new Set();
+
+/** @param {import('./scope.js').Scope} scope */
+function crestImage({ pyramid, site }) {
+  const src = `/v1/leagues/${encodeURIComponent(pyramid)}/crest/image?v=${site?.crest}`;
+  const onError = () => {
+    missingCrests.add(src);
+    redraw();
+  };
+  return site?.crest > 0 && !missingCrests.has(src) && el('img', { src, alt: '', onError });
+}
+
+/** @param {Properties} properties */
+const Logo = ({ scope }) =>
+  a(
+    {
+      class: 'logo',
+      href: scope.pyramid ? to('league', scope.pyramid) : '/',
+      'aria-label': texts.frame.toTheStart
+    },
+    crestImage(scope) || [
+      svg(
+        { viewBox: '0 0 32 32', width: 28, height: 28, 'aria-hidden': 'true' },
+        path({ d: 'M6 4v24M6 16h22', class: 'logo-line' }),
+        path({ d: 'M6 7a9 9 0 0 1 0 18', class: 'logo-ring' }),
+        circle({ cx: 23, cy: 9.5, r: 3.5, class: 'logo-ball' })
+      ),
+      span({ 'aria-hidden': 'true' }, 'Touchline')
+    ]
+  );
+
+function Live() {
+  const { frame } = texts;
+  const [kind, words, whole] =
+    connection.state === 'lost'
+      ? ['lost', frame.offline, frame.lost]
+      : isStreaming()
+        ? ['live', frame.live, frame.streaming]
+        : ['polling', frame.live, frame.polling];
+  return span(
+    { class: 'live ' + kind, title: whole },
+    span({ class: 'dot', 'aria-hidden': 'true' }),
+    span({ 'aria-hidden': 'true' }, words),
+    unseen(whole)
+  );
+}
+
+/** @param {Properties} properties */
+export function Header({ scope }) {
+  const { where } = scope;
+  const account = holder()?.account;
+  return header(
+    { class: 'top' },
+    div(
+      { class: 'top-row' },
+      el(Logo, { scope }),
+      where.season
+        ? el(Picker, { where, page: adminPages.includes(where.page) ? where.page : 'table' })
+        : div({ class: 'picker' }),
+      el(Navigation, { scope }),
+      div(
+        { class: 'tools' },
+        el(Live, {}),
+        a(
+          { class: 'icon-button', href: to('search'), 'aria-label': texts.frame.search },
+          icon('M10.5 4a6.5 6.5 0 1 0 .01 0', 'M15.5 15.5L20 20')
+        ),
+        a(
+          {
+            class: 'icon-button' + (account ? ' signed-in' : ''),
+            href: '#/account',
+            'aria-label': account ? texts.frame.account(account) : texts.frame.signIn
+          },
+          icon(...accountIcon)
+        )
+      )
+    )
+  );
+}
+
+/**
+ * The competition, the date and the address, at the top of a printed page.
+ * @param {Properties} properties
+ */
+export const PrintHeader = ({ scope }) =>
+  div(
+    { class: 'on-paper', 'aria-hidden': 'true' },
+    crestImage(scope),
+    div({}, strong({}, divisionName(scope.where)), scope.where.season),
+    div(
+      { class: 'when-printed' },
+      texts.frame.asOf(todayInWords()),
+      el('br'),
+      location.host + to('league', scope.where.league)
+    )
+  );
+
+/** A site without an administrator invites the person who started it to become one. */
+export function FirstSteps() {
+  if (holder() || !read('/v1/first-account').data?.open) return null;
+  return div(
+    { class: 'banner first-steps' },
+    span({}, strong({}, texts.frame.nobodyYet), texts.frame.hasCode),
+    a({ class: 'button', href: '#/first' }, texts.frame.iHaveIt)
+  );
+}

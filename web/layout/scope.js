@@ -1,0 +1,53 @@
+// Which league and competition the header and menus are about. Pages such as the account page have
+// none of their own, and keep the last one.
+import { holder } from '../components/account.js';
+import { read } from '../components/data.js';
+import { loadOffice } from '../lazy.js';
+import { pyramidFor } from '../league_data.js';
+import { writtenSite } from '../look.js';
+import { isSignedInPage } from '../pages.js';
+import { rememberLeague } from '../remembered.js';
+import { current } from '../route.js';
+import { firstCompetition, usualLeague } from '../start.js';
+
+/**
+ * @typedef {object} Scope
+ * @property {import('../route.js').Where} where
+ * @property {string} pyramid The league's key, or ''.
+ * @property {import('../route.js').Competition | undefined} competition
+ * @property {any} site The league's colours and settings, once they are known.
+ * @property {any} office The code for people who are signed in, once it is needed and loaded.
+ * @property {boolean} isAdmin Whether the signed-in person runs the league.
+ */
+
+/** @type {import('../route.js').Competition | undefined} */
+let lastCompetition;
+
+/** Entries that were unsent when the page was closed are sent as soon as it opens again. */
+const hadUnsent = (() => {
+  try {
+    return (localStorage.getItem('touchline.outbox') ?? '[]') !== '[]';
+  } catch {
+    return false;
+  }
+})();
+
+/** @returns {Scope} */
+export function currentScope() {
+  const where = current();
+  const office = holder() || hadUnsent || isSignedInPage(where) ? loadOffice() : null;
+  const who = office?.me();
+  const entries = read('/v1/leagues').data?.leagues ?? [];
+  if (where.season) lastCompetition = { league: where.league, season: where.season };
+  const last = lastCompetition ? pyramidFor(lastCompetition) : '';
+  const managed = entries.filter(x => office?.isOfficial(who, x.league));
+  const pyramid =
+    where.pyramid || last || usualLeague(managed.length ? managed : entries) || managed[0]?.pyramid || '';
+  const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);
+  if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid))
+    rememberLeague(pyramid);
+  const key = where.pyramid || competition?.league;
+  const site = key && (read(`/v1/leagues/${encodeURIComponent(key)}/site`).data ?? writtenSite(key));
+  const isAdmin = Boolean(office?.isOfficial(who, competition?.league ?? pyramid));
+  return { where, pyramid, competition, site, office, isAdmin };
+}

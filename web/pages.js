@@ -1,0 +1,113 @@
+// Which page belongs to an address. Pages that the first view does not need are loaded on demand.
+import { a, div, el } from './components/elements.js';
+import { read } from './components/data.js';
+import { texts } from './components/language.js';
+import { loadStyle } from './components/load_style.js';
+import { empty, heading } from './components/pieces.js';
+import { adminPart, later, loadingPage } from './lazy.js';
+import { isCup } from './league_data.js';
+import { go, leaguePath, replace, to } from './route.js';
+import { StartPage, afterSignIn } from './start.js';
+import { TablePage } from './table_page.js';
+
+/** Pages outside a competition, by `where.area`. They get `where` and `site`. */
+const areaPages = {
+  start: StartPage,
+  cluster: later(async () => {
+    const style = loadStyle('/page/operator/cluster.css');
+    const [pages] = await Promise.all([import('./operator/cluster_pages.js'), style]);
+    return pages.ClusterPage;
+  })
+};
+
+/** A competition's public pages, by the name in the address. */
+const competitionPages = {
+  table: TablePage,
+  fixtures: later(() => import('./fixtures_page.js').then(x => x.FixturesPage)),
+  match: later(() => import('./match_page.js').then(x => x.MatchPage)),
+  positions: later(() => import('./positions_page.js').then(x => x.PositionsPage)),
+  forecast: later(() => import('./forecast_page.js').then(x => x.ForecastPage)),
+  scorers: later(() => import('./scorers_page.js').then(x => x.ScorersPage)),
+  team: later(() => import('./team_page.js').then(x => x.TeamPage)),
+  player: later(() => import('./player_page.js').then(x => x.PlayerPage)),
+  seasons: later(() => import('./seasons_page.js').then(x => x.SeasonsPage))
+};
+
+/** The pages that are the same for a cup as for a division. */
+const sharedPages = ['match', 'scorers', 'team', 'player', 'seasons'];
+
+/** The administrators' pages, by the name in the address. admin/pages.js has their components. */
+export const adminPages = [
+  ...['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
+  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups']
+];
+
+/** The pages of clubs and referees, and the generated forms. */
+const officialsPages = ['club', 'referee', 'do'];
+
+const CupPage = later(async () => {
+  const pages = await import('./cup/pages.js');
+  await pages.cupStyle;
+  return pages.CupPage;
+});
+const AccountPage = later(() => import('./account_page.js').then(x => x.AccountPage));
+const AdminPage = adminPart('AdminPage');
+
+/**
+ * Whether a page is part of the code for people who are signed in.
+ * @param {import('./route.js').Where} where
+ */
+export const isSignedInPage = where =>
+  ['office', 'first', 'invitation', 'due'].includes(where.area) ||
+  (where.area === 'league' && [...adminPages, ...officialsPages].includes(where.page));
+
+function NotFound() {
+  const words = texts.frame;
+  const next = a({ class: 'button', href: '/' }, words.toStart);
+  return div({}, heading(words.nothing), empty(words.nowhere, words.nowhereHelp, next));
+}
+
+/**
+ * The page at a competition's address; undefined until it is known whether that is a cup.
+ * @param {import('./route.js').Where} where
+ */
+function competitionPage(where) {
+  const own = Object.hasOwn(competitionPages, where.page) ? competitionPages[where.page] : null;
+  if (sharedPages.includes(where.page)) return own;
+  const cup = isCup(where);
+  if (cup !== undefined) return cup ? CupPage : (own ?? NotFound);
+  // A division's table does not wait for the list of leagues. All of a cup's rows have a group.
+  const rows = read(leaguePath(where) + 'table').data?.rows;
+  return rows?.some(x => !x.group) ? (own ?? NotFound) : undefined;
+}
+
+/** @param {{where: import('./route.js').Where, office: any}} properties */
+function OfficePage({ where, office }) {
+  if (!office) return loadingPage();
+  const code = where.rest[0] ?? '';
+  if (where.area === 'first')
+    return el(office.FirstAccountPage, { code, entered: () => go('#/office/new') });
+  if (where.area === 'invitation') return el(office.InvitationPage, { code, entered: () => go('/') });
+  if (where.area === 'office' && where.page === 'next') {
+    queueMicrotask(() => replace(to('league', where.rest[0], where.rest[1], 'rollover')));
+    return loadingPage();
+  }
+  const isAdmin = where.area === 'office' || adminPages.includes(where.page);
+  return el(isAdmin ? AdminPage : office.OfficeRoom, {
+    where,
+    key: [where.league, where.season, where.page].join('/')
+  });
+}
+
+/** @param {{where: import('./route.js').Where, office: any, site: any}} properties */
+export function Page({ where, office, site }) {
+  if (isSignedInPage(where)) return el(OfficePage, { where, office });
+  if (where.area === 'account') return el(AccountPage, { entered: afterSignIn });
+  if (where.area === 'league' && where.season) {
+    const key = [where.league, where.season, where.page, where.page === 'team' && where.rest[0]];
+    return el(competitionPage(where) ?? loadingPage, { where, site, key: key.join('/') });
+  }
+  const isUnresolved = where.area === 'league' || (where.area === 'home' && !areaPages['home']);
+  const page = areaPages[isUnresolved ? 'start' : where.area] ?? NotFound;
+  return el(page, { where, site, office, key: where.pyramid });
+}
