@@ -6,7 +6,7 @@ function(pack_page source work)
   file(COPY ${source}/ DESTINATION ${work})
   set(esbuild ${ESBUILD} --bundle --minify --format=esm --charset=utf8 --log-level=error --outdir=packed
     --entry-names=[name]-[hash])
-  execute_process(COMMAND ${esbuild} embedded.js first.js style.css WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND ${esbuild} embedded.js first.js style.css print.css WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
 
   # esbuild makes a file of each set of modules that the same pages need. When every page that is loaded later needs all of the
   # first view, that is one file.
@@ -32,7 +32,7 @@ function(pack_page source work)
   foreach(html index.html embedded.html)
     file(READ ${work}/${html} text)
     string(REPLACE /page/app.js /page/packed/${first_view} text "${text}")
-    foreach(name embedded.js first.js style.css)
+    foreach(name embedded.js first.js style.css print.css)
       string(REPLACE . -*. pattern ${name})
       file(GLOB packed RELATIVE ${work} ${work}/packed/${pattern})
       string(REPLACE /page/${name} /page/${packed} text "${text}")

@@ -5,6 +5,7 @@ import { a, div, el, h2, p, render, ul } from './components/elements.js';
 import { begin, read, startReading } from './components/data.js';
 import { oncePerFrame } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
+import { withStyles } from './components/load_style.js';
 import { roundOfMatch } from './cup/cup_words.js';
 import { isCup, leagueEntry, readCup } from './league_data.js';
 import { leagueTable } from './league_table.js';
@@ -82,9 +83,7 @@ let cupViewsLoading;
 
 /** Loads the style sheet too, which a division does not need. */
 async function loadCupViews() {
-  const views = await import('./cup/embedded_views.js');
-  await views.cupStyle;
-  cupViews = views;
+  cupViews = await withStyles(() => import('./cup/embedded_views.js'));
   draw();
 }
 

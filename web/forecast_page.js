@@ -233,7 +233,7 @@ class Moved extends Component {
       ul(
         { class: 'legend', key: 'legend' },
         ...shown.map((x, i) =>
-          li({ key: x }, span({ class: 'swatch line-' + tones[i] }), ' ', x)
+          li({ key: x }, span({ class: 'swatch tone-' + tones[i] }), ' ', x)
         )
       )
     ];

@@ -4,7 +4,7 @@ import { Component, div, el } from './components/elements.js';
 import { holder } from './components/account.js';
 import { read, redraw } from './components/data.js';
 import { loadParts, texts } from './components/language.js';
-import { loadStyle } from './components/load_style.js';
+import { loadStyle, withStyles } from './components/load_style.js';
 import { loadPhrases } from './components/phrases.js';
 import { heading } from './components/pieces.js';
 
@@ -28,6 +28,13 @@ export const loadingPage = () =>
     div({ class: 'loading', role: 'status' }, texts.missing.loading(texts.frame.thePage))
   );
 
+/** @param {() => Promise<any>} load */
+const loadPage = load =>
+  withStyles(() => {
+    loadStyle('/page/pages.css');
+    return load();
+  });
+
 /**
  * A page in a file of its own. Until it is there, it says that it comes.
  * @param {() => Promise<any>} load Gives the component.
@@ -42,7 +49,7 @@ export function later(load, isPart = false) {
       if (page) return el(page, properties);
       if (!asked.yet) {
         asked.yet = true;
-        load().then(
+        loadPage(load).then(
           found => {
             page = found;
             const wasRead = document.activeElement?.id === 'heading';
@@ -94,7 +101,7 @@ export function loadOffice() {
       read('/v1/accounts/' + encodeURIComponent(holder().account));
     }
     const code = loadSignedInTexts().then(() => import('./office/office.js'));
-    Promise.all([code, loadStyle('/page/office/office.css')]).then(
+    loadPage(() => Promise.all([code, loadStyle('/page/office/office.css')])).then(
       ([found]) => {
         office = found;
         redraw();

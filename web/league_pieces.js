@@ -33,7 +33,10 @@ export const crest = (key, name, size = 26) => {
     { class: 'crest', viewBox: '0 0 24 24', width: size, height: size, 'aria-hidden': 'true' },
     path({ d: shield, fill: ground }),
     path({ d: mark, fill: stripe }),
-    text({ x: 12, y: 15.2, 'text-anchor': 'middle', class: 'crest-letters' }, initials(name))
+    text(
+      { x: 12, y: 15.2, 'text-anchor': 'middle', 'font-size': 7.5, class: 'crest-letters' },
+      initials(name)
+    )
   );
 };
 

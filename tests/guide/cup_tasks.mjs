@@ -118,7 +118,7 @@ describe('cups', () => {
     page = await newCup('Challenge Cup');
     await fill(page, { [guests]: 'Harbour Lights\nred lion' });
     await press(page, 'Further options', 'Add teams that enter later', 'Dates');
-    await page.locator('.setup-row .setup-buttons button').first().click();
+    await page.locator('.setup-row .button-row button').first().click();
     await fill(page, { 'Keep a club’s teams apart': true, 'Third-place match': true });
     await read(page, 'Plate for teams that go out first', 'Neutral grounds', 'Pairings');
     await check(page, 'options');

@@ -299,7 +299,7 @@ test('other accounts say when they cannot be read, and their link waits for the 
   await page.unroute('**/v1/accounts');
   assert.equal(linksWithoutList, 0);
   await link.waitFor();
-  assert.match(await card.locator('.people-list').innerText(), /Erika/u);
+  assert.match(await card.locator('.rows').innerText(), /Erika/u);
 });
 
 test('a club gets a second account, and agrees to a transfer that it is offered', async () => {

@@ -60,7 +60,7 @@ export class PersonForm extends Component {
 
 /** A new link, until it is closed. */
 export const linkPanel = (account, close) =>
-  div({ class: 'people-panel' }, el(InvitationLink, { account }), action(texts.close, close));
+  div({ class: 'panel' }, el(InvitationLink, { account }), action(texts.close, close));
 
 const stateTag = x =>
   x.suspended
@@ -95,7 +95,7 @@ export class AccountRow extends Component {
       this.run(sendAboutAccounts({ method, path: to, body, label: name }));
     const follows = club?.officials.includes(key);
     return div(
-      { class: 'form-buttons' },
+      { class: 'button-row' },
       action(
         account.active ? texts.resetPassword : texts.newLink,
         () => (!account.active || confirm(texts.confirmReset(name))) && this.run(newLink(key)),
@@ -135,7 +135,7 @@ export class AccountRow extends Component {
     return li(
       { class: 'person' },
       div(
-        { class: 'person-line' },
+        { class: 'row' },
         div(
           { class: 'grow' },
           strong({}, name),
@@ -150,14 +150,14 @@ export class AccountRow extends Component {
       ),
       open === 'manage' &&
         div(
-          { class: 'people-panel' },
+          { class: 'panel' },
           me()?.account !== key && this.buttons(),
           problem(refused),
           el(PersonForm, { ...form, person: account, save: x => updatePerson(key, x) })
         ),
       open === 'hand-over' &&
         div(
-          { class: 'people-panel' },
+          { class: 'panel' },
           p({}, texts.handOverHelp(name)),
           el(PersonForm, {
             ...form,

@@ -207,7 +207,7 @@ export class ChangeForm extends Component {
           }),
         kind === 'postpone' &&
           div(
-            { class: 'form-buttons' },
+            { class: 'button-row' },
             ...texts.menu.reasons.map(x =>
               action(x, () => this.setState({ reason: x }), 'choice', {
                 'aria-pressed': String(x === reason)

@@ -42,7 +42,7 @@ class ClubRow extends Component {
     return li(
       { class: 'club-officials' },
       div(
-        { class: 'person-line' },
+        { class: 'row' },
         div(
           { class: 'grow' },
           strong({}, view.name),
@@ -56,7 +56,7 @@ class ClubRow extends Component {
       ),
       isOpen &&
         div(
-          { class: 'people-panel' },
+          { class: 'panel' },
           el(PersonForm, {
             isNameOptional: !officials.length,
             submit: texts.createLink,
@@ -68,7 +68,7 @@ class ClubRow extends Component {
       link && linkPanel(link, () => this.setState({ link: null })),
       officials.length > 0 &&
         ul(
-          { class: 'people-list' },
+          { class: 'rows' },
           ...officials.map(account =>
             el(AccountRow, {
               key: account.account,
@@ -154,7 +154,7 @@ export class ClubOfficials extends Component {
       problem(refused),
       links.length > 0 && linkList(links),
       ul(
-        { class: 'people-list' },
+        { class: 'rows' },
         ...clubs.map(view => el(ClubRow, { key: view.key, where, pyramid, view, accounts }))
       )
     );

@@ -109,7 +109,7 @@ export class DrawForm extends Component {
       entries.length > 0 && drawList(entries, Boolean(roundOf(cup, stage).groups)),
       wanted && !preview.outcome && p({ class: 'quiet', role: 'status' }, words.drawing),
       preview.outcome?.ok === false && problem(preview.outcome.body.detail),
-      drawn ? this.confirmation() : div({ class: 'form-buttons' }, action(shared.cancel, close))
+      drawn ? this.confirmation() : div({ class: 'button-row' }, action(shared.cancel, close))
     );
   }
 }

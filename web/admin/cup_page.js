@@ -80,7 +80,7 @@ export class CupPage extends Component {
       );
     };
     const all = levelTeams(stage);
-    return all.length > 0 && ul({ class: 'setup-list cup-level' }, ...all.map(row));
+    return all.length > 0 && ul({ class: 'rows cup-level' }, ...all.map(row));
   }
 
   round(stage) {

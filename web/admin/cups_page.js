@@ -1,7 +1,8 @@
 // Cups: the season's list at …/cups, Create cup at …/cups/new, and a cup's own page at …/cups/manage.
-import { a, div, el, li, p, span, strong, ul } from '../components/elements.js';
+import { buttonRow, linkRow, rowList } from '../components/controls.js';
+import { div, el, p } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
-import { instead } from '../components/pieces.js';
+import { instead, linkButton } from '../components/pieces.js';
 import { stageName } from '../cup/cup_words.js';
 import { leagueEntry, readCup } from '../league_data.js';
 import { toLeague } from '../route.js';
@@ -11,14 +12,13 @@ import { CupPage } from './cup_page.js';
 import { line } from './league_matches.js';
 import { cupsOf, readLeagueSeason } from './league_season.js';
 import { readCalendar, teamsOf } from './league_teams.js';
-import { buttons, page } from './setup_pieces.js';
+import { page } from './setup_pieces.js';
 import { texts } from './texts/cups.js';
+
+loadStyle('/page/admin/cups.css');
 
 /** A league without fixtures has no calendar to propose. */
 const noCalendar = { start: '', end: '', days: [], midweek: [], closed: [] };
-
-/** @type {Promise<unknown> | undefined} */
-let cupsStyle;
 
 /** How far a cup has got. */
 function progressOf(cup) {
@@ -33,16 +33,13 @@ function cupList(where, season) {
   const row = ({ where: own, name, teams }) => {
     const cup = readCup(own).data;
     const detail = line(texts.teamCount(teams.length), cup && progressOf(cup));
-    return li(
-      { key: own.league },
-      a({ href: toCupAdmin(own) }, strong({}, name), span({ class: 'quiet' }, detail))
-    );
+    return linkRow({ title: name, detail, href: toCupAdmin(own) });
   };
   const cups = cupsOf(season);
   return div(
     { class: 'card stack' },
-    cups.length ? ul({ class: 'setup-list setup-links' }, ...cups.map(row)) : p({}, texts.none),
-    buttons(a({ class: 'button main', href: toLeague(where, 'cups', 'new') }, texts.create))
+    cups.length ? rowList(cups, row) : p({}, texts.none),
+    buttonRow(linkButton(texts.create, toLeague(where, 'cups', 'new'), 'main'))
   );
 }
 
@@ -57,7 +54,6 @@ function newCup(where, season) {
 }
 
 export function CupsPage({ where }) {
-  cupsStyle ??= loadStyle('/page/admin/cups.css');
   const source = readLeagueSeason(where);
   const season = source.data;
   const [part] = where.rest;

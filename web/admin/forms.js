@@ -1,108 +1,21 @@
 // The pieces that the admin pages' forms are made of.
-import {
-  button,
-  classes,
-  Component,
-  div,
-  el,
-  form,
-  input,
-  label,
-  option,
-  p,
-  select,
-  span,
-  textarea
-} from '../components/elements.js';
+import { action, buttonRow, problem } from '../components/controls.js';
+import { button, Component, el, form } from '../components/elements.js';
 import { Consequences } from '../office/consequences.js';
 import { mayDiscard, unsaved } from '../office/unsaved.js';
 import { texts } from './texts/shared.js';
 
-/**
- * @typedef {object} FieldProperties Any other property goes to the control, such as `required`.
- * @property {any} label
- * @property {string} name
- * @property {any} value
- * @property {(value: any) => void} change Gets the new value.
- * @property {any} [note] Shown below: a text, or an element such as `audienceNote` gives.
- */
-
-/** @typedef {FieldProperties & Record<string, any>} Field */
-
-const labelled = (name, words, control, note) =>
-  label(
-    { class: 'field', key: name },
-    span({}, words),
-    control,
-    typeof note === 'string' ? span({ class: 'quiet' }, note) : note
-  );
-
-/** @param {Field} field An input; `type` is "text" unless given. */
-export const textField = ({ label: words, change, note, ...rest }) =>
-  labelled(
-    rest.name,
-    words,
-    input({ type: 'text', ...rest, onInput: event => change(event.currentTarget.value) }),
-    note
-  );
-
-/** @param {Field} field A whole number that is not negative; `change` gets its digits as text. */
-export const numberField = field =>
-  textField({ inputmode: 'numeric', pattern: '[0-9]*', autocomplete: 'off', ...field });
-
-/** @param {Field} field Several lines of text. */
-export const areaField = ({ label: words, change, note, ...rest }) =>
-  labelled(
-    rest.name,
-    words,
-    textarea({ rows: 4, ...rest, onInput: event => change(event.currentTarget.value) }),
-    note
-  );
-
-/** @param {Field} field `options` is a list of [value, text]. */
-export const selectField = ({ label: words, change, note, options, ...rest }) =>
-  labelled(
-    rest.name,
-    words,
-    select(
-      { ...rest, onChange: event => change(event.currentTarget.value) },
-      ...options.map(([value, text]) => option({ key: value, value }, text))
-    ),
-    note
-  );
-
-/** @param {Field} field `value` is true or false. */
-export const checkField = ({ label: words, change, value, ...rest }) =>
-  label(
-    { class: 'check', key: rest.name },
-    input({
-      type: 'checkbox',
-      ...rest,
-      checked: Boolean(value),
-      onChange: event => change(event.currentTarget.checked)
-    }),
-    words
-  );
-
-/** Fields side by side, where there is room. */
-export const pair = (...fields) => div({ class: 'pair' }, ...fields);
-
-/**
- * A button that does not submit a form.
- * @param {any} words
- * @param {(event: any) => any} onClick
- * @param {string} [kind] "main", "small", or both.
- * @param {object} [more] Other properties, such as `disabled`.
- */
-export const action = (words, onClick, kind = '', more = {}) =>
-  button({ type: 'button', class: classes('button', kind), onClick, ...more }, words);
-
-/** Why something was refused; nothing for an empty text. */
-export const problem = text => (text ? p({ class: 'bad-words', role: 'alert' }, text) : null);
-
-/** What has just been saved, with buttons such as Undo; nothing for an empty text. */
-export const confirmation = (text, ...more) =>
-  text ? div({ class: 'confirmation', role: 'status' }, p({}, text), ...more) : null;
+export {
+  action,
+  areaField,
+  checkField,
+  confirmation,
+  numberField,
+  pair,
+  problem,
+  selectField,
+  textField
+} from '../components/controls.js';
 
 /**
  * Which form of a page is open once one has been saved. Another form may have been opened before
@@ -171,8 +84,7 @@ export class Form extends Component {
       !confirm && problem(refused),
       confirm
         ? el(Consequences, { sentence: refused, confirm, cancel: () => this.setState(unconfirmed) })
-        : div(
-            { class: 'form-buttons' },
+        : buttonRow(
             button(
               { type: 'submit', class: 'button main', disabled: isBusy },
               isBusy ? texts.saving : submit

@@ -115,7 +115,7 @@ export function groupEditor(properties) {
   return div(
     { class: `card stack ${kind}s` },
     h2({}, words[kind].title),
-    shared.length > 0 && ul({ class: 'setup-list' }, ...shared.map(line)),
+    shared.length > 0 && ul({ class: 'rows' }, ...shared.map(line)),
     !shared.length && !added.length && p({}, words[kind].none),
     kind === 'ground' && p({ class: 'quiet' }, texts.groundsHelp),
     proposed.length > 0 &&

@@ -245,10 +245,10 @@ export class JoinPage extends Component {
       { class: 'card stack' },
       h2({}, texts.joinedLeagues),
       ul(
-        { class: 'people-list' },
+        { class: 'rows' },
         ...joined.map(x =>
           li(
-            { key: x.pyramid, class: 'person-line' },
+            { key: x.pyramid, class: 'row' },
             strong({ class: 'grow' }, namesOf(x.divisions)),
             action(texts.separate, () => this.separate(league, x), 'small', {
               'aria-label': texts.separateLeague(namesOf(x.divisions))

@@ -30,7 +30,7 @@ import { texts as squads } from './texts/squads.js';
 
 const accountList = (where, accounts, remarkOn) =>
   ul(
-    { class: 'people-list' },
+    { class: 'rows' },
     ...accounts.map(account =>
       el(AccountRow, { key: account.account, where, account, remark: remarkOn?.(account) })
     )
@@ -55,7 +55,7 @@ class RoleCard extends Component {
       link && linkPanel(link, () => this.setState({ link: null })),
       isOpen
         ? div(
-            { class: 'people-panel' },
+            { class: 'panel' },
             el(PersonForm, {
               submit: texts.createLink,
               save: person => createAccount(pyramid, person, { role }, accounts),

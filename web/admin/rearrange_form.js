@@ -83,7 +83,7 @@ export class RearrangeForm extends Component {
             cancel: () => close(false),
             submit: words.save
           })
-        : div({ class: 'form-buttons' }, action(shared.cancel, () => close(false)))
+        : div({ class: 'button-row' }, action(shared.cancel, () => close(false)))
     );
   }
 }

@@ -141,7 +141,7 @@ export class RolloverTeams extends Component {
       { class: 'card', key: league, 'aria-label': name },
       h2({}, texts.division(name, teams.length)),
       ul(
-        { class: 'setup-list' },
+        { class: 'rows' },
         ...[...teams].sort(newcomersFirst).map(x => this.team(x, league))
       ),
       this.state.form === id
@@ -165,7 +165,7 @@ export class RolloverTeams extends Component {
         section(
           { class: 'card', 'aria-label': texts.leaving },
           h2({}, texts.leaving),
-          ul({ class: 'setup-list' }, ...plan.leaving.map(x => this.team(x, '')))
+          ul({ class: 'rows' }, ...plan.leaving.map(x => this.team(x, '')))
         )
     );
   }

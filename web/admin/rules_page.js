@@ -24,6 +24,8 @@ import { texts } from './texts/rules.js';
 import { texts as sharedTexts } from './texts/shared.js';
 import { Warnings } from './warnings.js';
 
+loadStyle('/page/admin/rules.css');
+
 /**
  * What saving does to one division.
  * @typedef {object} RuleChange
@@ -238,12 +240,8 @@ class RulesForm extends Component {
   }
 }
 
-/** @type {Promise<unknown> | undefined} */
-let rulesStyle;
-
 /** @param {{where: import('./league_season.js').Where}} properties */
 export function RulesPage({ where }) {
-  rulesStyle ??= loadStyle('/page/admin/rules.css');
   const season = readLeagueSeason(where);
   const table = read(leaguePath(where) + 'table');
   const head = divisionHeading(where, texts.title);

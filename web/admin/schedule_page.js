@@ -239,7 +239,7 @@ export class SchedulePage extends Component {
       strong({ role: 'status' }, words.selected(chosen.length)),
       action(words.clear, () => this.setState({ selected: new Set() }), 'small'),
       div(
-        { class: 'form-buttons' },
+        { class: 'button-row' },
         ...Object.entries(texts.change.verbs)
           .filter(([kind]) => kind !== 'void' || chosen.every(x => allowsVoid(x.division.entry.list, x.match)))
           .map(([kind, verb]) => action(verb, () => this.open(kind))),

@@ -1,5 +1,6 @@
 // Settings: the way to everything that is set once or twice a season. Rare actions come last.
-import { a, el, li, p, span, strong, ul } from '../components/elements.js';
+import { linkRow, rowList } from '../components/controls.js';
+import { a, el, p } from '../components/elements.js';
 import { card, instead, notice } from '../components/pieces.js';
 import { to, toLeague } from '../route.js';
 import { DetailsForm, DivisionsForm } from './league_forms.js';
@@ -37,11 +38,10 @@ function links(where, ...names) {
     if (name === 'import') return { href: toLeague(where, 'settings'), onClick: showImport };
     return { href: name in subPages ? toLeague(where, 'settings', name) : toLeague(where, name) };
   };
-  const link = name => {
-    const [title, help] = texts.links[name];
-    return li({ key: name }, a(target(name), strong({}, title), span({ class: 'quiet' }, help)));
-  };
-  return ul({ class: 'setup-list setup-links' }, ...names.map(link));
+  return rowList(names, name => {
+    const [title, detail] = texts.links[name];
+    return linkRow({ title, detail, ...target(name) });
+  });
 }
 
 export function SettingsPage({ where }) {

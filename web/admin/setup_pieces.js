@@ -32,7 +32,7 @@ const mostClashesShown = 2;
 
 export const page = (title, ...children) => div({ class: 'setup' }, heading(title), ...children);
 
-export const buttons = (...children) => div({ class: 'setup-buttons' }, ...children);
+export const buttons = (...children) => div({ class: 'button-row' }, ...children);
 
 /** The notes that say who sees a name, and who sees free text. */
 export const publishedName = () => note(officeTexts.audience.PUBLIC_VALUE);
@@ -69,7 +69,7 @@ export const numberOptions = (first, last) =>
 /** A line of a list: a name, a quieter line below it, and whatever stands beside them. */
 export const item = (name, detail, ...beside) =>
   div(
-    { class: 'setup-item' },
+    { class: 'row' },
     span({ class: 'grow' }, strong({}, name), detail && span({ class: 'quiet' }, detail)),
     ...beside
   );
@@ -142,7 +142,7 @@ export class InlineEditor extends Component {
   }
 
   render({ children }) {
-    return div({ class: 'setup-editor', tabindex: '-1', ref: this.focus }, children);
+    return div({ class: 'panel', tabindex: '-1', ref: this.focus }, children);
   }
 }
 

@@ -186,7 +186,7 @@ export class Sponsors extends Component {
       li(
         { key: deal.sponsor },
         div(
-          { class: 'person-line' },
+          { class: 'row' },
           div(
             { class: 'grow' },
             strong({}, deal.name),
@@ -206,7 +206,7 @@ export class Sponsors extends Component {
           ),
         open === deal.sponsor &&
           div(
-            { class: 'people-panel' },
+            { class: 'panel' },
             el(SponsorForm, { ...form, deal }),
             generatedForm('sponsor.update', deal, texts.bonuses),
             !deal.paid_seasons && action(texts.removeSponsor, () => this.remove(deal)),
@@ -218,10 +218,10 @@ export class Sponsors extends Component {
       h2({}, texts.sponsors),
       confirmation(saved),
       deals.length > 0
-        ? ul({ class: 'people-list' }, ...deals.map(row))
+        ? ul({ class: 'rows' }, ...deals.map(row))
         : p({ class: 'quiet' }, texts.noSponsors),
       open === ''
-        ? div({ class: 'people-panel' }, el(SponsorForm, form))
+        ? div({ class: 'panel' }, el(SponsorForm, form))
         : action(texts.addSponsor, show(''))
     );
   }

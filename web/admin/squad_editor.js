@@ -44,7 +44,7 @@ const detailsOf = (position, born) =>
 
 const playerLine = (number, name, details, ...more) =>
   div(
-    { class: 'person-line' },
+    { class: 'row' },
     span({ class: 'shirt' }, number || ''),
     div({ class: 'grow' }, strong({}, name), details),
     ...more
@@ -191,7 +191,7 @@ class PasteForm extends Component {
           { class: 'squad-preview' },
           h3({}, texts.preview),
           ul(
-            { class: 'people-list' },
+            { class: 'rows' },
             ...players.map(x =>
               li(
                 {},
@@ -269,7 +269,7 @@ export class SquadEditor extends Component {
         ),
         open === x.player &&
           div(
-            { class: 'people-panel' },
+            { class: 'panel' },
             el(PlayerForm, { ...shared, player: x }),
             action(texts.release, () => this.release(path, x, source.data.name)),
             problem(refused)
@@ -280,14 +280,14 @@ export class SquadEditor extends Component {
       h2({}, source.data.name, ' ', span({ class: 'quiet' }, texts.players(squad.length))),
       confirmation(saved),
       isAdding
-        ? div({ class: 'people-panel' }, el(open === 'paste' ? PasteForm : PlayerForm, shared))
+        ? div({ class: 'panel' }, el(open === 'paste' ? PasteForm : PlayerForm, shared))
         : div(
-            { class: 'form-buttons' },
+            { class: 'button-row' },
             action(texts.paste, show('paste'), squad.length ? '' : 'main'),
             action(texts.register, show('register'))
           ),
       squad.length > 0
-        ? ul({ class: 'people-list' }, ...squad.map(row))
+        ? ul({ class: 'rows' }, ...squad.map(row))
         : !isAdding && p({ class: 'quiet' }, texts.noPlayers)
     );
   }

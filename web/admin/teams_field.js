@@ -101,7 +101,7 @@ export function teamsField({ label, help, example, pasted, reading, change }) {
       div(
         { class: 'stack reading', role: 'group', 'aria-label': texts.readAs },
         ...reading.lines.filter(x => x.doubt).map(x => doubtAbout(x, correct)),
-        ul({ class: 'setup-list' }, ...reading.divisions.map(divisionAsRead)),
+        ul({ class: 'rows' }, ...reading.divisions.map(divisionAsRead)),
         ...reading.notes.map(x => p({ class: 'quiet' }, x)),
         hasStarted && problem(reading.problems.join(' ')),
         el(Corrections, { lines: reading.lines, correct })

@@ -122,7 +122,7 @@ class Tab extends Component {
         { class: 'card', key: league, 'aria-label': division.name },
         h2({}, division.name),
         own.length
-          ? ul({ class: 'setup-list' }, ...own.map(x => this.team(x, later)))
+          ? ul({ class: 'rows' }, ...own.map(x => this.team(x, later)))
           : p({ class: 'quiet setup-lead' }, texts.noTeams),
         !later &&
           buttons(
@@ -162,7 +162,7 @@ class Tab extends Component {
       p({ class: 'quiet' }, texts.clubsHelp),
       buttons(this.opener('new', texts.addClub)),
       this.form('new', ClubForm, { club: noClub }),
-      ul({ class: 'setup-list' }, ...[...season.clubs].sort(byName).map(row)),
+      ul({ class: 'rows' }, ...[...season.clubs].sort(byName).map(row)),
       alone.length > 0 && p({ class: 'quiet' }, texts.withoutClub(alone))
     );
   }
@@ -188,7 +188,7 @@ class Tab extends Component {
       p({ class: 'quiet' }, texts.groundsHelp),
       buttons(this.opener('new', texts.addGround)),
       this.form('new', GroundForm, { ground: noGround }),
-      ul({ class: 'setup-list' }, ...[...season.grounds].sort(byName).map(row))
+      ul({ class: 'rows' }, ...[...season.grounds].sort(byName).map(row))
     );
   }
 

@@ -149,7 +149,7 @@ export class Ties extends Component {
       this.state.opened === key
         ? el(form, { ...properties, where: this.props.where, done, cancel })
         : div(
-            { class: 'form-buttons' },
+            { class: 'button-row' },
             action(verb, () => this.setState({ opened: key, saved: '' }), 'main'),
             other
           )

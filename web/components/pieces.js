@@ -5,6 +5,7 @@ import {
   el,
   h1,
   h2,
+  nav,
   p,
   path,
   section,
@@ -16,6 +17,7 @@ import {
   a
 } from './elements.js';
 import { holder } from './account.js';
+import { navLink } from './address.js';
 import { texts } from './language.js';
 
 /** A drawing of 24 by 24, of lines. */
@@ -32,6 +34,32 @@ export const heading = (words, ...beside) =>
 export const card = (name, ...children) =>
   section({ class: 'card', 'aria-label': name }, h2({}, name), ...children);
 
+/**
+ * A short label for a state.
+ * @param {any} words
+ * @param {string} [kind] "good", "bad" or "under-way".
+ */
+export const badge = (words, kind) => span({ class: classes('tag', kind) }, words);
+
+/**
+ * A link that looks like a button.
+ * @param {any} words
+ * @param {string} href
+ * @param {string} [kind] "main", "small", or both.
+ */
+export const linkButton = (words, href, kind) => a({ class: classes('button', kind), href }, words);
+
+/**
+ * Links to the parts of a page.
+ * @param {string} name For screen readers.
+ * @param {{words: any, href: string, isCurrent: boolean}[]} links
+ */
+export const tabs = (name, links) =>
+  nav(
+    { class: 'tabs', 'aria-label': name },
+    ...links.map(({ words, href, isCurrent }) => navLink({ href }, isCurrent, words))
+  );
+
 // -- loading, failing, empty ----------------------------------------------------------------------
 
 export const notice = (kind, title, sentence, ...more) =>
@@ -42,6 +70,7 @@ export const notice = (kind, title, sentence, ...more) =>
     ...more
   );
 
+/** An empty state. `more` is the next step, for whoever can take it: usually a `linkButton`. */
 export const empty = (title, sentence, ...more) => notice('empty', title, sentence, ...more);
 
 const bars = count =>

@@ -1,4 +1,5 @@
 // Forms for passwords and one-time codes.
+import { problem } from './controls.js';
 import { button, Component, form, input, label, p, span } from './elements.js';
 import { keep, postSecret, signIn } from './account.js';
 import { clear } from './data.js';
@@ -59,7 +60,7 @@ export class SecretForm extends Component {
     return form(
       { class: 'stack', onSubmit: event => this.submit(event) },
       children,
-      wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
+      problem(wrong),
       isDone && p({ role: 'status' }, words.done),
       button(
         { class: 'button main', type: 'submit', disabled: busy },

@@ -4,7 +4,7 @@ import { Bracket } from './bracket.js';
 import { AllGroups } from './groups.js';
 import { Schedule } from './schedule.js';
 
-export { cupStyle } from './style.js';
+import './style.js';
 
 /** @param {{cup: any, view: string, team: string | null}} properties `view` ends the address. */
 export const CupView = ({ cup, view, team }) =>

@@ -18,7 +18,7 @@ export const Consequences = ({ sentence, confirm, cancel, isRevealed = true }) =
     strong({}, texts.consequences.title),
     p({}, sentence),
     div(
-      { class: 'form-buttons' },
+      { class: 'button-row' },
       button(
         { type: 'button', class: 'button main', onClick: confirm },
         texts.consequences.confirm

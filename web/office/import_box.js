@@ -186,7 +186,7 @@ export class ImportBox extends Component {
       { class: 'league-exists' },
       p({ class: 'bad-words', role: 'alert' }, texts.importing.leagueExists(key)),
       div(
-        { class: 'task-choices' },
+        { class: 'button-row' },
         seasonsIn(plan).every(x => x.league === key) && choice(texts.importing.separate, separate),
         choice(texts.importing.update, update)
       )
@@ -399,7 +399,7 @@ export class ImportBox extends Component {
         : wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
       asked?.parameter === 'dates' &&
         div(
-          { class: 'task-choices' },
+          { class: 'button-row' },
           ...Object.entries(texts.importing.dates).map(([key, text]) =>
             button(
               { type: 'button', class: 'choice', key, onClick: () => this.answer('dates', key) },

@@ -30,7 +30,7 @@ export class LinkButtons extends Component {
   render({ name, link, small }, { copied }) {
     const kind = small ? 'button small' : 'button';
     return div(
-      { class: 'toolbar link-buttons' },
+      { class: 'button-row' },
       button(
         {
           type: 'button',
@@ -62,7 +62,7 @@ export function InvitationLink({ account }) {
   const link = linkOf(account.invitation_code);
   const name = account.name || account.account;
   return div(
-    { class: 'invitation' },
+    { class: 'panel invitation' },
     label(
       { class: 'field' },
       span({}, texts.invitation.linkFor(name)),
