@@ -96,6 +96,8 @@ void dispatcher::handle_message(const shared_exchange& x) {
   auto& where = x->where;
   if (x->request.path == "*" && x->request.method == "OPTIONS")
     return x->respond(about_methods(x->request, {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"}));
+  if (where.methods.empty() && hooks_.serve_unknown_path(x))
+    return;
   if (where.methods.empty())
     return x->refuse(
       wrong(NOT_FOUND, "This path does not exist. See /openapi.json for the list of routes."));

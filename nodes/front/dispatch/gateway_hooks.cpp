@@ -24,6 +24,10 @@ std::optional<problem> gateway_hooks::check_command(const exchange&) const {
 }
 
 // NOLINTBEGIN(performance-unnecessary-value-param): overrides keep the callback for later.
+bool gateway_hooks::serve_unknown_path(const shared_exchange&) {
+  return false;
+}
+
 void gateway_hooks::admit_visitor(const shared_exchange&, std::function<void(bool)> done) {
   done(false);
 }

@@ -29,6 +29,9 @@ public:
   /// Adds routes to the built-in ones, or replaces some. `messages` outlives their handlers' work.
   virtual void add_routes(route_list& routes, message_handler& messages);
 
+  /// May respond to a request whose path has no route. If it returns false, the request is refused.
+  virtual bool serve_unknown_path(const shared_exchange& x);
+
   // -- callers ------------------------------------------------------------------------------------
 
   /// Calls `done` with whether a visitor may make this read although the gateway has no public
