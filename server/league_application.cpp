@@ -8,6 +8,7 @@
 #include "actors/mail_manager/mail_manager.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/pyramid/pyramid.hpp"
+#include "actors/referee_manager/referee_manager.hpp"
 #include "actors/season_calendar/season_calendar.hpp"
 #include "actors/site/site.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
@@ -48,6 +49,7 @@ application league_application() {
   app.entity<actors::club_manager>();
   app.entity<actors::ground_manager>();
   app.entity<actors::season_calendar>();
+  app.entity<actors::referee_manager>();
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());

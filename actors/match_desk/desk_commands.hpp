@@ -1,5 +1,6 @@
 // Commands that come before a desk knows its season. The first one makes it ask the fixture
-// manager, whose answer comes a moment later.
+// manager, whose answer comes a moment later. Commands that need a team's age check wait for it in
+// the same way.
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
@@ -28,7 +29,8 @@ decided<MatchDeskEvent> wait_for_season(const MatchDeskState& now, const Message
                          waiting_command(number_of<Message>, message, head));
 }
 
-/// Decides the commands that have waited, one after the other, and answers them.
+/// Decides the commands that have waited, one after the other, and answers those that need not wait
+/// again.
 void answer_waiting(const MatchDeskState& before, MatchDeskState now,
                     decision<MatchDeskEvent>& result);
 

@@ -63,6 +63,8 @@ SharedRecord record_for(const MatchDeskState& desk, const std::string& receiver)
   record.set_league(desk.league());
   record.set_cup(own_cup(desk) != nullptr);
   *record.mutable_rules() = rules_of(desk);
+  // Age limits and dispensations belong to one competition.
+  record.mutable_rules()->clear_age_limits();
   record.set_configured(desk.has_rules());
   for (const auto& match : desk.matches()) {
     if (!is_wanted(match.fixture().home()) && !is_wanted(match.fixture().away()))
@@ -79,8 +81,11 @@ SharedRecord record_for(const MatchDeskState& desk, const std::string& receiver)
       *decided.add_suspensions() = x;
   auto& registered = *record.mutable_registered();
   for (const auto& x : desk.registrations())
-    if (!record.cup() && is_wanted(x.team()))
-      *registered.add_registrations() = x;
+    if (!record.cup() && is_wanted(x.team())) {
+      auto& shared = *registered.add_registrations() = x;
+      shared.clear_dispensation();
+      shared.clear_age();
+    }
   return record;
 }
 

@@ -1,5 +1,7 @@
 #include "actors/match_desk/eligibility.hpp"
 
+#include "actors/age_limits.hpp"
+#include "actors/match_desk/age_checks.hpp"
 #include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 
@@ -66,13 +68,17 @@ LineUp eligibility::line_up(const DeskMatch& match, bool away) const {
     return result;
   const auto needs_registration = rules_of(desk_).registration();
   const auto registrations = registrations_for(desk_, result.team());
+  const team_ages ages{desk_, result.team()};
   for (auto& x : *result.mutable_players()) {
-    const auto is_registered = [&x](const Registration& other) {
-      return other.state() == REGISTERED && other.player() == x.player();
-    };
+    const auto own = std::ranges::find(registrations, x.player(), &Registration::player);
+    const auto is_registered = own != registrations.end() && own->state() == REGISTERED;
     auto reason = ban_on(fixture, result.team(), x);
-    if (reason.empty() && needs_registration && std::ranges::none_of(registrations, is_registered))
+    if (reason.empty() && needs_registration && !is_registered)
       reason = phrase("sheet.not-registered", "not registered");
+    if (reason.empty() && !(is_registered && ages.shown(*own).dispensation())) {
+      x.set_age(ages.finding(x.player()));
+      reason = age_finding_phrase(x.age());
+    }
     x.set_barred(reason);
     x.set_phrase(reason.json());
   }

@@ -1,4 +1,5 @@
-// Who may play in a match: nobody who is suspended, cup-tied or unregistered.
+// Who may play in a match: nobody who is suspended, cup-tied, unregistered or outside the age
+// limits.
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"

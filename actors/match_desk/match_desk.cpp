@@ -1,6 +1,8 @@
 #include "actors/match_desk/match_desk.hpp"
 
+#include "actors/age_limits.hpp"
 #include "actors/calendar.hpp"
+#include "actors/match_desk/age_checks.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_line_ups.hpp"
 #include "actors/match_desk/desk_links.hpp"
@@ -8,6 +10,7 @@
 #include "actors/match_desk/eligibility.hpp"
 #include "actors/match_desk/fair_play.hpp"
 #include "actors/match_desk/next_season.hpp"
+#include "actors/match_desk/registrations.hpp"
 #include "actors/match_values.hpp"
 #include "actors/revisions.hpp"
 #include "actors/season_phrases.hpp"
@@ -184,7 +187,16 @@ std::optional<phrase> check_rules(const DeskRules& rules) {
       && rules.yellow_card_fine().currency() != rules.red_card_fine().currency())
     return phrase("sheet.fine-currencies",
                   "The fines for yellow and red cards must be in the same currency.");
-  return std::nullopt;
+  return check_age_limits(rules.age_limits());
+}
+
+/// The date of the season's first match, or `otherwise` if no match has a date.
+std::string first_match_date(const state& now, const std::string& otherwise) {
+  std::string first;
+  for (const auto& match : now.matches())
+    if (const auto& date = match.fixture().date(); !date.empty() && (first.empty() || date < first))
+      first = date;
+  return first.empty() ? otherwise : first;
 }
 
 /// What leagues keep besides results, if they want to. Players are the business of their club, and
@@ -202,6 +214,13 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
       continue;
     if (!match.appointment().account().empty())
       *reply.add_appointments() = match.appointment();
+    if (team.empty())
+      for (const auto& account : match.declined_by()) {
+        auto& declined = *reply.add_declined();
+        declined.set_number(match.fixture().number());
+        declined.set_account(account);
+        declined.set_state(REFUSED);
+      }
     if (match.has_sheet()) {
       *reply.add_sheets() = match.sheet();
       if (!team.empty()) {
@@ -219,12 +238,23 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
         *reply.add_line_ups() = std::move(line_up);
     }
   }
-  for (auto& x : now.registrations())
-    if (team.empty() && x.state() == WANTED)
-      *reply.add_registrations() = x;
+  for (auto& x : team.empty() ? undecided_registrations(now) : shown_registrations(now, team))
+    *reply.add_registrations() = std::move(x);
   if (!team.empty())
-    for (auto& x : registrations_for(now, team))
-      *reply.add_registrations() = std::move(x);
+    *reply.mutable_ages() = team_ages{now, team}.players();
+}
+
+void take_appointment(const Appointment& x, DeskMatch& match) {
+  *match.mutable_appointment() = x;
+  auto& declined = *match.mutable_declined_by();
+  if (x.state() == ACCEPTED)
+    declined.erase(std::remove(declined.begin(), declined.end(), x.account()), declined.end());
+}
+
+void take_declined(const std::string& account, DeskMatch& match) {
+  match.add_declined_by(account);
+  if (auto& all = *match.mutable_declined_by(); all.size() > max_declined_referees)
+    all.erase(all.begin());
 }
 
 /// Takes the place of what was decided about the same player and the same match before.
@@ -309,10 +339,14 @@ decided<event> match_desk::decide(const state& now, const DeskUpdate& message, c
   if (is_inherited && now.has_rules())
     return result;
   auto rules = changed_rules(rules_of(now), message.rules());
+  if (rules.has_age_limits() && rules.age_limits().cut_off().empty())
+    rules.mutable_age_limits()->set_cut_off(
+      default_cut_off(message.season(), first_match_date(now, day_of(head.time_ms))));
   if (auto wrong = check_rules(rules))
     return refuse(INVALID_ARGUMENT, *wrong);
   result.answer_with(rules);
-  rules = rules_to_store(now, std::move(rules));
+  // A new cup may not know yet that it is one, and must go on following its divisions.
+  rules = is_inherited ? message.rules() : rules_to_store(now, std::move(rules));
   if (now.has_rules() && rules.SerializeAsString() == now.rules().SerializeAsString())
     return result;
   if (is_inherited)
@@ -378,7 +412,7 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
 
 void match_desk::add_consequences(const state& before, decision<event>& made) {
   const auto matters = [&before](const event& x) {
-    return may_change_fair_play(before, x) || x.has_linked()
+    return may_change_fair_play(before, x) || may_change_age_watches(before, x) || x.has_linked()
            || (before.has_link() && may_change_shared_record(x));
   };
   if (std::ranges::none_of(made.events, matters))
@@ -388,6 +422,7 @@ void match_desk::add_consequences(const state& before, decision<event>& made) {
     apply(after, fact);
   update_fair_play(before, after, made);
   share_changes(before, after, made);
+  update_age_watches(before, after, made);
 }
 
 void match_desk::apply(state& now, const event& fact) {
@@ -437,7 +472,15 @@ void match_desk::apply(state& now, const event& fact) {
       break;
     }
     case event::kAppointed:
-      *match(fact.appointed().number()).mutable_appointment() = fact.appointed();
+      take_appointment(fact.appointed(), match(fact.appointed().number()));
+      break;
+    case event::kDeclined:
+      take_declined(fact.declined().account(), match(fact.declined().number()));
+      break;
+    case event::kAgesChecked:
+      store_ages(fact.ages_checked(), now);
+      if (now.known())
+        now.clear_waiting();
       break;
     case event::kSuspended:
       take_suspension(fact.suspended(), now);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
+#include "messages/ages.hpp"
 #include "messages/cup_links.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/match_sheets.hpp"
@@ -26,6 +27,8 @@ inline constexpr int max_lined_players = 40;
 inline constexpr int max_match_cards = 80;
 inline constexpr int max_suspensions = 1'024;
 inline constexpr int max_registrations = 4'096;
+/// Referees who are remembered as having declined one match. Beyond that, the first is forgotten.
+inline constexpr int max_declined_referees = 32;
 /// So many yellow cards are a match missed, and so many matches a red one, unless the league says
 /// something else.
 inline constexpr uint32_t usual_yellow_cards = 5;
@@ -44,7 +47,7 @@ struct match_desk {
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
                    RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed,
-                   DeskLink, DeskShare>;
+                   DeskLink, DeskShare, AgeChecked>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -86,7 +89,11 @@ struct match_desk {
   static decided<event> decide(const state&, const PlayerSuspend&, const header&);
 
   static decided<event> decide(const state&, const PlayerRegister&, const header&);
+  /// Refuses to approve a named player who fails the age check, unless it is a dispensation.
   static decided<event> decide(const state&, const PlayerApprove&, const header&);
+
+  /// Stores a team's verdicts on its players' ages, then answers the commands that waited for them.
+  static decided<event> decide(const state&, const AgeChecked&, const header&);
 
   /// Learns what has changed in the season, then answers the commands that waited for it. The next
   /// season gets the rules of this one.
@@ -99,7 +106,8 @@ struct match_desk {
   /// One report has become enough.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);
 
-  /// Sends changes on: disciplinary points to the table, and records to the linked desks.
+  /// Sends changes on: disciplinary points to the table, records to the linked desks, and age
+  /// limits to the teams.
   static void add_consequences(const state& before, decision<event>& made);
 
   static void apply(state&, const event&);

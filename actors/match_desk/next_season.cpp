@@ -1,5 +1,6 @@
 #include "actors/match_desk/next_season.hpp"
 
+#include "actors/age_limits.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/suspensions.hpp"
 #include "messages/match_desk.hpp"
@@ -44,6 +45,12 @@ private:
   std::map<std::pair<std::string, std::string>, PlayerSuspend> by_player_;
 };
 
+void carry_age_limits(const MatchDeskState& desk, DeskUpdate& next) {
+  if (desk.rules().has_age_limits())
+    *next.mutable_rules()->mutable_age_limits()
+      = advanced_limits(desk.rules().age_limits(), desk.season(), next.season());
+}
+
 } // namespace
 
 void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
@@ -54,6 +61,7 @@ void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
   lasting.set_league(news.has_succession() ? news.succession().next_league() : news.league());
   lasting.set_season(news.next_season());
   *lasting.mutable_rules() = desk.rules();
+  carry_age_limits(desk, lasting);
   if (desk.has_rules() && !lasting.league().empty())
     result.send(std::move(lasting));
   const auto counts_yellows_apart = rules_of(desk).suspension_scope() == RED_CARDS_IN_ALL;
@@ -80,6 +88,12 @@ void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
 
 void carry_over_cup(const MatchDeskState& desk, const std::string& next_season,
                     decision<MatchDeskEvent>& result) {
+  DeskUpdate lasting;
+  lasting.set_league(desk.link().league());
+  lasting.set_season(next_season);
+  carry_age_limits(desk, lasting);
+  if (lasting.has_rules() && !lasting.league().empty())
+    result.send(std::move(lasting));
   carried_suspensions carried{next_season};
   const discipline record{desk};
   for (const auto& ban : record.bans())

@@ -7,6 +7,8 @@
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 
+#include <algorithm>
+
 namespace touchline::actors {
 
 namespace {
@@ -55,14 +57,23 @@ decided<event> match_desk::decide(const state& now, const RefereeAppoint& messag
   return appointed(std::move(made));
 }
 
-decided<event> match_desk::decide(const state& now, const RefereeAnswer& message, const header&) {
+decided<event> match_desk::decide(const state& now, const RefereeAnswer& message,
+                                  const header& head) {
   auto found = find_match(now, message.number());
   if (!found || message.account().empty() || (*found)->appointment().account() != message.account())
     return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
   auto answered = (*found)->appointment();
   answered.set_state(message.accepts() ? ACCEPTED : REFUSED);
   answered.set_reason(message.reason());
-  return appointed(std::move(answered));
+  auto result = appointed(std::move(answered));
+  if (!message.accepts() && head.allows(3)
+      && std::ranges::count((*found)->declined_by(), message.account()) == 0) {
+    event declined;
+    declined.mutable_declined()->set_number(message.number());
+    declined.mutable_declined()->set_account(message.account());
+    result->record(std::move(declined));
+  }
+  return result;
 }
 
 decided<event> match_desk::decide(const state& now, const RefereeGet& message, const header&) {

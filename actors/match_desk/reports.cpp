@@ -1,6 +1,7 @@
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/season_phrases.hpp"
 
+#include "actors/age_limits.hpp"
 #include "actors/calendar.hpp"
 #include "actors/cups/cup_model.hpp"
 #include "actors/cups/tie_refusal.hpp"
@@ -212,7 +213,11 @@ DeskRules changed_rules(DeskRules rules, const DeskRules& changes) {
     rules.clear_yellow_card_fine();
   if (changes.has_red_card_fine())
     rules.clear_red_card_fine();
+  if (changes.has_age_limits())
+    rules.clear_age_limits();
   rules.MergeFrom(changes);
+  if (!limits_age(rules.age_limits()))
+    rules.clear_age_limits();
   return rules;
 }
 
@@ -327,6 +332,8 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
     match.clear_away();
   if (match.has_referee() && !holds(match.referee()))
     match.clear_referee();
+  if (now.date() != before.date() || now.time() != before.time())
+    match.clear_declined_by();
   // Who can come on one day may not be free on another.
   if (match.appointment().state() == ACCEPTED
       && (now.date() != before.date() || now.time() != before.time()

@@ -92,6 +92,8 @@ void answer_waiting(const state& before, state now, decision<event>& result) {
       match_desk::apply(now, fact);
       result.record(std::move(fact));
     }
+    if (made->deferred)
+      continue;
     const auto first = result.messages.size();
     std::ranges::move(made->messages, std::back_inserter(result.messages));
     result.continue_flow(x.flow(), first);

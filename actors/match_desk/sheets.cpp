@@ -1,6 +1,7 @@
-// What leagues keep of a match besides its result, if they want to: who played, cards with what
-// follows from them, and the players that are registered.
+// What leagues keep of a match besides its result, if they want to: who played, and cards with
+// what follows from them.
 #include "actors/calendar.hpp"
+#include "actors/match_desk/age_checks.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_line_ups.hpp"
 #include "actors/match_desk/desk_links.hpp"
@@ -133,35 +134,6 @@ bool is_referee(const DeskMatch& match, const std::string& account) {
   return match.appointment().account() == account && match.appointment().state() != REFUSED;
 }
 
-Registrations registrations_of(const state& now, const std::string& team) {
-  Registrations result;
-  for (auto& x : registrations_for(now, team))
-    *result.add_registrations() = std::move(x);
-  return result;
-}
-
-const Registration* find_registration(const state& now, const std::string& team,
-                                      const std::string& player) {
-  auto at = std::ranges::find_if(now.registrations(), [&](const Registration& x) {
-    return x.team() == team && x.player() == player;
-  });
-  return at == now.registrations().end() ? nullptr : &*at;
-}
-
-/// Records registrations and answers with all of the team.
-decided<event> registered(const state& now, const std::string& team,
-                          std::vector<Registration> changed) {
-  decision<event> result;
-  auto next = now;
-  for (auto& x : changed) {
-    event fact;
-    *fact.mutable_registered() = std::move(x);
-    match_desk::apply(next, fact);
-    result.record(std::move(fact));
-  }
-  return std::move(result.answer_with(registrations_of(next, team)));
-}
-
 } // namespace
 
 // -- line-ups -------------------------------------------------------------------------------------
@@ -209,6 +181,8 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
                          {{"match", match_phrase(fixture)}}));
   if (auto wrong = check_players(message))
     return refuse(INVALID_ARGUMENT, *wrong);
+  if (team_ages{now, message.team()}.is_pending())
+    return wait_for_season(now, message, head);
   decision<event> result;
   event fact;
   auto& lined = *fact.mutable_lined();
@@ -218,6 +192,7 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
   for (auto& x : *lined.mutable_players()) {
     x.clear_barred();
     x.clear_phrase();
+    x.clear_age();
   }
   auto next = now;
   apply(next, fact);
@@ -344,68 +319,6 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   decision<event> result;
   result.answer_with(made);
   return std::move(result.record(std::move(fact)));
-}
-
-// -- registration ---------------------------------------------------------------------------------
-
-decided<event> match_desk::decide(const state& now, const PlayerRegister& message,
-                                  const header& head) {
-  if (!now.known())
-    return wait_for_season(now, message, head);
-  if (!rules_of(now).registration())
-    return refuse(CONFLICT,
-                  phrase("sheet.registration-off",
-                         "Player registration is switched off in this division. An administrator "
-                         "can switch it on under \"Match reports, cards and referees\"{hint, api}.",
-                         {{"hint", " (rules.registration=true)"}}));
-  const auto existing = registrations_for(now, message.team());
-  std::vector<Registration> wanted;
-  for (auto& x : message.players()) {
-    if (auto wrong = check_key(field_names::player_key, x.player()))
-      return refuse(INVALID_ARGUMENT, *wrong);
-    if (auto wrong = check_name(field_names::player_name, x.name()))
-      return refuse(INVALID_ARGUMENT, *wrong);
-    const auto known = std::ranges::find(existing, x.player(), &Registration::player);
-    if (known != existing.end() && known->state() != REJECTED)
-      continue;
-    auto& made = wanted.emplace_back();
-    made.set_team(message.team());
-    made.set_player(x.player());
-    made.set_name(x.name());
-  }
-  if (now.registrations_size() + static_cast<int>(wanted.size()) > max_registrations)
-    return refuse(CONFLICT,
-                  phrase("sheet.too-many-registrations",
-                         "A division can have at most {most} player registrations in a season.",
-                         {{"most", max_registrations}}));
-  return registered(now, message.team(), std::move(wanted));
-}
-
-decided<event> match_desk::decide(const state& now, const PlayerApprove& message,
-                                  const header& head) {
-  if (!now.known())
-    return wait_for_season(now, message, head);
-  std::vector<Registration> changed;
-  auto add = [&](const Registration& known) {
-    auto& x = changed.emplace_back(known);
-    x.set_state(message.approved() ? REGISTERED : REJECTED);
-    x.set_reason(message.reason());
-  };
-  for (auto& player : message.players()) {
-    const auto* known = find_registration(now, message.team(), player);
-    if (!known)
-      return refuse(
-        NOT_FOUND,
-        phrase("sheet.registration-not-found",
-               "There is no request to register the player \"{player}\" for {team, team}.",
-               {{"player", excerpt(player)}, {"team", excerpt(message.team())}}));
-    add(*known);
-  }
-  if (message.players().empty())
-    for (auto& x : now.registrations())
-      if (x.team() == message.team() && x.state() == WANTED)
-        add(x);
-  return registered(now, message.team(), std::move(changed));
 }
 
 } // namespace touchline::actors

@@ -350,6 +350,9 @@ void team::apply(state& now, const event& fact) {
       for (const auto& amount : fact.balance_carried().amounts())
         book(details, "carried", {}, amount);
       break;
+    case event::kAgeWatched:
+      store_age_watch(now, fact.age_watched());
+      break;
     case event::EVENT_NOT_SET:
       break;
   }

@@ -4,6 +4,7 @@
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_limits.hpp"
 #include "actors/team_manager/team_manager.pb.h"
+#include "messages/ages.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/joining.hpp"
 #include "messages/match_sheets.hpp"
@@ -13,6 +14,9 @@
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
+
+/// Competitions whose age limits a team checks. Beyond that, the oldest keeps its last verdicts.
+inline constexpr int max_age_watches = 16;
 
 /// The entity "team" of the context "team-manager".
 ///
@@ -31,7 +35,7 @@ struct team {
     = message_list<InfoTeamCreated, InfoTeamUpdated, InfoTeamRelegated, InfoTeamPromoted,
                    InfoFixtureListGenerated, InfoFixtureChanged, TeamGet, SquadAdd, SquadUpdate,
                    SquadRemove, TransferReserve, TransferRelease, TransferSign, TransferPay,
-                   TransferCancel, SponsorPay, TeamFine, TeamHandOver, BalanceCarry>;
+                   TransferCancel, SponsorPay, TeamFine, TeamHandOver, BalanceCarry, AgeWatch>;
 
   /// A new team, or a former one that is back: that one keeps its money, its part in transfers, and
   /// its squad when it brings no other.
@@ -84,9 +88,17 @@ struct team {
   /// Books the money that the team had in its old league.
   static decided<event> decide(const state&, const BalanceCarry&, const header&);
 
+  /// Answers with age.checked, and remembers the limits.
+  static decided<event> decide(const state&, const AgeWatch&, const header&);
+
+  /// Sends age.checked again when a change to the squad changes a verdict.
+  static void add_consequences(const state& before, decision<event>& made);
+
   static void apply(state&, const event&);
 
 private:
+  static void store_age_watch(state& now, const AgeWatch& watch);
+
   /// If the team was carried to another league, sends on the balance that `result` leaves here.
   static decision<event> forward_balance(const state& now, decision<event> result);
 };

@@ -1,6 +1,8 @@
 #include "server/history/field_changes.hpp"
 
+#include "actors/age_limits.hpp"
 #include "actors/calendar.hpp"
+#include "actors/referee_manager/referee_manager.hpp"
 #include "messages/amount_text.hpp"
 #include "messages/cup_values.hpp"
 #include "server/history/field_labels.hpp"
@@ -29,6 +31,10 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
       return phrase{money->minor_units() == 0 ? "" : amount_text(*money)};
     if (const auto* dates = dynamic_cast<const DateRange*>(&part))
       return spoken_dates(*dates);
+    if (const auto* dates = dynamic_cast<const UnavailableDates*>(&part))
+      return spoken_dates(actors::as_date_range(*dates));
+    if (const auto* limits = dynamic_cast<const AgeLimits*>(&part))
+      return actors::age_limits_phrase(*limits);
     return std::nullopt;
   }
   if (field.cpp_type() == proto_field::CPPTYPE_STRING) {

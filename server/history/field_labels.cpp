@@ -113,6 +113,8 @@ phrase label_of_field(const std::string& name) {
     {"red_card_fine", phrase("history.label-red-card-fine", "Fine for a red card")},
     {"refuse_barred", phrase("history.label-refuse-barred", "Refuse ineligible players")},
     {"registration", phrase("history.label-registration", "Players must be registered")},
+    {"age_limits", phrase("history.label-age-limits", "Age limits")},
+    {"unavailable", phrase("history.label-unavailable", "Unavailable")},
     {"dates", phrase("history.label-dates", "Dates")},
     {"time", phrase("history.label-time", "Kick-off")},
     {"ground", phrase("history.label-ground", "Ground")},

@@ -405,6 +405,18 @@ phrase suspension_sentence(const history_fact& fact) {
     {player, team, {"matches", x.matches()}});
 }
 
+phrase registration_sentence(const history_fact& fact) {
+  const auto& x = history_as<Registration>(fact.after);
+  const phrase_parameter player{"player", x.name()};
+  const phrase_parameter team{"team", fact.name_of(fact.team)};
+  if (x.dispensation())
+    return phrase("history.dispensation-granted",
+                  "{player} of {team} was given a dispensation from the age limits",
+                  {player, team});
+  return phrase("history.registration-rejected",
+                "The registration of {player} for {team} was rejected", {player, team});
+}
+
 std::string division_name(const League& league, const std::string& key) {
   for (const auto& x : league.divisions())
     if (actors::has_key(x, key))
@@ -526,6 +538,11 @@ phrase change_sentence(const history_fact& fact, const League& league) {
       return phrase("history.desk-rules-changed", "The rules for clubs and referees were changed");
     case HistoryEntry::SUSPENSION:
       return suspension_sentence(fact);
+    case HistoryEntry::REGISTRATION:
+      return registration_sentence(fact);
+    case HistoryEntry::AVAILABILITY:
+      return phrase("history.availability-changed", "The availability of {name} was changed",
+                    {{"name", fact.name_of(fact.key)}});
     case HistoryEntry::CLUB:
       return lifecycle_sentence<Club>(fact, "club");
     case HistoryEntry::GROUND:

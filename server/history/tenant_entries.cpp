@@ -3,6 +3,7 @@
 #include "actors/identity/identity.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/match_desk.hpp"
+#include "actors/referee_manager/referee_manager.hpp"
 #include "actors/revisions.hpp"
 #include "actors/site/site.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
@@ -326,8 +327,9 @@ void read_sponsors(history_log& log, const std::string& tenant,
 // -- accounts -------------------------------------------------------------------------------------
 
 /// Of an account's events only its rights leave here: never a password or a token.
-void read_account(history_log& log, const std::string& address,
-                  const std::shared_ptr<const history_names>& names) {
+/// Returns the name of the account's holder.
+std::string read_account(history_log& log, const std::string& address,
+                         const std::shared_ptr<const history_names>& names) {
   change_stream stream{log, address, names};
   const auto account = address.substr(address.find('/') + 1);
   actors::IdentityState state;
@@ -367,6 +369,29 @@ void read_account(history_log& log, const std::string& address,
     command.set_suspended(before.suspended());
     command.set_contact(before.contact());
     command.set_mail(before.mail());
+    offer_undo(entry, command);
+  });
+  return state.rights().name();
+}
+
+/// `people` has the name of each account's holder.
+void read_availability(history_log& log, const std::string& tenant,
+                       const std::shared_ptr<const history_names>& people) {
+  change_stream stream{log, "referee-manager/" + tenant, people};
+  actors::RefereeManagerState state;
+  stream.read<actors::RefereeManagerEvent>([&](const actors::RefereeManagerEvent& event) {
+    const auto& account = event.saved().account();
+    const auto before = history_copy(actors::availability_of(state, account));
+    actors::referee_manager::apply(state, event);
+    const auto after = history_copy(actors::availability_of(state, account));
+    stream.note({HistoryEntry::AVAILABILITY, before, after, {}, account}, {});
+  });
+  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    AvailabilitySet command;
+    command.set_pyramid(tenant);
+    command.set_account(fact.key);
+    *command.mutable_unavailable() = history_as<Availability>(fact.before).unavailable();
+    command.set_revision(actors::availability_of(state, fact.key).revision());
     offer_undo(entry, command);
   });
 }
@@ -492,8 +517,10 @@ void read_tenant_history(history_log& log, const std::string& tenant) {
   read_transfers(log, tenant, names, squads);
   read_sponsors(log, tenant, names);
   read_site(log, tenant, names);
+  const auto people = std::make_shared<history_names>();
   for (const auto& address : log.addresses("identity/" + tenant + '/'))
-    read_account(log, address, names);
+    (*people)[address.substr(address.find('/') + 1)] = read_account(log, address, names);
+  read_availability(log, tenant, people);
   log.tenant_names[tenant] = names;
 }
 
@@ -506,6 +533,11 @@ void read_desk_history(history_log& log, const std::string& division) {
     // A cup's settings follow its division's.
     if (event.has_linked() || event.has_shared())
       actors::match_desk::apply(state, event);
+    // Ordinary approvals are too many to list.
+    if (const auto& x = event.registered(); x.dispensation() || x.state() == REJECTED)
+      stream.note({HistoryEntry::REGISTRATION, nullptr, history_copy(x), x.team(), x.player(),
+                   x.reason(), true},
+                  {.league = division, .is_tracked = false});
     if (!event.has_ruled() && !event.has_suspended())
       return;
     const auto rules = history_copy(actors::rules_of(state));
@@ -535,6 +567,8 @@ void read_desk_history(history_log& log, const std::string& division) {
         rules.mutable_yellow_card_fine();
       if (state.rules().has_red_card_fine())
         rules.mutable_red_card_fine();
+      if (state.rules().has_age_limits())
+        rules.mutable_age_limits();
       if (actors::rules_of(state).has_suspension_scope())
         rules.set_suspension_scope(rules.suspension_scope());
       return offer(entry, command, content_revision(actors::rules_of(state)));

@@ -24,6 +24,7 @@ namespace {
 
 using nlohmann::json;
 
+/// Null for a kind that only the newer history route lists.
 const char* released_kind(HistoryEntry::Kind kind) {
   static const std::map<HistoryEntry::Kind, const char*> names{
     {HistoryEntry::TEAM, "club"},         {HistoryEntry::SQUAD_RULES, "rules"},
@@ -32,7 +33,12 @@ const char* released_kind(HistoryEntry::Kind kind) {
     {HistoryEntry::ACCOUNT, "account"},   {HistoryEntry::INVITATION, "invitation"},
     {HistoryEntry::SITE, "site"},         {HistoryEntry::HIDDEN_PERSON, "hidden"},
     {HistoryEntry::DESK_RULES, "desk"},   {HistoryEntry::SUSPENSION, "suspension"}};
-  return names.at(kind);
+  const auto known = names.find(kind);
+  return known == names.end() ? nullptr : known->second;
+}
+
+bool has_released_kind(const nodes::history_entry& entry) {
+  return released_kind(entry.facts.front().kind) != nullptr;
 }
 
 json change_json(const nodes::history_entry& entry) {
@@ -80,7 +86,8 @@ http_response list_changes(const http_request& request, const Grant& holder,
                                            .desks_of = {league},
                                            .tenants = {std::string{pyramid_of(league)}},
                                            .before = before,
-                                           .limit = max_league_changes});
+                                           .limit = max_league_changes,
+                                           .is_wanted = has_released_kind});
   if (!found)
     return response_of(wrong(UNAVAILABLE, records_unavailable()));
   json out{{"changes", json::array()}, {"next", nullptr}, {"complete", found->is_complete}};

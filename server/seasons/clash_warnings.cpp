@@ -140,9 +140,11 @@ void clash_review::review(league_access& access, const message_info& info,
   if (!changed)
     return;
   auto warnings = read_clash_warnings(access, *changed);
-  // A club that asks for a date is not told about the referee's other matches.
+  // A club that asks for a date is not told about the referee's other matches or dates.
   if (info.number == number_of<FixtureRequestCreate>)
-    std::erase_if(warnings, [](const Clash& x) { return x.kind() == REFEREE_CLASH; });
+    std::erase_if(warnings, [](const Clash& x) {
+      return x.kind() == REFEREE_CLASH || x.kind() == REFEREE_UNAVAILABLE;
+    });
   add_to_answer(info, warnings, reply);
 }
 

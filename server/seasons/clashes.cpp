@@ -2,6 +2,7 @@
 
 #include "actors/calendar.hpp"
 #include "actors/league_values.hpp"
+#include "actors/referee_manager/referee_manager.hpp"
 #include "league/file_errors.hpp"
 #include "league/team_names.hpp"
 #include "messages/match_rules.hpp"
@@ -66,6 +67,10 @@ phrase clash_sentence(const Clash& clash, const phrase& subject) {
       return phrase("clash.date-closed",
                     "The calendar allows no matches on {date, date}: {matches, list}.",
                     {{"date", clash.date()}, {"matches", matches}});
+    case REFEREE_UNAVAILABLE:
+      return phrase("clash.referee-unavailable",
+                    "{referee} is unavailable on {date, date}: {matches, list}.",
+                    {{"referee", subject}, {"date", clash.date()}, {"matches", matches}});
     default:
       return phrase("clash.double-booked",
                     "{subject} is double-booked on {date, date}: {matches, list}.",
@@ -121,13 +126,40 @@ public:
     for (const auto& [date, matches] : by_date_) {
       check_teams(matches);
       check_grounds(date, matches);
-      check_referees(matches);
+      check_referees(date, matches);
       check_calendar(date, matches);
     }
     return std::move(found_);
   }
 
+  Matchday matchday(const std::string& date) && {
+    Matchday out;
+    out.set_date(date);
+    for (const auto& account : unavailable_on(date))
+      out.add_unavailable(account);
+    auto& matches = by_date_[date];
+    std::ranges::stable_sort(matches, {}, &booked_match::start);
+    for (const auto& x : matches) {
+      auto& added = *out.add_matches();
+      added.set_league(x.division->division().league());
+      added.set_number(x.match->number());
+      added.set_ground(x.ground ? x.ground->name() : x.match->ground());
+      for (size_t i = 0; i < matches.size(); ++i)
+        if (&matches[i] != &x && !over_capacity({&x, &matches[i]}, 1).empty())
+          added.add_overlaps(static_cast<uint32_t>(i));
+    }
+    return out;
+  }
+
 private:
+  std::set<std::string> unavailable_on(const std::string& date) const {
+    std::set<std::string> accounts;
+    for (const auto& referee : season_.availability())
+      if (actors::is_unavailable(referee, date))
+        accounts.insert(referee.account());
+    return accounts;
+  }
+
   /// A ground by its id, or the unnamed ground of a team.
   std::string site_of(const LeagueSeason::Entry& division, const std::string& team,
                       const std::string& ground_id) const {
@@ -241,7 +273,7 @@ private:
     }
   }
 
-  void check_referees(const std::vector<booked_match>& matches) {
+  void check_referees(const std::string& date, const std::vector<booked_match>& matches) {
     std::map<std::string, std::pair<phrase, booked_matches>> by_account;
     for (const auto& x : matches)
       if (const auto at = referees_.find({x.division, x.match->number()}); at != referees_.end()) {
@@ -250,8 +282,14 @@ private:
                                           : phrase{at->second->name()};
         own.push_back(&x);
       }
-    for (const auto& [account, referee] : by_account)
+    if (by_account.empty())
+      return;
+    const auto unavailable = unavailable_on(date);
+    for (const auto& [account, referee] : by_account) {
       add(REFEREE_CLASH, referee.first, over_capacity(referee.second, 1));
+      if (unavailable.contains(account))
+        add(REFEREE_UNAVAILABLE, referee.first, without_results(referee.second));
+    }
   }
 
   void check_calendar(const std::string& date, const std::vector<booked_match>& matches) {
@@ -335,6 +373,10 @@ std::optional<int> find_pitch(const Ground& ground, const std::string& name) {
 
 std::vector<Clash> find_clashes(const LeagueSeason& season) {
   return clash_finder{season}.find();
+}
+
+Matchday find_matchday(const LeagueSeason& season, const std::string& date) {
+  return clash_finder{season}.matchday(date);
 }
 
 } // namespace touchline::nodes

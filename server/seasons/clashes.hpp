@@ -36,4 +36,7 @@ std::optional<int> find_pitch(const Ground& ground, const std::string& name);
 /// clash only if they overlap. Matches that have all been played do not clash.
 std::vector<Clash> find_clashes(const LeagueSeason& season);
 
+/// The matches on a date, which of them one referee cannot both take, and who is unavailable.
+Matchday find_matchday(const LeagueSeason& season, const std::string& date);
+
 } // namespace touchline::nodes

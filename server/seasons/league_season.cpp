@@ -10,6 +10,7 @@
 #include "messages/leagues.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/pyramid.hpp"
+#include "messages/referees.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
 #include "server/seasons/clashes.hpp"
@@ -18,6 +19,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace touchline::nodes {
 
@@ -59,6 +61,7 @@ LeagueSeason::Entry read_entry(optional_reads& reads, const Division& division,
     const auto desk = reads.of_season<Desk, DeskGet>(key, season);
     *out.mutable_referees() = desk.appointments();
     *out.mutable_closed() = desk.closed();
+    *out.mutable_declined() = desk.declined();
     return out;
   }
   if (division.cup())
@@ -176,6 +179,19 @@ void add_cups(optional_reads& reads, ground_index& grounds, LeagueSeason& season
   }
 }
 
+/// A referee's dates are stored in the league of their account, which may have joined this one.
+void add_availability(optional_reads& reads, LeagueSeason& season) {
+  std::set<std::string> tenants{season.league().pyramid()};
+  for (const auto& division : season.league().divisions()) {
+    tenants.emplace(pyramid_of(division.league()));
+    for (const auto& key : division.former_keys())
+      tenants.emplace(pyramid_of(key));
+  }
+  for (const auto& tenant : tenants)
+    season.mutable_availability()->MergeFrom(
+      reads.of_league<Availabilities, AvailabilityList>(tenant).referees());
+}
+
 } // namespace
 
 LeagueSeason::Entry& division_in(LeagueSeason& season, const std::string& division) {
@@ -243,6 +259,7 @@ tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
   for (const auto& division : out.league().divisions())
     add_entry(reads, grounds, read_entry(reads, division, season), out);
   add_cups(reads, grounds, out);
+  add_availability(reads, out);
   if (const auto& failure = reads.failure())
     return tl::unexpected{*failure};
   for (auto& clash : find_clashes(out))

@@ -17,6 +17,9 @@ std::string_view example_of(std::string_view message) {
     example{"account.setmail", "account=sunday/ann mail=ann@example.org off=WEEKLY_SHEET"},
     example{"account.unlock", "account=sunday/ann"},
     example{"account.update", "account=sunday/ann suspended=true"},
+    example{"availability.get", "pyramid=sunday account=sunday/ann"},
+    example{"availability.list", "pyramid=sunday"},
+    example{"availability.set", "pyramid=sunday account=sunday/ann unavailable.0.start=2026-10-04"},
     example{"calendar.get", "pyramid=sunday season=2026-27"},
     example{"calendar.set",
             "pyramid=sunday season=2026-27 calendar.start=2026-09-06 calendar.end=2027-04-25 "

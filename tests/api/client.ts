@@ -482,6 +482,12 @@ async function runDivisions(client: League) {
   await done(client.PATCH(`${league}/grounds/{ground_id}`, { params: named, body: { ground } }));
   const { grounds } = await done(client.GET(`${league}/grounds`, { params }));
   await done(client.DELETE(`${league}/grounds/{ground_id}`, { params: named }));
+  const referee = { path: { ...params.path, account: `${params.path.pyramid}/ref`, date: calendar.start } };
+  const unavailable = [{ start: calendar.start }];
+  await done(client.PUT(`${league}/referees/{account}/availability`, { params: referee, body: { unavailable } }));
+  await done(client.GET(`${league}/referees/{account}/availability`, { params: referee }));
+  await done(client.GET(`${league}/availability`, { params }));
+  await done(client.GET(`${season}/matchdays/{date}`, { params: referee }));
   await done(client.POST(`${league}/joined-leagues`, { params, body: { joining: 'hamlet' } }));
   const joined = await done(client.GET(season, { params }));
   await done(client.GET('/v1/leagues/{league}/carried-teams', { params: within('hamlet') }));

@@ -27,6 +27,9 @@ const rights = rowsOf(`
   account.unlock       pyramid  -        -         -        all
   account.update       pyramid  -        -         -        all
   alias.list           all      all      all       all      all
+  availability.get     pyramid  account  account   account  all
+  availability.list    pyramid  -        -         -        all
+  availability.set     pyramid  account  account   account  all
   calendar.get         all      all      all       all      all
   calendar.set         pyramid  -        -         -        all
   club.create          pyramid  -        -         -        all
@@ -167,6 +170,7 @@ const ownRights = rowsOf(`
   link.create          league   league   league    league   league
   link.list            league   league   league    league   league
   link.revoke          all      all      all       all      all
+  matchday.get         pyramid  -        -         -        all
   minutes.get          all      all      all       all      all
   positions.get        all      all      all       all      all
   results.csv          all      all      all       all      all
@@ -311,6 +315,7 @@ function bodyOf(name, scope, n) {
     'account.invite': {},
     'account.setpassword': { password, new_password: password },
     'account.update': { name: `Name ${n}` },
+    'availability.set': { unavailable: [{ start: `2023-01-${10 + (n % 20)}` }] },
     'calendar.set': {
       calendar: { start: '2022-08-06', end: '2023-05-28', days: [{ weekday: 6 }] }
     },
@@ -435,6 +440,7 @@ async function send(operation, scope, token) {
     request: 1,
     transfer: 'nothing',
     proposal: 'nothing',
+    date: '2022-08-06',
     person: 999999,
     id: 'nothing',
     link: 'nothing',
