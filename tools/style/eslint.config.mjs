@@ -1,4 +1,4 @@
-// Faults, not taste: what the page and the tests are read for by tools/check.
+// The rules with which tools/check lints the page and the tests: faults, and the size of the page's code.
 import js from '@eslint/js';
 import globals from 'globals';
 
@@ -17,6 +17,14 @@ const faults = {
 export default [
   { ignores: ['**/vendor/**'] },
   { files: ['web/**/*.js'], languageOptions: { globals: globals.browser }, rules: faults },
+  {
+    files: ['web/**/*.js'],
+    ignores: ['web/**/texts/**', 'web/**/texts.js'],
+    rules: {
+      'max-lines-per-function': ['error', { max: 80 }],
+      'max-lines': ['error', { max: 300, skipBlankLines: true, skipComments: true }]
+    }
+  },
   {
     files: ['tests/**/*.mjs', 'tools/**/*.mjs'],
     // Some of their functions are run by the browser.
