@@ -401,7 +401,7 @@ test('every field and choice of the generated forms has a text', async () => {
   const listed = await page.$$eval('.actions a', all => all.map(x => x.href.split('/do/')[1]));
   const missing = await page.evaluate(async offered => {
     const { catalogue, me } = await import('/page/office/catalogue.js');
-    const { isGiven, nameOfChoice, nameOfField } = await import('/page/office/form.js');
+    const { isGiven, nameOfChoice, nameOfField } = await import('/page/forms/names.js');
     const { isAsked } = await import('/page/office/form_hints.js');
     const { texts } = await import('/page/office/texts.js');
     while (!catalogue().size || !me()) await new Promise(done => setTimeout(done, 50));

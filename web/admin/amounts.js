@@ -1,7 +1,7 @@
 // Amounts of money in forms.
 import { textField } from './forms.js';
 
-/** @param {import('./forms.js').Field} field Takes no thousands separator: "1,000" would be 1. */
+/** @param {import('../components/controls.js').Field} field Takes no thousands separator: "1,000" would be 1. */
 export const amountField = field =>
   textField({
     inputmode: 'decimal',

@@ -3,7 +3,7 @@ import { a, button, Component, div, el, h2, li, p, section, span, ul } from '../
 import { headers } from '../components/account.js';
 import { CalendarLink } from '../office/calendar_link.js';
 import { catalogue, may } from '../office/catalogue.js';
-import { ImportBox } from '../office/import_box.js';
+import { ImportBox } from './import_box.js';
 import { texts as office } from '../office/texts.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { leaguePath, toLeague } from '../route.js';

@@ -5,7 +5,7 @@ import { read } from '../components/data.js';
 import { instead, notice } from '../components/pieces.js';
 import { pyramidOf, refreshLeagueList } from '../league_data.js';
 import { isOfficial, me } from '../office/catalogue.js';
-import { ImportBox } from '../office/import_box.js';
+import { ImportBox } from './import_box.js';
 import { drawKey } from '../office/outbox.js';
 import { texts as officeTexts } from '../office/texts.js';
 import { unsaved } from '../office/unsaved.js';

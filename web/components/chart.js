@@ -16,6 +16,21 @@ const load = () => {
 export const colourOf = name =>
   getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
+/** The font of a chart's labels, for a canvas with `ratio` pixels to each of the page's. */
+export const chartFont = (ratio = 1) => `${12 * ratio}px ${colourOf('--font') || 'sans-serif'}`;
+
+/** An axis in the page's colours, with grid lines. `more` adds or replaces uPlot's options. */
+export const axis = more => ({
+  font: chartFont(),
+  stroke: colourOf('--muted'),
+  grid: { stroke: colourOf('--line'), width: 1 },
+  ticks: { show: false },
+  ...more
+});
+
+/** The number of colours for lines. Line `i`, from 0, has the token `--line-${i + 1}`. */
+export const lineColours = 8;
+
 const systemColours = matchMedia('(prefers-color-scheme: dark)');
 
 /**

@@ -21,7 +21,7 @@ import { icon } from './pieces.js';
  * @typedef {object} FieldProperties Any other property goes to the control, such as `required`.
  * @property {any} label
  * @property {string} name
- * @property {any} value
+ * @property {any} [value] Without it, the control keeps what the user enters.
  * @property {(value: any) => void} change Gets the new value.
  * @property {any} [note] Shown below: a text or an element.
  */

@@ -16,7 +16,7 @@ const publicNames =
 export function audienceNote(message, ...path) {
   const names = path.filter(x => typeof x === 'string');
   let fields = catalogue().get(message)?.fields;
-  /** @type {import('./catalogue.js').Field | undefined} */
+  /** @type {import('../forms/operations.js').Field | undefined} */
   let field;
   for (const name of names) {
     field = fields?.find(x => x.name === name);

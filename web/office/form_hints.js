@@ -22,7 +22,7 @@ const order = words(`
 const placeOf = ({ name }) =>
   order.includes(name) ? order.indexOf(name) : order.length + Number(name === 'reason');
 
-/** @param {import('./catalogue.js').Field[]} fields */
+/** @param {import('../forms/operations.js').Field[]} fields */
 export const inOrder = (fields = []) => [...fields].sort((x, y) => placeOf(x) - placeOf(y));
 
 const forPrograms = words(`

@@ -1,31 +1,41 @@
 // The entities of the cluster: where they are, and what they do.
-import {
-  button,
-  caption,
-  classes,
-  Component,
-  div,
-  form,
-  input,
-  label,
-  span,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  tr,
-  unseen
-} from '../components/elements.js';
+import { action, checkField } from '../components/controls.js';
 import { read } from '../components/data.js';
-import { absent } from './absent.js';
-import { empty, instead, scroller } from '../components/pieces.js';
-import { duration } from './units.js';
+import { dataTable } from '../components/data_table.js';
+import { Component, div } from '../components/elements.js';
 import { number } from '../components/formats.js';
+import { badge, empty, instead } from '../components/pieces.js';
+import { absent } from './absent.js';
+import { searchForm } from './search_form.js';
+import { duration } from './units.js';
+
+/** A column of figures that only an active entity has. */
+const whileActive = (title, figure, cellClass) => ({
+  title,
+  class: 'n',
+  cell: x => (x.passive ? '–' : figure(x)),
+  cellClass
+});
+
+const stateBadge = x =>
+  badge(x.state, x.passive ? '' : x.state === 'running' ? 'good' : 'under-way');
+
+const columns = [
+  { title: 'Address', cell: x => x.address, cellClass: () => 'address' },
+  { title: 'State', cell: stateBadge },
+  { title: 'Node', class: 'n', cell: x => x.node },
+  { title: 'Partition', class: 'n', cell: x => x.partition },
+  whileActive('Queued', x => number(x.mailbox), x => x.mailbox > 0 && 'plus'),
+  whileActive('Handled', x => number(x.handled)),
+  whileActive('Restarts', x => x.restarts, x => x.restarts > 0 && 'minus'),
+  { title: 'Records', class: 'n', cell: x => number(x.position) },
+  whileActive('Idle', x => duration(x.idle_ms))
+];
 
 export class ActorsPage extends Component {
   constructor(properties) {
     super(properties);
+    /** @type {{pattern: string, active: boolean, after: string[]}} */
     this.state = { pattern: '', active: false, after: [] };
   }
 
@@ -34,141 +44,61 @@ export class ActorsPage extends Component {
     const { pattern, active, after } = this.state;
     if (pattern) query.set('pattern', /[*?]/.test(pattern) ? pattern : `*${pattern}*`);
     if (active) query.set('active', 'true');
-    if (after.length) query.set('after', after.at(-1));
+    if (after.length) query.set('after', after[after.length - 1]);
     return '/v1/cluster/actors?' + query;
   }
 
-  render(_, { pattern, active, after }) {
+  list({ actors, next }) {
+    const { pattern, active, after } = this.state;
+    if (!actors.length)
+      return empty(
+        'No entities found',
+        pattern
+          ? `No address matches “${pattern}”. Search for a shorter part of it.`
+          : `The cluster has no ${active ? 'active entities' : 'entities yet'}.`
+      );
+    return div(
+      { class: 'card flush' },
+      dataTable({
+        name: 'Actors',
+        caption: 'Entities by address',
+        class: 'actors',
+        columns,
+        rows: actors,
+        keyOf: x => x.address,
+        rowClass: x => x.passive && 'passive'
+      }),
+      div(
+        { class: 'toolbar pages' },
+        after.length > 0 && action('Previous page', () => this.setState({ after: after.slice(0, -1) })),
+        next && action('Next page', () => this.setState({ after: [...after, next] }))
+      )
+    );
+  }
+
+  render() {
     const source = read(this.url());
-    const found = source.data?.actors ?? [];
+    const { data } = source;
     return div(
       {},
-      form(
+      searchForm(
         {
-          class: 'toolbar',
-          role: 'search',
-          onSubmit: event => {
-            event.preventDefault();
-            this.setState({
-              pattern: event.currentTarget.elements.pattern.value.trim(),
-              after: []
-            });
-          }
+          name: 'pattern',
+          words: 'Address (* matches any text)',
+          placeholder: 'Part of an address',
+          maxlength: 200,
+          submit: 'Search',
+          search: pattern => this.setState({ pattern, after: [] })
         },
-        label(
-          { class: 'field grow' },
-          unseen('Address (* matches any text)'),
-          input({
-            name: 'pattern',
-            type: 'search',
-            placeholder: 'Part of an address',
-            maxlength: 200,
-            autocomplete: 'off'
-          })
-        ),
-        button({ class: 'button', type: 'submit' }, 'Search'),
-        label(
-          { class: 'check' },
-          input({
-            type: 'checkbox',
-            checked: active,
-            onChange: event => this.setState({ active: event.currentTarget.checked, after: [] })
-          }),
-          ' Active only'
-        )
+        checkField({
+          label: 'Active only',
+          name: 'active',
+          value: this.state.active,
+          change: active => this.setState({ active, after: [] })
+        })
       ),
       instead(source, 'the actors', 10) ??
-        div(
-          {},
-          ...absent(source.data.unreached, source.data.missing_partitions),
-          found.length === 0
-            ? empty(
-                'No entities found',
-                pattern
-                  ? `No address matches “${pattern}”.`
-                  : `The cluster has no ${active ? 'active entities' : 'entities yet'}.`
-              )
-            : div(
-                { class: 'card flush' },
-                scroller(
-                  'Actors',
-                  table(
-                    { class: 'actors' },
-                    caption({ class: 'unseen' }, 'Entities by address'),
-                    thead(
-                      {},
-                      tr(
-                        {},
-                        th({ scope: 'col' }, 'Address'),
-                        th({ scope: 'col' }, 'State'),
-                        th({ scope: 'col', class: 'n' }, 'Node'),
-                        th({ scope: 'col', class: 'n' }, 'Partition'),
-                        th({ scope: 'col', class: 'n' }, 'Queued'),
-                        th({ scope: 'col', class: 'n' }, 'Handled'),
-                        th({ scope: 'col', class: 'n' }, 'Restarts'),
-                        th({ scope: 'col', class: 'n' }, 'Records'),
-                        th({ scope: 'col', class: 'n' }, 'Idle')
-                      )
-                    ),
-                    tbody(
-                      {},
-                      ...found.map(x =>
-                        tr(
-                          { key: x.address, class: x.passive && 'passive' },
-                          th({ scope: 'row', class: 'address' }, x.address),
-                          td(
-                            {},
-                            span(
-                              {
-                                class: classes(
-                                  'tag',
-                                  x.passive ? '' : x.state === 'running' ? 'good' : 'under-way'
-                                )
-                              },
-                              x.state
-                            )
-                          ),
-                          td({ class: 'n' }, x.node),
-                          td({ class: 'n' }, x.partition),
-                          td(
-                            { class: classes('n', x.mailbox > 0 && 'plus') },
-                            x.passive ? '–' : number(x.mailbox)
-                          ),
-                          td({ class: 'n' }, x.passive ? '–' : number(x.handled)),
-                          td(
-                            { class: classes('n', x.restarts > 0 && 'minus') },
-                            x.passive ? '–' : x.restarts
-                          ),
-                          td({ class: 'n' }, number(x.position)),
-                          td({ class: 'n' }, x.passive ? '–' : duration(x.idle_ms))
-                        )
-                      )
-                    )
-                  )
-                ),
-                div(
-                  { class: 'toolbar pages' },
-                  after.length > 0 &&
-                    button(
-                      {
-                        type: 'button',
-                        class: 'button',
-                        onClick: () => this.setState({ after: after.slice(0, -1) })
-                      },
-                      'Previous page'
-                    ),
-                  source.data.next &&
-                    button(
-                      {
-                        type: 'button',
-                        class: 'button',
-                        onClick: () => this.setState({ after: [...after, source.data.next] })
-                      },
-                      'Next page'
-                    )
-                )
-              )
-        )
+        div({}, ...absent(data.unreached, data.missing_partitions), this.list(data))
     );
   }
 }

@@ -1,7 +1,7 @@
 // For operators: the pages about the cluster.
 import { div, el } from '../components/elements.js';
-import { hashLink, navLink } from '../components/address.js';
-import { heading } from '../components/pieces.js';
+import { hashLink } from '../components/address.js';
+import { heading, tabs } from '../components/pieces.js';
 import { FlowPage, FlowsPage } from './flow_pages.js';
 import { NodesPage } from './nodes_page.js';
 import { ActorsPage } from './actors_page.js';
@@ -21,16 +21,15 @@ const standardTabs = [
 
 /** @param {{where: {page: string, rest: string[]}, moreTabs?: Tab[]}} properties */
 export function ClusterPage({ where, moreTabs = [] }) {
-  const tabs = [...standardTabs, ...moreTabs];
-  const body = tabs.find(([name]) => name === where.page)?.[2];
+  const all = [...standardTabs, ...moreTabs];
+  const body = all.find(([name]) => name === where.page)?.[2];
   const isFlow = where.page === 'flows' && where.rest[0];
   return div(
     { class: 'cluster-page' },
     heading('Cluster'),
-    el(
-      'nav',
-      { class: 'tabs', 'aria-label': 'Cluster' },
-      ...tabs.map(([x, words]) => navLink(hashLink('cluster', x), x === where.page, words))
+    tabs(
+      'Cluster',
+      all.map(([x, words]) => ({ words, href: hashLink('cluster', x), isCurrent: x === where.page }))
     ),
     isFlow
       ? el(FlowPage, { id: where.rest[0], key: where.rest[0] })

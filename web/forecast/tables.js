@@ -1,0 +1,83 @@
+// The forecast's tables: each team's chances, and the chance of each final position.
+import { heat, percent } from '../chances.js';
+import { dataTable } from '../components/data_table.js';
+import { a, p, section } from '../components/elements.js';
+import { texts } from '../components/language.js';
+import { card } from '../components/pieces.js';
+import { crest } from '../league_pieces.js';
+import { toLeague } from '../route.js';
+
+/** The outcomes that the forecast has chances for, such as the title or relegation. */
+export const prizesOf = teams => Object.keys(teams[0]?.chances ?? {});
+
+/** An outcome that is mathematically certain or impossible is shown in words. */
+const chanceText = ({ probability, proved }) =>
+  proved ? texts.forecast.proved[proved] : percent(probability);
+
+/**
+ * @param {import('../route.js').Competition} where
+ * @param {any[]} teams
+ * @param {Map<string, string>} keys The teams' keys by their names.
+ */
+export function chancesCard(where, teams, keys) {
+  const words = texts.forecast;
+  const teamLink = ({ team }) =>
+    a(
+      { href: toLeague(where, 'team', keys.get(team) ?? '') },
+      crest(keys.get(team) ?? team, team, 18),
+      ' ',
+      team
+    );
+  const columns = [
+    { title: words.club, class: 'team sticky', cell: teamLink },
+    ...prizesOf(teams).map(prize => ({
+      title: words.prizes[prize],
+      class: 'n',
+      cell: x => chanceText(x.chances[prize]),
+      cellClass: x => heat(x.chances[prize].probability)
+    })),
+    { title: words.now, class: 'n', cell: x => x.points },
+    {
+      title: words.end,
+      help: words.rangeHelp,
+      class: 'n',
+      cell: x => words.range(x.low_points, x.high_points)
+    }
+  ];
+  return section(
+    { class: 'card flush' },
+    dataTable({
+      name: words.table,
+      class: 'grid-table chances',
+      columns,
+      rows: teams,
+      keyOf: x => x.team
+    })
+  );
+}
+
+/** @param {any[]} teams */
+export function positionsCard(teams) {
+  const words = texts.forecast;
+  const columns = [
+    { title: words.club, class: 'team sticky', cell: x => x.team },
+    ...teams.map((_, i) => ({
+      title: i + 1,
+      class: 'n',
+      cell: x => Math.round(100 * x.places[i]) || '',
+      cellClass: x => heat(x.places[i]),
+      cellHelp: x => `${words.place(i + 1)}: ${percent(x.places[i])}`
+    }))
+  ];
+  return card(
+    words.places,
+    p({ class: 'quiet' }, words.placesHelp),
+    dataTable({
+      name: words.places,
+      class: 'grid-table heat-map',
+      columns,
+      rows: teams,
+      keyOf: x => x.team
+    })
+  );
+}
