@@ -13,25 +13,35 @@ namespace touchline::front {
 namespace {
 
 std::string_view content_type(std::string_view path) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 7> types{
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 9> types{
     {{".js", "text/javascript; charset=utf-8"},
      {".mjs", "text/javascript; charset=utf-8"},
      {".css", "text/css; charset=utf-8"},
      {".json", "application/json"},
+     {".webmanifest", "application/manifest+json"},
      {".svg", "image/svg+xml"},
+     {".png", "image/png"},
      {".html", "text/html; charset=utf-8"},
      {"/", "text/html; charset=utf-8"}}};
   const auto* at = std::ranges::find_if(types, [path](auto& x) { return path.ends_with(x.first); });
   return at == types.end() ? "text/plain; charset=utf-8" : at->second;
 }
 
-constexpr std::string_view policy
+constexpr std::string_view base_policy
   = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
-    "base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; trusted-types "
-    "'none'; frame-ancestors ";
+    "base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; ";
+
+/// Only a page that has a service worker may register one, through a policy of that name.
+std::string content_policy(std::string_view frame_ancestors) {
+  std::string out{base_policy};
+  out += find_page_file("/service_worker.js")
+           ? "trusted-types service-worker; worker-src 'self'; manifest-src 'self'; "
+           : "trusted-types 'none'; ";
+  return out.append("frame-ancestors ").append(frame_ancestors);
+}
 
 void add_page_headers(http_response& out) {
-  out.set("Content-Security-Policy", std::string{policy} + "'none'");
+  out.set("Content-Security-Policy", content_policy("'none'"));
   out.set("Cross-Origin-Opener-Policy", "same-origin");
   out.set("Permissions-Policy", "camera=(), geolocation=(), microphone=()");
 }
@@ -80,7 +90,7 @@ http_response page_response(std::string html, const http_request& request) {
 }
 
 void allow_frames(http_response& out) {
-  out.set("Content-Security-Policy", std::string{policy} + '*');
+  out.set("Content-Security-Policy", content_policy("*"));
 }
 
 } // namespace touchline::front

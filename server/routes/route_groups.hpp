@@ -50,6 +50,9 @@ void add_account_match_routes(route_list& routes, league_services& services);
 /// Lost passwords and unsubscribe links.
 void add_mail_routes(route_list& routes, gateway& services);
 
+/// A league's web app manifest.
+void add_manifest_route(route_list& routes, league_services& services);
+
 /// The pages that are about a league, and its crest.
 void add_league_page_routes(route_list& routes, league_services& services);
 
