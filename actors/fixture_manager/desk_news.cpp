@@ -26,6 +26,9 @@ Fixture match_for_desk(const state& now, int place) {
   result.set_away(told.away());
   result.set_date(told.date());
   result.set_time(told.time());
+  result.set_ground(told.ground());
+  result.set_ground_id(told.ground_id());
+  result.set_pitch(told.pitch());
   result.set_play_off(told.play_off());
   result.set_decider(told.decider());
   result.set_stage(told.stage());
@@ -155,7 +158,7 @@ decided<event> fixture_manager::decide(const state& now, const ScorersSettle& me
   return decision<event>{}.send(std::move(update));
 }
 
-void fixture_manager::add_consequences(const state& before, decision<event>& made) {
+void fixture_manager::add_consequences(const state& before, const header&, decision<event>& made) {
   if (!before.followed() || made.events.empty())
     return;
   auto after = before;

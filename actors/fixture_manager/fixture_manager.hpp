@@ -195,7 +195,7 @@ struct fixture_manager {
   static decided<event> decide(const state&, const CupCancelDraw&, const header&);
 
   /// Tells the match desk what a decision changes, if there is one that follows the season.
-  static void add_consequences(const state& before, decision<event>& made);
+  static void add_consequences(const state& before, const header&, decision<event>& made);
 
   static void apply(state&, const event&);
 };

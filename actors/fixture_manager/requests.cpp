@@ -1,6 +1,7 @@
 // What clubs ask the league for: another day, time or ground for one of their matches.
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/season_course.hpp"
+#include "actors/mail_alerts.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
@@ -82,6 +83,11 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRequestCre
   if (auto possible = decide(now, update_of(now, made), head); !possible)
     return tl::unexpected{possible.error()};
   decision<event> result;
+  mail_alerts alerts{now.league(), now.season()};
+  const auto& opponents = (*fixture)->home() == team ? (*fixture)->away() : (*fixture)->home();
+  alerts.to_team(opponents, MailItem::REQUEST_OPEN, made.number()).set_request(made.request());
+  alerts.to_administrators(MailItem::REQUEST_OPEN, made.number()).set_request(made.request());
+  alerts.send(head, result);
   result.answer_with(made);
   return std::move(result.record(requested(std::move(made))));
 }
@@ -109,6 +115,10 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRequestAns
       return moved;
     result = std::move(*moved);
   }
+  mail_alerts alerts{now.league(), now.season()};
+  alerts.to_team(known->team(), MailItem::REQUEST_ANSWERED, known->number())
+    .set_request(known->request());
+  alerts.send(head, result);
   result.answer_with(answered);
   return std::move(result.record(requested(std::move(answered))));
 }

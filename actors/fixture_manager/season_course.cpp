@@ -5,6 +5,7 @@
 #include "actors/fixture_manager/imported_rules.hpp"
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
+#include "actors/mail_alerts.hpp"
 #include "actors/old_records.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
@@ -281,6 +282,9 @@ void change_fixtures(const state& now, event::Changed changed, decision<event>& 
     info.set_home(x.home());
     info.set_away(x.away());
     *info.mutable_fixture() = as_told(x);
+    *info.mutable_before() = arrangement_of(before);
+    if (is_new)
+      info.mutable_before()->set_state(REMOVED);
     info.set_result_withdrawn(before.has_score() && !x.has_score());
     result.send(std::move(info));
   }
@@ -299,6 +303,7 @@ void tell_former_teams(const state& now, const event::Changed& matches, decision
     info.set_season(now.season());
     info.set_home(before.home());
     info.set_away(before.away());
+    *info.mutable_before() = arrangement_of(before);
     auto& gone = *info.mutable_fixture() = as_told(before);
     gone.set_state(REMOVED);
     gone.clear_score();

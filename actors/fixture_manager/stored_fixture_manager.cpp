@@ -25,7 +25,7 @@ std::optional<FixtureManagerState> stored_fixture_manager::converted_copy(const 
 
 void stored_fixture_manager::prepare_for_storage(const state& now, bool is_converted,
                                                  const header& head, decision<event>& made) {
-  fixture_manager::add_consequences(now, made);
+  fixture_manager::add_consequences(now, head, made);
   if (head.allows(3)) {
     // On the first event, because the handler saw the whole decision against a converted state.
     if (!is_converted && std::ranges::any_of(made.events, can_carry_cause))

@@ -9,15 +9,10 @@ namespace touchline::actors {
 
 namespace {
 
-std::string manager_of(const std::string& account) {
-  auto pyramid = tenant_of_account(account);
-  return pyramid.empty() ? mail_of_no_pyramid : std::string{pyramid};
-}
-
 /// Without a role when it gets no mail.
 MailSubscribe subscription_of(const IdentityState& now, const std::string& account) {
   MailSubscribe out;
-  out.set_pyramid(manager_of(account));
+  out.set_pyramid(mail_queue_of(account));
   out.set_account(account);
   const auto& rights = now.rights();
   if (rights.mail().empty() || rights.suspended() || now.team_left())
@@ -34,7 +29,7 @@ bool gets_mail(const MailSubscribe& who) {
 
 MailWrite letter(const std::string& account, MailKind kind, uint64_t number) {
   MailWrite out;
-  out.set_pyramid(manager_of(account));
+  out.set_pyramid(mail_queue_of(account));
   out.set_account(account);
   out.set_kind(kind);
   out.set_invitation(number);
@@ -47,6 +42,11 @@ bool is_same(const MailSubscribe& a, const MailSubscribe& b) {
 }
 
 } // namespace
+
+std::string mail_queue_of(const std::string& account) {
+  auto pyramid = tenant_of_account(account);
+  return pyramid.empty() ? mail_of_no_pyramid : std::string{pyramid};
+}
 
 void tell_of_mail(const IdentityState& before, const IdentityState& after,
                   const std::string& account, decision<IdentityEvent>& result) {

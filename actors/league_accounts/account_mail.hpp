@@ -13,6 +13,9 @@ namespace touchline::actors {
 /// The mail manager of accounts that belong to no pyramid. No league has this key.
 inline constexpr const char* mail_of_no_pyramid = "_";
 
+/// The key of the mail manager that queues an account's emails.
+std::string mail_queue_of(const std::string& account);
+
 /// How long it takes until another email about a lost password is sent, in milliseconds.
 inline constexpr int64_t lost_password_pause_ms = int64_t{10} * 60'000;
 

@@ -19,8 +19,14 @@ namespace touchline::actors {
 inline constexpr int max_subscribers = 4'096;
 inline constexpr int max_waiting_letters = 4'096;
 inline constexpr int max_failed_letters = 256;
-/// Matches that one letter is about.
+/// Matches or items that one email is about. Further ones start another email.
 inline constexpr int max_letter_matches = 64;
+/// Reminders that wait for their time. Further ones are counted as dropped.
+inline constexpr int max_scheduled_items = 4'096;
+/// Teams that are remembered as reminded. Beyond that, the oldest can be reminded again early.
+inline constexpr int max_recent_reminders = 1'024;
+/// Notices whose text is stored. The unsent emails of an older one are not sent.
+inline constexpr int max_emailed_notices = 32;
 /// Letters of each list in an answer.
 inline constexpr uint32_t max_shown_letters = 100;
 
@@ -31,8 +37,14 @@ inline constexpr int64_t longest_mail_pause_ms = int64_t{60} * 60'000;
 inline constexpr int64_t mail_patience_ms = int64_t{2} * 24 * 60 * 60'000;
 /// The longest time between two attempts while the queue is paused.
 inline constexpr int64_t longest_probe_interval_ms = int64_t{5} * 60'000;
-/// What a league moves at once is one letter to each club: it waits for the rest so long.
-inline constexpr int64_t gathering_ms = 2'000;
+/// An email about a change is sent when no further change has come for `gathering_ms`, and at the
+/// latest `longest_gathering_ms` after the first.
+inline constexpr int64_t gathering_ms = int64_t{5} * 60'000;
+inline constexpr int64_t longest_gathering_ms = int64_t{15} * 60'000;
+inline constexpr int64_t invitation_delay_ms = 2'000;
+/// The shortest time between two reminders that an administrator sends a team about one match.
+inline constexpr int64_t reminder_pause_ms = int64_t{60} * 60'000;
+inline constexpr int64_t mail_day_ms = int64_t{24} * 60 * 60'000;
 /// When a day begins on which results are looked at, after midnight of UTC.
 inline constexpr int64_t day_begins_ms = int64_t{6} * 60 * 60'000;
 /// Where nobody took a letter for so long, no mail is sent, and days make no letters.
@@ -47,7 +59,8 @@ struct mail_manager {
   using state = MailManagerState;
   using event = MailManagerEvent;
   using messages = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, DeadlinePassed,
-                                MailTake, MailReport, MailGet, MailRepeat, InfoTeamCarried>;
+                                MailTake, MailReport, MailGet, MailRepeat, InfoTeamCarried,
+                                MailAlert, MailNotice, MailRemind, MailJoin>;
 
   static decided<event> decide(const state&, const MailSubscribe&, const header&);
 
@@ -57,10 +70,20 @@ struct mail_manager {
   /// Makes a letter.
   static decided<event> decide(const state&, const MailWrite&, const header&);
 
-  /// A letter to each account of the two clubs. What one flow changes is one letter.
+  /// Queues or schedules an email to each recipient, and passes items on to the queues of joined
+  /// leagues and of the server's administrators.
+  static decided<event> decide(const state&, const MailAlert&, const header&);
+  static decided<event> decide(const state&, const MailNotice&, const header&);
+
+  /// Answers with the outcome for each team. The match is checked when the email is sent.
+  static decided<event> decide(const state&, const MailRemind&, const header&);
+
+  static decided<event> decide(const state&, const MailJoin&, const header&);
+
+  /// Queues an email to each official of the two teams. Quick changes are gathered into one.
   static decided<event> decide(const state&, const InfoFixtureChanged&, const header&);
 
-  /// Each day the results of the days before are looked at, on Mondays everybody gets his sheet.
+  /// Queues scheduled items, the daily check of results and, on Mondays, the weekly summary.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);
 
   /// Answers with the oldest letter that is due; NOT_FOUND when none is. A paused queue hands out
@@ -77,7 +100,7 @@ struct mail_manager {
 
   static void apply(state&, const event&);
 
-  /// The next day, where somebody gets mail.
+  /// The next daily check or scheduled item. 0 if nobody gets email.
   static int64_t deadline_ms(const state&);
 };
 

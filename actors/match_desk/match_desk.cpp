@@ -3,6 +3,7 @@
 #include "actors/age_limits.hpp"
 #include "actors/calendar.hpp"
 #include "actors/match_desk/age_checks.hpp"
+#include "actors/match_desk/desk_alerts.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_line_ups.hpp"
 #include "actors/match_desk/desk_links.hpp"
@@ -410,7 +411,8 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
   return result;
 }
 
-void match_desk::add_consequences(const state& before, decision<event>& made) {
+void match_desk::add_consequences(const state& before, const header& head, decision<event>& made) {
+  send_desk_alerts(before, head, made);
   const auto matters = [&before](const event& x) {
     return may_change_fair_play(before, x) || may_change_age_watches(before, x) || x.has_linked()
            || (before.has_link() && may_change_shared_record(x));

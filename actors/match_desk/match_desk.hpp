@@ -106,9 +106,9 @@ struct match_desk {
   /// One report has become enough.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);
 
-  /// Sends changes on: disciplinary points to the table, records to the linked desks, and age
-  /// limits to the teams.
-  static void add_consequences(const state& before, decision<event>& made);
+  /// Sends changes on: disciplinary points to the table, records to the linked desks, age limits to
+  /// the teams, and alerts to the mail manager.
+  static void add_consequences(const state& before, const header&, decision<event>& made);
 
   static void apply(state&, const event&);
 

@@ -5,6 +5,7 @@
 #include "actors/pyramid/league_task.hpp"
 #include "actors/pyramid/pyramid.hpp"
 #include "messages/field_mask.hpp"
+#include "messages/mail.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
@@ -188,6 +189,14 @@ std::optional<refusal> check_can_join(const PyramidState& state, const PyramidJo
   return std::nullopt;
 }
 
+MailJoin mail_join(const std::string& league, const std::string& joining, bool has_left) {
+  MailJoin out;
+  out.set_pyramid(league);
+  out.set_joining(joining);
+  out.set_left(has_left);
+  return out;
+}
+
 } // namespace
 
 void continue_update(league_task& work) {
@@ -241,6 +250,10 @@ decided<PyramidEvent> pyramid::decide(const state& now, const PyramidJoin& messa
     return std::move(result.answer_with(league));
   if (auto wrong = message.joined_to().empty() ? std::nullopt : check_can_join(now, message))
     return tl::unexpected{*wrong};
+  if (!league.joined_to().empty())
+    result.send(mail_join(league.joined_to(), message.pyramid(), true));
+  if (!message.joined_to().empty())
+    result.send(mail_join(message.joined_to(), message.pyramid(), false));
   league.set_joined_to(message.joined_to());
   league.set_revision(league.revision() + 1);
   // Its own description applies again.

@@ -1,6 +1,7 @@
 #include "actors/transfer_manager/transfer_manager.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/mail_alerts.hpp"
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/transfer_manager/transfer_saga.hpp"
 #include "messages/field_names.hpp"
@@ -420,6 +421,11 @@ decided<event> transfer_manager::decide(const state& now, const TransferPropose&
                           {"team_limit", max_proposals_of_team},
                           {"league_limit", max_proposals}}));
   decision<event> result;
+  mail_alerts alerts{x.league(), {}};
+  auto& offer = x.with().empty() ? alerts.to_administrators(MailItem::TRANSFER_OFFER)
+                                 : alerts.to_team(x.with(), MailItem::TRANSFER_OFFER);
+  offer.set_proposal(x.proposal());
+  alerts.send(head, result);
   result.answer_with(x);
   return std::move(result.record(std::move(fact)));
 }

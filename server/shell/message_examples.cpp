@@ -77,6 +77,7 @@ std::string_view example_of(std::string_view message) {
     example{"lineup.report", "league=sunday season=2026-27 team=ash number=3 "
                              "players='[{\"player\":\"ash.9\",\"name\":\"Nell New\"}]'"},
     example{"mail.get", "pyramid=sunday"},
+    example{"mail.remind", "league=sunday season=2026-27 number=3 teams=ash"},
     example{"mail.repeat", "pyramid=sunday letter=17"},
     example{"match.report", "league=sunday season=2026-27 number=3 "
                             "cards='[{\"team\":\"ash\",\"name\":\"Nell New\",\"kind\":\"RED\"}]'"},

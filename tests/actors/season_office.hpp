@@ -172,7 +172,7 @@ private:
       return;
     }
     if constexpr (std::is_same_v<Context, actors::fixture_manager>)
-      actors::fixture_manager::add_consequences(state, *made);
+      actors::fixture_manager::add_consequences(state, head, *made);
     for (auto& fact : made->events)
       Context::apply(state, fact);
     if (!made->deferred)

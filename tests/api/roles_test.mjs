@@ -140,6 +140,7 @@ const rights = rowsOf(`
 const mailRights = rowsOf(`
   account.setmail      pyramid  account  account   account  all
   mail.get             pyramid  -        -         -        all
+  mail.remind          pyramid  -        -         -        all
   mail.repeat          pyramid  -        -         -        all
 `);
 

@@ -96,7 +96,7 @@ concept decides_on
 ///
 ///   static int64_t deadline_ms(const state&)
 ///     in place of timers: when it wants to handle deadline.passed; 0 for never
-///   static void add_consequences(const state&, decision<event>&)
+///   static void add_consequences(const state&, const header&, decision<event>&)
 ///     adds to each decision what follows from its events; the state is the one before them
 ///   using cached_reads = message_list<...>
 ///     reads whose answers do not depend on the header; the last answer is kept for the next reader
@@ -115,7 +115,7 @@ public:
                                                const timer_fired& timer) override {
     decided_.clear();
     if constexpr (decides_on<Context, timer_fired>)
-      return encode(Context::decide(state_, timer, head));
+      return encode(head, Context::decide(state_, timer, head));
     else
       return refuse(UNSUPPORTED, "This entity does not handle timers.");
   }
@@ -177,15 +177,15 @@ private:
       {{number_of<Messages>, decide_about<Messages>}...}};
     for (const auto& x : handlers)
       if (x.number == number)
-        return encode(x.decide(state_, body, head));
+        return encode(head, x.decide(state_, body, head));
     return refuse(UNSUPPORTED, "This entity does not handle the message.");
   }
 
-  tl::expected<encoded_decision, refusal> encode(decided<event> x) {
+  tl::expected<encoded_decision, refusal> encode(const header& head, decided<event> x) {
     if (!x)
       return tl::unexpected<refusal>{std::move(x.error())};
-    if constexpr (requires { Context::add_consequences(state_, *x); })
-      Context::add_consequences(state_, *x);
+    if constexpr (requires { Context::add_consequences(state_, head, *x); })
+      Context::add_consequences(state_, head, *x);
     encoded_decision result{
       {},          std::move(x->messages),     std::move(x->reply),  std::move(x->refused),
       x->deferred, std::move(x->late_answers), std::move(x->timers), x->reply_type};
