@@ -99,6 +99,23 @@ std::optional<refusal> check_site_seen(const state& now, const Message& message)
     message, [&] { return content_revision(now); }, subject);
 }
 
+Site site_of(const state& now) {
+  auto out = now.look();
+  out.set_has_privacy_notice(!now.legal().privacy_notice().empty());
+  out.set_has_legal_notice(!now.legal().legal_notice().empty());
+  return out;
+}
+
+void store_notice(const StoredNotice& notice, state& now) {
+  auto& all = *now.mutable_notices();
+  const auto known = std::ranges::find(all, notice.notice(), &StoredNotice::notice);
+  (known == all.end() ? *all.Add() : *known) = notice;
+  // A restored notice returns to its place.
+  for (int i = all.size() - 1; i > 0 && all[i - 1].notice() > all[i].notice(); --i)
+    all.SwapElements(i - 1, i);
+  now.set_last_notice(std::max(now.last_notice(), notice.notice()));
+}
+
 PeopleRules rules_of(const state& now) {
   PeopleRules out;
   out.set_shown(now.look().people());
@@ -120,11 +137,11 @@ decided<event> site::decide(const state& now, const SiteUpdate& message, const h
     return tl::unexpected{*wrong};
   auto after = now;
   change(changed, after);
-  return std::move(decision<event>{}.answer_with(after.look()).record(std::move(fact)));
+  return std::move(decision<event>{}.answer_with(site_of(after)).record(std::move(fact)));
 }
 
 decided<event> site::decide(const state& now, const SiteGet&, const header&) {
-  return decision<event>{}.answer_with(now.look());
+  return decision<event>{}.answer_with(site_of(now));
 }
 
 decided<event> site::decide(const state& now, const CrestGet& message, const header&) {
@@ -234,6 +251,20 @@ void site::apply(state& now, const event& fact) {
       all.erase(std::remove(all.begin(), all.end(), fact.restored()), all.end());
       break;
     }
+    case event::kNoticeSaved:
+      store_notice(fact.notice_saved(), now);
+      break;
+    case event::kNoticeRemoved: {
+      auto& all = *now.mutable_notices();
+      all.erase(std::ranges::find(all, fact.notice_removed(), &StoredNotice::notice));
+      break;
+    }
+    case event::kLegalChanged:
+      if (fact.legal_changed().has_privacy_notice())
+        now.mutable_legal()->set_privacy_notice(fact.legal_changed().privacy_notice());
+      if (fact.legal_changed().has_legal_notice())
+        now.mutable_legal()->set_legal_notice(fact.legal_changed().legal_notice());
+      break;
     case event::EVENT_NOT_SET:
       break;
   }

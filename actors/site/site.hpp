@@ -5,6 +5,7 @@
 
 #include "actors/site/site.pb.h"
 #include "messages/joining.hpp"
+#include "messages/notices.hpp"
 #include "messages/site.hpp"
 #include "touchline/entity.hpp"
 
@@ -18,13 +19,28 @@ inline constexpr int max_struck_texts = 256;
 inline constexpr size_t min_struck_code_points = 3;
 inline constexpr size_t max_struck_code_points = 500;
 
+/// Notices of a league, and of one page of them.
+inline constexpr int max_league_notices = 200;
+inline constexpr int notices_per_page = 20;
+/// Joined leagues whose clubs one notice is emailed to.
+inline constexpr int max_emailed_leagues = 32;
+
+/// The longest text of a notice, and of a privacy notice or legal notice, in Unicode code points.
+inline constexpr size_t max_notice_code_points = 4'000;
+inline constexpr size_t max_legal_code_points = 20'000;
+
+/// Null if there is no notice with this number.
+const StoredNotice* find_notice(const SiteState& state, uint32_t number);
+
 /// The context "site".
 struct site {
   static constexpr std::string_view kind = "site";
   using state = SiteState;
   using event = SiteEvent;
-  using messages = message_list<SiteUpdate, SiteGet, CrestGet, PersonHide, PersonShow,
-                                PeopleRulesGet, TextStrike, PrivacyHandOver, PrivacyAdopt>;
+  using messages
+    = message_list<SiteUpdate, SiteGet, CrestGet, PersonHide, PersonShow, PeopleRulesGet,
+                   TextStrike, PrivacyHandOver, PrivacyAdopt, NoticePost, NoticeUpdate,
+                   NoticeRemove, NoticeList, NoticeListAll, LegalUpdate, LegalGet>;
 
   /// Changes what the message has. Refuses what is no colour, and pictures that are not small or of
   /// another kind.
@@ -47,6 +63,16 @@ struct site {
 
   /// Adds those rules to this league's, even beyond its limits, and passes the team on.
   static decided<event> decide(const state&, const PrivacyAdopt&, const header&);
+
+  /// Stores a notice, and has it emailed if the message says so.
+  static decided<event> decide(const state&, const NoticePost&, const header&);
+
+  static decided<event> decide(const state&, const NoticeUpdate&, const header&);
+  static decided<event> decide(const state&, const NoticeRemove&, const header&);
+  static decided<event> decide(const state&, const NoticeList&, const header&);
+  static decided<event> decide(const state&, const NoticeListAll&, const header&);
+  static decided<event> decide(const state&, const LegalUpdate&, const header&);
+  static decided<event> decide(const state&, const LegalGet&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -62,6 +62,13 @@ storage::result<league_list::listing> league_list::read() {
   return out;
 }
 
+storage::result<league_list::listing> league_list::read_with_all_names() {
+  auto out = read();
+  while (out && names_.has_unread())
+    out = read();
+  return out;
+}
+
 tl::expected<std::string, problem> league_list::get(
   std::chrono::steady_clock::time_point asked,
   const std::function<bool(const std::string&)>& is_shown) {

@@ -45,11 +45,16 @@ public:
   std::optional<league_season> first(
     const std::function<bool(const std::string& pyramid)>& is_shown) const;
 
-private:
   struct listing {
     std::vector<listed_division> leagues;
     bool is_truncated = false;
   };
+
+  /// The divisions and cups of all leagues, private or not. Unlike `get`, it waits until every name
+  /// has been read once.
+  storage::result<listing> read_with_all_names();
+
+private:
   storage::result<listing> read();
 
   nodes::league_access& league_;

@@ -46,8 +46,10 @@ listed_names::heading listed_names::heading_of(const storage::store& from,
     if (const auto position = from.last_position(address);
         position && (known.address != address || known.position != *position)) {
       ++read;
-      if (const auto state = nodes::read_state_of<actors::FixtureManagerState>(from, address))
-        known = {address, *position, {state->league_name(), state->rules().cup()}};
+      // A season that cannot be read is not tried again until it changes.
+      const auto state = nodes::read_state_of<actors::FixtureManagerState>(from, address);
+      known = {address, *position,
+               state ? heading{state->league_name(), state->rules().cup()} : known.value};
     }
   if (!known.value.name.empty())
     return known.value;

@@ -35,6 +35,9 @@ public:
   /// Completes divisions of which key and seasons are known, and sorts them.
   storage::result<void> describe(const storage::store& from, std::vector<listed_division>& all);
 
+  /// Whether the last call may have left a key in place of a name.
+  bool has_unread() const { return new_names_ >= max_new_names_per_list; }
+
 private:
   template <class Value>
   struct cached {

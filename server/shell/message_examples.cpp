@@ -73,6 +73,8 @@ std::string_view example_of(std::string_view message) {
     example{"league.reserve", "league=sunday attempt=4f9c2a"},
     example{"league.update", "league=sunday squad_max=30"},
     example{"leaguetable.get", "league=sunday season=2026-27"},
+    example{"legal.get", "pyramid=sunday"},
+    example{"legal.update", "pyramid=sunday legal_notice=\"Run by Ann Archer\""},
     example{"lineup.get", "league=sunday season=2026-27"},
     example{"lineup.report", "league=sunday season=2026-27 team=ash number=3 "
                              "players='[{\"player\":\"ash.9\",\"name\":\"Nell New\"}]'"},
@@ -82,6 +84,11 @@ std::string_view example_of(std::string_view message) {
     example{"match.report", "league=sunday season=2026-27 number=3 "
                             "cards='[{\"team\":\"ash\",\"name\":\"Nell New\",\"kind\":\"RED\"}]'"},
     example{"note.acknowledge", "league=sunday season=2026-27 number=3 text=\"No corner flags\""},
+    example{"notice.list", "pyramid=sunday"},
+    example{"notice.listall", "pyramid=sunday"},
+    example{"notice.post", "pyramid=sunday title=\"Pitches closed\" on_home_page=true email=true"},
+    example{"notice.remove", "pyramid=sunday notice=1"},
+    example{"notice.update", "pyramid=sunday notice=1 text=\"Sunday's matches are off.\""},
     example{"person.hide", "league=sunday name=\"Nell New\""},
     example{"person.rules", "league=sunday"},
     example{"person.show", "league=sunday person=1"},
