@@ -1,94 +1,137 @@
 #include "server/mail/league_news.hpp"
 
+#include "actors/league_accounts/account_mail.hpp"
 #include "messages/cup_links.hpp"
 #include "messages/match_rules.hpp"
+#include "messages/notices.hpp"
 #include "messages/pyramid.hpp"
-#include "messages/teams.hpp"
 
 #include <algorithm>
 
 namespace touchline::mail {
 
-template <class Reply, class Message>
-asked<Reply> league_news::ask(const Message& message) {
-  const auto x = client_.ask("mail/read", message);
-  Reply out;
-  // A node of the previous version knows neither leagues nor grounds.
-  if (x.code == NOT_FOUND || x.code == UNSUPPORTED)
-    return std::nullopt;
-  if (!x.ok() || !out.ParseFromString(x.body))
-    return tl::unexpected{"The league's data could not be read: " + x.text};
-  return std::optional{std::move(out)};
+namespace {
+
+template <class Message>
+Message about_season(const league_news::season_key& season) {
+  Message out;
+  out.set_league(season.first);
+  out.set_season(season.second);
+  return out;
 }
 
-asked<AccountDetails> league_news::account(const std::string& name) {
+template <class Reply>
+const Reply& or_empty(const Reply* found) {
+  return found ? *found : Reply::default_instance();
+}
+
+} // namespace
+
+template <class Reply, class Message>
+const Reply* league_news::ask(const Message& message) {
+  std::pair question{number_of<Message>, message.SerializeAsString()};
+  if (const auto known = answers_.find(question); known != answers_.end())
+    return static_cast<const Reply*>(known->second.get());
+  // Each further question would wait for its own timeout.
+  if (!failure_.empty())
+    return nullptr;
+  const auto x = client_.ask("mail/read", message);
+  auto out = std::make_unique<Reply>();
+  // A node of the previous version knows neither leagues nor grounds.
+  if (x.code == NOT_FOUND || x.code == UNSUPPORTED) {
+    out.reset();
+  } else if (!x.ok() || !out->ParseFromString(x.body)) {
+    failure_ = "The league's data could not be read: " + x.text;
+    return nullptr;
+  }
+  const auto* found = out.get();
+  answers_.emplace(std::move(question), std::move(out));
+  return found;
+}
+
+void league_news::forget() {
+  answers_.clear();
+  brackets_.clear();
+}
+
+const AccountDetails* league_news::account(const std::string& name) {
   AccountGet get;
   get.set_account(name);
   return ask<AccountDetails>(get);
 }
 
-asked<FixtureList> league_news::fixtures(const season_key& season) {
-  if (auto known = fixtures_.find(season); known != fixtures_.end())
-    return known->second;
-  FixtureListGet get;
-  get.set_league(season.first);
-  get.set_season(season.second);
-  auto out = ask<FixtureList>(get);
-  if (out)
-    fixtures_.emplace(season, *out);
-  return out;
+const FixtureList* league_news::fixtures(const season_key& season) {
+  return ask<FixtureList>(about_season<FixtureListGet>(season));
 }
 
-asked<LeagueTable> league_news::table(const season_key& season) {
-  if (auto known = tables_.find(season); known != tables_.end())
-    return known->second;
-  LeagueTableGet get;
-  get.set_league(season.first);
-  get.set_season(season.second);
-  auto out = ask<LeagueTable>(get);
-  if (out)
-    tables_.emplace(season, *out);
-  return out;
+const LeagueTable* league_news::table(const season_key& season) {
+  return ask<LeagueTable>(about_season<LeagueTableGet>(season));
 }
 
-tl::expected<League, std::string> league_news::league(const std::string& pyramid) {
-  if (auto known = leagues_.find(pyramid); known != leagues_.end())
-    return known->second;
+const Desk& league_news::desk(const season_key& season) {
+  return or_empty(ask<Desk>(about_season<DeskGet>(season)));
+}
+
+const TeamDetails* league_news::team(const std::string& division, const std::string& key) {
+  TeamGet get;
+  get.set_league(division);
+  get.set_team(key);
+  return ask<TeamDetails>(get);
+}
+
+const Transfers* league_news::transfers(const std::string& division) {
+  TransferList list;
+  list.set_league(division);
+  return ask<Transfers>(list);
+}
+
+bool league_news::has_notice(const std::string& pyramid, uint32_t number) {
+  NoticeListAll list;
+  list.set_pyramid(pyramid);
+  list.set_before(number + 1);
+  return std::ranges::count(or_empty(ask<Notices>(list)).notices(), number, &Notice::notice) > 0;
+}
+
+const League& league_news::league(const std::string& pyramid) {
+  if (pyramid == actors::mail_of_no_pyramid)
+    return League::default_instance();
   PyramidDescribe describe;
   describe.set_pyramid(pyramid);
-  auto found = ask<League>(describe);
-  if (found && *found && !(*found)->joined_to().empty()) {
-    describe.set_pyramid((*found)->joined_to());
-    found = ask<League>(describe);
-  }
-  if (!found)
-    return tl::unexpected{found.error()};
-  auto& out = leagues_[pyramid] = found->value_or(League{});
-  out.set_pyramid(describe.pyramid());
-  return out;
+  const auto& own = or_empty(ask<League>(describe));
+  if (own.joined_to().empty())
+    return own;
+  describe.set_pyramid(own.joined_to());
+  return or_empty(ask<League>(describe));
 }
 
-tl::expected<std::string, std::string> league_news::venue(const std::string& division,
-                                                          const Fixture& match) {
+const FixtureList* league_news::first_competition(const std::string& pyramid) {
+  const auto seasons = seasons_of(pyramid);
+  return seasons.empty() ? nullptr : fixtures(seasons.front());
+}
+
+std::string league_news::name_of(const std::string& pyramid) {
+  const auto& name = league(pyramid).settings().name();
+  return name.empty() ? or_empty(first_competition(pyramid)).league_name() : name;
+}
+
+std::string league_news::time_zone_of(const std::string& pyramid) {
+  const auto& zone = league(pyramid).settings().time_zone();
+  return zone.empty() ? or_empty(first_competition(pyramid)).rules().time_zone() : zone;
+}
+
+std::string league_news::venue(const std::string& division, const Fixture& match) {
   if (!match.ground().empty())
     return venue_text(match);
-  const auto whole = league(std::string{pyramid_of(division)});
-  if (!whole)
-    return tl::unexpected{whole.error()};
-  if (!grounds_.contains(whole->pyramid())) {
-    GroundList list;
-    list.set_pyramid(whole->pyramid());
-    auto found = ask<Grounds>(list);
-    if (!found)
-      return tl::unexpected{found.error()};
-    grounds_.emplace(whole->pyramid(), found->value_or(Grounds{}));
-  }
-  const auto home = team_id(whole->pyramid(), division, match.home());
-  for (const auto& ground : grounds_[whole->pyramid()].grounds())
+  GroundList list;
+  list.set_pyramid(league(std::string{pyramid_of(division)}).pyramid());
+  if (list.pyramid().empty())
+    return venue_text(match);
+  const auto home = team_id(list.pyramid(), division, match.home());
+  for (const auto& ground : or_empty(ask<Grounds>(list)).grounds())
     if (match.ground_id().empty() ? std::ranges::count(ground.teams(), home) > 0
                                   : ground.ground_id() == match.ground_id())
       return venue_text(match, ground.name());
-  return venue_text(match);
+  return venue_text(match, or_empty(team(division, match.home())).stadium());
 }
 
 const actors::cup_model& league_news::bracket(const FixtureList& cup) {
@@ -100,52 +143,31 @@ const actors::cup_model& league_news::bracket(const FixtureList& cup) {
 
 /// A joined division is left to the tenant whose key it still has, and whose accounts its clubs
 /// use.
-tl::expected<std::vector<league_news::season_key>, std::string> league_news::seasons_of(
-  const std::string& pyramid) {
-  if (auto known = seasons_.find(pyramid); known != seasons_.end())
-    return known->second;
-  const auto whole = league(pyramid);
-  if (!whole)
-    return tl::unexpected{whole.error()};
+std::vector<league_news::season_key> league_news::seasons_of(const std::string& pyramid) {
+  if (pyramid == actors::mail_of_no_pyramid)
+    return {};
+  const auto& whole = league(pyramid);
   std::vector<std::string> keys;
-  for (const auto& division : whole->divisions())
+  for (const auto& division : whole.divisions())
     if (pyramid_of(division.league()) == pyramid)
       keys.push_back(division.league());
   // The keys that divisions have in a league that was never described.
   constexpr int last_undescribed = 12;
-  for (int serial = 0; whole->divisions().empty() && serial <= last_undescribed; ++serial)
+  for (int serial = 0; whole.divisions().empty() && serial <= last_undescribed; ++serial)
     keys.push_back(serial == 0 ? pyramid : pyramid + '.' + std::to_string(serial));
   std::vector<season_key> out;
   for (const auto& key : keys) {
     TeamList list;
     list.set_league(key);
-    auto teams = ask<Teams>(list);
-    if (!teams)
-      return tl::unexpected{teams.error()};
-    if (*teams && !(*teams)->season().empty())
-      out.emplace_back(list.league(), (*teams)->season());
+    if (const auto& season = or_empty(ask<Teams>(list)).season(); !season.empty())
+      out.emplace_back(key, season);
   }
   EnteredCupList list;
   list.set_league(pyramid);
-  const auto cups = ask<EnteredCups>(list);
-  if (!cups)
-    return tl::unexpected{cups.error()};
-  if (*cups)
-    for (const auto& cup : (*cups)->cups())
-      if (season_key key{cup.league(), cup.season()}; std::ranges::count(out, key) == 0)
-        out.push_back(std::move(key));
-  seasons_.emplace(pyramid, out);
+  for (const auto& cup : or_empty(ask<EnteredCups>(list)).cups())
+    if (season_key key{cup.league(), cup.season()}; std::ranges::count(out, key) == 0)
+      out.push_back(std::move(key));
   return out;
-}
-
-std::string league_news::time_zone_of(const std::string& pyramid) {
-  if (const auto whole = league(pyramid); whole && !whole->settings().time_zone().empty())
-    return whole->settings().time_zone();
-  const auto seasons = seasons_of(pyramid);
-  if (!seasons || seasons->empty())
-    return {};
-  const auto list = fixtures(seasons->front());
-  return list && *list ? (*list)->rules().time_zone() : std::string{};
 }
 
 } // namespace touchline::mail

@@ -1,4 +1,4 @@
-// What letters say about leagues and accounts, read from the league when a letter is written.
+// What emails say about leagues and accounts, read from the league when an email is written.
 #pragma once
 
 #include "actors/cups/cup_model.hpp"
@@ -6,25 +6,23 @@
 #include "messages/fixtures.hpp"
 #include "messages/grounds.hpp"
 #include "messages/leagues.hpp"
+#include "messages/match_desk.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/tables.hpp"
+#include "messages/teams.hpp"
+#include "messages/transfers.hpp"
 
-#include <tl/expected.hpp>
-
+#include <cstdint>
 #include <map>
-#include <optional>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace touchline::mail {
 
-/// Something that was asked for: nothing when it is not there, a sentence when nobody answers.
-template <class Reply>
-using asked = tl::expected<std::optional<Reply>, std::string>;
-
-/// Asks each thing once: it lives as long as the letters of one moment are written. Waits for the
-/// answers. Belongs to one thread, as its client does.
+/// Reads from the league and caches the answers. A pointer is null if the thing does not exist or
+/// could not be read, and is valid until `forget`. Belongs to one thread, as its client does.
 class league_news {
 public:
   /// League and season.
@@ -32,36 +30,54 @@ public:
 
   explicit league_news(actors::client& client) : client_{client} {}
 
-  asked<AccountDetails> account(const std::string& name);
-  asked<FixtureList> fixtures(const season_key& season);
-  asked<LeagueTable> table(const season_key& season);
+  /// Empties the cache.
+  void forget();
+
+  /// Why a read has failed since the last call, or an empty text. What was written from the answers
+  /// in that time is incomplete and must not be sent.
+  std::string take_failure() { return std::exchange(failure_, {}); }
+
+  const AccountDetails* account(const std::string& name);
+  const FixtureList* fixtures(const season_key& season);
+  const LeagueTable* table(const season_key& season);
+  const TeamDetails* team(const std::string& division, const std::string& key);
+  const Transfers* transfers(const std::string& division);
+
+  /// The league's view of a match desk, which includes private notes and reasons.
+  const Desk& desk(const season_key& season);
+
+  /// Whether the league still has this notice.
+  bool has_notice(const std::string& pyramid, uint32_t number);
 
   /// The league that a tenant belongs to now. It has no divisions if it was never described.
-  tl::expected<League, std::string> league(const std::string& pyramid);
+  const League& league(const std::string& pyramid);
+
+  /// The league's name, else that of its first competition; empty when it has neither.
+  std::string name_of(const std::string& pyramid);
 
   /// Where a match is played, with its pitch; empty if that is not known.
-  tl::expected<std::string, std::string> venue(const std::string& division, const Fixture& match);
+  std::string venue(const std::string& division, const Fixture& match);
 
   /// The bracket of a cup's fixture list.
   const actors::cup_model& bracket(const FixtureList& cup);
 
   /// The seasons that the divisions of a tenant play now, in the league's order, and then its cups.
-  tl::expected<std::vector<season_key>, std::string> seasons_of(const std::string& pyramid);
+  std::vector<season_key> seasons_of(const std::string& pyramid);
 
   /// The league's time zone, else that of its first division; empty when neither has one.
   std::string time_zone_of(const std::string& pyramid);
 
 private:
   template <class Reply, class Message>
-  asked<Reply> ask(const Message& message);
+  const Reply* ask(const Message& message);
+
+  const FixtureList* first_competition(const std::string& pyramid);
 
   actors::client& client_;
-  std::map<season_key, std::optional<FixtureList>> fixtures_;
-  std::map<season_key, std::optional<LeagueTable>> tables_;
-  std::map<std::string, std::vector<season_key>> seasons_;
+  /// By the question's catalogue number and bytes.
+  std::map<std::pair<uint32_t, std::string>, std::unique_ptr<google::protobuf::Message>> answers_;
   std::map<season_key, actors::cup_model> brackets_;
-  std::map<std::string, League> leagues_;
-  std::map<std::string, Grounds> grounds_;
+  std::string failure_;
 };
 
 } // namespace touchline::mail

@@ -7,9 +7,7 @@
 namespace touchline::mail {
 
 void set_sender(letter& email, const LeagueSettings& league, const nodes::mail_settings& server) {
-  email.from_name = !league.sender_name().empty() ? league.sender_name()
-                    : !league.name().empty()      ? league.name()
-                                                  : server.name;
+  email.from_name = league.sender_name().empty() ? email.league : league.sender_name();
   email.from_address = server.from;
   // Checked again here, because an address is written into its header as it is.
   const auto address = tidy_mail_address(league.sender_address());

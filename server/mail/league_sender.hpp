@@ -7,7 +7,7 @@
 
 namespace touchline::mail {
 
-/// The sender's name is the league's `sender_name`, else the league's name, else the server's.
+/// The sender's name is the league's `sender_name`, else `email.league`.
 ///
 /// The league's `sender_address` goes into From only if the operator lists its domain in
 /// `mail.sender-domains`, and otherwise into Reply-To. Any league administrator can type any

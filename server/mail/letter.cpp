@@ -38,22 +38,42 @@ std::string escaped(const std::string& text) {
   return out;
 }
 
-std::string link_to(const std::string& target) {
-  return "<a href=\"" + escaped(target) + "\">" + escaped(target) + "</a>";
+// Email programs ignore style sheets, so styles are inline. Text keeps the program's own colours.
+constexpr const char* body_style = "margin:0 auto;padding:16px;max-width:36em;line-height:1.45;"
+                                   "font-family:system-ui,Arial,sans-serif;overflow-wrap:anywhere";
+constexpr const char* league_style = "margin:0 0 16px;padding-bottom:8px;font-size:1.1em;"
+                                     "border-bottom:3px solid #0b6b3a";
+constexpr const char* heading_style = "margin:24px 0 8px;font-size:1.1em";
+constexpr const char* list_style = "margin:8px 0;padding-left:20px";
+constexpr const char* button_style = "display:inline-block;padding:11px 16px;border-radius:6px;"
+                                     "background:#0b6b3a;color:#fff;font-weight:bold;"
+                                     "text-decoration:none";
+
+/// An element on a line of its own. `content` is HTML.
+std::string element(const std::string& name, const std::string& content,
+                    const std::string& style = {}) {
+  return '<' + name + (style.empty() ? "" : " style=\"" + style + '"') + '>' + content + "</" + name
+         + '>' + end_of_line;
+}
+
+std::string link_to(const std::string& target, const std::string& label = {}) {
+  const auto begin = "<a href=\"" + escaped(target) + '"';
+  return label.empty() ? begin + '>' + escaped(target) + "</a>"
+                       : begin + " style=\"" + button_style + "\">" + escaped(label) + "</a>";
 }
 
 std::string html_part(const letter_part& x) {
   std::string out;
   if (!x.text.empty())
-    out += "<p>" + escaped(x.text) + "</p>" + end_of_line;
-  if (!x.lines.empty()) {
-    out += "<ul>";
-    for (auto& line : x.lines)
-      out += "<li>" + escaped(line) + "</li>" + end_of_line;
-    out += std::string{"</ul>"} + end_of_line;
-  }
+    out += x.is_heading ? element("h2", escaped(x.text), heading_style)
+                        : element("p", escaped(x.text));
+  std::string items;
+  for (auto& line : x.lines)
+    items += element("li", escaped(line));
+  if (!items.empty())
+    out += element("ul", items, list_style);
   if (!x.link.empty())
-    out += "<p>" + link_to(x.link) + "</p>" + end_of_line;
+    out += element("p", link_to(x.link, x.label));
   return out;
 }
 
@@ -62,6 +82,8 @@ std::string html_part(const letter_part& x) {
 std::string plain_text(const letter& x) {
   std::string out;
   auto paragraph = [&out](const std::string& text) { out += text + end_of_line + end_of_line; };
+  if (!x.league.empty())
+    paragraph(one_line(x.league));
   for (auto& part : x.parts) {
     if (!part.text.empty())
       paragraph(one_line(part.text));
@@ -70,6 +92,8 @@ std::string plain_text(const letter& x) {
       list += (list.empty() ? "- " : std::string{end_of_line} + "- ") + one_line(line);
     if (!list.empty())
       paragraph(list);
+    if (!part.label.empty())
+      out += one_line(part.label).append(":").append(end_of_line);
     if (!part.link.empty())
       paragraph(part.link);
   }
@@ -80,17 +104,19 @@ std::string plain_text(const letter& x) {
 }
 
 std::string html_text(const letter& x) {
-  std::string out = std::string{"<!DOCTYPE html>"} + end_of_line + "<html lang=\""
-                    + escaped(x.language) + "\"><head><meta charset=\"utf-8\"><title>"
-                    + escaped(x.subject) + "</title></head><body>" + end_of_line;
+  auto body = x.league.empty() ? std::string{} : element("h1", escaped(x.league), league_style);
   for (auto& part : x.parts)
-    out += html_part(part);
-  return out + "<hr><p><small>" + escaped(x.why) + end_of_line
-         + (x.turn_off.empty() ? "" : link_to(x.turn_off)) + "</small></p>"
-         + (x.translation_note.empty()
-              ? ""
-              : "<p><small>" + escaped(x.translation_note) + "</small></p>")
-         + "</body></html>" + end_of_line;
+    body += html_part(part);
+  const auto why = escaped(x.why) + (x.turn_off.empty() ? "" : ' ' + link_to(x.turn_off));
+  body += "<hr>" + element("p", element("small", why));
+  if (!x.translation_note.empty())
+    body += element("p", element("small", escaped(x.translation_note)));
+  const auto head = R"(<meta charset="utf-8">)"
+                    R"(<meta name="viewport" content="width=device-width, initial-scale=1">)"
+                    + element("title", escaped(x.subject));
+  return std::string{"<!DOCTYPE html>"} + end_of_line + "<html lang=\"" + escaped(x.language)
+         + "\">" + element("head", head) + element("body", body, body_style) + "</html>"
+         + end_of_line;
 }
 
 std::vector<std::string> headers_of(const letter& x) {

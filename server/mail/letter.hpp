@@ -11,10 +11,16 @@ struct letter_part {
   std::string text;
   std::vector<std::string> lines = {};
   std::string link = {};
+  /// The text of the link's button.
+  std::string label = {};
+  /// Whether `text` is a heading.
+  bool is_heading = false;
 };
 
 /// One letter to one person. All texts are what people typed: the forms make them harmless.
 struct letter {
+  /// The name of the league, which heads the text.
+  std::string league;
   std::string from_name;
   std::string from_address;
   /// Empty when replies go to `from_address`.

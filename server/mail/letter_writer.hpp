@@ -1,10 +1,10 @@
-// Writes the text of a letter when it is sent: names, dates and codes as they are then. Nothing of
-// it is stored.
+// Writes the text of an email when it is sent, with names, dates and codes as they are then. Nothing
+// of it is stored.
 #pragma once
 
 #include "messages/mail.hpp"
 #include "nodes/security/identity_key.hpp"
-#include "server/mail/email_language.hpp"
+#include "server/mail/email_section.hpp"
 #include "server/mail/league_news.hpp"
 #include "server/mail/letter.hpp"
 #include "server/settings/mail_settings.hpp"
@@ -18,7 +18,7 @@
 
 namespace touchline::mail {
 
-/// Writes letters; all that it is given outlives it.
+/// Writes emails; all that it is given outlives it.
 class letter_writer {
 public:
   letter_writer(league_news& news, const nodes::identity_key& key,
@@ -27,26 +27,23 @@ public:
       key_{key},
       settings_{settings} {}
 
-  /// Nothing when there is nothing to say any more, or nobody who wants to hear it; a sentence when
-  /// the league does not answer.
+  /// Nothing if the reason for the email has gone or its recipient does not want it, and an error
+  /// if the league does not answer. `pyramid` is the key of the email's queue.
   tl::expected<std::optional<letter>, std::string> write(const std::string& pyramid,
                                                          const MailLetter& what, int64_t now_ms);
 
-  /// The matches of the days that a look at results is about which have none.
+  /// The matches in the dates of a daily check that have no result.
   tl::expected<std::vector<LeagueMatch>, std::string> missing_results(const std::string& pyramid,
-                                                                      const MailLetter& look);
+                                                                      const MailLetter& check);
 
 private:
-  using written = tl::expected<std::optional<letter>, std::string>;
-
-  letter begin(const std::string& pyramid, const LeagueSettings& league, const MailLetter& what,
-               const AccountDetails& to, int64_t now_ms);
-  written write_code(letter out, const MailLetter& what, const AccountDetails& to, int64_t now_ms);
-  written write_moved(letter out, const MailLetter& what, const email_language& language);
-  written write_missing(letter out, const MailLetter& what, const email_language& language);
-  written write_week(letter out, const MailLetter& what, const AccountDetails& to,
-                     const std::string& pyramid);
-  std::string page_of(const league_news::season_key& season, const char* page) const;
+  std::optional<letter> compose(const std::string& pyramid, const MailLetter& what, int64_t now_ms);
+  std::vector<email_section> sections_of(const std::string& pyramid, const MailLetter& what,
+                                         const AccountDetails& to, int64_t now_ms);
+  optional_section password_section(const MailLetter& what, const AccountDetails& to,
+                                    int64_t now_ms) const;
+  letter begin(const std::string& pyramid, const MailLetter& what, const AccountDetails& to,
+               int64_t now_ms);
 
   league_news& news_;
   const nodes::identity_key& key_;

@@ -48,6 +48,22 @@ phrase words_of(MailKind kind) {
       return phrase("email.kind-missing-results", "reminders about missing results");
     case WEEKLY_SHEET:
       return phrase("email.kind-weekly", "the weekly summary");
+    case APPOINTMENTS:
+      return phrase("email.kind-appointments", "emails about referee appointments");
+    case CHANGE_REQUESTS:
+      return phrase("email.kind-requests", "emails about requests to rearrange");
+    case UNCONFIRMED_REPORTS:
+      return phrase("email.kind-unconfirmed", "emails about scores to confirm");
+    case DISPUTED_REPORTS:
+      return phrase("email.kind-disputed", "emails about disputed scores");
+    case OFFERS:
+      return phrase("email.kind-offers", "emails about transfer offers");
+    case SUSPENSIONS:
+      return phrase("email.kind-suspensions", "emails about suspensions");
+    case ADMIN_TASKS:
+      return phrase("email.kind-tasks", "emails about referees and registrations");
+    case NOTICES:
+      return phrase("email.kind-notices", "the league's notices");
     default:
       return phrase("email.kind-other", "emails from the league");
   }

@@ -1,0 +1,117 @@
+// Emails about players: registrations, transfer offers and suspensions.
+#include "messages/amount_text.hpp"
+#include "messages/match_rules.hpp"
+#include "server/mail/item_sections.hpp"
+#include "server/mail/match_text.hpp"
+
+#include <algorithm>
+
+namespace touchline::mail {
+
+namespace {
+
+/// A club is told the name of its own player only, because the league may hide the others.
+phrase offered_player(const TeamDetails& seller, const TransferProposal& offer,
+                      const MailItem& item) {
+  const auto at = std::ranges::find(seller.squad(), offer.player(), &Player::player);
+  if (at == seller.squad().end())
+    return {};
+  if (item.to_administrators() || item.to_team() == seller.team())
+    return at->name();
+  return phrase("email.offer-their-player", "one of their players");
+}
+
+phrase offer_text(const TransferProposal& offer, const TeamDetails& from, const phrase& player) {
+  const phrase_parameter team{"team", from.name()};
+  const phrase_parameter name{"player", player};
+  if (offer.with().empty())
+    return phrase("email.offer-out",
+                  "{team} want to sell {player} to a club outside the league, which needs your "
+                  "approval.",
+                  {team, name});
+  return offer.buys()
+           ? phrase("email.offer-buy", "{team} would like to sign {player}.", {team, name})
+           : phrase("email.offer-sell", "{team} are offering you {player}.", {team, name});
+}
+
+phrase suspension_line(const Suspension& x) {
+  const auto reason = phrase::restored(x.reason(), x.phrase());
+  return phrase("email.suspension-line",
+                "{player}: {count, plural, one {# match} other {# matches}}{has_reason, select, "
+                "true { ({reason})} other {}}",
+                {{"player", x.name()},
+                 {"count", x.left()},
+                 {"has_reason", !reason.empty()},
+                 {"reason", reason}});
+}
+
+} // namespace
+
+optional_section registrations_section(league_news& news, const MailItem& item) {
+  const league_news::season_key season{item.league(), item.season()};
+  const auto* list = news.fixtures(season);
+  const auto count = std::ranges::count_if(news.desk(season).registrations(), [&item](auto& x) {
+    return x.team() == item.team() && x.state() == WANTED;
+  });
+  if (!list || count == 0)
+    return std::nullopt;
+  const phrase_parameter team{"team", team_name_in(list->teams(), item.team())};
+  return email_section{
+    phrase("email.registrations-title", "Registrations to decide: {team}", {team}),
+    {phrase("email.registrations",
+            "{team} have asked to register {count, plural, one {# player} other {# players}} in "
+            "{competition}.",
+            {team, {"count", count}, {"competition", list->league_name()}})},
+    {},
+    {},
+    {phrase("email.decide-registrations", "Decide registrations"), season_path(season, "weekend")}};
+}
+
+optional_section offer_section(league_news& news, const MailItem& item) {
+  const auto* transfers = news.transfers(item.league());
+  if (!transfers)
+    return std::nullopt;
+  const auto offer
+    = std::ranges::find(transfers->proposals(), item.proposal(), &TransferProposal::proposal);
+  if (offer == transfers->proposals().end())
+    return std::nullopt;
+  const auto* from = news.team(item.league(), offer->team());
+  // The league answers a sale out of the league on the selling team's page.
+  const auto* answering = offer->with().empty() ? from : news.team(item.league(), offer->with());
+  if (!from || !answering)
+    return std::nullopt;
+  const auto player = offered_player(offer->buys() ? *answering : *from, *offer, item);
+  if (player.empty())
+    return std::nullopt;
+  email_section out{phrase("email.offer-title", "Transfer offer from {team}", {{"team", from->name()}}),
+                    {offer_text(*offer, *from, player)}};
+  if (offer->fee().minor_units() != 0)
+    out.lines = {phrase("email.offer-fee", "Fee: {fee}", {{"fee", amount_text(offer->fee())}})};
+  out.link = {phrase("email.answer-offer", "Accept or decline"),
+              answering->season().empty() ? "/#/due"
+                                          : club_path({answering->league(), answering->season()},
+                                                      answering->team(), "show=transfers")};
+  return out;
+}
+
+optional_section suspension_section(league_news& news, const MailItem& item) {
+  const league_news::season_key season{item.league(), item.season()};
+  const auto* list = news.fixtures(season);
+  email_section out;
+  // Players who are in no squad have no key, so one item can stand for several.
+  for (const auto& x : news.desk(season).suspensions())
+    if (x.league().empty() && x.team() == item.to_team() && x.player() == item.player()
+        && x.number() == item.number() && x.date() == item.date())
+      out.lines.push_back(suspension_line(x));
+  if (!list || out.lines.empty())
+    return std::nullopt;
+  out.title = phrase("email.suspension-title", "Player suspended: {team}",
+                     {{"team", team_name_in(list->teams(), item.to_team())}});
+  out.closing = phrase("email.suspension",
+                       "A suspended player must not play until the suspension has been served.");
+  out.link = {phrase("email.view-suspensions", "View suspensions"),
+              club_path(season, item.to_team(), "show=suspensions")};
+  return out;
+}
+
+} // namespace touchline::mail
