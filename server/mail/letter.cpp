@@ -42,11 +42,11 @@ std::string escaped(const std::string& text) {
 constexpr const char* body_style = "margin:0 auto;padding:16px;max-width:36em;line-height:1.45;"
                                    "font-family:system-ui,Arial,sans-serif;overflow-wrap:anywhere";
 constexpr const char* league_style = "margin:0 0 16px;padding-bottom:8px;font-size:1.1em;"
-                                     "border-bottom:3px solid #0b6b3a";
+                                     "border-bottom:3px solid #0b3d27";
 constexpr const char* heading_style = "margin:24px 0 8px;font-size:1.1em";
 constexpr const char* list_style = "margin:8px 0;padding-left:20px";
 constexpr const char* button_style = "display:inline-block;padding:11px 16px;border-radius:6px;"
-                                     "background:#0b6b3a;color:#fff;font-weight:bold;"
+                                     "background:#0b3d27;color:#fff;font-weight:bold;"
                                      "text-decoration:none";
 
 /// An element on a line of its own. `content` is HTML.

@@ -194,6 +194,7 @@ std::vector<example> commands() {
          {"mail.report",
           "pyramid: 'en' letter: 2 attempts: 1 outcome: BOUNCED reason: '550 nobody'"},
          {"mail.repeat", "pyramid: 'en' letter: 2"},
+         {"mail.remind", "league: 'de.1' season: '2022-23' number: 1 teams: 'ash'"},
          {"account.activate",
           account_text + "invitation: 2 " + parameters + " proof: '" + proof + "'"},
          {"account.activate",

@@ -25,6 +25,8 @@ constexpr int64_t saturday = int64_t{20'799} * day + 12 * hour;
 /// A mail manager with a clock. What its events say again must be its state.
 class post {
 public:
+  explicit post(std::string pyramid = "en") : pyramid_{std::move(pyramid)} {}
+
   ~post() {
     mail_manager::state again;
     for (auto& fact : events_)
@@ -34,6 +36,8 @@ public:
 
   int64_t now_ms = saturday;
   std::string flow = "flow";
+  uint32_t revision = UINT32_MAX;
+  std::vector<MailAlert> forwarded;
 
   /// "ok", or code and sentence of the refusal.
   template <class Message>
@@ -41,10 +45,15 @@ public:
     header head;
     head.time_ms = now_ms;
     head.correlation = flow;
+    head.revision = revision;
+    head.to = "mail-manager/" + pyramid_;
     auto decided = mail_manager::decide(state_, message, head);
     if (!decided)
       return said(decided.error());
     reply_ = decided->reply;
+    for (const auto& sent : decided->messages)
+      if (const auto* alert = dynamic_cast<const MailAlert*>(sent.body.get()))
+        forwarded.push_back(*alert);
     for (auto& fact : decided->events) {
       mail_manager::apply(state_, fact);
       events_.push_back(fact);
@@ -86,6 +95,7 @@ public:
   /// The next letter; one with the number 0 when none is due.
   MailLetter take() {
     MailTake x;
+    x.set_pyramid(pyramid_);
     x.set_lease_ms(minute);
     MailLetter out;
     if (send(x) == "ok")
@@ -143,17 +153,45 @@ public:
     BOOST_TEST(send(x) == "ok");
   }
 
+  /// The outcome for each team, or the refusal.
+  std::string remind(uint32_t number, const std::vector<std::string>& teams) {
+    MailRemind x;
+    x.set_league("en.1");
+    x.set_season("2026-27");
+    x.set_number(number);
+    x.mutable_teams()->Assign(teams.begin(), teams.end());
+    if (auto outcome = send(x); outcome != "ok")
+      return outcome;
+    Reminders answer;
+    answer.ParseFromString(reply_);
+    std::string out;
+    for (const auto& reminder : answer.reminders())
+      out.append(Reminder::Outcome_Name(reminder.outcome())).append(" ");
+    return out;
+  }
+
   mail_manager::state& edit() { return state_; }
+  const mail_manager::event& last_event() const { return events_.back(); }
 
 private:
   static std::string said(const refusal& x) {
     return std::string{error_name(x.code)} + ": " + x.text;
   }
 
+  std::string pyramid_;
   mail_manager::state state_;
   std::vector<mail_manager::event> events_;
   std::string reply_;
 };
+
+MailItem item_for_ash(MailItem::Topic topic, uint32_t number) {
+  MailItem x;
+  x.set_topic(topic);
+  x.set_to_team("ash");
+  x.set_league("en.1");
+  x.set_number(number);
+  return x;
+}
 
 LeagueMatch match_of(const std::string& home, const std::string& away) {
   LeagueMatch x;
@@ -190,9 +228,88 @@ BOOST_AUTO_TEST_CASE(what_a_league_moves_at_once_is_one_letter_to_each_club) {
   BOOST_TEST(x.take().matches_size() == 2);
   // It is on its way: what comes now is another one.
   x.move("ash", "elm", 3);
-  x.flow = "another";
-  x.move("ash", "elm", 3);
+  BOOST_TEST(x.mail().waiting() == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(changes_that_keep_coming_are_sent_after_the_longest_wait) {
+  post x;
+  x.subscribe("en/ash", {"ash"});
+  for (; x.now_ms < saturday + actors::longest_gathering_ms; x.now_ms += minute) {
+    x.flow = std::to_string(x.now_ms);
+    x.move("ash", "birch");
+    BOOST_TEST(x.take().letter() == 0u);
+  }
+  BOOST_TEST(x.take().matches_size() == 1);
+}
+
+BOOST_AUTO_TEST_CASE(a_full_email_is_followed_by_another) {
+  post x;
+  x.subscribe("en/ash", {"ash"});
+  MailAlert alert;
+  alert.set_pyramid("en");
+  for (uint32_t number = 0; number <= actors::max_letter_matches; ++number)
+    *alert.add_items() = item_for_ash(MailItem::SCORE_UNCONFIRMED, number);
+  BOOST_TEST(x.send(alert) == "ok");
+  BOOST_TEST(x.take_next().items_size() == actors::max_letter_matches);
+  BOOST_TEST(x.take_next().items_size() == 1);
+}
+
+BOOST_AUTO_TEST_CASE(an_unfinished_upgrade_gathers_with_the_events_of_the_last_release) {
+  post x;
+  x.revision = 2;
+  x.subscribe("en/ash", {"ash"});
+  x.move("ash", "birch", 1);
+  x.move("cedar", "ash", 2);
+  BOOST_TEST(x.last_event().has_extended());
+  BOOST_TEST(x.take_next().matches_size() == 2);
+}
+
+BOOST_AUTO_TEST_CASE(a_team_is_reminded_of_a_match_once_an_hour) {
+  post x;
+  x.subscribe("en/ash", {"ash"});
+  x.subscribe("en/birch", {"birch"}, {MISSING_RESULTS});
+  BOOST_TEST(x.remind(1, {"ash", "birch"}) == "QUEUED TURNED_OFF ");
+  BOOST_TEST(x.remind(1, {"ash", "cedar"}) == "ALREADY_REMINDED NO_ADDRESS ");
+  BOOST_TEST(x.remind(2, {"ash"}) == "QUEUED ");
+  x.now_ms += actors::reminder_pause_ms;
+  BOOST_TEST(x.remind(1, {"ash"}) == "QUEUED ");
+  BOOST_TEST(x.edit().reminded_size() == 1);
+  using teams = std::vector<std::string>;
+  for (const auto& wrong : {teams{}, teams(2, "ash"), teams{"a", "b", "c"}, teams{"Not a key"}})
+    BOOST_TEST(x.remind(3, wrong).starts_with("invalid"));
+  BOOST_TEST(x.remind(0, {"ash"}).starts_with("invalid"));
   BOOST_TEST(x.mail().waiting() == 3u);
+}
+
+BOOST_AUTO_TEST_CASE(joined_leagues_pass_on_what_concerns_the_other) {
+  MailJoin join;
+  join.set_pyramid("big");
+  join.set_joining("en");
+  post old;
+  post big{"big"};
+  big.subscribe("big/club", {"en/ash"});
+  big.subscribe("big/ash", {"ash"});
+  old.subscribe("en/ash", {"ash"});
+  BOOST_TEST((old.send(join) == "ok" && big.send(join) == "ok"));
+  MailAlert alert;
+  alert.set_pyramid("en");
+  *alert.add_items() = item_for_ash(MailItem::SUSPENSION, 1);
+  BOOST_TEST(old.send(alert) == "ok");
+  BOOST_TEST(big.send(old.forwarded.at(0)) == "ok");
+  BOOST_TEST(big.forwarded.empty());
+  BOOST_TEST_REQUIRE(big.mail().waiting() == 1u);
+  BOOST_TEST(big.mail().letters(0).account() == "big/club");
+  MailNotice notice;
+  notice.set_pyramid("big");
+  notice.set_text("Meeting");
+  BOOST_TEST(big.send(notice) == "ok");
+  BOOST_TEST(old.send(big.forwarded.at(0)) == "ok");
+  BOOST_TEST(old.forwarded.size() == 1u);
+  BOOST_TEST(old.take().items().at(0).text() == "Meeting");
+  join.set_left(true);
+  BOOST_TEST((old.send(join) == "ok" && big.send(join) == "ok"));
+  BOOST_TEST((old.send(alert) == "ok" && big.send(notice) == "ok"));
+  BOOST_TEST(old.forwarded.size() + big.forwarded.size() == 2u);
 }
 
 BOOST_AUTO_TEST_CASE(a_result_that_is_taken_back_moves_nothing) {

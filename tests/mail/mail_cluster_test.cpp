@@ -104,16 +104,25 @@ BOOST_AUTO_TEST_CASE(the_mail_of_a_weekend_arrives_once_although_nodes_are_kille
   x.start_all();
   const auto token = make_admin(x.cluster);
   open_season(x, token);
-  constexpr int moved = 28;
-  // Invitations, and a letter to both clubs of each match.
-  constexpr size_t expected = clubs + 2 * moved;
+  constexpr size_t matches = 28;
+  // Invitations, and a reminder to both clubs of each match. Reminders are not gathered.
+  constexpr size_t expected = clubs + 2 * matches;
+  json list;
+  BOOST_TEST_REQUIRE(eventually([&] {
+    const auto reply
+      = ask(x.port(1), "GET", season + "/fixtures", {{"Authorization", "Bearer " + token}});
+    list = json::parse(reply.body, nullptr, false);
+    return reply.status == 200 && queue_of(x, token)["subscribers"] == clubs;
+  }));
   std::atomic<bool> is_over = false;
   std::vector<http_reply> replies;
   std::thread league{[&] {
-    for (int number = 1; number <= moved; ++number)
-      replies.push_back(send(x, token, "PATCH", season + "/fixtures/" + std::to_string(number),
-                             "move/" + std::to_string(number),
-                             {{"date", "2027-06-05"}, {"reason", "snow"}}));
+    for (size_t i = 0; i < matches; ++i) {
+      const auto& match = list["fixtures"][i];
+      const auto path = "/fixtures/" + match["number"].dump() + "/reminders";
+      replies.push_back(send(x, token, "POST", season + path, "remind" + path,
+                             {{"teams", json::array({match["home"], match["away"]})}}));
+    }
     is_over
       = eventually([&] { return server.letters().size() >= expected; }, std::chrono::seconds{240});
     is_over = true;
