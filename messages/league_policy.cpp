@@ -69,9 +69,15 @@ bool is_about_own_teams(const Grant& who, const Message& body) {
   return !pyramid.empty() && acts_for(who, pyramid, text_field(body, "team"));
 }
 
-std::optional<phrase> check_teams(const access_policy::key_list& teams, bool needed) {
-  if (!needed && !teams.empty())
-    return phrase("access.teams-for-other-role", "Only a club official's account can have teams.");
+std::optional<phrase> check_teams(const std::string& account, Role role,
+                                  const access_policy::key_list& teams) {
+  const auto needed = role == TEAM_OWNER;
+  const auto allowed
+    = needed || (role == LEAGUE_ADMINISTRATOR && !tenant_of_account(account).empty());
+  if (!allowed && !teams.empty())
+    return phrase(
+      "access.teams-for-other-role",
+      "Only a club official's account, or an administrator's in a league, can have teams.");
   if (needed && teams.empty())
     return phrase("access.teams-missing", "A club official's account needs at least one team.");
   if (teams.size() > max_account_subjects)
@@ -169,7 +175,7 @@ std::optional<phrase> league_policy::check_rights(const std::string& account, Ro
     return phrase("access.operator-in-league",
                   "A server administrator's account cannot belong to a league. Write its name "
                   "without a league, as NAME.");
-  if (auto wrong = check_teams(teams, role == TEAM_OWNER))
+  if (auto wrong = check_teams(account, role, teams))
     return wrong;
   return check_sponsors(sponsors, role == SPONSOR);
 }

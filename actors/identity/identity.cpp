@@ -451,7 +451,8 @@ decided<event> identity::decide(const state& now, const AccountUpdate& message,
   if (message.role() != ROLE_UNSPECIFIED)
     rights.set_role(message.role());
   // What the new role does not need goes with the old one.
-  if (!message.teams().empty() || rights.role() != TEAM_OWNER)
+  if (!message.teams().empty()
+      || (message.role() != ROLE_UNSPECIFIED && rights.role() != TEAM_OWNER))
     *rights.mutable_teams() = message.teams();
   if (!message.sponsors().empty() || rights.role() != SPONSOR)
     *rights.mutable_sponsors() = message.sponsors();

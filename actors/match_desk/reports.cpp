@@ -5,8 +5,10 @@
 #include "actors/calendar.hpp"
 #include "actors/cups/cup_model.hpp"
 #include "actors/cups/tie_refusal.hpp"
+#include "actors/match_desk/club_cards.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_links.hpp"
+#include "actors/match_desk/later_scorers.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/scorers.hpp"
 #include "actors/season_rules.hpp"
@@ -361,7 +363,10 @@ KeptReport kept_report(const DeskMatch& match, const Score& score,
   *result.mutable_flow() = flow_after(head);
   auto& report = *result.mutable_report();
   *report.mutable_score() = score;
-  *report.mutable_goals() = goals;
+  // Nodes of revision 2 would refuse the result because of a goal without a name.
+  std::ranges::copy_if(
+    goals, google::protobuf::RepeatedFieldBackInserter(report.mutable_goals()),
+    [&head](const Goal& x) { return head.allows(3) || !is_unnamed_own_goal(x); });
   report.set_reported_ms(head.time_ms);
   return result;
 }
@@ -398,8 +403,11 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   made.mutable_report()->mutable_report()->set_reported_ms(
     first_said_ms(match, made.away(), message.score(), head.time_ms));
   decision<event> result;
+  if (auto wrong = take_club_cards(now, match, message, result))
+    return tl::unexpected{*wrong};
   auto next = now;
   add_report(std::move(made), next, result);
+  send_later_scorers(match, message, head, result);
   return std::move(
     result.answer_with(as_told(next, next.matches(static_cast<int>(message.number()) - 1))));
 }

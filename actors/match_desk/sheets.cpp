@@ -2,11 +2,13 @@
 // what follows from them.
 #include "actors/calendar.hpp"
 #include "actors/match_desk/age_checks.hpp"
+#include "actors/match_desk/club_cards.hpp"
 #include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_line_ups.hpp"
 #include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/eligibility.hpp"
+#include "actors/match_desk/later_scorers.hpp"
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/revisions.hpp"
 #include "actors/season_phrases.hpp"
@@ -56,7 +58,16 @@ std::optional<phrase> check_players(const LineUpReport& message) {
   return std::nullopt;
 }
 
-std::optional<phrase> check_cards(const Fixture& fixture, const MatchReport& message) {
+phrase cards_switched_off() {
+  return phrase("sheet.cards-off",
+                "Recording cards is switched off in this division. An administrator can "
+                "switch it on under \"Match reports, cards and referees\"{hint, api}.",
+                {{"hint", " (rules.cards=true)"}});
+}
+
+/// `message` is a MatchReport or a MatchSheet.
+template <class Message>
+std::optional<phrase> check_cards(const Fixture& fixture, const Message& message) {
   if (message.cards_size() > max_match_cards)
     return phrase("sheet.too-many-cards", "A match report can have at most {most} cards.",
                   {{"most", max_match_cards}});
@@ -211,6 +222,41 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
   return result;
 }
 
+// -- cards from clubs -----------------------------------------------------------------------------
+
+std::optional<refusal> take_club_cards(const state& now, const DeskMatch& match,
+                                       const ResultReport& report, decision<event>& result) {
+  if (report.cards().empty() && !report.without_cards())
+    return std::nullopt;
+  if (!rules_of(now).cards())
+    return refusal{CONFLICT, cards_switched_off()};
+  const auto& referee = match.appointment();
+  if ((!referee.account().empty() && referee.state() != REFUSED)
+      || (match.has_sheet() && !match.sheet().from_clubs()))
+    return refusal{CONFLICT,
+                   phrase("sheet.cards-not-from-clubs",
+                          "The referee or the league reports the cards for {match}. Send the "
+                          "result without cards, and tell the league if a card is missing.",
+                          {{"match", match_phrase(match.fixture())}})};
+  const auto is_own = [&report](const Card& x) { return x.team() == report.team(); };
+  if (!std::ranges::all_of(report.cards(), is_own))
+    return refusal{FORBIDDEN, phrase("sheet.cards-of-opponents",
+                                     "A club can only report the cards shown to its own players.")};
+  event fact;
+  auto& sheet = *fact.mutable_sheet();
+  sheet.set_number(report.number());
+  sheet.set_from_clubs(true);
+  for (const auto& x : match.sheet().cards())
+    if (!is_own(x))
+      *sheet.add_cards() = x;
+  sheet.mutable_cards()->MergeFrom(report.cards());
+  if (auto wrong = check_cards(match.fixture(), sheet))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  charge(now, match, sheet, result);
+  result.record(std::move(fact));
+  return std::nullopt;
+}
+
 // -- what the referee says ------------------------------------------------------------------------
 
 decided<event> match_desk::decide(const state& now, const MatchReport& message,
@@ -226,11 +272,7 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
   if (!message.account().empty() && !is_referee(match, message.account()))
     return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
   if (!message.cards().empty() && !rules_of(now).cards())
-    return refuse(CONFLICT,
-                  phrase("sheet.cards-off",
-                         "Recording cards is switched off in this division. An administrator can "
-                         "switch it on under \"Match reports, cards and referees\"{hint, api}.",
-                         {{"hint", " (rules.cards=true)"}}));
+    return refuse(CONFLICT, cards_switched_off());
   if (auto wrong = check_cards(fixture, message))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.has_score())
@@ -244,6 +286,7 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
     said.set_referee(true);
     *said.mutable_report() = kept_report(match, message.score(), message.goals(), head);
     add_report(std::move(said), next, result);
+    send_later_scorers(match, message, head, result);
   }
   event fact;
   auto& sheet = *fact.mutable_sheet();

@@ -3,6 +3,7 @@
 #include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "messages/match_rules.hpp"
+#include "messages/people.hpp"
 
 #include <algorithm>
 #include <map>
@@ -17,6 +18,13 @@ namespace {
 bool is_counted(const Fixture& x, const std::string& team) {
   return (x.home() == team || x.away() == team) && !x.date().empty()
          && (x.has_score() || is_scheduled(x));
+}
+
+/// A name that was typed without a key also matches the squad's player of that name.
+template <class First, class Second>
+bool is_same_player(const First& a, const Second& b) {
+  return a.player().empty() || b.player().empty() ? folded_name(a.name()) == folded_name(b.name())
+                                                  : a.player() == b.player();
 }
 
 Suspension suspension_after(const Fixture& match, const Card& card, uint32_t matches,
@@ -49,6 +57,22 @@ Suspension suspension_for_yellow_cards(const Fixture& match, const Card& card, u
     phrase("sheet.yellow-cards",
            "reached {count, plural, one {# yellow card} other {# yellow cards}} on {date, date}",
            {{"count", count}, {"date", match.date()}}));
+}
+
+struct booked_player {
+  /// Their first card that has a key, or else their first card.
+  const Card* card = nullptr;
+  uint32_t yellow_cards = 0;
+};
+
+/// Returns how many yellow cards the player now has.
+uint32_t add_yellow_card(std::vector<booked_player>& team, const Card& card) {
+  const auto known
+    = std::ranges::find_if(team, [&card](const auto& x) { return is_same_player(*x.card, card); });
+  auto& player = known == team.end() ? team.emplace_back(booked_player{&card}) : *known;
+  if (player.card->player().empty())
+    player.card = &card;
+  return ++player.yellow_cards;
 }
 
 std::set<std::string_view> teams_at(const MatchDeskState& desk) {
@@ -165,8 +189,8 @@ void discipline::add_bans_for_cards() {
           with_cards.emplace_back(place, x);
   std::ranges::sort(with_cards, {},
                     [this](const auto& x) { return when(x.first, *x.second.fixture); });
-  // By competition, team and player. The pooled competitions share the empty key.
-  std::map<std::tuple<std::string_view, std::string_view, std::string_view>, uint32_t> yellow;
+  // By competition and team. The pooled competitions share the empty key.
+  std::map<std::pair<std::string_view, std::string_view>, std::vector<booked_player>> yellow;
   for (const auto& [place, match] : with_cards) {
     const auto& here = competitions_[place];
     const auto pool = here.is_pooled(true) ? std::string_view{} : here.key;
@@ -175,7 +199,7 @@ void discipline::add_bans_for_cards() {
         bans_.push_back({suspension_for_sending_off(*match.fixture, card, here.rules), place});
         continue;
       }
-      const auto count = ++yellow[{pool, card.team(), player_id(card)}];
+      const auto count = add_yellow_card(yellow[{pool, card.team()}], card);
       if (const auto limit = yellow_card_limit(place, card.team()); limit > 0 && count % limit == 0)
         bans_.push_back({suspension_for_yellow_cards(*match.fixture, card, count), place, true});
     }
@@ -187,8 +211,7 @@ void discipline::add_decided_bans(size_t place) {
     if (decided.number() > 0)
       std::erase_if(bans_, [&](const ban& x) {
         return x.origin == place && x.suspension.number() == decided.number()
-               && x.suspension.team() == decided.team()
-               && player_id(x.suspension) == player_id(decided);
+               && x.suspension.team() == decided.team() && is_same_player(x.suspension, decided);
       });
     bans_.push_back({decided, place});
   }
@@ -218,7 +241,7 @@ const Suspension* discipline::against(const Fixture& match, const std::string& t
   const auto is_earlier
     = [&](size_t place, const Fixture& other) { return when(place, other) < when(own_, match); };
   for (const auto& x : bans_)
-    if (x.suspension.team() == team && player_id(x.suspension) == player_id(player)
+    if (x.suspension.team() == team && is_same_player(x.suspension, player)
         && is_after_begin(x, own_, match) && count_matches(x, is_earlier) < x.suspension.matches())
       return &x.suspension;
   return nullptr;

@@ -104,6 +104,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_export_routes(routes, services_, messages);
   add_import_routes(routes, services_);
   add_league_account_routes(routes, services_);
+  add_account_match_routes(routes, services_);
   if (services_.base.config.sends_mail)
     add_mail_routes(routes, services_.base);
   add_league_page_routes(routes, services_);
@@ -243,6 +244,7 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
 
 void league_hooks::close() {
   services_.league_reader.close();
+  services_.account_match_reader.close();
   services_.published.close();
 }
 

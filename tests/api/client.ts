@@ -513,6 +513,8 @@ async function runDivisions(client: League) {
   const body = { fingerprint: plan.fingerprint };
   const next = await done(client.POST(`${season}/rollover`, { params, body }));
   await done(client.GET('/v1/accounts/{account}/rights', { params: { path: { account: 'boss' } } }));
+  const own = { path: { pyramid: params.path.pyramid, account: 'boss' } };
+  await done(client.GET('/v1/pyramids/{pyramid}/accounts/{account}/matches', { params: own }));
   return {
     teamsOfClub: clubs?.[0]?.teams,
     address: grounds?.[0]?.address,

@@ -147,6 +147,7 @@ const mailRights = rowsOf(`
 /** What is no message of the catalogue. "none" is for administrators who belong to no pyramid. */
 const ownRights = rowsOf(`
   account.list         all      all      -         -        all
+  account.matches      account  account  account   account  account
   account.rights       account  account  account   account  account
   calendar.propose     pyramid  -        -         -        all
   cluster.actors       none     -        -         -        all

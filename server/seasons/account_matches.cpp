@@ -1,0 +1,202 @@
+#include "server/seasons/account_matches.hpp"
+
+#include "messages/field_names.hpp"
+#include "messages/fixtures.hpp"
+#include "messages/match_desk.hpp"
+#include "messages/match_sheets.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/permissions.hpp"
+#include "messages/runtime/text.hpp"
+#include "messages/site.hpp"
+#include "server/history/known_seasons.hpp"
+#include "server/seasons/league_season.hpp"
+#include "server/seasons/optional_reads.hpp"
+#include "server/seasons/schedule_phrases.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// Years have four digits.
+constexpr size_t max_searched_seasons = 10'000;
+
+template <class Message>
+Message season_question(const FixtureList& list) {
+  Message question;
+  question.set_league(list.league());
+  question.set_season(list.season());
+  return question;
+}
+
+template <class Item, class Filter>
+void keep_only(google::protobuf::RepeatedPtrField<Item>& items, const Filter& is_kept) {
+  items.erase(std::stable_partition(items.begin(), items.end(), is_kept), items.end());
+}
+
+/// The matches of the account's teams and its appointments, with the other legs of their ties.
+std::set<uint32_t> own_match_numbers(const AccountMatches::Competition& x) {
+  std::set<uint32_t> numbers;
+  for (const auto& appointment : x.refereed().appointments())
+    numbers.insert(appointment.number());
+  std::set<std::pair<uint32_t, uint32_t>> ties;
+  for (const auto& match : x.list().fixtures()) {
+    for (const auto& own : x.teams())
+      if (match.home() == own.team() || match.away() == own.team())
+        numbers.insert(match.number());
+    if (match.tie() > 0 && numbers.contains(match.number()))
+      ties.emplace(match.stage(), match.tie());
+  }
+  for (const auto& match : x.list().fixtures())
+    if (ties.contains({match.stage(), match.tie()}))
+      numbers.insert(match.number());
+  return numbers;
+}
+
+class account_match_reader {
+public:
+  account_match_reader(league_access& access, const Grant& who, const AccountMatchesRequest& asked,
+                       const publication_lookup& published)
+    : access_{access},
+      reads_{access},
+      who_{who},
+      asked_{asked},
+      published_{published} {}
+
+  tl::expected<AccountMatches, refusal> read(const League& league) {
+    for (const auto* competitions : {&league.divisions(), &league.cups()})
+      for (const auto& x : *competitions) {
+        for (const auto& key : x.former_keys())
+          if (!asked_.season().empty())
+            add_season(key, asked_.season());
+        if (!asked_.season().empty())
+          add_season(x.league(), asked_.season());
+        else if (!add_current_seasons(x))
+          return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
+      }
+    if (const auto& failure = reads_.failure())
+      return tl::unexpected{*failure};
+    return std::move(out_);
+  }
+
+private:
+  /// False if the store cannot be read. The divisions must be added before the cups.
+  bool add_current_seasons(const Division& competition) {
+    const auto& key = competition.league();
+    const auto seasons = seasons_of(access_.store(), key, max_searched_seasons);
+    if (!seasons || seasons->empty())
+      return seasons.has_value();
+    if (competition.cup()) {
+      for (const auto& season : *seasons)
+        if (current_.empty() ? season == seasons->back() : season >= *current_.begin())
+          add_season(key, season);
+      return true;
+    }
+    if (seasons->size() > 1)
+      if (auto list = reads_.of_season<FixtureList, FixtureListGet>(key, seasons->rbegin()[1]);
+          !list.complete() && !list.teams().empty()) {
+        current_.insert(list.season());
+        add_list(std::move(list));
+      }
+    current_.insert(seasons->back());
+    add_season(key, seasons->back());
+    return true;
+  }
+
+  void add_season(const std::string& key, const std::string& season) {
+    add_list(reads_.of_season<FixtureList, FixtureListGet>(key, season));
+  }
+
+  bool is_wanted(const FixtureList& list, const std::string& team) const {
+    const auto pyramid = pyramid_of(list.league());
+    return asked_.team().empty() ? acts_for(who_, pyramid, team)
+                                 : team == asked_.team() && pyramid == asked_.pyramid();
+  }
+
+  void add_list(FixtureList list) {
+    if (list.teams().empty())
+      return;
+    AccountMatches::Competition x;
+    for (const auto& team : list.teams()) {
+      if (!is_wanted(list, team.team()))
+        continue;
+      auto question = season_question<DeskGet>(list);
+      question.set_team(team.team());
+      auto& own = *x.add_teams();
+      own.set_team(team.team());
+      *own.mutable_desk() = as_shown(question, reads_.read<Desk>(question));
+    }
+    if (asked_.team().empty()) {
+      auto question = season_question<RefereeGet>(list);
+      question.set_account(who_.account());
+      if (auto own = reads_.read<RefereeMatches>(question); !own.appointments().empty())
+        *x.mutable_refereed() = as_shown(question, std::move(own));
+    }
+    if (x.teams().empty() && !x.has_refereed())
+      return;
+    const auto list_question = season_question<FixtureListGet>(list);
+    const auto goals_question = season_question<GoalList>(list);
+    auto goals = reads_.read<Goals>(goals_question);
+    *x.mutable_list() = std::move(list);
+    const auto is_own = [numbers = own_match_numbers(x)](const auto& item) {
+      return numbers.contains(item.number());
+    };
+    keep_only(*x.mutable_list()->mutable_fixtures(), is_own);
+    keep_only(*x.mutable_list()->mutable_requests(), is_own);
+    keep_only(*goals.mutable_matches(), is_own);
+    *x.mutable_list() = as_shown(list_question, x.list());
+    *x.mutable_goals() = as_shown(goals_question, std::move(goals));
+    *out_.add_competitions() = std::move(x);
+  }
+
+  /// An answer as the account would get it from the message's own route.
+  template <class Message, class Reply>
+  Reply as_shown(const Message& question, Reply reply) const {
+    const auto& info = *catalogue_data::find(number_of<Message>);
+    if (check_permission(who_, info, question))
+      return {};
+    const auto about = subject_of(info, question);
+    if (sees_all(who_, about.pyramid))
+      return reply;
+    auto body = reply.SerializeAsString();
+    filter_answer(who_, info, about,
+                  published_(catalogue_data::addresses_of(info, question).front()), body);
+    return reply.ParseFromString(body) ? std::move(reply) : Reply{};
+  }
+
+  league_access& access_;
+  optional_reads reads_;
+  const Grant& who_;
+  const AccountMatchesRequest& asked_;
+  const publication_lookup& published_;
+  /// The seasons that the divisions are playing.
+  std::set<std::string> current_;
+  AccountMatches out_;
+};
+
+} // namespace
+
+tl::expected<AccountMatches, refusal> read_account_matches(league_access& access, const Grant& who,
+                                                           const AccountMatchesRequest& asked,
+                                                           const publication_lookup& published) {
+  if (!asked.season().empty())
+    if (auto wrong = check_key(field_names::season_key, asked.season()))
+      return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
+  if (!asked.team().empty()) {
+    DeskGet question;
+    question.set_league(asked.pyramid());
+    question.set_team(asked.team());
+    if (auto why = check_permission(who, *catalogue_data::find(number_of<DeskGet>), question))
+      return tl::unexpected{*why};
+  }
+  const auto league = read_league(access, asked.pyramid());
+  if (!league)
+    return tl::unexpected{league.error()};
+  return account_match_reader{access, who, asked, published}.read(*league);
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,23 @@
+// Reads everything that one account's home screen needs, from all competitions of its league.
+#pragma once
+
+#include "messages/account_matches.hpp"
+#include "messages/publication.hpp"
+#include "nodes/access/league_access.hpp"
+
+#include <tl/expected.hpp>
+
+#include <functional>
+#include <string>
+
+namespace touchline::nodes {
+
+/// Gives what a league publishes about the entity at an address. May block.
+using publication_lookup = std::function<publication(const std::string& address)>;
+
+/// Each part is checked and filtered as if `who` had sent its read message. Blocks.
+tl::expected<AccountMatches, refusal> read_account_matches(league_access& access, const Grant& who,
+                                                           const AccountMatchesRequest& asked,
+                                                           const publication_lookup& published);
+
+} // namespace touchline::nodes
