@@ -59,9 +59,9 @@ export function usualLeague(entries) {
  * @param {any} office
  */
 function workPage(entries, office) {
-  const home = office?.homeOf(entries);
-  if (home === undefined) return undefined;
-  if (home) return toLeague(home, home.page);
+  const roles = office?.rolesIn(office.ownLeague() || usualLeague(entries));
+  if (!roles) return undefined;
+  if (roles.hasClub || roles.referees) return to('due');
   const managed = entries.filter(x => office.isOfficial(office.me(), x.league));
   const first = firstCompetition(managed, usualLeague(managed));
   return first ? toLeague(first, 'weekend') : '';

@@ -37,19 +37,32 @@ const opponentIn = async match =>
 test('a club reports a result, and the other club confirms it', async () => {
   const match = await ownMatch(isDue);
   const page = await myClub();
-  await addGoals(page.locator('.report'), 2, 1);
-  await press(page, 'Report 2–1');
+  await read(page, 'Results to report');
+  await open(page, 'To do');
+  const card = page.locator('.due-tasks .report').first();
+  await addGoals(card, 2, 1);
+  await read(card, 'Own goal', 'Someone else');
+  await card.locator('.scorers .choice').first().click();
+  await press(card, 'Penalty', 'Report 2–1');
   await sees(page, 'your result will stand');
   const other = await opponentIn(match);
   await read(other, 'Report a different score');
   await press(other, 'Confirm 2–1');
   await stored(match, x => scoreOf(x) === '2–1');
+  await press(other, 'Add scorers');
+  await read(other, 'Your players’ cards');
+  await other.locator('.scorers .choice').first().click();
+  await press(other, 'Save changes');
+  await eventually(async () => {
+    const recorded = await demo.api(null, 'GET', `${match.path}/goals?number=${match.number}`);
+    return recorded.matches[0]?.goals.length === 2;
+  }, 'both clubs’ scorers');
 });
 
 test('a club disputes its latest result, and the secretary corrects it', async () => {
   const match = (await matches()).filter(playedBy(team)).findLast(x => x.score);
   const page = await myClub();
-  await press(page, 'Dispute result', 'Change score');
+  await press(page, 'Dispute result');
   await addGoals(page.locator('.report'), 0, 1);
   await press(page, 'Report 2–2');
   const admin = await secretary();

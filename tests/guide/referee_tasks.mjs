@@ -20,8 +20,7 @@ test('a referee reports a match with a card and a note, which the secretary read
   await picture(page, 'referee');
   await press(card, 'Continue with 2–1');
   await read(card, 'Cards');
-  await card.getByLabel('Player', { exact: true }).selectOption({ index: 3 });
-  await card.getByLabel('Card', { exact: true }).selectOption({ label: 'Red' });
+  await fill(card.locator('.pair'), { Player: { index: 3 }, Card: 'Red' });
   await press(card, 'Add card');
   await fill(card, { 'Notes for the league (optional)': 'No corner flags.' });
   await press(card, 'Send report');
@@ -29,7 +28,7 @@ test('a referee reports a match with a card and a note, which the secretary read
   await stored(match, x => scoreOf(x) === '2–1');
 
   await page.locator('.match-report').waitFor({ state: 'detached' });
-  await press(page, 'Match report');
+  await press(page.locator('.report', { hasText: title }).first(), 'Match report');
   await fill(page, { 'Notes for the league (optional)': 'No corner flags or nets.' });
   await press(page, 'Send report');
   const admin = await secretary();

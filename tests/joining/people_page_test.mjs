@@ -90,7 +90,7 @@ test('one invitation covers a club’s teams in two divisions, and can be handed
   await official.goto(link);
   await official.fill('input[name=password]', password);
   await official.keyboard.press('Enter');
-  await official.waitForURL('**/club**');
+  await official.waitForURL('**/due');
   await official.locator('main a[href*="/u16/"][href$="/club/oak"]').click();
   await official.getByRole('heading', { name: 'Oak United', level: 1 }).waitFor();
   await official.context().close();

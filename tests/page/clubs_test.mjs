@@ -38,6 +38,9 @@ async function enter(account) {
   await page.goto(`${front.base}/#/invitation/${code}`);
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
+  await page.waitForURL('**/due');
+  await page.locator('nav.bottom a', { hasText: /My (club|matches)/u }).click();
+  await page.waitForURL(/club|referee/u);
   return page;
 }
 
@@ -193,7 +196,7 @@ test('a club asks for another day, the other one agrees, and the league moves th
   await elm.fill('input[name=from]', dayFromNow(20));
   await elm.locator('form', { has: elm.locator('input[name=from]') }).locator('input[name=reason]').fill('the fair');
   await elm.click('text=Add closure');
-  await elm.waitForSelector('text=: the fair');
+  await elm.waitForSelector('.row >> text=the fair');
   await checkPage(elm, 'club-whole-phone', { whole: true });
   await Promise.all([elm, oak, page].map(x => x.context().close()));
 });
@@ -234,7 +237,7 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   // The other one was there, and sent somebody off.
   const rosa = await enter('sunday/rosa');
   await rosa.locator('text=Match report').first().click();
-  await rosa.selectOption('select[name=side]', 'away');
+  await rosa.selectOption('select[name=side]', { label: 'Elm Town' });
   await rosa.selectOption('select[name=player]', { label: 'Ada of Elm Town' });
   await rosa.selectOption('select[name=kind]', 'RED');
   await rosa.click('text=Add card');

@@ -241,7 +241,7 @@ test('a chosen card is sent with the report, and the note becomes a task', async
   await ask('PUT', pathOf(league) + 'fixtures/1/referee', referee);
   const rita = await asInvited(referee.account);
   await rita.click('text=Continue with 0–0');
-  await rita.selectOption('select[name=side]', 'away');
+  await rita.selectOption('select[name=side]', { index: 1 });
   await rita.selectOption('select[name=kind]', 'RED');
   await rita.fill('textarea[name=text]', 'A parent ran onto the pitch.');
   await rita.click('text=Send report');
@@ -251,7 +251,7 @@ test('a chosen card is sent with the report, and the note becomes a task', async
   await checkPage(rita, 'entries-report-phone', { whole: true });
   await rita.click('text=Send report');
   await rita.waitForSelector('.match-report', { state: 'detached' });
-  const [sheet] = (await ask('GET', desk)).sheets;
+  const sheet = await eventually(async () => (await ask('GET', desk)).sheets[0], 'the report');
   assert.deepEqual(
     sheet.cards.map(x => [x.name, x.kind]),
     [['Ada', 'RED']]

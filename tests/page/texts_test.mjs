@@ -51,7 +51,7 @@ const filesIn = at =>
 
 const modules = readdirSync(path.join(folder, 'admin/texts'))
   .map(file => [path.basename(file, '.js'), `admin/texts/${file}`])
-  .concat([['office', 'office/texts.js']]);
+  .concat(['office', 'club'].map(part => [part, `${part}/texts.js`]));
 
 /** The name and type of every text, such as "match.title string". */
 const outlineOf = (texts, prefix = '') =>

@@ -34,8 +34,8 @@ async function settledText(page) {
 
 const pagesOf = {
   secretary: ['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
-  club: ['club'],
-  referee: ['referee']
+  club: ['club', 'club#/due'],
+  referee: ['referee', 'referee#/due']
 };
 
 for (const [who, names] of Object.entries(pagesOf))
@@ -49,7 +49,7 @@ for (const [who, names] of Object.entries(pagesOf))
       const tabs = await page.locator('nav.bottom a:visible').all();
       const rows = await Promise.all(tabs.map(async x => (await x.boundingBox()).y));
       assert.equal(new Set(rows).size, 1, 'the navigation has one row');
-      await checkPage(page, `german-${name}`, { whole: true });
+      await checkPage(page, `german-${name.replace('#/', '-')}`, { whole: true });
     }
     await page.context().close();
   });

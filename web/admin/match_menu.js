@@ -5,7 +5,7 @@ import { note } from '../office/audience.js';
 import { allowsVoid, isCupTie } from '../office/cup_ties.js';
 import { deskOf } from '../office/desk.js';
 import { announce, LastChange, sendAndWarn } from '../office/last_change.js';
-import { ReportForm } from '../office/match_report.js';
+import { ReportForm } from '../club/match_report.js';
 import { aboutOf, postpone, removeMatch, takeBack } from '../office/matches.js';
 import { drop, refusal, send } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';

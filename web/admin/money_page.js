@@ -103,10 +103,10 @@ function balances({ where, teams: members }) {
   );
 }
 
-const transfers = ({ where, names }) =>
+const transfers = ({ where }) =>
   div(
     {},
-    el(Offers, { where, names }),
+    el(Offers, { where }),
     section(
       { class: 'card stack' },
       h2({}, texts.transfers),

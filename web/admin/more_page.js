@@ -1,6 +1,8 @@
 // The jobs for which a phone's navigation bar has no room.
 import { a, div, span, strong } from '../components/elements.js';
 import { heading, icon } from '../components/pieces.js';
+import { dueEntry, hasOwnMatches } from '../club/roles.js';
+import { pyramidFor } from '../league_data.js';
 import { adminEntries } from '../office/navigation.js';
 import { texts } from '../office/texts.js';
 import { toLeague } from '../route.js';
@@ -12,7 +14,7 @@ export const MorePage = ({ where }) =>
     heading(texts.navigation.office),
     div(
       { class: 'office-tiles' },
-      ...adminEntries
+      ...adminEntries(hasOwnMatches(pyramidFor(where)) && dueEntry(0))
         .filter(x => x.room === 'wide-only')
         .map(({ page, words, drawing }) =>
           a(

@@ -109,8 +109,8 @@ const moneyField = ({ form, path, control }) =>
 /** @param {Slot} slot The teams or sponsors of an account, which depend on its role. */
 function checkList({ form: { context, values }, field, control }) {
   const chosen = control.value || [];
-  const role = field.name === 'teams' ? 'TEAM_OWNER' : 'SPONSOR';
-  if ('role' in values && values.role !== role && !chosen.length) return null;
+  const roles = field.name === 'teams' ? ['TEAM_OWNER', 'LEAGUE_ADMINISTRATOR'] : ['SPONSOR'];
+  if ('role' in values && !roles.includes(values.role) && !chosen.length) return null;
   const box = ({ name, sponsor, team, key = sponsor ?? team }) =>
     checkField({
       label: name,

@@ -1,4 +1,5 @@
 // What is around every page.
+import { holder } from '../components/account.js';
 import { a, div, el, main } from '../components/elements.js';
 import { Banner, Guard } from '../components/frame.js';
 import { language, texts } from '../components/language.js';
@@ -24,8 +25,9 @@ function skipToContent(event) {
 export function Layout({ scope, isFirstDraw }) {
   const { where, office, site } = scope;
   wear(site, isDark());
-  // Pages about a whole league are kept fresh by polling.
-  listenTo(where.season ? where.league : where.area === 'account' ? undefined : '');
+  // Public pages about a whole league are kept fresh by polling.
+  const isLive = where.season || (where.area === 'due' && holder());
+  listenTo(isLive ? (scope.competition?.league ?? '') : where.area === 'account' ? undefined : '');
   return div(
     { class: 'frame' },
     a({ class: 'skip', href: '#content', onClick: skipToContent }, texts.frame.skip),

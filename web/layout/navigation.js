@@ -14,13 +14,14 @@ import { to, toLeague } from '../route.js';
  * @property {string} words
  * @property {string} [short] Replaces `words` in a phone's bar.
  * @property {string} [room] The class "wide-only" or "narrow-only".
+ * @property {any} [badge] A count beside it.
  * @property {string} [href] By default the competition's page of that name.
  */
 
 const barEntries = 5;
 
 /** Which entries stay in a phone's bar, the most important first. */
-const priority = ['club', 'referee', 'table', 'fixtures', 'groups', 'home', 'myTeam', 'scorers'];
+const priority = ['due', 'club', 'referee', 'table', 'fixtures', 'groups', 'home', 'myTeam', 'scorers'];
 
 /** The entry that is marked on a page that has none of its own. */
 const parents = { team: 'table', seasons: 'table', match: 'fixtures', player: 'scorers' };
@@ -54,11 +55,10 @@ const entry = (page, href) => ({ page, href, drawing: drawings[page], words: tex
  * @param {import('./scope.js').Scope} scope
  * @returns {Entry[]}
  */
-function ownEntries({ office, competition }) {
-  const who = office?.me();
-  if (!who || !competition) return [];
-  if (office.ownTeam(who, competition.league)) return [entry('club')];
-  return who.role === 'VIEWER' && office.isReferee(who, competition) ? [entry('referee')] : [];
+function ownEntries({ office, pyramid }) {
+  const roles = office?.me() && office.rolesIn(pyramid);
+  const pages = [roles?.hasClub && 'club', roles?.referees && 'referee'].filter(x => x);
+  return pages.length > 0 ? [office.dueEntry(roles.due), ...pages.map(x => entry(x))] : [];
 }
 
 /**
@@ -81,9 +81,9 @@ function entriesOf(scope) {
   const hasBracket = Boolean(competition && isCup(competition));
   const cup = hasBracket && readCup(competition).data;
   const adapted = all => (hasBracket ? all.map(x => inCup(x, cup || null)) : all);
-  if (isAdmin) return adapted(office.adminEntries);
-  if (!competition) return [];
   const own = ownEntries(scope);
+  if (isAdmin) return adapted(office.adminEntries(own[0]));
+  if (!competition) return own.slice(0, 1);
   const followed = own.length === 0 && followedTeam();
   const all = [
     ...own,
@@ -108,7 +108,7 @@ function entriesOf(scope) {
  */
 function currentPage({ where, office, isAdmin, pyramid }, entries, isBar) {
   if (where.area !== 'league') return where.area === 'notices' ? 'home' : where.area;
-  if (isAdmin) return office.adminEntryOf(where.page, isBar);
+  if (isAdmin) return office.adminEntryOf(where.page, entries, isBar);
   const followed = followedTeam();
   const isFollowed =
     where.page === 'team' && followed?.team === where.rest[0] && followed?.pyramid === pyramid;
@@ -127,12 +127,13 @@ export function Navigation({ scope, isBar = false }) {
       class: classes(isBar ? 'bottom' : 'menu', isAdmin && 'of-admin'),
       'aria-label': isBar ? texts.frame.pagesBelow : texts.frame.pages
     },
-    ...entries.map(({ page, href, room, drawing, words, short }) =>
+    ...entries.map(({ page, href, room, drawing, words, short, badge }) =>
       navLink(
         { href: href ?? (competition ? toLeague(competition, page) : '#/office/new'), class: room },
         page === current,
         icon(...drawing),
-        span({}, (isBar && short) || words)
+        span({}, (isBar && short) || words),
+        badge
       )
     )
   );

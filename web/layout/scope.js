@@ -40,9 +40,10 @@ export function currentScope() {
   const entries = read('/v1/leagues').data?.leagues ?? [];
   if (where.season) lastCompetition = { league: where.league, season: where.season };
   const last = lastCompetition ? pyramidFor(lastCompetition) : '';
+  const named = where.area === 'due' ? office?.ownLeague() : where.pyramid;
   const managed = entries.filter(x => office?.isOfficial(who, x.league));
   const pyramid =
-    where.pyramid || last || usualLeague(managed.length ? managed : entries) || managed[0]?.pyramid || '';
+    named || last || usualLeague(managed.length ? managed : entries) || managed[0]?.pyramid || '';
   const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);
   if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid))
     rememberLeague(pyramid);

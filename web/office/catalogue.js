@@ -26,11 +26,11 @@ export function catalogue() {
 /** Whether the league sends mail; where it does not, nothing of it is offered. */
 export const sendsMail = () => catalogue().has('account.setmail');
 
-/** Who is signed in, as the league has him: {account, name, role, teams, sponsors, …}, or null. */
-export function me() {
-  const now = holder();
-  return now ? read('/v1/accounts/' + encodeURIComponent(now.account)).data : null;
-}
+/** The signed-in account, as `read` gives it. */
+export const readAccount = () => read('/v1/accounts/' + encodeURIComponent(holder()?.account ?? ''));
+
+/** The signed-in account: {account, name, role, teams, sponsors, …}, or null. */
+export const me = () => (holder() ? readAccount().data : null);
 
 /** The pages of accounts that have been read, by their paths. */
 const accountPages = new Map();
@@ -70,9 +70,12 @@ export const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)
 
 export const teamPath = (where, team) => `${leagueOf(where)}teams/${encodeURIComponent(team)}`;
 
+/** A team's details, as `read` gives them. */
+export const readTeam = (where, team) => read(teamPath(where, team));
+
 /** The players of a club by their numbers; none until they are known. */
 export const squadOf = (where, team) =>
-  [...((team && read(teamPath(where, team)).data?.squad) || [])].sort(
+  [...((team && readTeam(where, team).data?.squad) || [])].sort(
     (x, y) => x.shirt_number - y.shirt_number
   );
 
@@ -100,7 +103,7 @@ function ownLeagues(who) {
 const rightsIn = (who, league) => ownLeagues(who).find(x => x.pyramid === pyramidOf(league));
 
 /** Whether an account is of no league, of a division's own, or of one joined with it. */
-const belongsTo = (who, league) =>
+export const belongsTo = (who, league) =>
   ['', pyramidFor({ league })].includes(pyramidOfAccount(who.account)) ||
   Boolean(rightsIn(who, league));
 

@@ -1,8 +1,7 @@
-// What clubs say about their matches before the league has decided, as the league has it, and what
-// they and the league say next, as commands.
+// Clubs' reports and requests that the league has not decided yet, and the league's answers to them.
 import { read } from '../components/data.js';
 import { leaguePath } from '../route.js';
-import { dayOfSeason, scoreText } from '../words.js';
+import { dayOfSeason } from '../words.js';
 import { aboutOf, pairOf } from './matches.js';
 import { latest } from './outbox.js';
 import { texts } from './texts.js';
@@ -17,16 +16,6 @@ export const isAnswered = about => Boolean(latest(about));
 export const aboutReport = (where, match) => aboutOf(where, match) + '/report';
 export const aboutRequest = (where, x) => `${where.league}/${where.season}/request/${x.request}`;
 
-/** @param {{home: number, away: number}} score */
-export const report = (where, match, names, team, score) => ({
-  method: 'POST',
-  path: leaguePath(where) + 'reports',
-  body: { team, number: match.number, score },
-  about: aboutReport(where, match),
-  label: `${pairOf(names, match)}: ${scoreText(score)}`,
-  shown: score
-});
-
 export const dropReports = (where, match, names) => ({
   method: 'DELETE',
   path: `${leaguePath(where)}reports/${match.number}`,
@@ -40,30 +29,6 @@ export const answerRequest = (where, x, granted) => ({
   path: `${leaguePath(where)}requests/${x.request}/answer`,
   body: { granted },
   about: aboutRequest(where, x)
-});
-
-export const consent = (where, x, team, agrees) => ({
-  method: 'POST',
-  path: `${leaguePath(where)}requests/${x.request}/consent`,
-  body: { team, agrees },
-  about: aboutRequest(where, x),
-  label: agrees ? texts.club.agree : texts.club.cannot
-});
-
-/** A club asks for another day; the league decides. */
-export const requestMove = (where, team, match, names, { date, time = '', reason = '' }) => ({
-  method: 'POST',
-  path: leaguePath(where) + 'requests',
-  body: { team, number: match.number, date, ...(time ? { time } : {}), reason },
-  about: aboutOf(where, match) + '/request',
-  label: `${pairOf(names, match)}: ${texts.match.moved(dayOfSeason(date), time)}`
-});
-
-export const closeGround = (where, team, days) => ({
-  method: 'PUT',
-  path: `${leaguePath(where)}teams/${encodeURIComponent(team)}/closed-days`,
-  body: { days },
-  label: texts.club.closedDays
 });
 
 /** Who has said something of a match, and what: both clubs, and the referee, who has no team. */

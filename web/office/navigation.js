@@ -29,13 +29,21 @@ const jobs = {
   office: { room: 'narrow-only', drawing: ['M4 4h6v6H4z', 'M14 4h6v6h-6z', 'M4 14h6v6H4z', 'M14 14h6v6h-6z'] }
 };
 
-/** The entries in their order; `short` is for a phone's bar. */
-export const adminEntries = Object.entries(jobs).map(([page, job]) => ({
-  page,
-  ...job,
-  words: texts.navigation[page],
-  short: texts.navigation.short[page]
-}));
+/**
+ * The entries in their order; `short` is for a phone's bar.
+ * @param {any} [due] The entry of the to-do list, for an administrator who runs a team or referees.
+ *   In a phone's bar it takes the room of the table.
+ */
+export const adminEntries = due => [
+  ...(due ? [due] : []),
+  ...Object.entries(jobs).map(([page, job]) => ({
+    page,
+    ...job,
+    ...(due && page === 'table' && { room: 'wide-only' }),
+    words: texts.navigation[page],
+    short: texts.navigation.short[page]
+  }))
+];
 
 /** The entry of each page that has none of its own. */
 const parents = {
@@ -51,9 +59,11 @@ const parents = {
 /**
  * The entry that is marked on a page.
  * @param {string} page
+ * @param {{page: string, room?: string}[]} entries
  * @param {boolean} isNarrow In a phone's bar.
  */
-export function adminEntryOf(page, isNarrow) {
+export function adminEntryOf(page, entries, isNarrow) {
+  if (['club', 'referee'].includes(page) && entries[0].page === 'due') return 'due';
   const entry = parents[page] ?? (Object.hasOwn(jobs, page) ? page : 'table');
-  return isNarrow && jobs[entry].room === 'wide-only' ? 'office' : entry;
+  return isNarrow && entries.some(x => x.page === entry && x.room === 'wide-only') ? 'office' : entry;
 }

@@ -1,4 +1,4 @@
-// Texts of the club and referee pages, the generated forms, and what the admin pages share with them.
+// Texts of the generated forms, and of what the pages of administrators, clubs and referees share.
 import { translated } from '../components/language.js';
 import { many } from '../texts/english_grammar.js';
 import { scoreText } from '../words.js';
@@ -31,6 +31,7 @@ export const texts = translated('office', {
       money: 'Balances and sponsors',
       settings: 'Divisions, rules, the public site and next season',
       history: 'See who changed what, and undo mistakes',
+      table: 'The league tables',
       scorers: 'The season’s top scorers'
     }
   },
@@ -174,84 +175,9 @@ export const texts = translated('office', {
         : `${club} has not replied yet.`
   },
 
-  lineUp: {
-    title: 'Line-up',
-    noSquad: 'Your squad has no players yet. Register them under Squad.',
-    suspended: (left, reason) =>
-      `suspended for ${many(left, 'match', 'matches')}${reason ? ': ' + reason : ''}`,
-    cupTied: team => `cup-tied: has played for ${team}`,
-    notRegistered: 'not registered',
-    save: count => `Save line-up (${count})`,
-    register: 'Player registrations',
-    ask: count => `Ask to register ${many(count, 'player')}`,
-    states: { WANTED: 'awaiting approval', REGISTERED: 'registered', REJECTED: 'rejected' },
-    saved: 'Line-up saved.'
-  },
-
   referee: {
-    title: 'My matches',
     of: 'The referee',
-    none: 'No matches',
-    noneYet:
-      'You have no appointments this season. They will appear here when the league appoints you.',
-    answers: { true: 'Accept appointment', false: 'Decline' },
-    states: { APPOINTED: 'Not yet accepted', ACCEPTED: 'Accepted', REFUSED: 'Declined' },
-    goOn: score => `Continue with ${score}`,
-    report: 'Match report',
-    cards: 'Cards',
-    add: 'Add card',
-    without: name => `Remove the card for ${name}`,
-    text: 'Notes for the league (optional)',
-    send: 'Send report',
-    kinds: { YELLOW: 'Yellow', SECOND_YELLOW: 'Second yellow', RED: 'Red' },
-    fields: { side: 'Team', player: 'Player', kind: 'Card' }
-  },
-
-  club: {
-    title: 'My club',
-    due: 'Results to report',
-    goalMore: club => `Add a goal for ${club}`,
-    goalLess: club => `Remove a goal from ${club}`,
-    report: score => `Report ${scoreText(score)}`,
-    youSaid: score => `You reported ${scoreText(score)}.`,
-    differs: 'The two reports differ. The league will decide, unless one club changes its report.',
-    /** `deadline` is a weekday and a time, or empty. */
-    waits: deadline =>
-      deadline
-        ? `The other club has not reported yet. If they have not done so by ${deadline}, your result will stand.`
-        : 'The other club has not reported yet.',
-    isRight: score => `Confirm ${scoreText(score)}`,
-    wasDifferent: 'Report a different score',
-    change: 'Change score',
-    isWrong: 'Dispute result',
-    coming: 'Next matches',
-    nothingComes: 'You have no more matches this season.',
-    atHome: club => `Home to ${club}`,
-    away: club => `Away to ${club}`,
-    proposeDate: 'Propose date',
-    proposeDateFor: club => `Propose date for the match against ${club}`,
-    otherDay: 'Rearrange',
-    otherDayFor: club => `Rearrange the match against ${club}`,
-    ask: 'Send request',
-    requested: 'Your request was sent. The league will see these clashes too.',
-    requests: 'Requests to rearrange',
-    teams: 'Your teams',
-    leagueDecides: 'The league will decide.',
-    agree: 'Agree',
-    cannot: 'Object',
-    squad: 'Squad',
-    transfers: 'Transfers',
-    results: 'All matches',
-    closedDays: 'Ground closures',
-    closedHelp:
-      'Add the dates when your ground is unavailable. The league will see them when it schedules or rearranges matches.',
-    closedFrom: 'From',
-    closedTo: 'Until (optional)',
-    close: 'Add closure',
-    openAgain: date => `Remove the closure on ${date}`,
-    people: 'Club officials',
-    notHere: 'Your team is not in this division',
-    notHereHelp: 'Choose another division or season at the top of the page.'
+    states: { APPOINTED: 'Not yet accepted', ACCEPTED: 'Accepted', REFUSED: 'Declined' }
   },
 
   importing: {

@@ -1,10 +1,11 @@
-// What a transfer needs beside its form: a window, and the word of the other side.
-import { a, button, div, h2, li, p, section, strong, ul } from '../components/elements.js';
+// What a transfer needs besides its form: a transfer window, and the other side's answer.
+import { buttonRow, problem } from '../components/controls.js';
+import { a, button, h2, li, p, section, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead, notice } from '../components/pieces.js';
-import { toLeague } from '../route.js';
+import { pyramidOf, toLeague } from '../route.js';
 import { money } from '../words.js';
-import { isOfficial, leagueOf, may, me, squadOf, teamPath } from './catalogue.js';
+import { isOfficial, leagueOf, may, me, readTeam, squadOf, teamPath } from './catalogue.js';
 import { latest, refusal, send } from './outbox.js';
 import { texts } from './texts.js';
 
@@ -27,9 +28,9 @@ export function withoutWindows(where) {
   );
 }
 
-const aboutOffer = (where, x) => `${where.league}/offer/${x.proposal}`;
+const aboutOffer = (where, x) => `${pyramidOf(where.league)}/offer/${x.proposal}`;
 
-function offer(where, names, x) {
+function offerRow(where, x) {
   const words = texts.transfers;
   const [from, to] = x.buys ? [x.with, x.team] : [x.team, x.with];
   const player = squadOf(where, from).find(y => y.player === x.player)?.name ?? texts.fields.player;
@@ -39,7 +40,6 @@ function offer(where, names, x) {
   const speaker = teamPath(where, (decides && x.with) || x.team);
   const path = `${speaker}/transfers/proposals/${encodeURIComponent(x.proposal)}`;
   const about = aboutOffer(where, x);
-  const no = refusal(about);
   const choice = (text, kind, command) =>
     button(
       {
@@ -49,31 +49,34 @@ function offer(where, names, x) {
       },
       text
     );
-  const name = team => names.get(team) ?? team;
+  // The other team may play in any division.
+  const name = team => team && (readTeam(where, team).data?.name ?? '…');
   return li(
     { class: 'task', key: x.proposal },
     strong({}, player),
     p({}, words.offer(name(from), name(to), x.fee?.currency && money(x.fee), name(x.with))),
-    no && p({ class: 'bad-words', role: 'alert' }, no.sentence),
-    div(
-      { class: 'task-choices' },
-      decides &&
-        choice(words.accept, 'good', { method: 'POST', path: path + '/acceptance', body: {} }),
+    problem(refusal(about)?.sentence),
+    buttonRow(
+      decides && choice(words.accept, 'good', { method: 'POST', path: path + '/acceptance', body: {} }),
       choice(decides ? words.decline : words.takeBack, '', { method: 'DELETE', path })
     )
   );
 }
 
-/** Offers that wait for a word: those about a club, or all. */
-export function Offers({ where, names, team = '' }) {
-  if (!may('transfer.decline', { league: where.league, team })) return null;
-  const open = (read(leagueOf(where) + 'transfers').data?.proposals ?? []).filter(
+/** A league's transfers and offers, as `read` gives them. */
+export const readOffers = where => read(leagueOf({ league: pyramidOf(where.league) }) + 'transfers');
+
+/** The offers that are waiting for an answer: those that involve a team, or all. */
+export const openOffers = (where, team = '') =>
+  (readOffers(where).data?.proposals ?? []).filter(
     x => (!team || x.team === team || x.with === team) && !latest(aboutOffer(where, x))
   );
-  if (!open.length) return null;
-  return section(
-    { class: 'card offers' },
-    h2({}, texts.transfers.offers),
-    ul({}, ...open.map(x => offer(where, names, x)))
-  );
-}
+
+/** @param {{where: {league: string}, offers: any[]}} properties */
+export const OffersCard = ({ where, offers }) =>
+  offers.length > 0 &&
+  section({ class: 'card offers' }, h2({}, texts.transfers.offers), ul({}, ...offers.map(x => offerRow(where, x))));
+
+/** @param {{where: {league: string}, team?: string}} properties */
+export const Offers = ({ where, team = '' }) =>
+  may('transfer.decline', { league: where.league, team }) && OffersCard({ where, offers: openOffers(where, team) });

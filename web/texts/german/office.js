@@ -1,4 +1,4 @@
-// German texts of the club and referee pages, the generated forms, and what the admin pages share.
+// German texts of the generated forms, and of what the signed-in pages share.
 import { scoreText } from '../../words.js';
 import { many, matches } from './grammar.js';
 
@@ -34,6 +34,7 @@ export const office = {
       money: 'Kontostände und Sponsoren',
       settings: 'Staffeln, Regeln, öffentliche Seiten und nächste Saison',
       history: 'Sehen, wer was geändert hat, und Fehler rückgängig machen',
+      table: 'Die Tabellen der Liga',
       scorers: 'Die besten Torschützen der Saison'
     }
   },
@@ -189,83 +190,9 @@ export const office = {
         : `${club} hat noch nicht geantwortet.`
   },
 
-  lineUp: {
-    title: 'Aufstellung',
-    noSquad: 'Ihr Kader hat noch keine Spieler. Melden Sie sie unter „Kader“ an.',
-    suspended: (left, reason) => `für ${matches(left)} gesperrt${reason ? ': ' + reason : ''}`,
-    cupTied: team => `im Pokal festgespielt: für ${team} eingesetzt`,
-    notRegistered: 'nicht angemeldet',
-    save: count => `Aufstellung speichern (${count})`,
-    register: 'Spieleranmeldungen',
-    ask: count => `Anmeldung für ${count} Spieler beantragen`,
-    states: { WANTED: 'wartet auf Freigabe', REGISTERED: 'angemeldet', REJECTED: 'abgelehnt' },
-    saved: 'Aufstellung gespeichert.'
-  },
-
   referee: {
-    title: 'Meine Spiele',
     of: 'Der Schiedsrichter',
-    none: 'Keine Spiele',
-    noneYet:
-      'Sie haben in dieser Saison keine Ansetzungen. Sobald die Liga Sie ansetzt, erscheinen die Spiele hier.',
-    answers: { true: 'Ansetzung bestätigen', false: 'Ablehnen' },
-    states: { APPOINTED: 'Noch nicht bestätigt', ACCEPTED: 'Bestätigt', REFUSED: 'Abgelehnt' },
-    goOn: score => `Mit ${score} fortfahren`,
-    report: 'Spielbericht',
-    cards: 'Karten',
-    add: 'Karte hinzufügen',
-    without: name => `Karte für ${name} entfernen`,
-    text: 'Bemerkungen für die Liga (optional)',
-    send: 'Spielbericht senden',
-    kinds: { YELLOW: 'Gelb', SECOND_YELLOW: 'Gelb-Rot', RED: 'Rot' },
-    fields: { side: 'Mannschaft', player: 'Spieler', kind: 'Karte' }
-  },
-
-  club: {
-    title: 'Mein Verein',
-    due: 'Offene Ergebnismeldungen',
-    goalMore: club => `Ein Tor mehr für ${club}`,
-    goalLess: club => `Ein Tor weniger für ${club}`,
-    report: score => `${scoreText(score)} melden`,
-    youSaid: score => `Sie haben ${scoreText(score)} gemeldet.`,
-    differs:
-      'Die beiden Meldungen weichen voneinander ab. Die Liga entscheidet, sofern kein Verein seine Meldung ändert.',
-    waits: deadline =>
-      deadline
-        ? `Der andere Verein hat noch nichts gemeldet. Meldet er bis ${deadline} Uhr nichts, gilt Ihr Ergebnis.`
-        : 'Der andere Verein hat noch nichts gemeldet.',
-    isRight: score => `${scoreText(score)} bestätigen`,
-    wasDifferent: 'Anderes Ergebnis melden',
-    change: 'Ergebnis ändern',
-    isWrong: 'Ergebnis beanstanden',
-    coming: 'Nächste Spiele',
-    nothingComes: 'Sie haben in dieser Saison keine Spiele mehr.',
-    atHome: club => `Heimspiel gegen ${club}`,
-    away: club => `Auswärtsspiel gegen ${club}`,
-    proposeDate: 'Termin vorschlagen',
-    proposeDateFor: club => `Termin vorschlagen für das Spiel gegen ${club}`,
-    otherDay: 'Verlegen',
-    otherDayFor: club => `Spiel gegen ${club} verlegen`,
-    ask: 'Antrag senden',
-    requested: 'Ihr Antrag wurde gesendet. Auch die Liga sieht diese Terminkonflikte.',
-    requests: 'Anträge auf Spielverlegung',
-    teams: 'Ihre Mannschaften',
-    leagueDecides: 'Die Liga entscheidet.',
-    agree: 'Zustimmen',
-    cannot: 'Widersprechen',
-    squad: 'Kader',
-    transfers: 'Transfers',
-    results: 'Alle Spiele',
-    closedDays: 'Platzsperren',
-    closedHelp:
-      'Tragen Sie ein, wann Ihr Sportplatz nicht zur Verfügung steht. Die Liga sieht diese Tage, wenn sie Spiele ansetzt oder verlegt.',
-    closedFrom: 'Von',
-    closedTo: 'Bis (optional)',
-    close: 'Platzsperre hinzufügen',
-    openAgain: date => `Platzsperre am ${date} entfernen`,
-    people: 'Vereinsvertreter',
-    notHere: 'Ihre Mannschaft spielt nicht in dieser Staffel',
-    notHereHelp: 'Wählen Sie oben auf der Seite eine andere Staffel oder Saison.'
+    states: { APPOINTED: 'Noch nicht bestätigt', ACCEPTED: 'Bestätigt', REFUSED: 'Abgelehnt' }
   },
 
   importing: {

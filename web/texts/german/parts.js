@@ -1,5 +1,6 @@
 // The German texts of the pages for people who are signed in, by the name of their part.
 import { calendar } from './calendar.js';
+import { club } from './club.js';
 import { cups } from './cups.js';
 import { discipline } from './discipline.js';
 import { history } from './history.js';
@@ -18,6 +19,7 @@ import { teams } from './teams.js';
 
 export const parts = {
   calendar,
+  club,
   cups,
   discipline,
   history,

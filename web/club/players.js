@@ -1,0 +1,35 @@
+// The players who can be chosen as scorers or given a card.
+
+/**
+ * @typedef {object} Players
+ * @property {any[]} listed The line-up, or the squad if there is no line-up.
+ * @property {any[]} others The rest of the squad.
+ */
+
+const folded = name => name.trim().replace(/\s+/gu, ' ').toLowerCase();
+
+/** A name that was typed without a key also matches the squad's player of that name. */
+export const isSamePlayer = (x, y) =>
+  x.player && y.player ? x.player === y.player : folded(x.name) === folded(y.name);
+
+/**
+ * @param {any[]} lineUp
+ * @param {any[]} squad
+ * @returns {Players}
+ */
+export const playersFrom = (lineUp, squad) =>
+  lineUp.length > 0
+    ? { listed: lineUp, others: squad.filter(x => !lineUp.some(y => isSamePlayer(x, y))) }
+    : { listed: squad, others: [] };
+
+/**
+ * The player of a typed name. If they are in the squad, they have their key and its spelling.
+ * @param {Players} players
+ * @param {string} name
+ * @returns {{player: string, name: string}}
+ */
+export const playerNamed = ({ listed, others }, name) =>
+  [...listed, ...others].find(x => isSamePlayer(x, { name })) ?? { player: '', name: name.trim() };
+
+/** The longest name that the server takes. */
+export const longestName = 100;

@@ -1,0 +1,55 @@
+// Which of a team's players the league has registered, and the request to register the others.
+import { action, buttonRow, problem, row, rowList } from '../components/controls.js';
+import { p } from '../components/elements.js';
+import { badge, card, linkButton } from '../components/pieces.js';
+import { squadOf } from '../office/catalogue.js';
+import { latest, refusal, send } from '../office/outbox.js';
+import { leaguePath, toLeague } from '../route.js';
+import { aboutRegistrations, rejectionsOf } from './due.js';
+import { texts } from './texts.js';
+
+/** @typedef {import('./own_matches.js').Team} Team */
+
+const badgeKinds = { WANTED: 'under-way', REGISTERED: 'good', REJECTED: 'bad' };
+
+const registrationRow = x =>
+  row({ title: x.name, detail: x.reason }, badge(texts.registrations.states[x.state], badgeKinds[x.state]));
+
+/** @param {Team} own */
+const ask = (own, players) =>
+  send({
+    method: 'POST',
+    path: leaguePath(own.where) + 'registrations',
+    body: { team: own.team, players: players.map(({ player, name }) => ({ player, name })) },
+    about: aboutRegistrations(own),
+    label: `${own.name}: ${texts.registrations.title}`
+  });
+
+const squadLink = ({ where, team }) => linkButton(texts.lineUp.toSquad, toLeague(where, 'club', team, 'squad'));
+
+/** @param {{own: Team}} properties */
+export function RegistrationsCard({ own }) {
+  const { registrations } = own.desk;
+  const squad = squadOf(own.where, own.team);
+  const missing = squad.filter(x => !registrations.some(y => y.player === x.player && y.state !== 'REJECTED'));
+  return card(
+    texts.registrations.title,
+    rowList(registrations, registrationRow),
+    problem(refusal(aboutRegistrations(own))?.sentence),
+    squad.length === 0 && [p({ class: 'quiet' }, texts.lineUp.noSquad), buttonRow(squadLink(own))],
+    missing.length > 0 &&
+      latest(aboutRegistrations(own))?.state !== 'waiting' &&
+      buttonRow(action(texts.registrations.ask(missing.length), () => ask(own, missing)))
+  );
+}
+
+/** @param {{own: Team}} properties */
+export function RejectionsCard({ own }) {
+  const rejected = rejectionsOf(own);
+  return card(
+    texts.registrations.rejected(own.name),
+    rowList(rejected, registrationRow),
+    p({ class: 'quiet' }, texts.registrations.rejectedHelp),
+    buttonRow(squadLink(own), action(texts.registrations.askAgain, () => ask(own, rejected)))
+  );
+}
