@@ -1,7 +1,7 @@
 // The table, or the next matches, within somebody else's web site: /embed/LEAGUE/table and
 // /embed/LEAGUE/fixtures, with ?team=KEY for those of one team. What one clicks opens beside it.
 // A cup has /embed/CUP/bracket in place of the table, and /embed/CUP/groups.
-import { a, div, el, h2, p, render, ul } from './components/elements.js';
+import { a, div, el, h1, h2, main, render, ul } from './components/elements.js';
 import { begin, read, startReading } from './components/data.js';
 import { oncePerFrame } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
@@ -12,7 +12,7 @@ import { leagueTable } from './league_table.js';
 import { wear } from './look.js';
 import { byDay, matchLine } from './match_list.js';
 import { isScheduled } from './match_rules.js';
-import { instead } from './components/pieces.js';
+import { empty, instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
 import './phrase_rules.js';
 import { translations } from './texts/translations.js';
@@ -44,6 +44,8 @@ function Matches({ where, cup }) {
     .filter(x => x.score)
     .slice(-listed)
     .reverse();
+  if (!coming.length && !played.length)
+    return empty(texts.fixtures.none, cup ? texts.cup.noMatchesHelp : texts.fixtures.noneHelp);
   const noteOf = x =>
     [cup && roundOfMatch(cup, x), !x.score && dayOfSeason(x.date)].filter(Boolean).join(' · ');
   const part = (title, list) =>
@@ -100,7 +102,7 @@ function Cup({ where }) {
 const titled = (where, name, content) =>
   div(
     { class: 'card flush' },
-    p(
+    h1(
       { class: 'embedded-title' },
       a({ href: toLeague(where, 'table') }, `${withoutSeason(name)} ${where.season}`)
     ),
@@ -124,7 +126,7 @@ function Embedded() {
 }
 
 const root = document.getElementById('app');
-const draw = oncePerFrame(() => render(el(Embedded, {}), root));
+const draw = oncePerFrame(() => render(main({}, el(Embedded, {})), root));
 
 offerLanguages(translations).then(() => {
   begin(draw, minuteMs);

@@ -22,6 +22,7 @@ import { byDay, matchLine, roundsOf } from './match_list.js';
 import { isSuperseded } from './match_rules.js';
 import { empty, icon, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
+import { nextStep } from './next_step.js';
 import { PageTools } from './page_tools.js';
 import { go, leaguePath, toLeague } from './route.js';
 import { navLink } from './components/address.js';
@@ -160,7 +161,7 @@ export function FixturesPage({ where, roundsIn = roundsOfDivision, roundNote }) 
   if (missing) return div({}, divisionHeading(where, words.title), missing);
   const fixtures = source.data.fixtures.filter(x => !isSuperseded(x));
   if (!fixtures.length)
-    return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp));
+    return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp, nextStep(where, 'fixtures')));
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
   const groundOf = readGrounds(where);
   const view = viewOf(where, { ...source.data, fixtures }, roundsIn);

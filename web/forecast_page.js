@@ -4,12 +4,13 @@ import { read, refresh } from './components/data.js';
 import { button, Component, div, el, p, span } from './components/elements.js';
 import { number } from './components/formats.js';
 import { texts } from './components/language.js';
-import { empty, instead, linkButton } from './components/pieces.js';
+import { empty, instead } from './components/pieces.js';
 import { divisionHeading } from './division_heading.js';
 import { Accuracy, Trend } from './forecast/past.js';
 import { chancesCard, positionsCard } from './forecast/tables.js';
 import { nextMatchesCard } from './forecast/what_if.js';
-import { leaguePath, toLeague } from './route.js';
+import { nextStep } from './next_step.js';
+import { leaguePath } from './route.js';
 
 /** The score that stands for each outcome that the user can assume. */
 const scores = { home: '1-0', draw: '1-1', away: '0-1' };
@@ -63,10 +64,8 @@ export class ForecastPage extends Component {
     const { played, matches, teams, runs, too_few_results } = source.data;
     const keys = new Map((positions?.teams ?? []).map(x => [x.name, x.team]));
     const head = divisionHeading(where, texts.forecast.title, span({ class: 'quiet' }, texts.forecast.after(played, matches)));
-    if (too_few_results) {
-      const fixtures = linkButton(texts.table.all, toLeague(where, 'fixtures'));
-      return div({}, head, empty(texts.forecast.tooFew, texts.forecast.tooFewHelp, fixtures));
-    }
+    if (too_few_results)
+      return div({}, head, empty(texts.forecast.tooFew, texts.forecast.tooFewHelp, nextStep(where, 'results')));
     // What is chosen stays in the list, though it is assumed to be played.
     const next = known.data?.upcoming ?? source.data.upcoming;
     const count = Object.keys(chosen).length;

@@ -54,7 +54,7 @@ class MovingRows extends Component {
           { duration: 450, easing: 'cubic-bezier(.2,.8,.2,1)' }
         );
       if (old.points !== row.dataset.points)
-        row.animate([{ backgroundColor: 'var(--flash)' }, { backgroundColor: 'transparent' }], {
+        row.animate([{ backgroundColor: 'var(--accent-soft)' }, { backgroundColor: 'transparent' }], {
           duration: 1600
         });
     }

@@ -11,7 +11,7 @@ import { StartPage, afterSignIn } from './start.js';
 import { TablePage } from './table_page.js';
 
 /** Pages outside a competition, by `where.area`. They get `where` and `site`. */
-const areaPages = {
+export const areaPages = {
   start: StartPage,
   cluster: later(async () => {
     const style = loadStyle('/page/operator/cluster.css');
@@ -21,7 +21,7 @@ const areaPages = {
 };
 
 /** A competition's public pages, by the name in the address. */
-const competitionPages = {
+export const competitionPages = {
   table: TablePage,
   fixtures: later(() => import('./fixtures_page.js').then(x => x.FixturesPage)),
   match: later(() => import('./match_page.js').then(x => x.MatchPage)),
@@ -34,7 +34,7 @@ const competitionPages = {
 };
 
 /** The pages that are the same for a cup as for a division. */
-const sharedPages = ['match', 'scorers', 'team', 'player', 'seasons'];
+export const sharedPages = ['match', 'scorers', 'team', 'player', 'seasons'];
 
 /** The administrators' pages, by the name in the address. admin/pages.js has their components. */
 export const adminPages = [
@@ -43,13 +43,9 @@ export const adminPages = [
 ];
 
 /** The pages of clubs and referees, and the generated forms. */
-const officialsPages = ['club', 'referee', 'do'];
+export const officialsPages = ['club', 'referee', 'do'];
 
-const CupPage = later(async () => {
-  const pages = await import('./cup/pages.js');
-  await pages.cupStyle;
-  return pages.CupPage;
-});
+const CupPage = later(() => import('./cup/pages.js').then(x => x.CupPage));
 const AccountPage = later(() => import('./account_page.js').then(x => x.AccountPage));
 const AdminPage = adminPart('AdminPage');
 

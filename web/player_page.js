@@ -4,7 +4,7 @@ import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { byDay } from './match_list.js';
 import { crest } from './league_pieces.js';
-import { empty, heading, instead, tile } from './components/pieces.js';
+import { empty, heading, instead, linkButton, tile } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
 import { birthday, dayOfSeason } from './words.js';
 import { number } from './components/formats.js';
@@ -34,8 +34,10 @@ export function PlayerPage({ where }) {
     x => x.team === team && x.name === name
   );
   // Nobody is named who is in no list.
-  if (!player && !played && !scored.length)
-    return div({}, heading(texts.scorers.player), empty(words.none, words.noneHelp));
+  if (!player && !played && !scored.length) {
+    const scorers = linkButton(texts.scorers.title, toLeague(where, 'scorers'));
+    return div({}, heading(texts.scorers.player), empty(words.none, words.noneHelp, scorers));
+  }
   const all = scored.flatMap(x => x.goals);
   return div(
     { class: 'player-page' },

@@ -4,11 +4,12 @@ import { read } from './components/data.js';
 import { dataTable } from './components/data_table.js';
 import { button, classes, Component, details, div, el, p, span, summary } from './components/elements.js';
 import { texts } from './components/language.js';
-import { empty, instead, linkButton } from './components/pieces.js';
+import { empty, instead } from './components/pieces.js';
 import { divisionHeading } from './division_heading.js';
 import { crest } from './league_pieces.js';
+import { nextStep } from './next_step.js';
 import { positionOptions, roundLabel } from './positions_chart.js';
-import { leaguePath, toLeague } from './route.js';
+import { leaguePath } from './route.js';
 
 const shownAtFirst = 4;
 
@@ -135,7 +136,7 @@ export function PositionsPage({ where }) {
     return div(
       {},
       divisionHeading(where, words.title),
-      empty(words.none, words.noneHelp, linkButton(texts.table.all, toLeague(where, 'fixtures')))
+      empty(words.none, words.noneHelp, nextStep(where, 'results'))
     );
   return div(
     {},

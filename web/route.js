@@ -17,7 +17,7 @@ import { currentAddress, place } from './components/address.js';
  */
 
 /** Areas whose second name is a league's key. */
-const leagueAreas = ['notices', 'privacy', 'legal', 'team'];
+export const leagueAreas = ['notices', 'privacy', 'legal', 'team'];
 /** Areas that the server answers too. The others are behind "#". */
 const publicAreas = ['league', 'search', ...leagueAreas];
 

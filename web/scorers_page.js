@@ -20,6 +20,7 @@ import { column } from './league_table.js';
 import { crest } from './league_pieces.js';
 import { empty, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
+import { nextStep } from './next_step.js';
 import { leaguePath, toLeague } from './route.js';
 
 export function ScorersPage({ where }) {
@@ -29,7 +30,8 @@ export function ScorersPage({ where }) {
   if (missing) return div({}, divisionHeading(where, words.title), missing);
   const names = new Map(stats.data.teams.map(x => [x.team, x.name]));
   const scorers = stats.data.top_scorers;
-  if (!scorers.length) return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp));
+  if (!scorers.length)
+    return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp, nextStep(where, 'results')));
   const most = scorers[0].goals;
   // Who has as many goals has the same place.
   const placeOf = x => 1 + scorers.findIndex(y => y.goals === x.goals);

@@ -4,12 +4,13 @@ import { read } from './components/data.js';
 import { EmbedHelp } from './embed_help.js';
 import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
-import { later, loadedOffice, loadSignedInTexts } from './lazy.js';
+import { later, loadSignedInTexts } from './lazy.js';
 import { leagueTable } from './league_table.js';
 import { byDay, comingLine, matchLine, teamNames } from './match_list.js';
 import { isScheduled } from './match_rules.js';
 import { empty, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
+import { isAdministrator, nextStep } from './next_step.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
 import { number } from './components/formats.js';
@@ -29,11 +30,6 @@ const Ties = later(
   () => loadSignedInTexts().then(async () => (await import('./admin/ties.js')).Ties),
   true
 );
-
-function isAdministrator(where) {
-  const office = loadedOffice();
-  return Boolean(office?.isOfficial(office.me(), where.league));
-}
 
 export function TablePage({ where, site }) {
   const words = texts.table;
@@ -66,7 +62,7 @@ export function TablePage({ where, site }) {
       div(
         { class: 'card flush' },
         rows.length === 0
-          ? empty(words.noTeams, words.noTeamsHelp)
+          ? empty(words.noTeams, words.noTeamsHelp, nextStep(where, 'teams'))
           : leagueTable({
               where,
               data: source.data,

@@ -34,12 +34,15 @@ export class Demo {
   tokens = new Map();
 
   async start() {
+    await Promise.all([this.startServer(), this.browser.start()]);
+  }
+
+  async startServer() {
     this.folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-guide-'));
     const [port] = await freePorts(1, 0);
     this.base = `http://127.0.0.1:${port}`;
     const run = runDemo(this.folder, `127.0.0.1:${port}`);
     this.run = run;
-    await this.browser.start();
     await eventually(
       () => run.output.includes('Ctrl-C') || run.child.exitCode !== null,
       'the demo prints its address'

@@ -111,17 +111,21 @@ const everyRule = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'];
 /** The rules that other colours can break on a page that has passed. */
 const colourRules = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
 
-/** What is wrong with a page, a sentence each. */
-async function faultsOf(page, runOnly) {
+/** What axe finds wrong with a page, a sentence each. */
+export async function violationsOf(page, runOnly = everyRule) {
   if (await page.evaluate(() => !window.axe)) await page.evaluate(axe);
   return page.evaluate(async rules => {
-    const { scrollWidth, clientWidth } = document.documentElement;
     const found = await window.axe.run(document, { runOnly: rules, resultTypes: ['violations'] });
-    return [
-      ...(scrollWidth > clientWidth ? [`${scrollWidth - clientWidth} pixels too wide`] : []),
-      ...found.violations.map(x => `${x.id}: ${x.nodes[0].html}`)
-    ];
+    return found.violations.map(x => `${x.id}: ${x.nodes[0].html}`);
   }, runOnly);
+}
+
+async function faultsOf(page, runOnly) {
+  const excess = await page.evaluate(() => {
+    const { scrollWidth, clientWidth } = document.documentElement;
+    return scrollWidth - clientWidth;
+  });
+  return [...(excess > 0 ? [`${excess} pixels too wide`] : []), ...(await violationsOf(page, runOnly))];
 }
 
 /**

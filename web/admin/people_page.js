@@ -13,11 +13,11 @@ import {
   summary,
   ul
 } from '../components/elements.js';
-import { navLink } from '../components/address.js';
-import { empty, heading, instead } from '../components/pieces.js';
+import { empty, heading, instead, tabs } from '../components/pieces.js';
 import { accountsOf, may, me, pyramidOfAccount } from '../office/catalogue.js';
 import { FailedMail } from '../office/mail.js';
 import { texts as office } from '../office/texts.js';
+import { nextStep } from '../next_step.js';
 import { go, toLeague } from '../route.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { ClubOfficials, officialsOf } from './club_officials.js';
@@ -160,7 +160,7 @@ function squadsTab(where, season) {
   );
   const own = teams.filter(x => x.division.where.league === where.league);
   const chosen = own.find(x => x.team === where.rest[1]) ?? own[0] ?? teams[0];
-  if (!chosen) return empty(texts.noTeams, texts.noTeamsHelp);
+  if (!chosen) return empty(texts.noTeams, texts.noTeamsHelp, nextStep(where, 'teams'));
   return div(
     {},
     div(
@@ -195,11 +195,13 @@ export function PeoplePage({ where }) {
   return div(
     { class: 'middle' },
     heading(texts.title),
-    div(
-      { class: 'tabs' },
-      ...Object.entries(texts.tabs).map(([name, words]) =>
-        navLink(toLeague(where, 'people', name), name === tab, words)
-      )
+    tabs(
+      texts.title,
+      Object.entries(texts.tabs).map(([name, words]) => ({
+        words,
+        href: toLeague(where, 'people', name),
+        isCurrent: name === tab
+      }))
     ),
     tabContent(tab, where)
   );

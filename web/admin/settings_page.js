@@ -38,10 +38,11 @@ function links(where, ...names) {
     if (name === 'import') return { href: toLeague(where, 'settings'), onClick: showImport };
     return { href: name in subPages ? toLeague(where, 'settings', name) : toLeague(where, name) };
   };
-  return rowList(names, name => {
+  const link = name => {
     const [title, detail] = texts.links[name];
     return linkRow({ title, detail, ...target(name) });
-  });
+  };
+  return rowList(names, link);
 }
 
 export function SettingsPage({ where }) {

@@ -6,14 +6,13 @@ import {
   el,
   h2,
   li,
-  nav,
+ 
   p,
   section,
   span,
   ul
 } from '../components/elements.js';
-import { navLink } from '../components/address.js';
-import { instead } from '../components/pieces.js';
+import { instead, tabs } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { send } from '../office/outbox.js';
 import { mayDiscard } from '../office/unsaved.js';
@@ -208,10 +207,10 @@ export function TeamsPage({ where }) {
   const source = readLeagueSeason(where);
   const tab = Object.hasOwn(texts.tabs, where.rest[0] ?? '') ? where.rest[0] : 'teams';
   const link = ([name, words]) =>
-    navLink(toLeague(where, 'teams', ...(name === 'teams' ? [] : [name])), name === tab, words);
+    ({ words, href: toLeague(where, 'teams', ...(name === 'teams' ? [] : [name])), isCurrent: name === tab });
   return page(
     texts.title,
-    nav({ class: 'tabs', 'aria-label': texts.title }, ...Object.entries(texts.tabs).map(link)),
+    tabs(texts.title, Object.entries(texts.tabs).map(link)),
     instead(source, texts.theTeams) ??
       el(Tab, { where, season: source.data, teams: teamsOf(source.data), tab, key: tab })
   );

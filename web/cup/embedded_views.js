@@ -3,7 +3,6 @@ import { el } from '../components/elements.js';
 import { Bracket } from './bracket.js';
 import { AllGroups } from './groups.js';
 import { Schedule } from './schedule.js';
-
 import './style.js';
 
 /** @param {{cup: any, view: string, team: string | null}} properties `view` ends the address. */

@@ -6,6 +6,7 @@ import { divisionHeading } from '../division_heading.js';
 import { EmbedHelp } from '../embed_help.js';
 import { FixturesPage } from '../fixtures_page.js';
 import { readCup } from '../league_data.js';
+import { nextStep } from '../next_step.js';
 import { PageTools } from '../page_tools.js';
 import { go, toLeague } from '../route.js';
 import { Bracket } from './bracket.js';
@@ -13,9 +14,8 @@ import { partOfRound, roundOfMatch, stageName, teamName } from './cup_words.js';
 import { Forecast } from './forecast.js';
 import { AllGroups } from './groups.js';
 import { Schedule } from './schedule.js';
+import './style.js';
 import { currentStage, hasGroups } from './tree.js';
-
-export { cupStyle } from './style.js';
 
 const titled = (where, title, ...content) =>
   div({}, divisionHeading(where, title, el(PageTools, {})), ...content);
@@ -92,7 +92,11 @@ function fixturesPage(properties, cup) {
   if (cup.format.tournament) return schedulePage(properties, cup);
   const { where } = properties;
   if (!cup.stages.some(x => x.drawn))
-    return titled(where, texts.fixtures.title, empty(texts.fixtures.none, texts.cup.noMatchesHelp));
+    return titled(
+      where,
+      texts.fixtures.title,
+      empty(texts.fixtures.none, texts.cup.noMatchesHelp, nextStep(where, 'draw'))
+    );
   return el(FixturesPage, {
     where,
     roundsIn: fixtures => roundsOfCup(cup, fixtures),
@@ -104,7 +108,7 @@ const forecastPage = ({ where }, cup) =>
   titled(where, texts.cup.forecast.title, el(Forecast, { cup }));
 
 /** By the name in the address. The bracket stands in for the table and the positions. */
-const pages = { groups: groupsPage, fixtures: fixturesPage, forecast: forecastPage };
+export const cupPages = { groups: groupsPage, fixtures: fixturesPage, forecast: forecastPage };
 
 /** @param {{where: any, site: any}} properties */
 export function CupPage(properties) {
@@ -112,6 +116,6 @@ export function CupPage(properties) {
   const source = readCup(where);
   const missing = instead(source, texts.cup.theCup, 12);
   if (missing) return div({}, divisionHeading(where, '\u00a0'), missing);
-  const page = Object.hasOwn(pages, where.page) ? pages[where.page] : bracketPage;
+  const page = Object.hasOwn(cupPages, where.page) ? cupPages[where.page] : bracketPage;
   return page(properties, source.data);
 }

@@ -1,8 +1,9 @@
 // Shows a page once it is known who is signed in, or says why it cannot be shown.
-import { a, div, el } from '../components/elements.js';
+import { div, el } from '../components/elements.js';
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
-import { empty, heading, instead, notice } from '../components/pieces.js';
+import { texts as frameTexts } from '../components/language.js';
+import { empty, heading, instead, linkButton, notice } from '../components/pieces.js';
 import { catalogue, isOfficial } from './catalogue.js';
 import { texts } from './texts.js';
 
@@ -12,7 +13,7 @@ export function SignedInPage({ where, page, isForAdmins }) {
   const only = body => div({}, heading(words.title), body);
   const now = holder();
   if (!now) {
-    const signIn = a({ class: 'button', href: '#/account' }, texts.signIn);
+    const signIn = linkButton(texts.signIn, '#/account', 'main');
     return only(notice('sign', words.signIn, words.forOfficials, signIn));
   }
   const own = read('/v1/accounts/' + encodeURIComponent(now.account));
@@ -22,6 +23,6 @@ export function SignedInPage({ where, page, isForAdmins }) {
   // The list says which league a division has joined, and so who runs it.
   if (!leagues.data && !leagues.problem) return only(instead(leagues, words.theOffice, 8));
   if (isForAdmins && !isOfficial(own.data, where.league))
-    return only(empty(texts.form.notAllowed, texts.form.askOfficial));
+    return only(empty(texts.form.notAllowed, texts.form.askOfficial, linkButton(frameTexts.missing.another, '#/account')));
   return el(page, { where });
 }

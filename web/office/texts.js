@@ -10,6 +10,12 @@ export const texts = translated('office', {
   signIn: 'Sign in',
   dismiss: 'Dismiss',
 
+  nextStep: {
+    teams: 'Add teams',
+    fixtures: 'Create fixtures',
+    results: 'Enter results',
+    draw: 'Make the draw'
+  },
   navigation: {
     weekend: 'This week',
     schedule: 'Fixtures',

@@ -13,6 +13,12 @@ export const office = {
   signIn: 'Anmelden',
   dismiss: 'Schließen',
 
+  nextStep: {
+    teams: 'Mannschaften hinzufügen',
+    fixtures: 'Spielplan erstellen',
+    results: 'Ergebnisse eintragen',
+    draw: 'Auslosen'
+  },
   navigation: {
     weekend: 'Diese Woche',
     schedule: 'Spielplan',
