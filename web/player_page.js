@@ -1,13 +1,29 @@
 // Somebody who plays: as much as the league shows of him.
-import { a, div, h2, li, p, section, span, ul } from './components/elements.js';
+import { linkRow, rowList } from './components/controls.js';
+import { a, div, p, span } from './components/elements.js';
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { byDay } from './match_list.js';
 import { crest } from './league_pieces.js';
-import { empty, heading, instead, linkButton, tile } from './components/pieces.js';
+import { card, empty, heading, instead, linkButton, tile } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
 import { birthday, dayOfSeason } from './words.js';
 import { number } from './components/formats.js';
+
+/** A match in which the player scored, with the minutes of the goals. */
+function scoringMatch(where, names, team, { match, goals }) {
+  const isHome = match.home === team;
+  const other = isHome ? match.away : match.home;
+  const name = names.get(other) ?? other;
+  const minutes = goals.filter(x => x.minute).map(x => `${x.minute}′`);
+  const venue = (isHome ? texts.team.home : texts.team.guest)[1];
+  return linkRow({
+    href: toLeague(where, 'match', String(match.number)),
+    before: crest(other, name),
+    title: name,
+    detail: [venue, match.date && dayOfSeason(match.date), minutes.join(', ')].filter(Boolean).join(' · ')
+  });
+}
 
 /** Address: player/TEAM/NAME. Scorers are known by their names. */
 export function PlayerPage({ where }) {
@@ -40,7 +56,7 @@ export function PlayerPage({ where }) {
   }
   const all = scored.flatMap(x => x.goals);
   return div(
-    { class: 'player-page' },
+    { class: 'player-page middle' },
     heading(name),
     p(
       { class: 'who' },
@@ -55,31 +71,10 @@ export function PlayerPage({ where }) {
       player?.shirt_number > 0 && tile(words.number, number(player.shirt_number)),
       player?.date_of_birth && tile(words.born, birthday(player.date_of_birth))
     ),
-    section(
-      { class: 'card', 'aria-label': words.goals },
-      h2({}, words.goals),
+    card(
+      words.goals,
       scored.length
-        ? ul(
-            { class: 'plain' },
-            ...scored.map(({ match, goals: own }) => {
-              const isHome = match.home === team;
-              const other = isHome ? match.away : match.home;
-              return li(
-                { key: match.number },
-                a(
-                  { href: toLeague(where, 'match', String(match.number)) },
-                  (isHome ? texts.team.home : texts.team.guest)[2],
-                  ' ',
-                  names.get(other) ?? other
-                ),
-                span({ class: 'quiet' }, match.date ? ` · ${dayOfSeason(match.date)}` : ''),
-                span(
-                  { class: 'minute' },
-                  own.some(x => x.minute) ? ` · ${own.map(x => `${x.minute}′`).join(', ')}` : ''
-                )
-              );
-            })
-          )
+        ? rowList(scored, x => scoringMatch(where, names, team, x))
         : p({ class: 'quiet' }, words.noGoals)
     )
   );

@@ -1,6 +1,8 @@
 # The web app for supporters, clubs and referees.
 touchline_node_test(club_reports_test site/club_reports_test.mjs LABELS api)
 touchline_node_test(due_page_test site/due_page_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)
 touchline_node_test(design_tokens_test site/design_tokens_test.mjs
   NEEDS page-test/node_modules/css-tree
   LABELS page)

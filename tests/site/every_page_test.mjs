@@ -8,6 +8,7 @@ import { layoutFaults } from './layout_faults.mjs';
 import { sampleSites } from './sample_sites.mjs';
 
 const smallPhone = { width: 320, height: 640 };
+const faultsShown = 3;
 const allRules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 const browser = new RealBrowser();
 
@@ -26,8 +27,9 @@ async function violations(page) {
 async function faultsOf(page, name, withAxe) {
   const faults = [];
   const note = async (size, found) => {
-    faults.push(...found.map(x => `${name}, ${size}: ${x}`));
-    if (found.length) await page.screenshot({ path: path.join(pictures, `${name}-${size}.png`), fullPage: true });
+    if (found.length === 0) return;
+    faults.push(`${name}, ${size} (${found.length}): ${found.slice(0, faultsShown).join('; ')}`);
+    await page.screenshot({ path: path.join(pictures, `${name}-${size}.png`), fullPage: true });
   };
   const check = async size => {
     await redrawn(page);
@@ -57,7 +59,8 @@ async function checkSite(t, kind, fewestPages, runs) {
     }
     assert.ok(count >= fewestPages, `only ${count} pages were found`);
   }
-  assert.deepEqual([...faults, ...browser.watched.complaints.splice(0)], []);
+  faults.push(...browser.watched.complaints.splice(0));
+  assert.ok(faults.length === 0, faults.join('\n'));
 }
 
 test('the pages of a full league', t => checkSite(t, 'full', 60, { 'en-GB': true, de: false }));

@@ -20,7 +20,8 @@ async function full(atEnd) {
   const [{ league: division, pyramid, seasons }] = leagues;
   const season = seasons.at(-1);
   await api('PATCH', `/v1/leagues/${division}/site`, { shown_elsewhere: true });
-  const [scorer] = (await api('GET', `/v1/leagues/${division}/seasons/${season}/stats`)).scorers;
+  const [team] = (await api('GET', `/v1/accounts/${encodeURIComponent(accounts.club)}`)).teams;
+  const { top_scorers: scorers } = await api('GET', `/v1/leagues/${division}/seasons/${season}/stats`);
   const person = async account => ({ account, token: await demo.tokenOf(account) });
   return {
     base: demo.base,
@@ -31,7 +32,7 @@ async function full(atEnd) {
     },
     league: {
       ...{ pyramid, division, season, cup: leagues.find(x => x.cup).league },
-      ...{ team: scorer.team, player: scorer.player, match: 1, cupMatch: 1 }
+      ...{ team, player: scorers.find(x => x.team === team).player, match: 1, cupMatch: 1 }
     }
   };
 }

@@ -1,5 +1,6 @@
 // The jobs for which a phone's navigation bar has no room.
-import { a, div, span, strong } from '../components/elements.js';
+import { linkRow, rowList } from '../components/controls.js';
+import { div } from '../components/elements.js';
 import { heading, icon } from '../components/pieces.js';
 import { dueEntry, hasOwnMatches } from '../club/roles.js';
 import { pyramidFor } from '../league_data.js';
@@ -13,15 +14,16 @@ export const MorePage = ({ where }) =>
     { class: 'middle' },
     heading(texts.navigation.office),
     div(
-      { class: 'office-tiles' },
-      ...adminEntries(hasOwnMatches(pyramidFor(where)) && dueEntry(0))
-        .filter(x => x.room === 'wide-only')
-        .map(({ page, words, drawing }) =>
-          a(
-            { class: 'office-tile', href: toLeague(where, page), key: page },
-            icon(...drawing),
-            span({}, strong({}, words), span({ class: 'quiet' }, texts.navigation.help[page]))
-          )
-        )
+      { class: 'card' },
+      rowList(
+        adminEntries(hasOwnMatches(pyramidFor(where)) && dueEntry(0)).filter(x => x.room === 'wide-only'),
+        ({ page, words, drawing }) =>
+          linkRow({
+            href: toLeague(where, page),
+            before: icon(...drawing),
+            title: words,
+            detail: texts.navigation.help[page]
+          })
+      )
     )
   );

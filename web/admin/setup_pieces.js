@@ -8,18 +8,16 @@ import {
   el,
   li,
   p,
-  span,
-  strong,
   summary,
   ul,
   unseen
 } from '../components/elements.js';
+import { buttonRow, selectField } from '../components/controls.js';
 import { loadStyle } from '../components/load_style.js';
 import { heading, icon } from '../components/pieces.js';
 import { note } from '../office/audience.js';
 import { texts as officeTexts } from '../office/texts.js';
 import { toLeague } from '../route.js';
-import { selectField } from './forms.js';
 import { texts } from './texts/setup.js';
 import { texts as teamTexts } from './texts/teams.js';
 import { Warnings } from './warnings.js';
@@ -30,9 +28,7 @@ const mostClashesShown = 2;
 
 /** @typedef {{id: string, name: string}} TeamChoice */
 
-export const page = (title, ...children) => div({ class: 'setup' }, heading(title), ...children);
-
-export const buttons = (...children) => div({ class: 'button-row' }, ...children);
+export const page = (title, ...children) => div({ class: 'setup middle' }, heading(title), ...children);
 
 /** The notes that say who sees a name, and who sees free text. */
 export const publishedName = () => note(officeTexts.audience.PUBLIC_VALUE);
@@ -65,14 +61,6 @@ export const without = (list, at) => list.filter((_, i) => i !== at);
 /** Options for `selectField`: the numbers from `first` to `last`. */
 export const numberOptions = (first, last) =>
   Array.from({ length: last - first + 1 }, (_, i) => [String(first + i), String(first + i)]);
-
-/** A line of a list: a name, a quieter line below it, and whatever stands beside them. */
-export const item = (name, detail, ...beside) =>
-  div(
-    { class: 'row' },
-    span({ class: 'grow' }, strong({}, name), detail && span({ class: 'quiet' }, detail)),
-    ...beside
-  );
 
 /** Calls `change` from within a form, which then counts as edited. */
 function changeByButton(event, change) {
@@ -129,7 +117,7 @@ export function clashesWithRemedy(where, clashes) {
   return div(
     { class: 'card stack season-clashes' },
     p({ class: 'summary-line', role: 'status' }, teamTexts.clashes(clashes.length)),
-    buttons(findDatesLink(where)),
+    buttonRow(findDatesLink(where)),
     clashes.length > mostClashesShown ? details({}, summary({}, teamTexts.showClashes), list) : list
   );
 }

@@ -1,9 +1,8 @@
 // The forecast's tables: each team's chances, and the chance of each final position.
 import { heat, percent } from '../chances.js';
 import { dataTable } from '../components/data_table.js';
-import { a, p, section } from '../components/elements.js';
+import { a, div, h2, p } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { card } from '../components/pieces.js';
 import { crest } from '../league_pieces.js';
 import { toLeague } from '../route.js';
 
@@ -44,7 +43,7 @@ export function chancesCard(where, teams, keys) {
       cell: x => words.range(x.low_points, x.high_points)
     }
   ];
-  return section(
+  return div(
     { class: 'card flush' },
     dataTable({
       name: words.table,
@@ -69,8 +68,9 @@ export function positionsCard(teams) {
       cellHelp: x => `${words.place(i + 1)}: ${percent(x.places[i])}`
     }))
   ];
-  return card(
-    words.places,
+  return div(
+    { class: 'card' },
+    h2({}, words.places),
     p({ class: 'quiet' }, words.placesHelp),
     dataTable({
       name: words.places,
