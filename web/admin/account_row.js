@@ -1,4 +1,6 @@
 // One account on the People page, and the form for a person's name and contact details.
+import { action, buttonRow, panel, problem, textField } from '../components/controls.js';
+import { badge } from '../components/pieces.js';
 import { a, Component, div, el, li, p, span, strong } from '../components/elements.js';
 import { note } from '../office/audience.js';
 import { me, pyramidOfAccount } from '../office/catalogue.js';
@@ -6,7 +8,7 @@ import { InvitationLink } from '../office/invitation.js';
 import { texts as office } from '../office/texts.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
-import { action, Form, problem, textField } from './forms.js';
+import { Form } from './forms.js';
 import {
   accountPath,
   handOver,
@@ -60,11 +62,11 @@ export class PersonForm extends Component {
 
 /** A new link, until it is closed. */
 export const linkPanel = (account, close) =>
-  div({ class: 'panel' }, el(InvitationLink, { account }), action(texts.close, close));
+  panel(el(InvitationLink, { account }), action(texts.close, close));
 
 const stateTag = x =>
   x.suspended
-    ? span({ class: 'tag bad' }, texts.states.suspended)
+    ? badge(texts.states.suspended, 'bad')
     : span(
         { class: x.active ? 'tag good' : 'tag under-way' },
         x.active ? texts.states.active : texts.states.invited
@@ -94,8 +96,7 @@ export class AccountRow extends Component {
     const command = (method, to, body) => () =>
       this.run(sendAboutAccounts({ method, path: to, body, label: name }));
     const follows = club?.officials.includes(key);
-    return div(
-      { class: 'button-row' },
+    return buttonRow(
       action(
         account.active ? texts.resetPassword : texts.newLink,
         () => (!account.active || confirm(texts.confirmReset(name))) && this.run(newLink(key)),
@@ -149,15 +150,13 @@ export class AccountRow extends Component {
         })
       ),
       open === 'manage' &&
-        div(
-          { class: 'panel' },
+        panel(
           me()?.account !== key && this.buttons(),
           problem(refused),
           el(PersonForm, { ...form, person: account, save: x => updatePerson(key, x) })
         ),
       open === 'hand-over' &&
-        div(
-          { class: 'panel' },
+        panel(
           p({}, texts.handOverHelp(name)),
           el(PersonForm, {
             ...form,

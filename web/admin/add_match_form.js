@@ -1,4 +1,5 @@
 // Adds one match to a division's season.
+import { checkField, pair, selectField, textField } from '../components/controls.js';
 import { Component, el } from '../components/elements.js';
 import { audienceNote } from '../office/audience.js';
 import { announce } from '../office/last_change.js';
@@ -6,7 +7,7 @@ import { pairOf, removeMatch } from '../office/matches.js';
 import { send } from '../office/outbox.js';
 import { usualTime } from '../office/weeks.js';
 import { leaguePath } from '../route.js';
-import { checkField, Form, pair, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { homeGroundOf } from './league_matches.js';
 import { texts } from './texts/matches.js';
 import { homeVenue, venueFields, venueValues } from './venue_fields.js';

@@ -1,5 +1,5 @@
 // Amounts of money in forms.
-import { textField } from './forms.js';
+import { textField } from '../components/controls.js';
 
 /** @param {import('../components/controls.js').Field} field Takes no thousands separator: "1,000" would be 1. */
 export const amountField = field =>

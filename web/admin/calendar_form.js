@@ -1,8 +1,8 @@
 // The fields of a season's calendar. Set-up, the Calendar page and the rollover put them in a form.
+import { checkField, numberField, pair, textField } from '../components/controls.js';
 import { details, div, fieldset, legend, p, summary } from '../components/elements.js';
 import { dayOfSeason } from '../words.js';
 import { dateRanges, matchDays } from './date_fields.js';
-import { checkField, numberField, pair, textField } from './forms.js';
 import { schedulingRules } from './scheduling_rules.js';
 import { texts } from './texts/calendar.js';
 

@@ -1,9 +1,10 @@
 // Calendar: a season's dates and scheduling rules.
+import { confirmation } from '../components/controls.js';
 import { Component, div, el, p } from '../components/elements.js';
 import { instead } from '../components/pieces.js';
 import { send } from '../office/outbox.js';
 import { calendarFields, withKnownTeams } from './calendar_form.js';
-import { confirmation, Form } from './forms.js';
+import { Form } from './forms.js';
 import { readLeagueSeason, seasonPath } from './league_season.js';
 import { readCalendar, teamsOf } from './league_teams.js';
 import { clashesWithRemedy, Editing, page, showFromTop } from './setup_pieces.js';

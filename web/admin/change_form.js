@@ -1,4 +1,5 @@
 // Moves, postpones, reverses or voids one match or several, after the server's preview.
+import { action, buttonRow, checkField, pair, problem, textField } from '../components/controls.js';
 import { Component, div, el, p } from '../components/elements.js';
 import { audienceNote } from '../office/audience.js';
 import { sendAndWarn } from '../office/last_change.js';
@@ -6,7 +7,7 @@ import { aboutOf, move } from '../office/matches.js';
 import { latest } from '../office/outbox.js';
 import { usualTime } from '../office/weeks.js';
 import { Displaced } from './displaced.js';
-import { action, checkField, Form, pair, problem, textField } from './forms.js';
+import { Form } from './forms.js';
 import { grouped, homeGroundOf } from './league_matches.js';
 import { changedMatches, Preview, previewOf, sendChange } from './preview.js';
 import { texts } from './texts/matches.js';
@@ -206,8 +207,7 @@ export class ChangeForm extends Component {
             change: x => this.setState({ withReturn: x })
           }),
         kind === 'postpone' &&
-          div(
-            { class: 'button-row' },
+          buttonRow(
             ...texts.menu.reasons.map(x =>
               action(x, () => this.setState({ reason: x }), 'choice', {
                 'aria-pressed': String(x === reason)

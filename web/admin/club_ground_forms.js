@@ -1,16 +1,10 @@
 // The forms of one club and of one ground. One with revision 0 is created when it is saved.
+import { action, buttonRow, problem, textField } from '../components/controls.js';
 import { Component, div, el, fieldset, legend } from '../components/elements.js';
 import { dateRanges } from './date_fields.js';
-import { action, Form, problem, textField } from './forms.js';
+import { Form } from './forms.js';
 import { pitchesField } from './group_editor.js';
-import {
-  buttons,
-  Editing,
-  inTurn,
-  publishedName,
-  publishedText,
-  teamChooser
-} from './setup_pieces.js';
+import { Editing, inTurn, publishedName, publishedText, teamChooser } from './setup_pieces.js';
 import { clearStadiums, removeClub, removeGround, saveClub, saveGround } from './team_commands.js';
 import { pitchNames } from './team_groups.js';
 import { texts as setupTexts } from './texts/setup.js';
@@ -28,7 +22,7 @@ class RemoveButton extends Component {
   }
 
   render({ words }, { wrong }) {
-    return [buttons(action(words, () => this.remove(), 'small bad-words')), problem(wrong)];
+    return [buttonRow(action(words, () => this.remove(), 'small bad-words')), problem(wrong)];
   }
 }
 

@@ -1,4 +1,5 @@
 // The officials of each club, and their invitations.
+import { action, panel, problem } from '../components/controls.js';
 import {
   Component,
   details,
@@ -17,7 +18,6 @@ import {
 import { copy, LinkButtons, linkOf } from '../office/invitation.js';
 import { texts as office } from '../office/texts.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
-import { action, problem } from './forms.js';
 import { actsFor, inviteOfficial, isUnclaimed } from './invitations.js';
 import { texts } from './texts/people.js';
 
@@ -55,8 +55,7 @@ class ClubRow extends Component {
           })
       ),
       isOpen &&
-        div(
-          { class: 'panel' },
+        panel(
           el(PersonForm, {
             isNameOptional: !officials.length,
             submit: texts.createLink,

@@ -1,4 +1,5 @@
 // Create cup: a name and the teams are enough. Everything else has a default.
+import { pair, problem, textField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { Component, details, div, el, p, summary } from '../components/elements.js';
 import { stageName } from '../cup/cup_words.js';
@@ -20,7 +21,7 @@ import {
   withDates
 } from './cup_plan.js';
 import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
-import { Form, pair, problem, textField } from './forms.js';
+import { Form } from './forms.js';
 import { competitionsOf, cupsOf } from './league_season.js';
 import { Preview } from './preview.js';
 import { publishedName } from './setup_pieces.js';

@@ -1,5 +1,6 @@
 // Draws a round, at random or from a hat. One confirmation saves the draw and moves the league
 // matches that give way to it.
+import { action, buttonRow, problem } from '../components/controls.js';
 import { Component, div, el, li, ol, p, strong } from '../components/elements.js';
 import { sideName, stageName } from '../cup/cup_words.js';
 import { roundOf } from '../cup/tree.js';
@@ -8,7 +9,7 @@ import { versus } from '../words.js';
 import { cupPath, groupName, roundLine } from './cup_data.js';
 import { drawnSides, fullHat, hatFields, typedDraw } from './cup_hat.js';
 import { Displaced } from './displaced.js';
-import { action, Form, problem } from './forms.js';
+import { Form } from './forms.js';
 import { Preview } from './preview.js';
 import { texts } from './texts/cups.js';
 import { texts as shared } from './texts/shared.js';
@@ -109,7 +110,7 @@ export class DrawForm extends Component {
       entries.length > 0 && drawList(entries, Boolean(roundOf(cup, stage).groups)),
       wanted && !preview.outcome && p({ class: 'quiet', role: 'status' }, words.drawing),
       preview.outcome?.ok === false && problem(preview.outcome.body.detail),
-      drawn ? this.confirmation() : div({ class: 'button-row' }, action(shared.cancel, close))
+      drawn ? this.confirmation() : buttonRow(action(shared.cancel, close))
     );
   }
 }

@@ -1,6 +1,6 @@
 // Fields that creating a cup and changing one have in common.
+import { action, checkField, numberField, pair, selectField, textField } from '../components/controls.js';
 import { div, fieldset, legend, li, ol, span } from '../components/elements.js';
-import { action, checkField, numberField, pair, selectField, textField } from './forms.js';
 import { texts } from './texts/cups.js';
 import { venueFields, venueNow, venueValues } from './venue_fields.js';
 

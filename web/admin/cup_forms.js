@@ -1,4 +1,5 @@
 // The forms that change a whole cup. Each takes a CupFormContext.
+import { checkField, problem, selectField, textField } from '../components/controls.js';
 import { Component, el, p } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { audienceNote } from '../office/audience.js';
@@ -7,7 +8,7 @@ import { go, leaguePath, toLeague } from '../route.js';
 import { cupPath } from './cup_data.js';
 import { tournamentFields, tournamentOf, tournamentValues } from './cup_fields.js';
 import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
-import { checkField, Form, problem, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { cupsOf, divisionsOf } from './league_season.js';
 import { teamsOf } from './league_teams.js';
 import { Preview } from './preview.js';

@@ -1,10 +1,9 @@
 // Records a draw from a hat: the secretary taps the teams in the order in which they come out.
+import { action, buttonRow, selectField } from '../components/controls.js';
 import { button, div, p } from '../components/elements.js';
 import { sideName } from '../cup/cup_words.js';
 import { roundOf } from '../cup/tree.js';
 import { groupName } from './cup_data.js';
-import { action, selectField } from './forms.js';
-import { buttons } from './setup_pieces.js';
 import { texts } from './texts/cups.js';
 
 const words = texts.hat;
@@ -96,6 +95,6 @@ export function hatFields(cup, stage, hat, change) {
       next === undefined ? words.complete : prompt()
     ),
     next !== undefined && div({ class: 'cup-hat' }, ...balls.map(ball)),
-    buttons(action(words.undo, undo, 'small', { disabled: !drawn.length }))
+    buttonRow(action(words.undo, undo, 'small', { disabled: !drawn.length }))
   ];
 }

@@ -1,4 +1,5 @@
 // The further options of a new cup. Each part takes the answers and a function that changes some.
+import { action, buttonRow, checkField, pair, selectField } from '../components/controls.js';
 import { details, div, p, summary } from '../components/elements.js';
 import {
   bound,
@@ -9,16 +10,8 @@ import {
   tournamentFields
 } from './cup_fields.js';
 import { clubsWithSeveral, isSeeded } from './cup_plan.js';
-import { action, checkField, pair, selectField } from './forms.js';
 import { grouped } from './league_matches.js';
-import {
-  buttons,
-  numberOptions,
-  removable,
-  replaced,
-  teamChooser,
-  without
-} from './setup_pieces.js';
+import { numberOptions, removable, replaced, teamChooser, without } from './setup_pieces.js';
 import { texts } from './texts/cups.js';
 
 /** @typedef {import('./cup_plan.js').Answers} Answers */
@@ -77,7 +70,7 @@ function lateEntryFields({ late }, change, entrants) {
         chosen: entry.teams,
         change: teams => set({ teams })
       }),
-      buttons(...grouped(others, x => x.group).map(addDivision))
+      buttonRow(...grouped(others, x => x.group).map(addDivision))
     );
   };
   const add = () =>

@@ -1,4 +1,6 @@
 // A cup's admin page: its rounds with their draws, and the actions for the whole cup.
+import { action, buttonRow, confirmation, row } from '../components/controls.js';
+import { badge } from '../components/pieces.js';
 import { a, Component, div, el, h2, li, p, section, span, ul } from '../components/elements.js';
 import { sideName, stageName } from '../cup/cup_words.js';
 import { roundOf } from '../cup/tree.js';
@@ -16,10 +18,9 @@ import {
   OrderForm,
   RoundForm
 } from './cup_round_forms.js';
-import { action, confirmation } from './forms.js';
 import { outcomeOf, whenOf } from './league_matches.js';
 import { cupsOf } from './league_season.js';
-import { buttons, clashesWithRemedy, item, page, showFromTop } from './setup_pieces.js';
+import { clashesWithRemedy, page, showFromTop } from './setup_pieces.js';
 import { texts } from './texts/cups.js';
 
 const link = (words, href, kind = '') => a({ class: 'button small ' + kind, href }, words);
@@ -68,7 +69,7 @@ export class CupPage extends Component {
   }
 
   level(stage) {
-    const row = ({ place, rows }) => {
+    const listItem = ({ place, rows }) => {
       const title = texts.order.level(
         place,
         rows.map(x => x.name),
@@ -76,11 +77,11 @@ export class CupPage extends Component {
       );
       return li(
         { key: title },
-        item(title, '', this.opener(texts.order.open, OrderForm, { title, stage, rows }))
+        row({ title }, this.opener(texts.order.open, OrderForm, { title, stage, rows }))
       );
     };
     const all = levelTeams(stage);
-    return all.length > 0 && ul({ class: 'rows cup-level' }, ...all.map(row));
+    return all.length > 0 && ul({ class: 'rows cup-level' }, ...all.map(listItem));
   }
 
   round(stage) {
@@ -97,13 +98,13 @@ export class CupPage extends Component {
       this.opener(words, DrawForm, { title: texts.draw.title(title), stage, ...more });
     return section(
       { class: 'card stack cup-round', key: stage.stage, 'aria-label': title },
-      h2({}, title, stage.complete && span({ class: 'tag good' }, texts.round.complete)),
+      h2({}, title, stage.complete && badge(texts.round.complete, 'good')),
       p({ class: 'quiet' }, roundLine(cup, stage)),
       stage.ties.length > 0 &&
         !stage.complete &&
         ul({ class: 'cup-ties' }, ...stage.ties.map(x => this.tie(x))),
       this.level(stage),
-      buttons(
+      buttonRow(
         stage.ready_to_draw && [
           drawOpener(texts.draw.atRandom, { kind }),
           drawOpener(texts.draw.byHand, { isByHand: true, kind: kind === 'main' ? '' : kind })
@@ -128,7 +129,7 @@ export class CupPage extends Component {
       { class: 'card stack' },
       h2({}, texts.wholeCup),
       p({ class: 'quiet' }, texts.teamCount(cup.teams.length)),
-      buttons(
+      buttonRow(
         hasUndrawnEntrants && this.opener(texts.teams.open, TeamsForm),
         cup.format.tournament && this.opener(texts.tournament.open, TimetableForm),
         cup.format.rounds.some(x => x.groups) && link(texts.groupRules, toLeague(where, 'rules')),

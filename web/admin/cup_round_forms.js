@@ -1,4 +1,5 @@
 // The forms that change one round of a cup. Each takes a CupFormContext and the CupStage `stage`.
+import { pair, textField } from '../components/controls.js';
 import { Component, el, p } from '../components/elements.js';
 import { texts as publicTexts } from '../components/language.js';
 import { stageName } from '../cup/cup_words.js';
@@ -9,7 +10,7 @@ import { cupPath } from './cup_data.js';
 import { fieldGroup, groundFields, groundValues, orderField, tieRuleFields } from './cup_fields.js';
 import { tieRulesOf, usualAnswers } from './cup_plan.js';
 import { Displaced } from './displaced.js';
-import { Form, pair, textField } from './forms.js';
+import { Form } from './forms.js';
 import { grouped } from './league_matches.js';
 import { Preview } from './preview.js';
 import { differences } from './rule_values.js';

@@ -1,5 +1,5 @@
 // What a cup adds to the list "Needs attention".
-import { a } from '../components/elements.js';
+import { linkButton } from '../components/pieces.js';
 import { stageName } from '../cup/cup_words.js';
 import { readCup } from '../league_data.js';
 import { dueDraw, toCupAdmin } from './cup_data.js';
@@ -14,6 +14,6 @@ export function drawTask({ where, name, entry }) {
   const cup = entry.list.complete ? null : readCup(where).data;
   const stage = cup && dueDraw(cup);
   if (!stage) return null;
-  const link = a({ class: 'button main', href: toCupAdmin(where) }, texts.makeDraw);
+  const link = linkButton(texts.makeDraw, toCupAdmin(where), 'main');
   return task(`draw/${where.league}`, name, texts.readyToDraw(stageName(stage)), link);
 }

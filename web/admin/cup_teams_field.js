@@ -1,6 +1,6 @@
 // Chooses a cup's teams: the league's own, by division, and guests.
+import { areaField, checkField } from '../components/controls.js';
 import { div, fieldset, legend } from '../components/elements.js';
-import { areaField, checkField } from './forms.js';
 import { grouped } from './league_matches.js';
 import { publishedName } from './setup_pieces.js';
 import { comparable, uniqueKey } from './team_names.js';

@@ -1,8 +1,8 @@
 // Fields for lists of dates and of match days.
+import { action, buttonRow, pair, selectField, textField } from '../components/controls.js';
 import { div } from '../components/elements.js';
 import { weekdayNames } from '../words.js';
-import { action, pair, selectField, textField } from './forms.js';
-import { buttons, publishedText, removable, replaced, without } from './setup_pieces.js';
+import { publishedText, removable, replaced, without } from './setup_pieces.js';
 import { texts } from './texts/calendar.js';
 
 export const noDates = { start: '', end: '', reason: '' };
@@ -34,7 +34,7 @@ export function dateRanges({ name, ranges, change, add, hasReason = false, fewes
   return div(
     { class: 'stack' },
     ...ranges.map(row),
-    buttons(action(add, () => change([...ranges, noDates]), 'small'))
+    buttonRow(action(add, () => change([...ranges, noDates]), 'small'))
   );
 }
 
@@ -69,7 +69,7 @@ export function matchDay({ name, day, change }) {
       time(0, texts.kickOff)
     ),
     ...times.slice(1).map((_, i) => other(i + 1)),
-    buttons(action(texts.addKickOff, () => setTimes([...times, '']), 'small'))
+    buttonRow(action(texts.addKickOff, () => setTimes([...times, '']), 'small'))
   ];
 }
 
@@ -89,6 +89,6 @@ export function matchDays({ name, days, change, add, usual, fewest = 0 }) {
         ...matchDay({ name: `${name}-${i}`, day, change: x => change(replaced(days, i, x)) })
       )
     ),
-    weekday && buttons(action(add, () => change([...days, { ...usual, weekday }]), 'small'))
+    weekday && buttonRow(action(add, () => change([...days, { ...usual, weekday }]), 'small'))
   );
 }

@@ -1,10 +1,11 @@
 // Drafts the fixtures of a division that was added to a season, around those of the others.
+import { pair, selectField, textField } from '../components/controls.js';
 import { Component, el } from '../components/elements.js';
 import { instead } from '../components/pieces.js';
 import { refreshLeagueList } from '../league_data.js';
 import { later, today } from '../office/weeks.js';
 import { DraftSummary, requestDraft } from './draft_summary.js';
-import { Form, pair, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { readCalendar } from './league_teams.js';
 import { movesOf } from './promotion.js';
 import { storeFixtures } from './setup_store.js';

@@ -1,4 +1,5 @@
 // Set-up's clubs and grounds: what is proposed, and the fields to change it.
+import { action, buttonRow, selectField, textField } from '../components/controls.js';
 import {
   details,
   div,
@@ -12,8 +13,7 @@ import {
   ul
 } from '../components/elements.js';
 import { drawKey } from '../office/outbox.js';
-import { action, selectField, textField } from './forms.js';
-import { buttons, numberOptions, publishedName, teamChooser } from './setup_pieces.js';
+import { numberOptions, publishedName, teamChooser } from './setup_pieces.js';
 import { withGroup, withMembers, withoutGroup } from './team_groups.js';
 import { texts as setupTexts } from './texts/setup.js';
 import { texts as sharedTexts } from './texts/shared.js';
@@ -126,6 +126,6 @@ export function groupEditor(properties) {
       ),
     properties.option,
     added.map(fields),
-    buttons(action(words[kind].add, add, 'small'))
+    buttonRow(action(words[kind].add, add, 'small'))
   );
 }

@@ -1,23 +1,12 @@
 // One entry of a league's history. Undo sends the command that the server gave the entry.
+import { action, problem } from '../components/controls.js';
+import { badge } from '../components/pieces.js';
 import { read } from '../components/data.js';
-import {
-  classes,
-  Component,
-  details,
-  div,
-  el,
-  li,
-  p,
-  span,
-  strong,
-  summary,
-  ul
-} from '../components/elements.js';
+import { classes, Component, details, div, el, li, p, strong, summary, ul } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
 import { phraseText } from '../components/phrases.js';
 import { Consequences } from '../office/consequences.js';
 import { send } from '../office/outbox.js';
-import { action, problem } from './forms.js';
 import { seasonPath } from './league_season.js';
 import { texts } from './texts/history.js';
 import { Warnings } from './warnings.js';
@@ -91,7 +80,7 @@ export class HistoryEntry extends Component {
         ...notes.map(x => p({ role: 'status' }, x)),
         !resend && problem(refused)
       ),
-      isUndone && span({ class: 'tag' }, texts.undone),
+      isUndone && badge(texts.undone),
       entry.undo &&
         action(texts.undo, () => this.undo(), 'small', {
           disabled: isBusy || sent === entry.undo,

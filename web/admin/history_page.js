@@ -1,10 +1,10 @@
 // Who did what in a league, when and why, with Undo.
-import { Component, div, el, h2, p, section, ul } from '../components/elements.js';
+import { action, hint, selectField } from '../components/controls.js';
+import { Component, div, el, h2, section, ul } from '../components/elements.js';
 import { timeOfMinute } from '../components/formats.js';
 import { empty, heading, instead } from '../components/pieces.js';
 import { today } from '../office/weeks.js';
 import { day } from '../words.js';
-import { action, selectField } from './forms.js';
 import { HistoryEntry, readHistory } from './history_entry.js';
 import { grouped } from './league_matches.js';
 import { readLeagueSeason } from './league_season.js';
@@ -46,7 +46,7 @@ export class HistoryPage extends Component {
     const last = pages.at(-1);
     return div(
       {},
-      pages[0].data?.complete === false && p({ class: 'hint' }, texts.incomplete),
+      pages[0].data?.complete === false && hint(texts.incomplete),
       last.data && !entries.length && empty(texts.none, texts.noneYet),
       days(entries, names),
       instead(last, texts.theHistory),

@@ -1,5 +1,14 @@
 // Joins a separate league to this one as a division, and separates it again.
 import {
+  action,
+  confirmation,
+  numberField,
+  pair,
+  problem,
+  selectField,
+  textField
+} from '../components/controls.js';
+import {
   Component,
   div,
   el,
@@ -25,16 +34,7 @@ import {
 } from '../office/catalogue.js';
 import { ask } from '../office/outbox.js';
 import { failureText } from '../office/failure.js';
-import {
-  action,
-  confirmation,
-  Form,
-  numberField,
-  pair,
-  problem,
-  selectField,
-  textField
-} from './forms.js';
+import { Form } from './forms.js';
 import { accountPath, sendAboutAccounts } from './invitations.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
 import { PublicSwitch } from './public_switch.js';

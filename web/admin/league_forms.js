@@ -1,15 +1,24 @@
 // The forms of Settings that change the league itself: its details and its divisions.
-import { a, Component, div, el, fieldset, h2, legend } from '../components/elements.js';
+import {
+  action,
+  buttonRow,
+  checkField,
+  confirmation,
+  selectField,
+  textField
+} from '../components/controls.js';
+import { linkButton } from '../components/pieces.js';
+import { Component, div, el, fieldset, h2, legend } from '../components/elements.js';
 import { refreshLeagueList } from '../league_data.js';
 import { note } from '../office/audience.js';
 import { send } from '../office/outbox.js';
 import { toLeague } from '../route.js';
-import { action, checkField, confirmation, Form, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { teamsOf } from './league_teams.js';
 import { longestName } from './pasted_teams.js';
 import { consistent, pathProblems } from './promotion.js';
 import { promotionFields } from './promotion_form.js';
-import { buttons, publishedName, refused, replaced, showFromTop, without } from './setup_pieces.js';
+import { publishedName, refused, replaced, showFromTop, without } from './setup_pieces.js';
 import { timeZone } from './setup_store.js';
 import { ageGroupOf } from './team_names.js';
 import { texts } from './texts/settings.js';
@@ -113,7 +122,7 @@ export class DivisionsForm extends LeagueForm {
         note: publishedName()
       }),
       promotionFields(division, divisions, change),
-      buttons(
+      buttonRow(
         i > 0 && action(texts.moveUp, byButton(swapped), 'small'),
         size === 0 &&
           divisions.length > 1 &&
@@ -143,7 +152,7 @@ export class DivisionsForm extends LeagueForm {
       return problems.length ? refused(problems.join(' ')) : this.update({ divisions });
     };
     const added = answer => {
-      const link = a({ class: 'button main', href: toLeague(where, 'teams') }, texts.addTeams);
+      const link = linkButton(texts.addTeams, toLeague(where, 'teams'), 'main');
       this.setState({ newName: '' });
       this.finish(answer, texts.added(newName.trim()), link);
     };

@@ -1,4 +1,5 @@
 // For the Settings page: a competition's rare actions as generated forms, its downloads and imports.
+import { problem, selectField } from '../components/controls.js';
 import { a, button, Component, div, el, h2, li, p, section, span, ul } from '../components/elements.js';
 import { headers } from '../components/account.js';
 import { CalendarLink } from '../office/calendar_link.js';
@@ -7,7 +8,6 @@ import { ImportBox } from './import_box.js';
 import { texts as office } from '../office/texts.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { leaguePath, toLeague } from '../route.js';
-import { problem, selectField } from './forms.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { texts } from './texts/matches.js';
 import { texts as shared } from './texts/shared.js';

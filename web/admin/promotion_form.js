@@ -1,6 +1,6 @@
 // Fields for a division's age group, tier and promotion path.
+import { pair, selectField, textField } from '../components/controls.js';
 import { li, p, ul } from '../components/elements.js';
-import { pair, selectField, textField } from './forms.js';
 import { possibleUppers } from './promotion.js';
 import { numberOptions, publishedName } from './setup_pieces.js';
 import { texts as setupTexts } from './texts/setup.js';

@@ -1,10 +1,11 @@
 // "Find new dates": shows the dates that the server proposes, and saves exactly those.
+import { action, buttonRow, problem, textField } from '../components/controls.js';
 import { a, Component, div, el, li, p, strong, ul } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { longPatienceMs } from '../office/outbox.js';
 import { later, today } from '../office/weeks.js';
 import { toLeague } from '../route.js';
-import { action, Form, problem, textField } from './forms.js';
+import { Form } from './forms.js';
 import { seasonPath } from './league_season.js';
 import { changedMatches, Preview, previewOf, sendChange } from './preview.js';
 import { texts as shared } from './texts/shared.js';
@@ -83,7 +84,7 @@ export class RearrangeForm extends Component {
             cancel: () => close(false),
             submit: words.save
           })
-        : div({ class: 'button-row' }, action(shared.cancel, () => close(false)))
+        : buttonRow(action(shared.cancel, () => close(false)))
     );
   }
 }

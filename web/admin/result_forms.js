@@ -1,4 +1,5 @@
 // Forms for how a match ended. Each takes `item`, a LeagueMatch, and `close()`.
+import { checkField, numberField, pair, selectField, textField } from '../components/controls.js';
 import { Component, el, fieldset, legend, p } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
@@ -19,7 +20,7 @@ import { today } from '../office/weeks.js';
 import { leaguePath } from '../route.js';
 import { day } from '../words.js';
 import { reasonField } from './change_form.js';
-import { checkField, Form, numberField, pair, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { texts } from './texts/matches.js';
 
 const sides = ['home', 'away'];

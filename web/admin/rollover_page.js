@@ -1,5 +1,6 @@
 // Start next season: the teams of every division, the dates, a draft of the fixtures, and one
 // confirmation for the whole league.
+import { action, buttonRow, hint, problem, selectField, textField } from '../components/controls.js';
 import { a, Component, details, div, el, p, summary } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead, notice } from '../components/pieces.js';
@@ -12,7 +13,7 @@ import { mayDiscard, unsaved } from '../office/unsaved.js';
 import { go, toLeague } from '../route.js';
 import { calendarFields } from './calendar_form.js';
 import { DraftSummary } from './draft_summary.js';
-import { action, Form, problem, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { cupsOf, readLeagueSeason, seasonPath } from './league_season.js';
 import { laterSeason } from './league_teams.js';
 import {
@@ -24,7 +25,7 @@ import {
 } from './rollover_calendar.js';
 import { RolloverTeams } from './rollover_teams.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
-import { buttons, Editing, inTurn, page, refused, showFromTop } from './setup_pieces.js';
+import { Editing, inTurn, page, refused, showFromTop } from './setup_pieces.js';
 import { texts as calendarTexts } from './texts/calendar.js';
 import { texts } from './texts/rollover.js';
 import { texts as setupTexts } from './texts/setup.js';
@@ -211,7 +212,7 @@ class Rollover extends Component {
       this.seasonName(),
       blocking.length > 0 &&
         p({ class: 'bad-words setup-lead' }, blocking.map(x => phraseText(x.phrase, x.text)).join(' ')),
-      buttons(
+      buttonRow(
         action(texts.toDates, proceed, 'main', { disabled: blocking.length > 0 }),
         request.placements.length > 0 && action(texts.reset, () => this.show({ placements: [] }))
       )
@@ -240,7 +241,7 @@ class Rollover extends Component {
           change: fields => this.setState({ dates: { ...dates, ...fields } })
         })
       ),
-      buttons(action(setupTexts.draft.back, () => this.goTo(0)))
+      buttonRow(action(setupTexts.draft.back, () => this.goTo(0)))
     );
   }
 
@@ -254,7 +255,7 @@ class Rollover extends Component {
       { draft, divisions: plan.divisions },
       p({ class: 'quiet' }, texts.cannotBeUndone),
       problem(wrong),
-      buttons(
+      buttonRow(
         action(start, () => this.confirm(), 'main', disabled),
         action(
           busy === 'draft' ? words.making : words.again,
@@ -299,7 +300,7 @@ export class RolloverPage extends Component {
     if (unfinishedDivisions(season).length > 0) return el(SeasonEnding, { where, season });
     const cups = cupsOf(season).filter(x => !x.entry.list.complete);
     return [
-      cups.length > 0 && p({ class: 'hint' }, texts.unfinishedCups(cups.map(x => x.name))),
+      cups.length > 0 && hint(texts.unfinishedCups(cups.map(x => x.name))),
       el(Rollover, { where, season, confirming: x => this.setState({ isConfirming: x }) })
     ];
   }

@@ -1,4 +1,5 @@
 // The first step of a rollover: next season's divisions, and the secretary's changes to them.
+import { action, buttonRow, row, selectField, textField } from '../components/controls.js';
 import {
   a,
   classes,
@@ -16,9 +17,9 @@ import { phraseText } from '../components/phrases.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { ordinal } from '../words.js';
-import { action, Form, openAfterSave, selectField, textField } from './forms.js';
+import { Form, openAfterSave } from './forms.js';
 import { longestName } from './pasted_teams.js';
-import { buttons, Editing, InlineEditor, item, publishedName } from './setup_pieces.js';
+import { Editing, InlineEditor, publishedName } from './setup_pieces.js';
 import { texts } from './texts/rollover.js';
 
 const tagColours = { PROMOTED: 'good', JOINS: 'good', RELEGATED: 'bad', LEAVES: 'bad' };
@@ -117,9 +118,11 @@ export class RolloverTeams extends Component {
     const from = this.props.season.league.divisions.find(x => x.league === team.from_league);
     return li(
       { key: id },
-      item(
-        team.name,
-        from && team.position > 0 && texts.finished(ordinal(team.position), from.name),
+      row(
+        {
+          title: team.name,
+          detail: from && team.position > 0 && texts.finished(ordinal(team.position), from.name)
+        },
         texts.moves[team.move] &&
           span({ class: classes('tag', tagColours[team.move]) }, texts.moves[team.move]),
         !isOpen &&
@@ -148,7 +151,7 @@ export class RolloverTeams extends Component {
         ? this.form({ name: '' }, texts.add, placementsOf, (values, change) => [
             this.nameField(texts.newTeam, values, change)
           ])
-        : buttons(
+        : buttonRow(
             action(texts.addTeam, () => this.open(id), 'small', {
               'aria-label': texts.addTeamTo(name)
             })

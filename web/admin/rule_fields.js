@@ -1,6 +1,6 @@
 // The sections of the rules form. Each takes the form's values and a function that changes some.
+import { action, checkField, numberField, pair, selectField, textField } from '../components/controls.js';
 import { div, fieldset, legend, li, ol, p, span } from '../components/elements.js';
-import { action, checkField, numberField, pair, selectField, textField } from './forms.js';
 import { texts } from './texts/rules.js';
 
 /** As on the server. */

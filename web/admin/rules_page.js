@@ -1,14 +1,15 @@
 // The rules of a division or of a cup's groups: points, tie-breaks, format and withdrawals.
+import { checkField, confirmation, selectField } from '../components/controls.js';
 import { read } from '../components/data.js';
-import { a, button, Component, details, div, el, h2, li, p, summary, ul } from '../components/elements.js';
+import { button, Component, details, div, el, h2, li, p, summary, ul } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
-import { instead } from '../components/pieces.js';
+import { instead, linkButton } from '../components/pieces.js';
 import { divisionHeading } from '../division_heading.js';
 import { ask, send } from '../office/outbox.js';
 import { unsaved } from '../office/unsaved.js';
 import { go, leaguePath, toLeague } from '../route.js';
 import { dayOfSeason, scoreText, versus } from '../words.js';
-import { checkField, confirmation, Form, selectField } from './forms.js';
+import { Form } from './forms.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { addMatches, missingMatches } from './missing_matches.js';
 import {
@@ -107,7 +108,7 @@ function savedText(plan) {
  */
 function savedNotice(done, where) {
   const clashes = done.flatMap(x => x.warnings ?? []);
-  const link = (text, ...page) => a({ class: 'button small', href: toLeague(where, ...page) }, text);
+  const link = (text, ...page) => linkButton(text, toLeague(where, ...page), 'small');
   return confirmation(
     savedText(done),
     clashes.length > 0 || done.some(x => x.missing.length > 0)

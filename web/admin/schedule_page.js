@@ -1,4 +1,5 @@
 // Fixtures, for administrators: the matches of all competitions, to filter, select and change.
+import { action, buttonRow, selectField } from '../components/controls.js';
 import {
   a,
   Component,
@@ -13,7 +14,7 @@ import {
   strong,
   ul
 } from '../components/elements.js';
-import { empty, heading, instead } from '../components/pieces.js';
+import { empty, heading, instead, linkButton } from '../components/pieces.js';
 import { isOpen, needsDate } from '../match_rules.js';
 import { allowsVoid } from '../office/cup_ties.js';
 import { announce, LastChange } from '../office/last_change.js';
@@ -21,7 +22,6 @@ import { amend, toLeague } from '../route.js';
 import { day } from '../words.js';
 import { AddMatchForm } from './add_match_form.js';
 import { ChangeForm } from './change_form.js';
-import { action, selectField } from './forms.js';
 import {
   clashingKeys,
   groundOfMatch,
@@ -238,8 +238,7 @@ export class SchedulePage extends Component {
       { class: 'selection-bar', role: 'group', 'aria-label': words.selected(chosen.length) },
       strong({ role: 'status' }, words.selected(chosen.length)),
       action(words.clear, () => this.setState({ selected: new Set() }), 'small'),
-      div(
-        { class: 'button-row' },
+      buttonRow(
         ...Object.entries(texts.change.verbs)
           .filter(([kind]) => kind !== 'void' || chosen.every(x => allowsVoid(x.division.entry.list, x.match)))
           .map(([kind, verb]) => action(verb, () => this.open(kind))),
@@ -284,8 +283,8 @@ export class SchedulePage extends Component {
     const season = source.data;
     const divisions = competitionsOf(season);
     const all = matchesOf(divisions);
-    const calendar = a({ class: 'button', href: toLeague(where, 'calendar') }, words.calendar);
-    const teams = a({ class: 'button main', href: toLeague(where, 'teams') }, texts.toTeams);
+    const calendar = linkButton(words.calendar, toLeague(where, 'calendar'));
+    const teams = linkButton(texts.toTeams, toLeague(where, 'teams'), 'main');
     if (!all.length)
       return div({}, heading(words.title), empty(texts.noFixtures, texts.noFixturesHelp, teams));
     const chosen = all.filter(x => selected.has(x.key) && isOpen(x.match));
@@ -298,7 +297,7 @@ export class SchedulePage extends Component {
           { class: 'toolbar' },
           action(texts.rearrange.title, () => this.open('rearrange')),
           action(texts.add.title, () => this.open('add')),
-          a({ class: 'button', href: toLeague(where, 'cups', 'new') }, cupTexts.create),
+          linkButton(cupTexts.create, toLeague(where, 'cups', 'new')),
           calendar
         ),
         this.filterBar(season, divisions),

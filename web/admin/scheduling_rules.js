@@ -1,8 +1,8 @@
 // The scheduling rules of a calendar, as fields.
+import { action, buttonRow, checkField, selectField } from '../components/controls.js';
 import { div, fieldset, legend } from '../components/elements.js';
 import { dateRanges, matchDay, noDates } from './date_fields.js';
-import { action, checkField, selectField } from './forms.js';
-import { buttons, replaced, teamChooser, without } from './setup_pieces.js';
+import { replaced, teamChooser, without } from './setup_pieces.js';
 import { texts } from './texts/calendar.js';
 
 const hasDates = kind => !['ALTERNATE_AT_HOME', 'HOME_DAY'].includes(kind);
@@ -87,6 +87,6 @@ export function schedulingRules({ rules, teams, usualDay, change }) {
   return div(
     { class: 'stack' },
     ...rules.map(fields),
-    buttons(action(texts.addRule, () => change([...rules, added]), 'small'))
+    buttonRow(action(texts.addRule, () => change([...rules, added]), 'small'))
   );
 }

@@ -1,9 +1,10 @@
 // Ends the season in all divisions that still have matches to play.
+import { selectField, textField } from '../components/controls.js';
 import { a, div, el, h2, li, p, ul } from '../components/elements.js';
 import { isOpen, needsDate } from '../match_rules.js';
 import { send } from '../office/outbox.js';
 import { leaguePath, toLeague } from '../route.js';
-import { Form, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { divisionsOf } from './league_season.js';
 import { Editing, publishedText } from './setup_pieces.js';
 import { texts } from './texts/rollover.js';

@@ -1,8 +1,9 @@
 // New league: a few questions, a draft of all divisions' fixtures, and then the league is stored.
-import { a, button, Component, el, form, p } from '../components/elements.js';
+import { action, buttonRow, problem } from '../components/controls.js';
+import { button, Component, el, form, p } from '../components/elements.js';
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
-import { instead, notice } from '../components/pieces.js';
+import { instead, linkButton, notice } from '../components/pieces.js';
 import { pyramidOf, refreshLeagueList } from '../league_data.js';
 import { isOfficial, me } from '../office/catalogue.js';
 import { ImportBox } from './import_box.js';
@@ -11,8 +12,7 @@ import { texts as officeTexts } from '../office/texts.js';
 import { unsaved } from '../office/unsaved.js';
 import { go, toLeague } from '../route.js';
 import { DraftSummary, requestDraft } from './draft_summary.js';
-import { action, problem } from './forms.js';
-import { buttons, page, showFromTop } from './setup_pieces.js';
+import { page, showFromTop } from './setup_pieces.js';
 import { keyed, noAnswers, planOf } from './setup_plan.js';
 import { setupQuestions } from './setup_questions.js';
 import { likelyKey, ownPyramid, storeLeague } from './setup_store.js';
@@ -153,7 +153,7 @@ class Setup extends Component {
           isBegun ? texts.interrupted : texts.draft.notSaved
         ),
         problem(wrong),
-        buttons(
+        buttonRow(
           action(
             busy === 'create' ? texts.creating : create,
             () => this.create(),
@@ -184,7 +184,7 @@ class Setup extends Component {
           'sign',
           texts.created,
           created.isUpgrading && texts.partlySaved,
-          a({ class: 'button main', href: toLeague(created, 'schedule') }, texts.openFixtures)
+          linkButton(texts.openFixtures, toLeague(created, 'schedule'), 'main')
         )
       );
     if (existing && !this.work.progress.hasFixtures && !busy) return ownLeague(existing);
@@ -201,7 +201,7 @@ function ownLeague({ league, seasons, pyramid_name: name }) {
       'sign',
       texts.ownLeague(name || league),
       texts.ownLeagueHelp,
-      a({ class: 'button main', href: divisions }, texts.addDivision)
+      linkButton(texts.addDivision, divisions, 'main')
     ),
     el(ImportBox, {})
   );
@@ -221,7 +221,7 @@ export function SetupPage() {
         'sign',
         texts.signIn,
         texts.forAdministrators,
-        a({ class: 'button', href: '#/account' }, officeTexts.signIn)
+        linkButton(officeTexts.signIn, '#/account')
       )
     );
   const existing = read('/v1/leagues').data?.leagues.find(

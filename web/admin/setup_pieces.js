@@ -1,20 +1,8 @@
 // Small pieces that the set-up, teams, calendar, settings and rollover pages share.
-import {
-  a,
-  button,
-  Component,
-  details,
-  div,
-  el,
-  li,
-  p,
-  summary,
-  ul,
-  unseen
-} from '../components/elements.js';
+import { button, Component, details, div, el, li, p, summary, ul, unseen } from '../components/elements.js';
 import { buttonRow, selectField } from '../components/controls.js';
 import { loadStyle } from '../components/load_style.js';
-import { heading, icon } from '../components/pieces.js';
+import { heading, icon, linkButton } from '../components/pieces.js';
 import { note } from '../office/audience.js';
 import { texts as officeTexts } from '../office/texts.js';
 import { toLeague } from '../route.js';
@@ -108,7 +96,7 @@ export function teamChooser({ name, of, teams, chosen, change, fewest = 0 }) {
 }
 
 export const findDatesLink = where =>
-  a({ class: 'button main', href: toLeague(where, 'schedule', 'rearrange') }, teamTexts.findDates);
+  linkButton(teamTexts.findDates, toLeague(where, 'schedule', 'rearrange'), 'main');
 
 /** The season's clashes, and the way to resolve them. Many are folded, to keep the page in sight. */
 export function clashesWithRemedy(where, clashes) {

@@ -1,7 +1,7 @@
 // The questions of set-up. Only the name and the teams have to be answered.
+import { checkField, selectField, textField } from '../components/controls.js';
 import { details, div, fieldset, h2, legend, p, summary } from '../components/elements.js';
 import { calendarFields } from './calendar_form.js';
-import { checkField, selectField, textField } from './forms.js';
 import { groupEditor } from './group_editor.js';
 import { longestName } from './pasted_teams.js';
 import { pathSummary, promotionFields } from './promotion_form.js';

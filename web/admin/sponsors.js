@@ -1,4 +1,14 @@
 // A division's sponsors, and the form for a deal.
+import {
+  action,
+  confirmation,
+  hint,
+  pair,
+  panel,
+  problem,
+  selectField,
+  textField
+} from '../components/controls.js';
 import { a, Component, div, el, h2, li, p, section, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
@@ -9,16 +19,7 @@ import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { birthday, money } from '../words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from './amounts.js';
-import {
-  action,
-  confirmation,
-  Form,
-  openAfterSave,
-  pair,
-  problem,
-  selectField,
-  textField
-} from './forms.js';
+import { Form, openAfterSave } from './forms.js';
 import { texts } from './texts/money.js';
 
 const commonCurrencies = [
@@ -198,15 +199,13 @@ export class Sponsors extends Component {
             })
         ),
         deal.proposed?.amount_per_season &&
-          p(
-            { class: 'hint' },
+          hint(
             texts.proposed(money(deal.proposed.amount_per_season)),
             ' ',
             generatedForm('sponsor.accept', deal, texts.reviewProposal)
           ),
         open === deal.sponsor &&
-          div(
-            { class: 'panel' },
+          panel(
             el(SponsorForm, { ...form, deal }),
             generatedForm('sponsor.update', deal, texts.bonuses),
             !deal.paid_seasons && action(texts.removeSponsor, () => this.remove(deal)),
@@ -221,7 +220,7 @@ export class Sponsors extends Component {
         ? ul({ class: 'rows' }, ...deals.map(row))
         : p({ class: 'quiet' }, texts.noSponsors),
       open === ''
-        ? div({ class: 'panel' }, el(SponsorForm, form))
+        ? panel(el(SponsorForm, form))
         : action(texts.addSponsor, show(''))
     );
   }

@@ -1,5 +1,18 @@
 // A team's squad, for its officials and the league: register, paste, edit and release players.
 import {
+  action,
+  areaField,
+  buttonRow,
+  confirmation,
+  hint,
+  numberField,
+  pair,
+  panel,
+  problem,
+  selectField,
+  textField
+} from '../components/controls.js';
+import {
   Component,
   div,
   el,
@@ -21,18 +34,7 @@ import { mayDiscard } from '../office/unsaved.js';
 import { today } from '../office/weeks.js';
 import { birthday } from '../words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from './amounts.js';
-import {
-  action,
-  areaField,
-  confirmation,
-  Form,
-  numberField,
-  openAfterSave,
-  pair,
-  problem,
-  selectField,
-  textField
-} from './forms.js';
+import { Form, openAfterSave } from './forms.js';
 import { readSquad } from './pasted_squad.js';
 import './people_style.js';
 import { texts } from './texts/squads.js';
@@ -185,7 +187,7 @@ class PasteForm extends Component {
           options: Object.entries(texts.dateOrders),
           change: value => this.setState({ order: value })
         }),
-      ignored.length > 0 && p({ class: 'hint' }, texts.ignored(ignored)),
+      ignored.length > 0 && hint(texts.ignored(ignored)),
       players.length > 0 &&
         div(
           { class: 'squad-preview' },
@@ -268,8 +270,7 @@ export class SquadEditor extends Component {
             action(texts.edit, show(x.player), 'small', { 'aria-label': texts.editPlayer(x.name) })
         ),
         open === x.player &&
-          div(
-            { class: 'panel' },
+          panel(
             el(PlayerForm, { ...shared, player: x }),
             action(texts.release, () => this.release(path, x, source.data.name)),
             problem(refused)
@@ -280,9 +281,8 @@ export class SquadEditor extends Component {
       h2({}, source.data.name, ' ', span({ class: 'quiet' }, texts.players(squad.length))),
       confirmation(saved),
       isAdding
-        ? div({ class: 'panel' }, el(open === 'paste' ? PasteForm : PlayerForm, shared))
-        : div(
-            { class: 'button-row' },
+        ? panel(el(open === 'paste' ? PasteForm : PlayerForm, shared))
+        : buttonRow(
             action(texts.paste, show('paste'), squad.length ? '' : 'main'),
             action(texts.register, show('register'))
           ),

@@ -1,12 +1,14 @@
 // The forms about one team: its name and ground, a move to another division, and new teams.
-import { a, Component, div, el, p } from '../components/elements.js';
+import { action, buttonRow, selectField, textField } from '../components/controls.js';
+import { linkButton } from '../components/pieces.js';
+import { Component, div, el, p } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { ask, send } from '../office/outbox.js';
 import { toLeague } from '../route.js';
-import { action, Form, selectField, textField } from './forms.js';
+import { Form } from './forms.js';
 import { divisionsOf, seasonPath } from './league_season.js';
 import { longestName, readTeams } from './pasted_teams.js';
-import { buttons, Editing, inTurn, publishedName, publishedText, refused } from './setup_pieces.js';
+import { Editing, inTurn, publishedName, publishedText, refused } from './setup_pieces.js';
 import { addTeams, Newcomers, setHomeGround, updateTeam } from './team_commands.js';
 import { teamsField } from './teams_field.js';
 import { texts as setupTexts } from './texts/setup.js';
@@ -87,13 +89,13 @@ export function TeamForm({ where, season, team, open, close, done }) {
         })
     );
   const link = (words, ...names) =>
-    a({ class: 'button small', href: toLeague(team.division.where, ...names) }, words);
+    linkButton(words, toLeague(team.division.where, ...names), 'small');
   // `team` may have its new name before the reply arrives, so the old one is kept with the values.
   const initial = { name: team.name, oldName: team.name, ground: present, groundName: '' };
   return div(
     { class: 'stack' },
     el(Editing, { initial, draw }),
-    buttons(
+    buttonRow(
       link(texts.squad, 'people', 'squads', team.team),
       divisionsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
       team.isListed &&

@@ -1,4 +1,5 @@
 // The field that teams are pasted into, and how its text was read.
+import { action, areaField, buttonRow, problem, selectField } from '../components/controls.js';
 import {
   Component,
   details,
@@ -11,8 +12,7 @@ import {
   summary,
   ul
 } from '../components/elements.js';
-import { action, areaField, problem, selectField } from './forms.js';
-import { buttons, publishedName } from './setup_pieces.js';
+import { publishedName } from './setup_pieces.js';
 import { texts as setupTexts } from './texts/setup.js';
 
 const texts = setupTexts.paste;
@@ -30,7 +30,7 @@ const doubtAbout = (line, correct) =>
   div(
     { class: 'hint stack', key: line.text },
     p({}, texts.doubts[line.doubt](line.text, line.kind)),
-    buttons(
+    buttonRow(
       action(texts.isRight, () => correct(line, line.kind), 'small'),
       ...alternatives(line).map(x => action(texts.kinds[x], () => correct(line, x), 'small'))
     )

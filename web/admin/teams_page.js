@@ -1,36 +1,17 @@
 // Teams and clubs: a league's teams by division, its clubs and its grounds. One form is open at a time.
-import {
-  a,
-  Component,
-  div,
-  el,
-  h2,
-  li,
- 
-  p,
-  section,
-  span,
-  ul
-} from '../components/elements.js';
-import { instead, tabs } from '../components/pieces.js';
+import { action, buttonRow, confirmation, hint, problem, row } from '../components/controls.js';
+import { a, Component, div, el, h2, li, p, section, ul } from '../components/elements.js';
+import { badge, instead, tabs } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { send } from '../office/outbox.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { ClubForm, GroundForm } from './club_ground_forms.js';
 import { DivisionDraftForm } from './division_draft.js';
-import { action, confirmation, openAfterSave, problem } from './forms.js';
+import { openAfterSave } from './forms.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
 import { laterSeason, teamsOf } from './league_teams.js';
-import {
-  buttons,
-  clashesWithRemedy,
-  findDatesLink,
-  InlineEditor,
-  item,
-  page,
-  showFromTop
-} from './setup_pieces.js';
+import { clashesWithRemedy, findDatesLink, InlineEditor, page, showFromTop } from './setup_pieces.js';
 import { MoveForm, moveOf, NewTeamsForm, TeamForm } from './team_forms.js';
 import { texts as shared } from './texts/shared.js';
 import { texts } from './texts/teams.js';
@@ -98,10 +79,9 @@ class Tab extends Component {
     const details = [team.ground?.name, lacksMatches(team) && texts.withoutMatches];
     return li(
       { key: team.id },
-      item(
-        team.name,
-        details.filter(Boolean).join(' · '),
-        team.isWithdrawn && span({ class: 'tag' }, texts.withdrawn),
+      row(
+        { title: team.name, detail: details.filter(Boolean).join(' · ') },
+        team.isWithdrawn && badge(texts.withdrawn),
         lacksMatches(team) && action(texts.addMatches, () => this.addMatches(team), 'small main'),
         !isPast && this.editButton(`team ${team.id}`, team.name)
       ),
@@ -124,7 +104,7 @@ class Tab extends Component {
           ? ul({ class: 'rows' }, ...own.map(x => this.team(x, later)))
           : p({ class: 'quiet setup-lead' }, texts.noTeams),
         !later &&
-          buttons(
+          buttonRow(
             this.opener(`add ${league}`, texts.addTeams, texts.addTeamsTo(division.name)),
             needsDraft && this.opener(`draft ${league}`, texts.draftFor(division.name))
           ),
@@ -134,8 +114,7 @@ class Tab extends Component {
     };
     return [
       later &&
-        p(
-          { class: 'hint' },
+        hint(
           texts.pastSeason,
           a({ href: toLeague(later, 'teams') }, texts.openNewest(later.season))
         ),
@@ -146,12 +125,11 @@ class Tab extends Component {
   clubs() {
     const { season, teams } = this.props;
     const alone = teams.filter(x => !x.club).map(x => x.name);
-    const row = club =>
+    const listItem = club =>
       li(
         { key: club.club },
-        item(
-          club.name,
-          namesOf(club.teams, teams),
+        row(
+          { title: club.name, detail: namesOf(club.teams, teams) },
           this.editButton(`club ${club.club}`, club.name)
         ),
         this.form(`club ${club.club}`, ClubForm, { club })
@@ -159,16 +137,16 @@ class Tab extends Component {
     return div(
       { class: 'card stack' },
       p({ class: 'quiet' }, texts.clubsHelp),
-      buttons(this.opener('new', texts.addClub)),
+      buttonRow(this.opener('new', texts.addClub)),
       this.form('new', ClubForm, { club: noClub }),
-      ul({ class: 'rows' }, ...[...season.clubs].sort(byName).map(row)),
+      ul({ class: 'rows' }, ...[...season.clubs].sort(byName).map(listItem)),
       alone.length > 0 && p({ class: 'quiet' }, texts.withoutClub(alone))
     );
   }
 
   grounds() {
     const { season, teams } = this.props;
-    const row = ground => {
+    const listItem = ground => {
       const details = [
         namesOf(ground.teams, teams),
         texts.pitches(ground.pitches.length || 1),
@@ -178,16 +156,19 @@ class Tab extends Component {
       const name = `ground ${ground.ground_id}`;
       return li(
         { key: name },
-        item(ground.name, details.filter(Boolean).join(' · '), this.editButton(name, ground.name)),
+        row(
+          { title: ground.name, detail: details.filter(Boolean).join(' · ') },
+          this.editButton(name, ground.name)
+        ),
         this.form(name, GroundForm, { ground })
       );
     };
     return div(
       { class: 'card stack' },
       p({ class: 'quiet' }, texts.groundsHelp),
-      buttons(this.opener('new', texts.addGround)),
+      buttonRow(this.opener('new', texts.addGround)),
       this.form('new', GroundForm, { ground: noGround }),
-      ul({ class: 'rows' }, ...[...season.grounds].sort(byName).map(row))
+      ul({ class: 'rows' }, ...[...season.grounds].sort(byName).map(listItem))
     );
   }
 

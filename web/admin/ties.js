@@ -1,6 +1,16 @@
 // Tells the administrator about a tie that decides a season, and arranges its decider.
+import {
+  action,
+  buttonRow,
+  confirmation,
+  numberField,
+  pair,
+  selectField,
+  textField
+} from '../components/controls.js';
+import { linkButton } from '../components/pieces.js';
 import { read } from '../components/data.js';
-import { a, Component, div, el, h2, p, section } from '../components/elements.js';
+import { Component, div, el, h2, p, section } from '../components/elements.js';
 import { divisionName } from '../division_heading.js';
 import { leagueEntry } from '../league_data.js';
 import { isOpen } from '../match_rules.js';
@@ -8,16 +18,7 @@ import { send } from '../office/outbox.js';
 import { leaguePath, toLeague } from '../route.js';
 import { decisiveTies } from '../table_positions.js';
 import { day, versus } from '../words.js';
-import {
-  action,
-  confirmation,
-  Form,
-  numberField,
-  openAfterSave,
-  pair,
-  selectField,
-  textField
-} from './forms.js';
+import { Form, openAfterSave } from './forms.js';
 import { readLeagueSeason } from './league_season.js';
 import { texts } from './texts/rules.js';
 import { Warnings } from './warnings.js';
@@ -148,8 +149,7 @@ export class Ties extends Component {
       ...sentences.filter(Boolean).map(x => p({}, x)),
       this.state.opened === key
         ? el(form, { ...properties, where: this.props.where, done, cancel })
-        : div(
-            { class: 'button-row' },
+        : buttonRow(
             action(verb, () => this.setState({ opened: key, saved: '' }), 'main'),
             other
           )
@@ -170,7 +170,7 @@ export class Ties extends Component {
         rows.length > 2 && words.several
       ],
       verb: words.add,
-      other: a({ class: 'button', href: toLeague(where, 'rules') }, words.changeRules),
+      other: linkButton(words.changeRules, toLeague(where, 'rules')),
       form: DeciderForm,
       properties: { rows }
     });

@@ -1,6 +1,6 @@
 // Chooses a ground and a pitch from the league's grounds.
+import { selectField, textField } from '../components/controls.js';
 import { audienceNote } from '../office/audience.js';
-import { selectField, textField } from './forms.js';
 import { texts } from './texts/matches.js';
 
 /**

@@ -2,9 +2,9 @@
 import { read } from '../components/data.js';
 import { div, el, h2, h3, li, p, section, ul } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { empty } from '../components/pieces.js';
+import { empty, linkButton } from '../components/pieces.js';
 import { leagueTable } from '../league_table.js';
-import { leaguePath } from '../route.js';
+import { leaguePath, toLeague } from '../route.js';
 import { sideName, stageName } from './cup_words.js';
 import { hasGroups, roundOf } from './tree.js';
 import './style.js';

@@ -1,4 +1,5 @@
 // Asks before a change to a cup cancels later matches.
+import { buttonRow } from '../components/controls.js';
 import { button, div, p, strong } from '../components/elements.js';
 import { texts } from './texts.js';
 
@@ -17,8 +18,7 @@ export const Consequences = ({ sentence, confirm, cancel, isRevealed = true }) =
     { class: 'consequences', role: 'alert', ref: isRevealed ? reveal : undefined },
     strong({}, texts.consequences.title),
     p({}, sentence),
-    div(
-      { class: 'button-row' },
+    buttonRow(
       button(
         { type: 'button', class: 'button main', onClick: confirm },
         texts.consequences.confirm
