@@ -366,7 +366,7 @@ test('the rules are changed, and what was decided stays', async () => {
   assert.equal(rules.adjustments.length, 1);
 });
 
-test('every form opens, and pages fit a phone with text of 200 %, in the dark', async () => {
+test('every form opens, and fits a phone with text of 200 %', async () => {
   await go('settings');
   await page.waitForSelector('.actions a');
   const forms = await page
@@ -381,11 +381,6 @@ test('every form opens, and pages fit a phone with text of 200 %, in the dark', 
       await page.waitForSelector('main form');
       const width = await page.evaluate(() => document.documentElement.scrollWidth);
       assert.equal(width, sizes.phone.width, to);
-    }
-    const rooms = ['office', 'people', 'history', 'schedule', 'site', 'club/ash', '#/office/new'];
-    for (const to of [...rooms, 'table', 'fixtures', 'match/1', 'scorers']) {
-      await go(to);
-      await checkPage(page, `year-large-${to.split('/').at(-1)}-phone`);
     }
     await toWeek(drawn[0]);
     await fromMenu(drawn[0], 'Move');

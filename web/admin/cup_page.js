@@ -102,7 +102,7 @@ export class CupPage extends Component {
       p({ class: 'quiet' }, roundLine(cup, stage)),
       stage.ties.length > 0 &&
         !stage.complete &&
-        ul({ class: 'cup-ties' }, ...stage.ties.map(x => this.tie(x))),
+        ul({ class: 'rows cup-ties' }, ...stage.ties.map(x => this.tie(x))),
       this.level(stage),
       buttonRow(
         stage.ready_to_draw && [

@@ -69,7 +69,7 @@ export class HistoryEntry extends Component {
     const obstacle =
       !entry.undoes && (phraseText(entry.obstacle_phrase, entry.obstacle) || texts.obstacles[entry.state]);
     return li(
-      { class: classes('history-entry', isUndone && 'undone') },
+      { class: classes('row history-entry', isUndone && 'undone') },
       div(
         { class: 'grow' },
         strong({}, sentenceOf(entry)),

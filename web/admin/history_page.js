@@ -32,7 +32,7 @@ function days(entries, names) {
       ]
     });
   return grouped(entries, x => today(new Date(Number(x.time_ms)))).map(([date, ofDate]) =>
-    section({ class: 'card', key: date }, h2({}, day(date)), ul({ class: 'history' }, ...ofDate.map(row)))
+    section({ class: 'card', key: date }, h2({}, day(date)), ul({ class: 'rows history' }, ...ofDate.map(row)))
   );
 }
 
