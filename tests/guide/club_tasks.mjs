@@ -43,7 +43,8 @@ test('a club reports a result, and the other club confirms it', async () => {
   await addGoals(card, 2, 1);
   await read(card, 'Own goal', 'Someone else');
   await card.locator('.scorers .choice').first().click();
-  await press(card, 'Penalty', 'Report 2–1');
+  await fill(card, { Penalty: true });
+  await press(card, 'Report 2–1');
   await sees(page, 'your result will stand');
   const other = await opponentIn(match);
   await read(other, 'Report a different score');

@@ -20,7 +20,7 @@ test('a referee reports a match with a card and a note, which the secretary read
   await picture(page, 'referee');
   await press(card, 'Continue with 2–1');
   await read(card, 'Cards');
-  await fill(card.locator('.pair'), { Player: { index: 3 }, Card: 'Red' });
+  await fill(card, { Player: { index: 3 }, Card: 'Red' });
   await press(card, 'Add card');
   await fill(card, { 'Notes for the league (optional)': 'No corner flags.' });
   await press(card, 'Send report');

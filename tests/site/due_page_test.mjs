@@ -63,7 +63,8 @@ test('an official with three teams reports three results with scorers in 25 taps
 
   const u12 = taskCard(page, 'Ash U12');
   for (const team of ['Ash U12', 'Ash U12', 'Ash U12', 'Elm U12']) await plus(u12, team).tap();
-  for (const name of ['1 Ada Ash', '1 Ada Ash', 'Own goal', 'Penalty by Ada Ash']) await button(u12, name).tap();
+  for (const name of ['1 Ada Ash', '1 Ada Ash', 'Own goal']) await button(u12, name).tap();
+  await u12.getByLabel('Penalty by Ada Ash').first().tap();
   assert.equal(await button(u12, '2 Bea Ash').count(), 0, 'there cannot be more scorers than goals');
   await checkPage(page, 'due-scorers-phone', { whole: true });
   await button(u12, 'Report 3–1').tap();
@@ -138,6 +139,7 @@ test('every kind of task is listed, the most urgent first, and is done in place'
     ]
   );
   assert.deepEqual(await dueCount(page), ['9 open']);
+  await taskCard(page, 'Ash U12 v Elm U12').getByText('Disputed score').waitFor();
   await taskCard(page, 'Transfer offers').getByText('from Ash U12 to Oak U13').waitFor();
   await taskCard(page, 'Fir U13 v Oak U13').getByText('Mill Field').waitFor();
   const map = page.locator('.coming li', { hasText: 'Fir U12 v Ash U12' }).getByRole('link', { name: /map/iu });

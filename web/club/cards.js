@@ -83,10 +83,10 @@ export function cardFields(teams, draft, change) {
             change: side => change({ ...draft, side: Number(side), player: '' })
           })
         ),
-      // A card without its player must not be dropped silently.
-      selectField(field('player', { options: playerOptions, required: draft.kind !== kinds[0] })),
       selectField(field('kind', { options: kinds.map(x => [x, words.kinds[x]]) }))
     ),
+    // A card without its player must not be dropped silently.
+    selectField(field('player', { options: playerOptions, required: draft.kind !== kinds[0] })),
     draft.player === someoneElse &&
       textField(
         field('name', {

@@ -40,7 +40,7 @@ export class ClosuresCard extends Component {
     return card(
       words.title,
       p({ class: 'quiet' }, words.help),
-      rowList(days, closureRow),
+      days.length > 0 && rowList(days, closureRow),
       el(
         Form,
         { save: add, done: () => this.setState(blank), submit: words.add },

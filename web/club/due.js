@@ -112,6 +112,13 @@ export const needsLineUp = item =>
 export const nextMatchOf = team =>
   team.matches.find(x => !x.list.complete && isScheduled(x.match) && x.match.date >= today());
 
+/**
+ * The team's running suspensions, without those that began only after a match.
+ * @param {TeamMatch} item
+ */
+export const suspensionsIn = ({ desk, match }) =>
+  desk.suspensions.filter(x => (x.league || x.number !== match.number) && (!match.date || x.date <= match.date));
+
 /** @param {Team} team */
 export const aboutRegistrations = ({ where, team }) => `${where.league}/${where.season}/register/${team}`;
 
@@ -141,7 +148,7 @@ function tasksOfTeam(own) {
     ...own.matches.map(x => task(resultStep(x), x)).filter(x => kinds.includes(x.kind)),
     ...own.matches.flatMap(requestsOf).filter(needsReply).map(x => task('request', x)),
     ...lineUps.map(x => ({ ...task('lineUp', x), key: aboutLineUp(x) })),
-    ...(next?.desk.suspensions.length ? [task('suspension', { ...next, key: `${key}/suspensions` })] : []),
+    ...(next && suspensionsIn(next).length > 0 ? [task('suspension', { ...next, key: `${key}/suspensions` })] : []),
     ...openOffers(own.where, own.team)
       .filter(x => x.with === own.team)
       .map(offer => task('offer', { where: own.where, offer, key: offer.proposal })),

@@ -34,7 +34,7 @@ function taskCard({ kind, key, item }) {
   switch (kind) {
     case 'matchReport':
     case 'appointment':
-      return el(RefereeCard, { item, key });
+      return el(RefereeCard, { item, task: kind, key });
     case 'request':
       return el(RequestsCard, { requests: [item], key });
     case 'lineUp':
@@ -46,7 +46,7 @@ function taskCard({ kind, key, item }) {
     case 'registration':
       return el(RejectionsCard, { own: item.own, key });
     default:
-      return el(ResultCard, { item, key });
+      return el(ResultCard, { item, task: kind, key });
   }
 }
 

@@ -9,7 +9,7 @@ import { pairOf } from '../office/matches.js';
 import { refusal, send } from '../office/outbox.js';
 import { unsaved } from '../office/unsaved.js';
 import { leaguePath, toLeague } from '../route.js';
-import { aboutLineUp, lineUpOf } from './due.js';
+import { aboutLineUp, lineUpOf, suspensionsIn } from './due.js';
 import { matchLine } from './match_heading.js';
 import { isSamePlayer } from './players.js';
 import { texts } from './texts.js';
@@ -26,7 +26,7 @@ function objectionTo(item, player) {
   const lined = lineUpOf(item).find(x => x.player === player.player);
   const flagged = phraseText(lined?.phrase, lined?.barred);
   if (match.score) return flagged;
-  const ban = desk.suspensions.find(x => isSamePlayer(x, player));
+  const ban = suspensionsIn(item).find(x => isSamePlayer(x, player));
   if (ban) return texts.suspensions.left(ban.left, phraseText(ban.phrase, ban.reason));
   const tied = desk.cup_tied?.find(x => x.player === player.player);
   if (tied) return texts.lineUp.cupTied(names.get(tied.team));

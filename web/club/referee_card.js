@@ -58,7 +58,7 @@ function appointment(item) {
   ];
 }
 
-/** Properties: `item`, a RefereedMatch. */
+/** Properties: `item`, a RefereedMatch; and `task`, as in `matchHeading`. */
 export class RefereeCard extends Component {
   constructor(properties) {
     super(properties);
@@ -97,12 +97,12 @@ export class RefereeCard extends Component {
     ];
   }
 
-  render({ item }) {
+  render({ item, task }) {
     const { match, names, sent } = item;
     const score = match.score ?? sent?.score;
     return section(
       { class: 'card report', 'aria-label': texts.referee.of(pairOf(names, match)) },
-      matchHeading(item),
+      matchHeading(item, task),
       groundLine(item),
       problem((refusal(aboutMatchReport(item)) ?? refusal(aboutAnswer(item)))?.sentence),
       score ? p({}, strong({}, scoreText(score))) : (isVoid(match) || match.state === 'ABANDONED') && p({}, stateText(match)),

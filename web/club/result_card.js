@@ -27,7 +27,7 @@ function statusText(item) {
   return reportsOf(item).theirs ? '' : words.waits(deadline);
 }
 
-/** Properties: `item`, a TeamMatch. */
+/** Properties: `item`, a TeamMatch; and `task`, as in `matchHeading`. */
 export class ResultCard extends Component {
   constructor(properties) {
     super(properties);
@@ -75,14 +75,14 @@ export class ResultCard extends Component {
     );
   }
 
-  render({ item }) {
+  render({ item, task }) {
     const { names, match } = item;
     const { mine, theirs } = reportsOf(item);
     const { goals, cards } = ownEntries(item);
     const form = this.form();
     return section(
       { class: 'card report', 'aria-label': pairOf(names, match) },
-      matchHeading(item),
+      matchHeading(item, task),
       problem(refusal(aboutClubReport(item))?.sentence),
       match.score && p({}, office.tasks.recorded(match.score)),
       theirs && p({}, office.tasks.says(theirs.name, theirs.score)),

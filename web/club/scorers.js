@@ -1,5 +1,5 @@
 // One team's scorers: a tap on a player gives them a goal.
-import { action, buttonRow, row, rowList, textField } from '../components/controls.js';
+import { action, buttonRow, checkField, row, rowList, textField } from '../components/controls.js';
 import { button, div, fieldset, legend, p, span } from '../components/elements.js';
 import { isByGoals } from '../match_rules.js';
 import { audienceNote } from '../office/audience.js';
@@ -50,17 +50,19 @@ const goalText = goal => (goal.player ? texts.scorers.goal(goal.player, goal) : 
 /** "Scorers: Ada, Bea (pen.)"; nothing if there are none. */
 export const scorersLine = goals => goals.length > 0 && p({}, texts.scorers.list(goals.map(goalText).join(', ')));
 
-const chip = (words, onClick, more = {}) => button({ type: 'button', class: 'choice', onClick, ...more }, words);
+const chip = (words, onClick) => button({ type: 'button', class: 'choice', onClick }, words);
 
 function goalRows(goals, change) {
   const draw = i => {
     const goal = goals[i];
-    const toggle = () => change(goals.map((x, at) => (at === i ? { ...x, penalty: !x.penalty } : x)));
     return row(
       { title: goal.own_goal ? goalText(goal) : scorerName(goal) },
       !goal.own_goal &&
-        chip(texts.scorers.penalty, toggle, {
-          'aria-pressed': String(Boolean(goal.penalty)),
+        checkField({
+          label: texts.scorers.penalty,
+          name: 'penalty',
+          value: goal.penalty,
+          change: penalty => change(goals.map((x, at) => (at === i ? { ...x, penalty } : x))),
           'aria-label': texts.scorers.penaltyBy(scorerName(goal))
         }),
       removeButton(texts.scorers.remove(scorerName(goal)), () => change(goals.filter((_, at) => at !== i)))

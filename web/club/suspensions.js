@@ -4,6 +4,7 @@ import { p } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { card } from '../components/pieces.js';
 import { pairOf } from '../office/matches.js';
+import { suspensionsIn } from './due.js';
 import { kickOffText } from './match_heading.js';
 import { texts } from './texts.js';
 
@@ -13,11 +14,11 @@ const suspensionRow = x => row({ title: x.name, detail: texts.suspensions.left(x
  * The players who miss a team's next match.
  * @param {{item: import('./own_matches.js').TeamMatch}} properties
  */
-export const MissingPlayersCard = ({ item: { names, team, match, desk } }) =>
+export const MissingPlayersCard = ({ item }) =>
   card(
-    texts.suspensions.of(names.get(team)),
-    p({ class: 'quiet' }, texts.suspensions.miss(pairOf(names, match), kickOffText(match))),
-    rowList(desk.suspensions, suspensionRow)
+    texts.suspensions.of(item.names.get(item.team)),
+    p({ class: 'quiet' }, texts.suspensions.miss(pairOf(item.names, item.match), kickOffText(item.match))),
+    rowList(suspensionsIn(item), suspensionRow)
   );
 
 /**

@@ -13,6 +13,13 @@ export const texts = translated('club', {
   due: {
     title: 'To do',
     open: 'open',
+    kinds: {
+      dispute: 'Disputed score',
+      confirmation: 'Score to confirm',
+      result: 'Result to report',
+      matchReport: 'Referee’s report to send',
+      appointment: 'Appointment as referee'
+    },
     nothing: 'Nothing to do',
     allDone: 'You are up to date. Results, requests and appointments will appear here when they need you.',
     noRoles: 'You have no team or appointment this season. If you expected one, ask the league.',

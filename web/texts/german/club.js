@@ -13,6 +13,13 @@ export const club = {
   due: {
     title: 'Aufgaben',
     open: 'offen',
+    kinds: {
+      dispute: 'Strittiges Ergebnis',
+      confirmation: 'Ergebnis bestätigen',
+      result: 'Ergebnis melden',
+      matchReport: 'Spielbericht offen',
+      appointment: 'Ansetzung als Schiedsrichter'
+    },
     nothing: 'Nichts zu tun',
     allDone: 'Alles erledigt. Ergebnisse, Anträge und Ansetzungen erscheinen hier, sobald Sie gefragt sind.',
     noRoles: 'Sie haben in dieser Saison weder eine Mannschaft noch eine Ansetzung. Fragen Sie die Liga, falls das nicht stimmt.',
