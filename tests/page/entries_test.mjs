@@ -387,8 +387,9 @@ test('every free-text field says who will see it', async () => {
   for (const field of ['do/account.create name', 'do/player.suspend reason', 'site person'])
     assert.match(notes.get(field), /^Not published/u, field);
   const club = await asInvited(`${league}/ash`);
-  await club.click('button:text("Rearrange")');
+  await club.click('nav.bottom >> text=My club');
   await club.waitForSelector('text=Ground closures');
+  await club.click('button:text("Rearrange")');
   const [ofRequest, ofClosedDays] = (await notesOn(club)).map(([, note]) => note);
   assert.match(ofRequest, /Only the two clubs and the league/u);
   assert.match(ofClosedDays, /^Not published/u);
