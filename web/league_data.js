@@ -8,7 +8,7 @@ const isOfLeague = url => url.startsWith('/v1/leagues') || url.startsWith('/v1/p
 
 setPathRules({
   isStreamed: isOfLeague,
-  isSlow: x => x.url === '/v1/leagues' && x.data?.leagues.length > 0
+  isSlow: x => /^\/v1\/pyramids\/[^/]+\/home$/u.test(x.url) || (x.url === '/v1/leagues' && x.data?.leagues.length > 0)
 });
 
 /** A league has changed: what is in sight of it is asked for at once, the rest when it is shown. */

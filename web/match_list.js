@@ -10,10 +10,10 @@ import { dayOfSeason, scoreNote, shortName, winnerOf } from './words.js';
 /** A match that is to come, with its day. */
 export const comingLine = (where, names, x) => matchLine(where, names, x, dayOfSeason(x.date));
 
-/** What has become of a match, when that is not what one expects; or ''. */
+/** What has become of a match, when that is not what one expects; or ''. `where.rules` saves a read. */
 export const stateOf = (where, x) => {
   const { score } = x;
-  const rules = read(leaguePath(where) + 'fixtures').data?.rules;
+  const rules = where.rules ?? read(leaguePath(where) + 'fixtures').data?.rules;
   if (score && rules && isStruck(x, rules)) return texts.match.struck;
   if (score && !isByGoals(score)) return texts.match.awarded;
   if (score && scoreNote(score)) return scoreNote(score);

@@ -10,9 +10,16 @@ import { go, leaguePath, replace, to } from './route.js';
 import { StartPage, afterSignIn } from './start.js';
 import { TablePage } from './table_page.js';
 
+const LegalPage = later(() => import('./site/legal_page.js').then(x => x.LegalPage));
+
 /** Pages outside a competition, by `where.area`. They get `where` and `site`. */
 export const areaPages = {
   start: StartPage,
+  home: later(() => import('./site/home_page.js').then(x => x.HomePage)),
+  search: later(() => import('./site/search_page.js').then(x => x.SearchPage)),
+  notices: later(() => import('./site/notices_page.js').then(x => x.NoticesPage)),
+  privacy: LegalPage,
+  legal: LegalPage,
   cluster: later(async () => {
     const style = loadStyle('/page/operator/cluster.css');
     const [pages] = await Promise.all([import('./operator/cluster_pages.js'), style]);
@@ -39,7 +46,7 @@ export const sharedPages = ['match', 'scorers', 'team', 'player', 'seasons'];
 /** The administrators' pages, by the name in the address. admin/pages.js has their components. */
 export const adminPages = [
   ...['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
-  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups']
+  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups', 'notices']
 ];
 
 /** The pages of clubs and referees, and the generated forms. */

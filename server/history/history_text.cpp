@@ -19,6 +19,7 @@
 #include "messages/undo.hpp"
 #include "server/history/cup_entries.hpp"
 #include "server/history/field_changes.hpp"
+#include "server/history/notice_entries.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -475,7 +476,8 @@ void add_rollover_moves(const RolloverPlan& plan, HistoryEntry& out) {
 void add_fact_details(const history_fact& fact, HistoryEntry& out) {
   if (fact.kind == HistoryEntry::RULES_CHANGED || fact.kind == HistoryEntry::CUP_CHANGED
       || fact.kind == HistoryEntry::CUP_ROUND_CHANGED
-      || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION))
+      || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION
+          && !is_about_notice(fact)))
     for (const auto& line : field_changes(fact))
       add_detail(line, out);
   add_division_changes(history_as<League>(fact.before), history_as<League>(fact.after), out);
@@ -528,6 +530,9 @@ phrase change_sentence(const history_fact& fact, const League& league) {
                     {{"name", history_as<actors::AccountRights>(value).name()}});
     case HistoryEntry::SITE:
       return phrase("history.site-changed", "The public pages were changed");
+    case HistoryEntry::NOTICE:
+    case HistoryEntry::LEGAL_TEXTS:
+      return notice_sentence(fact);
     case HistoryEntry::HIDDEN_PERSON: {
       const phrase_parameter name{"name", history_as<HiddenPerson>(value).name()};
       if (fact.after)

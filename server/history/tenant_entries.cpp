@@ -13,6 +13,7 @@
 #include "actors/transfer_manager/transfer_manager.hpp"
 #include "messages/pyramid.hpp"
 #include "server/history/change_stream.hpp"
+#include "server/history/notice_entries.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -463,6 +464,7 @@ void read_site(history_log& log, const std::string& tenant,
     if (const auto shown = std::ranges::find(state.hidden(), event.shown(), &HiddenPerson::person);
         shown != state.hidden().end())
       note_person(*shown, false);
+    note_notice_event(stream, state, event);
     actors::site::apply(state, event);
     if (event.has_hidden())
       note_person(event.hidden(), true);
@@ -481,6 +483,8 @@ void read_site(history_log& log, const std::string& tenant,
                   }));
   });
   stream.finish([&](history_entry& entry, const history_fact& fact) {
+    if (is_about_notice(fact))
+      return offer_notice_undo(entry, fact, tenant, state);
     const auto earlier = history_as<Site>(fact.before).crest();
     const auto has_new_crest = earlier != history_as<Site>(fact.after).crest();
     if (has_new_crest && earlier != 0 && !crests.contains(earlier))

@@ -96,6 +96,7 @@ problem hidden_in_part(const refusal& why) {
 
 void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_season_routes(routes, services_);
+  add_home_routes(routes, services_);
   add_rollover_routes(routes, services_);
   add_join_routes(routes, services_);
   add_schedule_routes(routes, services_);
@@ -168,8 +169,10 @@ void league_hooks::when_readable(const shared_exchange& x, std::function<void()>
 void league_hooks::note_command(const exchange& x) {
   const auto& info = *x.where.found->info;
   services_.published.note_command(info, *x.message);
-  if (sets_audience(info))
+  if (sets_audience(info)) {
     services_.open_to_all.forget();
+    services_.directory.forget();
+  }
   if (info.receivers.front().kind == "pyramid")
     services_.joined.forget();
 }
@@ -245,6 +248,8 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
 void league_hooks::close() {
   services_.league_reader.close();
   services_.account_match_reader.close();
+  services_.homes.close();
+  services_.directory.close();
   services_.published.close();
 }
 

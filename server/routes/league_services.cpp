@@ -30,7 +30,9 @@ league_services::league_services(gateway& runtime)
     published{base.access, shown, base.time},
     heads{base.client, published, base.config.public_reads},
     joined{base.client, base.time},
-    open_to_all{base, shown} {}
+    open_to_all{base, shown},
+    homes{base, published},
+    directory{base, published} {}
 
 void league_services::when_shown(const shared_exchange& x, const std::string& address,
                                  std::function<void()> then) {

@@ -3,6 +3,8 @@
 
 #include "nodes/front/dispatch/gateway.hpp"
 #include "server/routes/joined_leagues.hpp"
+#include "server/routes/league_directory.hpp"
+#include "server/routes/league_home.hpp"
 #include "server/routes/league_list.hpp"
 #include "server/routes/page_head.hpp"
 #include "server/routes/public_leagues.hpp"
@@ -51,6 +53,8 @@ public:
   page_heads heads;
   joined_leagues joined;
   public_leagues open_to_all;
+  league_homes homes;
+  league_directory directory;
   worker importer;
   /// Drafts fixture lists.
   worker planner;

@@ -30,7 +30,8 @@ void public_leagues::admit(const exchange& x, std::function<void(bool)> done) {
     return shown_.ask(pyramid, [done = std::move(done)](const auto& shown) {
       done(shown && shown->disclosure.audience() == EVERYBODY);
     });
-  if (x.operation != "league.list" && x.operation != "events.follow")
+  if (x.operation != "league.list" && x.operation != "league.search"
+      && x.operation != "events.follow")
     return done(false);
   if (runtime_.time.steady_ms() < known_until_ms_ || runtime_.access.partition_without_leader()
       || !runtime_.store_worker.post([this, done] { done(search()); }))

@@ -16,8 +16,9 @@ public:
   /// The arguments must outlive it.
   public_leagues(gateway& runtime, shown_leagues& shown) : runtime_{runtime}, shown_{shown} {}
 
-  /// Calls `done` with whether the league that a read names is public. The list of leagues and live
-  /// events, which are filtered league by league, are open while any league is public.
+  /// Calls `done` with whether the league that a read names is public. The list of leagues, the
+  /// search and live events, which are filtered league by league, are open while any league is
+  /// public.
   void admit(const exchange& x, std::function<void(bool)> done);
 
   /// The next visitor finds out again whether any league is public.

@@ -53,6 +53,9 @@ void add_mail_routes(route_list& routes, gateway& services);
 /// A league's web app manifest.
 void add_manifest_route(route_list& routes, league_services& services);
 
+/// A league's home page and legal texts, and the search.
+void add_home_routes(route_list& routes, league_services& services);
+
 /// The pages that are about a league, and its crest.
 void add_league_page_routes(route_list& routes, league_services& services);
 

@@ -18,7 +18,8 @@ constexpr std::string_view season_kind = "fixture-manager/";
 /// Years have four digits.
 constexpr size_t most_seasons = 10'000;
 
-/// The league's own tenant and those that agree that they have joined it.
+} // namespace
+
 std::vector<std::string> agreed_tenants(optional_reads& reads, const League& league) {
   std::vector out{league.pyramid()};
   for (auto& key : actors::member_pyramids(league))
@@ -26,8 +27,6 @@ std::vector<std::string> agreed_tenants(optional_reads& reads, const League& lea
       out.push_back(std::move(key));
   return out;
 }
-
-} // namespace
 
 tl::expected<std::vector<std::string>, refusal> stored_competitions(league_access& access,
                                                                     const std::string& pyramid) {

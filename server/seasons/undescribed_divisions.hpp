@@ -10,6 +10,9 @@ namespace touchline::nodes {
 /// Divisions of one league that are found in the store.
 inline constexpr size_t max_stored_divisions = 1'024;
 
+/// The league's own tenant and those that agree that they have joined it. Blocks.
+std::vector<std::string> agreed_tenants(optional_reads& reads, const League& league);
+
 /// The keys under which a tenant's divisions and cups may have seasons in the store. Blocks.
 tl::expected<std::vector<std::string>, refusal> stored_competitions(league_access& access,
                                                                     const std::string& pyramid);

@@ -162,6 +162,26 @@ async function haveSite(client: League) {
   return { colour, isSame: image === dot, hidden: hidden?.map(x => x.name) };
 }
 
+/** A notice, the legal texts, the home page and the search. */
+async function haveHome(client: League) {
+  const params = { path: { pyramid: 'en' } };
+  const notices = '/v1/pyramids/{pyramid}/notices';
+  const { notice = 0 } = await done(client.POST(notices, { params, body: { title: 'Frost', on_home_page: true } }));
+  const one = '/v1/pyramids/{pyramid}/notices/{notice}';
+  const ofNotice = { path: { ...params.path, notice } };
+  await done(client.PATCH(one, { params: ofNotice, body: { text: 'No matches.' } }));
+  const listed = await done(client.GET(notices, { params }));
+  const home = await done(client.GET('/v1/pyramids/{pyramid}/home', { params }));
+  await done(client.DELETE(one, { params: ofNotice }));
+  const left = await done(client.GET('/v1/pyramids/{pyramid}/club-notices', { params }));
+  const legal = '/v1/pyramids/{pyramid}/legal';
+  await done(client.PATCH(legal, { params, body: { legal_notice: 'Run by Ann.' } }));
+  const { legal_notice } = await done(client.GET(legal, { params }));
+  const { results } = await done(client.GET('/v1/search', { params: { query: { q: home.name } } }));
+  const isFound = results?.some(x => x.pyramid === home.pyramid);
+  return [listed.notices?.[0]?.text, home.notices?.[0]?.title, left.notices?.length, legal_notice, isFound];
+}
+
 async function keepSquad(client: League) {
   const add = (name: string, shirt_number: number) =>
     done(
@@ -770,6 +790,7 @@ export async function useLeague(
     squad: await keepSquad(client),
     sponsors: await haveSponsor(client),
     season: await playSeason(client),
+    home: await haveHome(client),
     ahead: await lookAhead(client),
     forms: await readForms(client),
     subscribed: await subscribe(client, baseUrl),

@@ -98,6 +98,7 @@ test('the program makes teams with players, transfers and sponsors', () => {
 
 test('the program gives the league its colours and its crest, and hides somebody', () => {
   assert.deepEqual(told.site, { colour: '#0b3d27', isSame: true, hidden: ['Kim Roth'] });
+  assert.deepEqual(told.home, ['No matches.', 'Frost', 0, 'Run by Ann.', true]);
 });
 
 test('the program plays seasons, and reads them in every form', () => {

@@ -71,10 +71,16 @@ const rights = rowsOf(`
   league.reserve       pyramid  -        -         -        all
   league.update        pyramid  -        -         -        all
   leaguetable.get      all      all      all       all      all
+  legal.update         pyramid  -        -         -        all
   lineup.get           all      all      all       all      all
   lineup.report        pyramid  teams    -         -        all
   match.report         pyramid  account  account   account  all
   note.acknowledge     pyramid  -        -         -        all
+  notice.list          all      all      all       all      all
+  notice.listall       pyramid  league   -         -        all
+  notice.post          pyramid  -        -         -        all
+  notice.remove        pyramid  -        -         -        all
+  notice.update        pyramid  -        -         -        all
   person.hide          pyramid  teams    -         -        all
   person.rules         pyramid  -        -         -        all
   person.show          pyramid  -        -         -        all
@@ -164,9 +170,11 @@ const ownRights = rowsOf(`
   flow.get             all      all      all       all      all
   changes.get          pyramid  -        -         -        all
   history.get          pyramid  -        -         -        all
+  home.get             all      all      all       all      all
   league.history       pyramid  -        -         -        all
   league.join          pyramid  -        -         -        all
   league.list          all      all      all       all      all
+  league.search        all      all      all       all      all
   league.separate      pyramid  -        -         -        all
   leagueseason.get     pyramid  -        -         -        all
   link.create          league   league   league    league   league
@@ -189,7 +197,7 @@ const ownRights = rowsOf(`
 /** They need no token: a password or an invitation is in the body. */
 const openMessages = ['account.activate', 'token.issue'];
 /** What else is open, and what is answered when there is an account and nothing is sent. */
-const withoutToken = { 'first-account.create': 400, 'first-account.get': 200 };
+const withoutToken = { 'first-account.create': 400, 'first-account.get': 200, 'legal.read': 200 };
 const open = [...openMessages, ...Object.keys(withoutToken)];
 
 function rowsOf(text) {
@@ -362,6 +370,9 @@ function bodyOf(name, scope, n) {
     'match.report': { number: match?.number, account: scope.account, text: `Text ${n}` },
     'link.create': { name: `Link ${n}`, league: scope.league },
     'note.acknowledge': {},
+    'notice.post': { title: `Notice ${n}`, on_home_page: true },
+    'notice.update': { text: `Text ${n}` },
+    'legal.update': { legal_notice: `Text ${n}` },
     'person.hide': { name: `Somebody ${n}`, team: scope.team },
     'text.strike': { text: `Struck ${n}` },
     'player.add': { player },
@@ -444,6 +455,7 @@ async function send(operation, scope, token) {
     proposal: 'nothing',
     date: '2022-08-06',
     person: 999999,
+    notice: 1,
     id: 'nothing',
     link: 'nothing',
     club: 'oak',

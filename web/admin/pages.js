@@ -1,7 +1,6 @@
 // The administrators' pages. They are loaded together, when the first of them is opened.
 import { el } from '../components/elements.js';
 import { SignedInPage } from '../office/signed_in_page.js';
-import { SitePage } from '../office/site_page.js';
 import { CalendarPage } from './calendar_page.js';
 import { CupsPage } from './cups_page.js';
 import { DisciplinePage } from './discipline_page.js';
@@ -9,16 +8,19 @@ import { HistoryPage } from './history_page.js';
 import { JoinPage } from './join_page.js';
 import { MoneyPage } from './money_page.js';
 import { MorePage } from './more_page.js';
+import { NoticesPage } from './notice_board.js';
 import { PeoplePage } from './people_page.js';
 import { RolloverPage } from './rollover_page.js';
 import { RulesPage } from './rules_page.js';
 import { SchedulePage } from './schedule_page.js';
 import { SettingsPage } from './settings_page.js';
 import { SetupPage } from './setup_page.js';
+import { SitePage } from './site_page.js';
 import { TeamsPage } from './teams_page.js';
 import { WeekPage } from './week_page.js';
 
 export { MatchAdmin } from './match_menu.js';
+export { NoticeBoard } from './notice_board.js';
 
 /** By the name in the address after division and season; app.js lists the same names. */
 const pages = {
@@ -27,6 +29,7 @@ const pages = {
   teams: TeamsPage,
   cups: CupsPage,
   people: PeoplePage,
+  notices: NoticesPage,
   discipline: DisciplinePage,
   money: MoneyPage,
   settings: SettingsPage,

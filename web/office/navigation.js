@@ -20,6 +20,7 @@ const jobs = {
     room: 'wide-only',
     drawing: ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6', 'M17 8v6', 'M14 11h6']
   },
+  notices: { room: 'wide-only', drawing: ['M4 5h16v11H10l-4 4v-4H4z', 'M8 9h8', 'M8 12h5'] },
   discipline: { room: 'wide-only', drawing: ['M7 3h10v18H7z'] },
   money: { room: 'wide-only', drawing: ['M3 7h18v10H3z', 'M12 10a2 2 0 1 0 .01 0'] },
   settings: { room: 'wide-only', drawing: ['M4 7h16', 'M4 17h16', 'M9 4v6', 'M15 14v6'] },

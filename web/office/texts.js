@@ -22,6 +22,7 @@ export const texts = translated('office', {
     teams: 'Teams and clubs',
     cups: 'Cups',
     people: 'People',
+    notices: 'Notices',
     discipline: 'Discipline',
     money: 'Money',
     settings: 'Settings',
@@ -33,6 +34,7 @@ export const texts = translated('office', {
     help: {
       cups: 'Create a cup or a tournament, and make the draws',
       people: 'Club officials, referees and invitations',
+      notices: 'News for the home page, and emails to all clubs',
       discipline: 'Deductions, suspensions and fines',
       money: 'Balances and sponsors',
       settings: 'Divisions, rules, the public site and next season',

@@ -25,6 +25,7 @@ export const office = {
     teams: 'Mannschaften und Vereine',
     cups: 'Pokale',
     people: 'Personen',
+    notices: 'Mitteilungen',
     discipline: 'Sportgericht',
     money: 'Finanzen',
     settings: 'Einstellungen',
@@ -36,6 +37,7 @@ export const office = {
     help: {
       cups: 'Pokal oder Turnier anlegen und auslosen',
       people: 'Vereinsvertreter, Schiedsrichter und Einladungen',
+      notices: 'Neuigkeiten für die Startseite und E-Mails an alle Vereine',
       discipline: 'Punktabzüge, Sperren und Geldstrafen',
       money: 'Kontostände und Sponsoren',
       settings: 'Staffeln, Regeln, öffentliche Seiten und nächste Saison',

@@ -7,6 +7,7 @@ import { history } from './history.js';
 import { joining } from './joining.js';
 import { matches } from './matches.js';
 import { money } from './money.js';
+import { notices } from './notices.js';
 import { office } from './office.js';
 import { people } from './people.js';
 import { rollover } from './rollover.js';
@@ -26,6 +27,7 @@ export const parts = {
   joining,
   matches,
   money,
+  notices,
   office,
   people,
   rollover,

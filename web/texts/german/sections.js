@@ -1,4 +1,5 @@
 // The German texts of the public pages that are loaded on demand, by the name of their module in
 // site/texts/.
+import { home, notices, search } from './home.js';
 
-export const sections = {};
+export const sections = { home, notices, search };

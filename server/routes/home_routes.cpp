@@ -1,0 +1,104 @@
+// What visitors see first: a league's home page, the search, and a league's legal texts.
+#include "server/routes/route_groups.hpp"
+
+#include "messages/field_names.hpp"
+#include "messages/notices.hpp"
+#include "messages/runtime/seen_revision.hpp"
+#include "messages/runtime/text.hpp"
+#include "nodes/front/api/field_texts.hpp"
+#include "nodes/front/api/message_body.hpp"
+#include "server/routes/readable_leagues.hpp"
+
+namespace touchline::front {
+
+namespace {
+
+constexpr route_parameter home_pyramid_in_path{"pyramid", "path", "The league's key, such as en"};
+
+template <class Reply>
+void respond_with_read(const shared_exchange& x, const tl::expected<Reply, problem>& reply) {
+  if (!reply)
+    return x->refuse(reply.error());
+  x->respond(
+    read_response({answer_json(*reply), "application/json"}, x->request, x->is_for_everybody));
+}
+
+template <class Reply>
+route_description describe_read(std::string summary, std::vector<route_parameter> parameters) {
+  parameters.push_back(if_none_match);
+  return {.summary = std::move(summary),
+          .parameters = std::move(parameters),
+          .response = {Reply::descriptor()->name()},
+          .messages = {Reply::descriptor()}};
+}
+
+void serve_league_home(league_services& services, const shared_exchange& x) {
+  services.homes.find(x->path.field("pyramid"), *x->holder,
+                      std::bind_front(respond_with_read<LeagueHome>, x));
+}
+
+void serve_search(league_services& services, const shared_exchange& x) {
+  SearchRequest request;
+  if (const auto read = read_fields(x->path, x->request, false, request); !read)
+    return x->refuse(read.error());
+  services.directory.search(request, *x->holder,
+                            std::bind_front(respond_with_read<SearchResults>, x));
+}
+
+void ask_for_legal_texts(gateway& base, const shared_exchange& x) {
+  auto get = std::make_shared<LegalGet>();
+  get->set_pyramid(x->path.field("pyramid"));
+  base.client.ask("front/legal.get", *catalogue_data::find(number_of<LegalGet>), std::move(get),
+                  [x](const answer& reply, int64_t) {
+                    LegalTexts texts;
+                    // No league has such texts until an upgrade is finished.
+                    if (reply.code != UNSUPPORTED
+                        && (!reply.ok() || !texts.ParseFromString(reply.body)))
+                      return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
+                    respond_with_read<LegalTexts>(x, texts);
+                  });
+}
+
+/// People must be able to read a privacy notice before they sign in, so a private league's texts
+/// are public too. A league without them, a removed one and an unused key all look the same.
+void serve_legal_texts(league_services& services, const shared_exchange& x) {
+  const auto pyramid = x->path.field("pyramid");
+  if (auto why = check_key(field_names::league_key, pyramid))
+    return x->refuse(wrong(INVALID_ARGUMENT, *why, "pyramid"));
+  services.published.find_access(whole_league_address(pyramid),
+                                 [&services, x](const tl::expected<publication, problem>& rules) {
+                                   if (!rules)
+                                     return x->refuse(rules.error());
+                                   if (!rules->is_removed)
+                                     return ask_for_legal_texts(services.base, x);
+                                   LegalTexts none;
+                                   none.set_revision(content_revision(none));
+                                   respond_with_read<LegalTexts>(x, none);
+                                 });
+}
+
+} // namespace
+
+void add_home_routes(route_list& routes, league_services& services) {
+  const auto search_text = [](const char* field) {
+    return text_of_field(*SearchRequest::descriptor()->FindFieldByName(field));
+  };
+  routes.add({"GET", "/v1/pyramids/{pyramid}/home", "home.get", permission::reader,
+              std::bind_front(serve_league_home, std::ref(services)),
+              describe_read<LeagueHome>("Get a league's notices, latest results, next fixtures, "
+                                        "tables, cups and teams",
+                                        {home_pyramid_in_path})});
+  routes.add(
+    {"GET", "/v1/search", "league.search", permission::reader,
+     std::bind_front(serve_search, std::ref(services)),
+     describe_read<SearchResults>(
+       "Find leagues and teams by name, or list the leagues",
+       {{"q", "query", search_text("q")}, {"offset", "query", search_text("offset"), "integer"}})});
+  routes.add({"GET", "/v1/pyramids/{pyramid}/legal", "legal.read", permission::anyone,
+              std::bind_front(serve_legal_texts, std::ref(services)),
+              describe_read<LegalTexts>("Get a league's privacy notice and legal notice, even if "
+                                        "the league is private",
+                                        {home_pyramid_in_path})});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,59 @@
+// German texts of a league's home page, its notices and the search.
+
+/** @type {import('./translation.js').Translation<typeof import('../../site/texts/home.js').texts>} */
+export const home = {
+  theLeague: 'die Liga',
+  notices: 'Mitteilungen',
+  allNotices: 'Alle Mitteilungen',
+  writeNotice: 'Mitteilung schreiben',
+  findTeam: 'Mannschaft finden',
+  next: 'Nächste Spiele',
+  results: 'Letzte Ergebnisse',
+  allMatches: 'Alle Spiele',
+  fullTable: teams => `Ganze Tabelle (${teams} Mannschaften)`,
+  table: 'Tabelle und Form',
+  cups: 'Pokale',
+  wonBy: team => `Sieger: ${team}`,
+  finished: 'Beendet',
+  more: count => `Hier nicht angezeigte Staffeln und Pokale: ${count}.`,
+  search: 'Mannschaft suchen',
+  noSeason: 'Noch kein Spielplan',
+  noSeasonHelp: 'Spiele, Ergebnisse und Tabellen erscheinen hier, sobald die Saison eingerichtet ist.',
+  setUp: 'Saison einrichten'
+};
+
+/** @type {import('./translation.js').Translation<typeof import('../../site/texts/notices.js').texts>} */
+export const notices = {
+  title: 'Mitteilungen',
+  theNotices: 'die Mitteilungen',
+  clubsOnly: 'Nur für Vereine',
+  older: 'Ältere Mitteilungen anzeigen',
+  none: 'Noch keine Mitteilungen',
+  noneHelp: 'Hier erscheinen Neuigkeiten der Ligaleitung.',
+  toLeague: 'Zur Startseite der Liga',
+  privacy: 'Datenschutzerklärung',
+  legal: 'Impressum',
+  theText: 'den Text',
+  unpublished: 'Nicht veröffentlicht',
+  unpublishedHelp: 'Die Liga hat diesen Text nicht veröffentlicht. Bitte wenden Sie sich an die Ligaleitung.'
+};
+
+/** @type {import('./translation.js').Translation<typeof import('../../site/texts/search.js').texts>} */
+export const search = {
+  title: 'Liga oder Mannschaft finden',
+  label: 'Liga, Verein oder Mannschaft',
+  submit: 'Suchen',
+  theResults: 'die Treffer',
+  leagues: 'Ligen',
+  teams: 'Mannschaften',
+  found: (count, hasMore) => (hasMore ? `Die ersten ${count} Treffer werden angezeigt.` : `${count} Treffer.`),
+  more: 'Mehr anzeigen',
+  truncated: 'Dieser Server hat mehr Ligen, als die Suche erfassen kann. Deshalb fehlen einige.',
+  nothing: 'Nichts gefunden',
+  nothingHelp:
+    'Prüfen Sie die Schreibweise oder verwenden Sie weniger Wörter. Private Ligen erscheinen erst nach der Anmeldung.',
+  showAll: 'Alle Ligen anzeigen',
+  noLeagues: 'Noch keine öffentlichen Ligen',
+  noLeaguesHelp: 'Wenn Ihre Liga privat ist, melden Sie sich an, um sie zu sehen.',
+  signIn: 'Anmelden'
+};
