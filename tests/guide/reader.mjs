@@ -84,7 +84,7 @@ const underMore = ['Cups', 'People', 'Discipline', 'Money', 'Settings', 'History
 export async function open(page, entry, ...labels) {
   const isUnderMore = underMore.includes(entry);
   await press(page.locator('nav.bottom'), isUnderMore ? 'More' : entry);
-  if (isUnderMore) await press(page.locator('.office-tiles'), entry);
+  if (isUnderMore) await press(page.locator('main'), entry);
   await press(page, ...labels);
 }
 

@@ -134,8 +134,8 @@ after(async () => {
 test('every job is in the navigation, and divisions are chosen by name', async () => {
   await open('table');
   await page.click('nav.bottom >> text=More');
-  await page.waitForSelector('.office-tile');
-  const jobs = await page.locator('nav.bottom a:visible, .office-tile strong').allInnerTexts();
+  await page.waitForSelector('a.row');
+  const jobs = await page.locator('nav.bottom a:visible, a.row strong').allInnerTexts();
   for (const job of ['This week', 'Fixtures', 'Teams', 'People', 'Discipline', 'Money', 'Settings'])
     assert.ok(jobs.includes(job), `${job} in ${jobs}`);
   assert.equal(await page.locator('a[href*=cluster], a[href$=".json"]').count(), 0);

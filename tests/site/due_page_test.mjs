@@ -291,7 +291,7 @@ test('an administrator lands on the list only if they also run a team or referee
   await page.waitForURL('**/weekend');
   assert.deepEqual(await dueCount(page), ['1 open']);
   await page.locator('nav.bottom').getByText('More').click();
-  await page.locator('.office-tiles').getByText('Table', { exact: true }).waitFor();
+  await page.locator('main').getByText('Table', { exact: true }).waitFor();
   await page.setViewportSize(sizes.desktop);
   await page.locator('nav.menu').getByText('To do').click();
   await taskCard(page, 'Fir U12').waitFor();

@@ -1,6 +1,6 @@
 // The rest of a club's page: its earlier results, its officials and the links to its other pages.
 import { linkRow, row, rowList } from '../components/controls.js';
-import { a, details, div, p, span, strong, summary } from '../components/elements.js';
+import { a, details, div, p, summary } from '../components/elements.js';
 import { card, icon } from '../components/pieces.js';
 import { accountsOf, usesTransfers } from '../office/catalogue.js';
 import { texts as office } from '../office/texts.js';
@@ -21,16 +21,12 @@ const parts = [
 /** @param {{own: Team}} properties */
 export const ClubLinks = ({ own: { where, team } }) =>
   div(
-    { class: 'office-tiles' },
-    ...parts
-      .filter(x => x.part !== 'transfers' || usesTransfers(where))
-      .map(({ part, page, drawing }) =>
-        a(
-          { class: 'office-tile', key: part, href: toLeague(where, page, team, part) },
-          icon(...drawing),
-          span({}, strong({}, texts.club[part]))
-        )
-      )
+    { class: 'card' },
+    rowList(
+      parts.filter(x => x.part !== 'transfers' || usesTransfers(where)),
+      ({ part, page, drawing }) =>
+        linkRow({ href: toLeague(where, page, team, part), before: icon(...drawing), title: texts.club[part] })
+    )
   );
 
 /**
