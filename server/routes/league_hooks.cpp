@@ -109,10 +109,22 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   if (services_.base.config.sends_mail)
     add_mail_routes(routes, services_.base);
   add_league_page_routes(routes, services_);
+  add_crawler_routes(routes, services_);
   for (auto& x : routes.all)
     if (x.allowed == permission::reader && x.description)
       x.description->parameters.push_back(
         {"key", "query", "The key of a read-only link, as an alternative to a token"});
+}
+
+bool league_hooks::serve_unknown_path(const shared_exchange& x) {
+  const auto& request = x->request;
+  const bool is_from_browser = (request.method == "GET" || request.method == "HEAD")
+                               && request.header("accept").starts_with("text/html");
+  if (!is_from_browser || request.path.starts_with("/v1/"))
+    return false;
+  x->operation = "page";
+  serve_league_page(services_, x);
+  return true;
 }
 
 void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
@@ -243,9 +255,13 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
   nodes::show_total(system, "front-store-lookups-failed",
                     "Privacy lookups in the store that failed or were not queued.",
                     services_.published.failed_lookups());
+  nodes::show_total(system, "front-pages-without-content",
+                    "Pages that were sent without their content, which the browser then reads.",
+                    services_.pages_without_content);
 }
 
 void league_hooks::close() {
+  services_.page_writer.close();
   services_.league_reader.close();
   services_.account_match_reader.close();
   services_.homes.close();

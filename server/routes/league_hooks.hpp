@@ -12,6 +12,7 @@ public:
   explicit league_hooks(gateway& runtime) : services_{runtime} {}
 
   void add_routes(route_list& routes, message_handler& messages) override;
+  bool serve_unknown_path(const shared_exchange& x) override;
   void admit_visitor(const shared_exchange& x, std::function<void(bool)> done) override;
   void complete_grant(Grant stored, grant_callback done) override;
   std::string take_url_credential(http_request& request) const override;

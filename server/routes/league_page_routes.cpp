@@ -5,7 +5,9 @@
 #include "messages/runtime/text.hpp"
 #include "messages/site.hpp"
 #include "nodes/front/http/entity_tag.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/page_files.hpp"
+#include "server/routes/page_reader.hpp"
 
 #include <algorithm>
 
@@ -15,21 +17,6 @@ namespace {
 
 /// Parts of an address of the page, "league" among them: more than any page has.
 constexpr int max_address_parts = 16;
-
-/// Where a request found this front, as the client knows it; no origin when it does not say.
-page_place place_of(const http_request& request, const front_configuration& config) {
-  auto host = request.header("host");
-  auto is_of_hosts = [](char x) {
-    return (x >= 'a' && x <= 'z') || (x >= 'A' && x <= 'Z') || (x >= '0' && x <= '9')
-           || std::string_view{".-:[]"}.find(x) != std::string_view::npos;
-  };
-  const bool is_safe
-    = !config.server.certificate.empty() || request.header("x-forwarded-proto") == "https";
-  return {host.empty() || !std::ranges::all_of(host, is_of_hosts)
-            ? std::string{}
-            : (is_safe ? "https://" : "http://") + std::string{host},
-          request.path};
-}
 
 /// Browsers show it as a picture or not at all, whatever is in it.
 http_response picture_response(const std::string& bytes, const http_request& request) {
@@ -48,34 +35,53 @@ http_response picture_response(const std::string& bytes, const http_request& req
   return out;
 }
 
-/// The page has a title and a description of its league if that is public. It is served without
-/// them rather than wait for a cluster that has no leader, or refuse a caller beyond the rate
-/// limit.
-void serve_page_of(league_services& services, const shared_exchange& x, const page_address& where) {
-  auto& base = services.base;
-  const auto& page = *find_page_file("/");
-  const bool is_asked
-    = !where.league.empty() && !base.access.partition_without_leader()
-      && base.limiter.take(base.caller_of(*x, std::nullopt), base.time.steady_ms()) == 0;
-  if (!is_asked)
-    return x->respond(page_response(page, x->request));
-  services.heads.find(where, [x, &page](const std::optional<page_head>& head) {
-    x->respond(head ? page_response(with_head(page.bytes, *head, place_of(x->request, x->config)),
-                                    x->request)
-                    : page_response(page, x->request));
-  });
+/// A private league looks like an unknown one wherever the API does not tell them apart either.
+pages::page page_for_problem(const problem& why, const exchange& x, const pages::language& words) {
+  if (why.code == UNAUTHENTICATED && x.config.public_reads)
+    return pages::private_page(words);
+  return pages::not_found_page(words, !x.config.public_reads);
+}
+
+/// The page as it is embedded in the program. The browser then reads its content.
+http_response page_without_content(league_services& services, const exchange& x) {
+  ++services.pages_without_content;
+  return page_response(*find_page_file("/"), x.request);
+}
+
+http_response write_page(league_services& services, exchange& x) {
+  constexpr unsigned not_found = 404;
+  pages::page_query query;
+  if (const auto parameters = query_parameters(x.request.query))
+    query.insert(parameters->begin(), parameters->end());
+  const auto asked = query.find("language");
+  const auto& words = pages::choose_language(asked == query.end() ? "" : asked->second,
+                                             x.request.header("accept-language"));
+  auto page = read_page({services, x.began}, pages::read_page_address(x.request.path), query, words);
+  if (!page && page.error().code != NOT_FOUND && page.error().code != UNAUTHENTICATED)
+    return page_without_content(services, x);
+  if (!page)
+    page = page_for_problem(page.error(), x, words);
+  if (!page->is_found)
+    x.request.headers.erase("if-none-match");
+  auto out = page_response(pages::document_of(find_page_file("/")->bytes, *page, words, origin_of(x)),
+                           x.request);
+  out.set("Vary", "Accept-Encoding, Accept-Language");
+  if (!page->is_found)
+    out.status = not_found;
+  return out;
 }
 
 /// A table or matches within another web site, if the league allows that.
-void serve_embedded_page(league_services& services, const shared_exchange& x) {
-  const auto& page = *find_page_file("/page/embedded.html");
-  services.heads.find_site(x->path.field("league"),
-                           [x, &page](const std::optional<page_head>& head) {
-                             auto out = page_response(page, x->request);
-                             if (head && head->site.shown_elsewhere())
-                               allow_frames(out);
-                             x->respond(std::move(out));
-                           });
+http_response write_embedded_page(league_services& services, const exchange& x) {
+  auto out = page_response(*find_page_file("/page/embedded.html"), x.request);
+  SiteGet get;
+  get.set_league(x.path.field("league"));
+  if (check_key(field_names::league_key, get.league()))
+    return out;
+  if (const auto site = visitor_reads{services, x.began}.ask<Site>(get).get();
+      site && site->shown_elsewhere())
+    allow_frames(out);
+  return out;
 }
 
 void serve_crest(league_services& services, const shared_exchange& x) {
@@ -97,23 +103,45 @@ void serve_crest(league_services& services, const shared_exchange& x) {
 
 } // namespace
 
+std::string origin_of(const exchange& x) {
+  const auto host = x.request.header("host");
+  const auto is_of_hosts = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
+           || std::string_view{".-:[]"}.find(c) != std::string_view::npos;
+  };
+  if (host.empty() || !std::ranges::all_of(host, is_of_hosts))
+    return {};
+  const bool is_secure
+    = !x.config.server.certificate.empty() || x.request.header("x-forwarded-proto") == "https";
+  return (is_secure ? "https://" : "http://") + std::string{host};
+}
+
+void serve_league_page(league_services& services, const shared_exchange& x) {
+  auto& base = services.base;
+  // The page is sent without content rather than wait for a leader or refuse the visitor.
+  if (base.access.partition_without_leader()
+      || base.limiter.take(base.caller_of(*x, std::nullopt), base.time.steady_ms()) != 0
+      || !services.page_writer.post([&services, x] { x->respond(write_page(services, *x)); }))
+    x->respond(page_without_content(services, *x));
+}
+
 void add_league_page_routes(route_list& routes, league_services& services) {
-  auto add_page = [&routes](const std::string& path, route_handler handler) {
-    routes.add({"GET", path, "page", permission::anyone, std::move(handler), outside_api})
+  const auto add_page = [&routes, &services](const std::string& path) {
+    routes
+      .add({"GET", path, "page", permission::anyone,
+            std::bind_front(serve_league_page, std::ref(services)), outside_api})
       .is_rate_limited
       = false;
   };
-  add_page("/", [&services](const shared_exchange& x) {
-    serve_page_of(services, x, services.start_page());
-  });
-  // The page itself interprets the rest of the path.
+  for (const auto* path : {"/", "/search", "/notices/{pyramid}", "/privacy/{pyramid}",
+                           "/legal/{pyramid}", "/team/{pyramid}/{team}"})
+    add_page(path);
   std::string address = "/league/{league}";
   for (int parts = 2; parts <= max_address_parts; ++parts, address += "/{more}")
-    add_page(address, [&services](const shared_exchange& x) {
-      serve_page_of(services, x, read_page_address(x->request.path));
-    });
+    add_page(address);
   routes.add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
-              std::bind_front(serve_embedded_page, std::ref(services)), outside_api});
+              on_worker(services.page_writer, std::bind_front(write_embedded_page, std::ref(services))),
+              outside_api});
   routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
               std::bind_front(serve_crest, std::ref(services)), outside_api});
 }

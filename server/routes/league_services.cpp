@@ -28,7 +28,6 @@ league_services::league_services(gateway& runtime)
     leagues{base.access},
     shown{base.client, base.time},
     published{base.access, shown, base.time},
-    heads{base.client, published, base.config.public_reads},
     joined{base.client, base.time},
     open_to_all{base, shown},
     homes{base, published},
@@ -53,16 +52,6 @@ bool league_services::is_shown(const Grant& who, const std::string& address) {
   const auto pyramid = pyramid_of_address(address);
   return is_insider(who, pyramid)
          || may_read_entity(who, pyramid, published.wait_for(address), base.config.public_reads);
-}
-
-page_address league_services::start_page() {
-  const std::lock_guard guard{start_mutex_};
-  return start_;
-}
-
-void league_services::set_start_page(page_address where) {
-  const std::lock_guard guard{start_mutex_};
-  start_ = std::move(where);
 }
 
 } // namespace touchline::front

@@ -6,13 +6,12 @@
 #include "server/routes/league_directory.hpp"
 #include "server/routes/league_home.hpp"
 #include "server/routes/league_list.hpp"
-#include "server/routes/page_head.hpp"
 #include "server/routes/public_leagues.hpp"
 #include "server/routes/publications.hpp"
 #include "server/routes/shown_leagues.hpp"
 
+#include <atomic>
 #include <functional>
-#include <mutex>
 #include <string>
 
 namespace touchline::front {
@@ -30,6 +29,9 @@ problem private_league(const Grant& who);
 /// with a warning that double bookings were not checked.
 inline constexpr std::size_t max_waiting_league_reads = 256;
 
+/// Pages that may wait to be written. One more is sent without content.
+inline constexpr std::size_t max_waiting_pages = 256;
+
 /// Thread safe, except `leagues`, which belongs to the gateway's store worker.
 class league_services {
 public:
@@ -42,15 +44,10 @@ public:
   /// Whether an account may read about the entity at an address. Blocks.
   bool is_shown(const Grant& who, const std::string& address);
 
-  /// The season that visitors see at "/", as of the last public list of leagues.
-  page_address start_page();
-  void set_start_page(page_address where);
-
   gateway& base;
   league_list leagues;
   shown_leagues shown;
   publications published;
-  page_heads heads;
   joined_leagues joined;
   public_leagues open_to_all;
   league_homes homes;
@@ -64,10 +61,10 @@ public:
   worker account_match_reader{max_waiting_league_reads};
   /// Reads the history of leagues.
   worker historian;
-
-private:
-  std::mutex start_mutex_;
-  page_address start_;
+  /// Counts the pages that were sent without content, because of a limit or a failure.
+  std::atomic<uint64_t> pages_without_content = 0;
+  /// Writes the HTML of pages.
+  worker page_writer{max_waiting_pages};
 };
 
 } // namespace touchline::front

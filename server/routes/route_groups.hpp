@@ -52,6 +52,14 @@ void add_mail_routes(route_list& routes, gateway& services);
 
 /// A league's web app manifest.
 void add_manifest_route(route_list& routes, league_services& services);
+/// "https://league.example": the server as the client knows it. Empty if the request does not say.
+std::string origin_of(const exchange& x);
+
+/// Responds with the web app's page for the request's path, which may be "Page not found".
+void serve_league_page(league_services& services, const shared_exchange& x);
+
+/// robots.txt and sitemap.xml.
+void add_crawler_routes(route_list& routes, league_services& services);
 
 /// A league's home page and legal texts, and the search.
 void add_home_routes(route_list& routes, league_services& services);

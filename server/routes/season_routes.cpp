@@ -43,8 +43,6 @@ http_response serve_league_list(league_services& services, const exchange& x) {
   auto list = services.leagues.get(x.began, is_shown);
   if (!list)
     return response_of(list.error());
-  if (auto first = x.is_for_everybody ? services.leagues.first(is_shown) : std::nullopt)
-    services.set_start_page({first->league, first->season, {}, {}});
   return read_response({std::move(*list), "application/json"}, x.request, x.is_for_everybody);
 }
 
