@@ -14,7 +14,10 @@ const { RealFront } = await import('../tests/page/real_front.mjs');
 const rounds = 7;
 const line = { offline: false, latency: 150, downloadThroughput: 200000, uploadThroughput: 93750 };
 
-/** Milliseconds until the table is in the page, and what was loaded for it. */
+/**
+ * Milliseconds until the table is painted, milliseconds until the page's script has drawn its own,
+ * and the bytes that were loaded once the table has its form and results too.
+ */
 async function firstView(browser, front) {
   const page = await browser.open({ viewport: sizes.phone });
   const tools = await page.context().newCDPSession(page);
@@ -22,20 +25,28 @@ async function firstView(browser, front) {
   await tools.send('Network.emulateNetworkConditions', line);
   await tools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   await page.addInitScript(() => {
-    window.shown = new Promise((done, fail) => {
-      setTimeout(fail, 30000, new Error('There is no table.'));
-      new MutationObserver(() => {
-        if (!document.querySelector('.league-table tbody tr')) return;
-        const bytes = performance.getEntries().reduce((x, y) => x + (y.encodedBodySize ?? 0), 0);
-        done({ ms: performance.now(), bytes });
-      }).observe(document, { childList: true, subtree: true });
-    });
+    // A frame is drawn only after the style sheet has arrived. The timer ends after its paint.
+    const painted = selector =>
+      new Promise((done, fail) => {
+        setTimeout(fail, 30000, new Error(`There is no ${selector}.`));
+        const look = () =>
+          document.querySelector(selector)?.checkVisibility({ visibilityProperty: true })
+            ? setTimeout(() => done(performance.now()))
+            : requestAnimationFrame(look);
+        requestAnimationFrame(look);
+      });
+    const wanted = ['.league-table tbody tr', '.league-table [data-team]', '.match', '.legend'];
+    window.shown = Promise.all(wanted.map(painted));
   });
   const { leagues } = await (await fetch(front.base + '/v1/leagues')).json();
-  await page.goto(`${front.base}/league/${leagues[0].league}/2022-23/table`);
-  const found = await page.evaluate(() => window.shown);
+  await page.gotoServed(`${front.base}/league/${leagues[0].league}/2022-23/table`);
+  const [ms, liveMs] = await page.evaluate(() => window.shown);
+  await page.waitForTimeout(1000);
+  const bytes = await page.evaluate(() =>
+    performance.getEntries().reduce((x, y) => x + (y.encodedBodySize ?? 0), 0)
+  );
   await page.context().close();
-  return found;
+  return { ms, liveMs, bytes };
 }
 
 const programs = process.argv.slice(2).map(x => path.resolve(x));
@@ -51,8 +62,11 @@ try {
   for (let round = 0; round < rounds; ++round)
     for (const [i, front] of fronts.entries()) views[i].push(await firstView(browser, front));
   for (const [i, front] of fronts.entries()) {
-    const { ms, bytes } = views[i].sort((x, y) => x.ms - y.ms)[rounds >> 1];
-    console.log(`${front.program}: ${ms.toFixed()} ms, ${(bytes / 1000).toFixed()} kB (median)`);
+    const median = name => views[i].map(x => x[name]).sort((x, y) => x - y)[rounds >> 1];
+    console.log(
+      `${front.program}: visible after ${median('ms').toFixed()} ms, live after ` +
+        `${median('liveMs').toFixed()} ms, ${(median('bytes') / 1000).toFixed(1)} kB (medians)`
+    );
   }
 } finally {
   await browser.stop();

@@ -11,9 +11,6 @@ import { followLinks, mayLeave, settle } from './route.js';
 import { notePage } from './start.js';
 import { translations } from './texts/translations.js';
 
-/** How long the server's HTML may stay on screen while the page is still loading its data. */
-const longestHandOverMs = 5000;
-
 const root = document.createElement('div');
 root.id = 'app';
 /** What the server sent. It stays until the page can show at least as much. */
@@ -22,6 +19,10 @@ let lastPlace = '';
 
 const addressNow = () => location.pathname + location.search + location.hash;
 const draw = oncePerFrame(show);
+
+/** Whether the server's HTML is about the page that the visitor wants. */
+const isServedUseful = () =>
+  served?.matches('.served') && !('personal' in document.documentElement.dataset);
 
 function takeOver() {
   if (!served) return;
@@ -45,7 +46,8 @@ function show() {
   const scope = currentScope();
   const { where } = scope;
   render(el(Layout, { scope, isFirstDraw: lastPlace === '' }), root);
-  if (!served?.matches('.served') || !root.querySelector('.loading')) takeOver();
+  // A crawler that may not use the API keeps the server's HTML too.
+  if (!isServedUseful() || !root.querySelector('.loading, .notice.bad')) takeOver();
   if (served) return;
   if (document.title !== titleOf(where)) document.title = titleOf(where);
   if (!['account', 'start', 'first', 'invitation'].includes(where.area))
@@ -69,6 +71,7 @@ function moved() {
 
 /** The address has changed already, so staying means putting the old one back. */
 function movedByBrowser() {
+  takeOver();
   const isElsewhere = addressNow() !== lastPlace;
   if (isElsewhere && !mayLeave()) history.pushState(null, '', lastPlace);
   else moved();
@@ -82,7 +85,5 @@ offerLanguages(translations).then(() => {
   addEventListener('resize', draw);
   followLinks();
   begin(draw);
-  // The server does not see what follows "#", so its HTML is for another page.
-  setTimeout(takeOver, location.hash.length > 1 ? 0 : longestHandOverMs);
   moved();
 });

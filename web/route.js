@@ -108,7 +108,8 @@ export function followLinks() {
     const to_ = new URL(link.href, location.href);
     const isHere =
       to_.origin === location.origin && (to_.pathname === '/' || isPublicPath(to_.pathname));
-    if (!isHere) return;
+    // A link in the server's HTML loads its page, because this one may be unable to read data.
+    if (!isHere || link.closest('.served')) return;
     event.preventDefault();
     go(to_.pathname + to_.search + to_.hash);
   });

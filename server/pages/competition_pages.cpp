@@ -57,7 +57,11 @@ public:
       list_{season.list},
       words_{words},
       name_{without_season(list_.league_name())},
-      cup_{list_.rules().cup() ? actors::whole_cup(list_) : Cup{}} {}
+      cup_{list_.rules().cup() ? actors::whole_cup(list_) : Cup{}} {
+    for (const auto& ground : season.grounds.grounds())
+      for (const auto& team : ground.teams())
+        home_grounds_[team] = &ground;
+  }
 
   page frame() const { return frame_of(season_.league, list_, list_.rules().cup(), words_); }
 
@@ -76,8 +80,10 @@ private:
   }
 
   shown_match shown(const Fixture& x) const {
-    const auto* ground = nodes::ground_among(season_.grounds.grounds(), x,
-                                             team_id(season_.league.pyramid, list_.league(), x.home()));
+    const auto& grounds = season_.grounds.grounds();
+    const auto home = home_grounds_.find(team_id(season_.league.pyramid, list_.league(), x.home()));
+    const auto* ground
+      = nodes::ground_of(grounds, list_, x, home == home_grounds_.end() ? nullptr : home->second);
     return {.fixture = x,
             .path = season_page(list_, "match", std::to_string(x.number())),
             .home = team_name_in(list_.teams(), x.home()),
@@ -107,6 +113,8 @@ private:
   const language& words_;
   std::string name_;
   Cup cup_;
+  /// By the team's id.
+  std::map<std::string, const Ground*> home_grounds_;
 };
 
 /// The last results, followed by the next matches.

@@ -62,13 +62,6 @@ html competition_card(const HomeCompetition& competition, const language& words)
                  {element("h2", {}, {link(season_page(competition, "table"), competition.name())}), content});
 }
 
-html search_form(const std::string& query, const language& words) {
-  const auto box = void_element(
-    "input", {{"type", "search"}, {"name", "q"}, {"value", query}, {"aria-label", search_title(words)}});
-  return element("form", {{"action", "/search"}, {"role", "search"}, {"class", "served-links"}},
-                 {box, classed("button", "button", {words.text_of(phrase("page.search-button", "Search"))})});
-}
-
 } // namespace
 
 page home_page(const LeagueHome& home, const language& words) {
@@ -143,7 +136,6 @@ page search_page(const SearchRequest& request, const SearchResults& found, const
     items += link("/search?q=" + front::percent_encoded(request.q())
                     + "&offset=" + std::to_string(found.next()),
                   words.text_of(phrase("page.more-results", "Show more")), "button");
-  out.content += search_form(request.q(), words);
   out.content += classed("div", "card", {items});
   return out;
 }

@@ -4,15 +4,15 @@
 #include "server/seasons/table_format.hpp"
 
 #include <algorithm>
-#include <functional>
+#include <cstdlib>
 
 namespace touchline::pages {
 
 namespace {
 
 struct table_column {
-  /// The abbreviation and the whole name, with "|" between them.
-  phrase names;
+  /// See `column_heading`.
+  std::string_view name;
   std::string_view classes;
   std::string (*value)(const Standing&);
 };
@@ -35,44 +35,54 @@ uint32_t plain_draws(const Standing& row) {
 std::vector<table_column> columns_of(const LeagueTable& table) {
   const bool has_shoot_outs = table.points().shootout_win() > 0;
   std::vector<table_column> out{
-    {phrase("page.column-played", "P|Played"), "n", count_text<&Standing::played>},
-    {phrase("page.column-won", "W|Won"), "n", count_text<&Standing::won>}};
+    {"played", "n", count_text<&Standing::played>},
+    {"won", "n", count_text<&Standing::won>}};
   if (has_shoot_outs) {
-    out.push_back({phrase("page.column-shoot-outs-won", "PW|Won on penalties"), "n",
+    out.push_back({"shoot_outs_won", "n",
                    count_text<&Standing::shootouts_won>});
-    out.push_back({phrase("page.column-shoot-outs-lost", "PL|Lost on penalties"), "n",
+    out.push_back({"shoot_outs_lost", "n",
                    count_text<&Standing::shootouts_lost>});
   }
   if (!has_shoot_outs || std::ranges::any_of(table.rows(), plain_draws))
-    out.push_back({phrase("page.column-drawn", "D|Drawn"), "n",
+    out.push_back({"drawn", "n",
                    [](const Standing& x) { return std::to_string(plain_draws(x)); }});
-  out.push_back({phrase("page.column-lost", "L|Lost"), "n", count_text<&Standing::lost>});
-  out.push_back({phrase("page.column-goals-for", "GF|Goals for"), "n widest",
+  out.push_back({"lost", "n", count_text<&Standing::lost>});
+  out.push_back({"goals_for", "n widest",
                  count_text<&Standing::goals_for>});
-  out.push_back({phrase("page.column-goals-against", "GA|Goals against"), "n widest",
+  out.push_back({"goals_against", "n widest",
                  count_text<&Standing::goals_against>});
-  out.push_back({phrase("page.column-difference", "GD|Goal difference"), "n", [](const Standing& x) {
+  out.push_back({"difference", "n", [](const Standing& x) {
                    return signed_text(int64_t{x.goals_for()} - x.goals_against());
                  }});
   if (!table.points().bonuses().empty())
-    out.push_back({phrase("page.column-bonus", "BP|Bonus points"), "n",
+    out.push_back({"bonus", "n",
                    count_text<&Standing::bonus_points>});
-  out.push_back({phrase("page.column-points", "Pts|Points"), "n points", [](const Standing& x) {
+  out.push_back({"points", "n points", [](const Standing& x) {
                    return x.points() < 0 ? signed_text(x.points()) : std::to_string(x.points());
                  }});
   return out;
 }
 
-html column_heading(const std::string& names, std::string_view classes) {
-  const auto bar = names.find('|');
+html column_heading(std::string_view name, std::string_view classes, const language& words) {
+  const auto letters = phrase(
+    "page.column-letters",
+    "{column, select, played {P} won {W} drawn {D} lost {L} shoot_outs_won {PW} shoot_outs_lost "
+    "{PL} goals_for {GF} goals_against {GA} difference {GD} bonus {BP} other {Pts}}",
+    {{"column", name}});
+  const auto whole = phrase(
+    "page.column-name",
+    "{column, select, played {Played} won {Won} drawn {Drawn} lost {Lost} shoot_outs_won {Won on "
+    "penalties} shoot_outs_lost {Lost on penalties} goals_for {Goals for} goals_against {Goals "
+    "against} difference {Goal difference} bonus {Bonus points} points {Points} other {Position}}",
+    {{"column", name}});
+  const auto shown = name == "position" ? "#" : words.text_of(letters);
   return element("th", {{"scope", "col"}, {"class", classes}},
-                 {element("abbr", {{"title", names.substr(bar + 1)}}, {names.substr(0, bar)})});
+                 {element("abbr", {{"title", words.text_of(whole)}}, {shown})});
 }
 
 html row_html(const LeagueTable& table, const Standing& row,
               const std::vector<table_column>& columns) {
-  auto name = classed("span", "crest");
-  name += classed("span", "team-name", {row.name(), row.adjustments().empty() ? "" : "*"});
+  const auto name = classed("span", "team-name", {row.name(), row.adjustments().empty() ? "" : "*"});
   auto cells = classed("td", "place", {nodes::place_text(table, row)});
   cells += element("th", {{"scope", "row"}, {"class", "team"}},
                    {link(season_page(table, "team", row.team()), name)});
@@ -105,11 +115,11 @@ html footnotes(const LeagueTable& table, const language& words) {
 
 html table_html(const LeagueTable& table, const language& words) {
   const auto columns = columns_of(table);
-  auto headings = column_heading(words.text_of(phrase("page.column-position", "#|Position")), "place");
+  auto headings = column_heading("position", "place", words);
   headings += element("th", {{"scope", "col"}, {"class", "team"}},
                       {words.text_of(phrase("page.column-team", "Team"))});
   for (const auto& column : columns)
-    headings += column_heading(words.text_of(column.names), column.classes);
+    headings += column_heading(column.name, column.classes, words);
   const auto width = std::to_string(columns.size() + 2);
   html groups;
   for (auto at = table.rows().begin(); at != table.rows().end();) {

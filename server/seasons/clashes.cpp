@@ -308,18 +308,17 @@ private:
   std::vector<Clash> found_;
 };
 
-const Ground* ground_with_id(const LeagueSeason& season, const std::string& id) {
-  const auto at = std::ranges::find(season.grounds(), id, &Ground::ground_id);
-  return at == season.grounds().end() ? nullptr : &*at;
+const Ground* ground_with_id(const ground_list& all, const std::string& id) {
+  const auto at = std::ranges::find(all, id, &Ground::ground_id);
+  return at == all.end() ? nullptr : &*at;
 }
 
-const Ground* ground_with_name(const LeagueSeason& season, const std::string& name) {
-  const auto& all = season.grounds();
+const Ground* ground_with_name(const ground_list& all, const std::string& name) {
   auto at = std::ranges::find(all, name, &Ground::name);
   if (at == all.end())
     at = std::ranges::find(all, actors::comparable_name(name),
                            [](const Ground& x) { return actors::comparable_name(x.name()); });
-  return at == all.end() ? ground_with_id(season, league::team_key(name)) : &*at;
+  return at == all.end() ? ground_with_id(all, league::team_key(name)) : &*at;
 }
 
 } // namespace
@@ -350,17 +349,22 @@ const Tournament* tournament_of(const FixtureList& list) {
   return list.cup().format().has_tournament() ? &list.cup().format().tournament() : nullptr;
 }
 
-const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
-                        const Fixture& match) {
+const Ground* ground_of(const ground_list& grounds, const FixtureList& list, const Fixture& match,
+                        const Ground* home_ground) {
   if (const auto* ground
-      = match.ground_id().empty() ? nullptr : ground_with_id(season, match.ground_id()))
+      = match.ground_id().empty() ? nullptr : ground_with_id(grounds, match.ground_id()))
     return ground;
   if (!match.ground().empty())
-    return ground_with_name(season, match.ground());
-  if (tournament_of(division.list()))
-    return nullptr;
+    return ground_with_name(grounds, match.ground());
+  return tournament_of(list) ? nullptr : home_ground;
+}
+
+const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
+                        const Fixture& match) {
   const auto home = division.home_grounds().find(match.home());
-  return home == division.home_grounds().end() ? nullptr : ground_with_id(season, home->second);
+  const bool has_home = home != division.home_grounds().end();
+  return ground_of(season.grounds(), division.list(), match,
+                   has_home ? ground_with_id(season.grounds(), home->second) : nullptr);
 }
 
 std::optional<int> find_pitch(const Ground& ground, const std::string& name) {

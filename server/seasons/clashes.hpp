@@ -22,8 +22,12 @@ uint32_t match_minutes(const Calendar& calendar);
 /// The settings of a one-day tournament; null for any other competition.
 const Tournament* tournament_of(const FixtureList& list);
 
+using ground_list = google::protobuf::RepeatedPtrField<Ground>;
+
 /// Where a match of a division is played: at its `ground_id`, else at the ground that it names,
 /// else at the home team's, which a tournament does not use. Null if that is not known.
+const Ground* ground_of(const ground_list& grounds, const FixtureList& list, const Fixture& match,
+                        const Ground* home_ground);
 const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
                         const Fixture& match);
 

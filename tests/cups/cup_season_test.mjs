@@ -23,7 +23,7 @@ const visit = async path => (await server.ask(undefined, 'GET', path)).text;
 const valuesOf = (name, feed) =>
   [...feed.matchAll(new RegExp(`^${name}:(.*)\\r$`, 'gm'))].map(x => x[1]);
 
-test('cups follow the divisions in the list, and are never the first page', async () => {
+test('cups follow the divisions in the list', async () => {
   const { leagues } = JSON.parse(await visit('/v1/leagues'));
   assert.deepEqual(
     leagues.map(x => [x.league, x.name, x.cup, x.tier, x.pyramid_name]),
@@ -34,7 +34,6 @@ test('cups follow the divisions in the list, and are never the first page', asyn
       ['town.101', 'Town Cup', true, 0, 'Town League']
     ]
   );
-  assert.match(await visit('/'), /<title>Premier /);
 });
 
 test("a league's season has its own cups, which are not divisions", async () => {

@@ -63,6 +63,7 @@ export class RealBrowser {
     // On a busy machine everything takes its time.
     page.setDefaultTimeout(patienceMs);
     // The server's HTML stays until the page has its data. Tests are about the page that follows it.
+    page.gotoServed = page.goto.bind(page);
     if (options.javaScriptEnabled !== false)
       for (const name of ['goto', 'reload']) {
         const navigate = page[name].bind(page);
@@ -72,10 +73,16 @@ export class RealBrowser {
           return response;
         };
       }
-    page.on('request', x => this.watched.hosts.add(new URL(x.url()).host));
+    let documentUrl = '';
+    page.on('request', x => {
+      this.watched.hosts.add(new URL(x.url()).host);
+      if (x.isNavigationRequest()) documentUrl = x.url();
+    });
     page.on('pageerror', x => this.watched.complaints.push(`${x.message}\n${x.stack}`));
     page.on('console', x => {
-      if (['error', 'warning'].includes(x.type()) && !page.expectsRefusals)
+      // The server cannot see a token in a navigation, so a private league's page comes as a 404.
+      const isOwnStatus = x.location().url === documentUrl && x.text().includes('status of 404');
+      if (['error', 'warning'].includes(x.type()) && !page.expectsRefusals && !isOwnStatus)
         this.watched.complaints.push(`${page.url()}: ${x.text()} (${x.location().url})`);
     });
     return page;
