@@ -88,7 +88,7 @@ private:
             .path = season_page(list_, "match", std::to_string(x.number())),
             .home = team_name_in(list_.teams(), x.home()),
             .away = team_name_in(list_.teams(), x.away()),
-            .is_struck = is_struck(list_.rules(), x),
+            .outcome = special_outcome(x, list_.rules()),
             .venue = venue_text(x, ground ? ground->name() : ""),
             .address = ground ? ground->address() : ""};
   }

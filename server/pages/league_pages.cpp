@@ -33,11 +33,13 @@ std::vector<shown_match> home_matches(const LeagueHome& home,
   for (const auto& x : matches) {
     const auto& all = home.competitions();
     const auto competition = std::ranges::find(all, x.league(), &HomeCompetition::league);
-    out.push_back({.fixture = x.fixture(),
-                   .path = season_page(x, "match", std::to_string(x.fixture().number())),
-                   .home = x.home_name(),
-                   .away = x.away_name(),
-                   .context = all.size() > 1 && competition != all.end() ? competition->name() : ""});
+    out.push_back(
+      {.fixture = x.fixture(),
+       .path = season_page(x, "match", std::to_string(x.fixture().number())),
+       .home = x.home_name(),
+       .away = x.away_name(),
+       .outcome = special_outcome(x.fixture(), {}),
+       .context = all.size() > 1 && competition != all.end() ? competition->name() : ""});
   }
   return out;
 }

@@ -19,21 +19,11 @@ bool shows_goals(const Fixture& match) {
   return match.has_score() && (score.award() == BY_GOALS || score.home() + score.away() > 0);
 }
 
-/// Whether the goals alone say what happened, or nothing has happened yet.
-bool is_plain(const shown_match& match) {
-  const auto& x = match.fixture;
-  if (!x.has_score())
-    return is_open(x) && x.state() == SCHEDULED;
-  return x.score().award() == BY_GOALS && !x.score().extra_time() && !has_shoot_out(x.score())
-         && !match.is_struck && x.state() != ABANDONED;
-}
-
-std::string outcome_of(const shown_match& match, const language& words) {
-  return is_plain(match) ? "" : words.text_of(mail::result_text(match.fixture, match.is_struck));
-}
-
-std::string goals_of(const Fixture& match, const language& words) {
-  return words.text_of(mail::goals_text(match.score().home(), match.score().away()));
+phrase goals_only(const Fixture& match) {
+  Score goals;
+  goals.set_home(match.score().home());
+  goals.set_away(match.score().away());
+  return mail::final_score_text(goals);
 }
 
 std::string date_of(Fixture match, const language& words) {
@@ -49,10 +39,11 @@ html match_item(const shown_match& match, const language& words, bool has_date) 
   const auto kick_off = is_scheduled(x) && !x.time().empty()
                           ? x.time()
                           : words.text_of(phrase("page.versus", "v"));
-  const auto middle = shows_goals(x) ? html{goals_of(x, words)} : classed("span", "kick-off", {kick_off});
-  const auto note = dotted({outcome_of(match, words),
-                            has_date && !x.date().empty() ? date_of(x, words) : "", match.context,
-                            match.venue});
+  const auto middle
+    = shows_goals(x) ? html{words.text_of(goals_only(x))} : classed("span", "kick-off", {kick_off});
+  const auto note
+    = dotted({words.text_of(match.outcome), has_date && !x.date().empty() ? date_of(x, words) : "",
+              match.context, match.venue});
   const auto line
     = element("a", {{"href", match.path}},
               {side("home", match.home), " ", classed("span", "score", {middle}), " ",
@@ -75,12 +66,17 @@ const char* event_status(const Fixture& match) {
 
 } // namespace
 
+phrase special_outcome(const Fixture& match, const SeasonRules& rules) {
+  auto outcome = mail::result_text(match, rules);
+  return outcome.json() == goals_only(match).json() ? phrase{} : outcome;
+}
+
 std::string match_headline(const shown_match& match, const language& words) {
-  if (match.fixture.has_score() && is_plain(match))
-    return match.home + ' ' + goals_of(match.fixture, words) + ' ' + match.away;
+  if (match.fixture.has_score() && match.outcome.empty())
+    return match.home + ' ' + words.text_of(goals_only(match.fixture)) + ' ' + match.away;
   const auto pair = words.text_of(
     phrase("page.match", "{home} v {away}", {{"home", match.home}, {"away", match.away}}));
-  return is_plain(match) ? pair : pair + ": " + outcome_of(match, words);
+  return match.outcome.empty() ? pair : pair + ": " + words.text_of(match.outcome);
 }
 
 std::string matches_summary(const std::vector<shown_match>& matches, const language& words) {

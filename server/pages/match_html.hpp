@@ -16,14 +16,18 @@ struct shown_match {
   std::string path;
   std::string home;
   std::string away;
-  /// Whether its result counts for nobody.
-  bool is_struck = false;
+  /// See `special_outcome`.
+  phrase outcome;
   /// "Northgate Park, Pitch 2", and the ground's address. Empty if unknown.
   std::string venue = {};
   std::string address = {};
   /// Its round, or its competition in a list that has several.
   std::string context = {};
 };
+
+/// What the goals alone do not say: "home walkover", "2–1 after extra time" or "postponed". Empty
+/// for an ordinary result, and for a match that is scheduled.
+phrase special_outcome(const Fixture& match, const SeasonRules& rules);
 
 /// "Ash 2–1 Elm", "Ash v Elm", "Ash v Elm: home walkover" or "Ash v Elm: postponed".
 std::string match_headline(const shown_match& match, const language& words);

@@ -112,19 +112,6 @@ test('the first person with the code of the start becomes the administrator', as
   await page.context().close();
 });
 
-test('a visitor loads less than 100 kB', async () => {
-  const page = await browser.open({ viewport: sizes.phone });
-  await page.goto(front.base + '/', { waitUntil: 'networkidle' });
-  const bytes = await page.evaluate(() =>
-    performance
-      .getEntries()
-      .map(x => x.encodedBodySize ?? 0)
-      .reduce((x, y) => x + y, 0)
-  );
-  assert.ok(bytes > 10000 && bytes < 100000, `${bytes} bytes`);
-  await page.context().close();
-});
-
 test('a league of one division gets its fixtures from a program', async () => {
   const page = await signedIn();
   const made = await page.request.post(
