@@ -73,29 +73,12 @@ private:
       .get();
   }
 
-  pages::page_league league_of(const std::string& key) const;
   tl::expected<std::string, problem> current_season(const std::string& key) const;
 
   const visitor_reads& reads_;
   const pages::page_query& query_;
   const pages::language& words_;
 };
-
-/// The league that a competition belongs to now. Whatever cannot be read is left empty.
-pages::page_league page_reader::league_of(const std::string& key) const {
-  pages::page_league out{std::string{pyramid_of(key)}};
-  auto site = reads_.ask<Site>(about_division<SiteGet>(key));
-  auto league = reads_.ask<League>(about_league<PyramidDescribe>(out.pyramid)).get();
-  if (league && !league->joined_to().empty()) {
-    out.pyramid = league->joined_to();
-    site = reads_.ask<Site>(about_division<SiteGet>(out.pyramid));
-    league = reads_.ask<League>(about_league<PyramidDescribe>(out.pyramid)).get();
-  }
-  if (league)
-    out.name = league->settings().name();
-  out.site = site.get().value_or(Site{});
-  return out;
-}
 
 tl::expected<std::string, problem> page_reader::current_season(const std::string& key) const {
   const auto teams = reads_.ask<Teams>(about_division<TeamList>(key)).get();
@@ -155,7 +138,7 @@ found_page page_reader::legal(const pages::page_address& where) const {
     = where.area == pages::page_area::privacy ? texts->privacy_notice() : texts->legal_notice();
   if (text.empty())
     return tl::unexpected{removed_league()};
-  return pages::legal_page(league_of(where.key), where.area, text, words_);
+  return pages::legal_page(read_page_league(reads_, where.key), where.area, text, words_);
 }
 
 /// The team's page in the division and season that it plays in now.
@@ -181,12 +164,12 @@ found_page page_reader::competition(pages::page_address where) const {
     const auto table = reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where)).get();
     // All of a cup's rows have a group, but so have those of a division after a split.
     if (table && std::ranges::any_of(table->rows(), [](auto& x) { return x.group().empty(); }))
-      return pages::table_page(league_of(where.key), *table, words_);
+      return pages::table_page(read_page_league(reads_, where.key), *table, words_);
   }
   auto list = reads_.ask<FixtureList>(about_season<FixtureListGet>(where)).get();
   if (!list)
     return tl::unexpected{list.error()};
-  pages::season_material season{league_of(where.key), std::move(*list), {}};
+  pages::season_material season{read_page_league(reads_, where.key), std::move(*list), {}};
   if (where.page == "table" && !season.list.rules().cup())
     return reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where))
       .get()
@@ -198,6 +181,21 @@ found_page page_reader::competition(pages::page_address where) const {
 }
 
 } // namespace
+
+pages::page_league read_page_league(const visitor_reads& reads, const std::string& key) {
+  pages::page_league out{std::string{pyramid_of(key)}};
+  auto site = reads.ask<Site>(about_division<SiteGet>(key));
+  auto league = reads.ask<League>(about_league<PyramidDescribe>(out.pyramid)).get();
+  if (league && !league->joined_to().empty()) {
+    out.pyramid = league->joined_to();
+    site = reads.ask<Site>(about_division<SiteGet>(out.pyramid));
+    league = reads.ask<League>(about_league<PyramidDescribe>(out.pyramid)).get();
+  }
+  if (league)
+    out.name = league->settings().name();
+  out.site = site.get().value_or(Site{});
+  return out;
+}
 
 tl::expected<pages::page, problem> read_page(const visitor_reads& reads,
                                              const pages::page_address& where,
