@@ -4,6 +4,7 @@
 #include "messages/cup_links.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/tables.hpp"
 #include "messages/teams.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/percent_encoding.hpp"

@@ -2,12 +2,10 @@
 #include "server/routes/route_groups.hpp"
 
 #include "messages/field_names.hpp"
-#include "messages/notices.hpp"
-#include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/message_body.hpp"
-#include "server/routes/readable_leagues.hpp"
+#include "server/routes/legal_texts.hpp"
 
 namespace touchline::front {
 
@@ -45,36 +43,11 @@ void serve_search(league_services& services, const shared_exchange& x) {
                             std::bind_front(respond_with_read<SearchResults>, x));
 }
 
-void ask_for_legal_texts(gateway& base, const shared_exchange& x) {
-  auto get = std::make_shared<LegalGet>();
-  get->set_pyramid(x->path.field("pyramid"));
-  base.client.ask("front/legal.get", *catalogue_data::find(number_of<LegalGet>), std::move(get),
-                  [x](const answer& reply, int64_t) {
-                    LegalTexts texts;
-                    // No league has such texts until an upgrade is finished.
-                    if (reply.code != UNSUPPORTED
-                        && (!reply.ok() || !texts.ParseFromString(reply.body)))
-                      return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
-                    respond_with_read<LegalTexts>(x, texts);
-                  });
-}
-
-/// People must be able to read a privacy notice before they sign in, so a private league's texts
-/// are public too. A league without them, a removed one and an unused key all look the same.
 void serve_legal_texts(league_services& services, const shared_exchange& x) {
   const auto pyramid = x->path.field("pyramid");
   if (auto why = check_key(field_names::league_key, pyramid))
     return x->refuse(wrong(INVALID_ARGUMENT, *why, "pyramid"));
-  services.published.find_access(whole_league_address(pyramid),
-                                 [&services, x](const tl::expected<publication, problem>& rules) {
-                                   if (!rules)
-                                     return x->refuse(rules.error());
-                                   if (!rules->is_removed)
-                                     return ask_for_legal_texts(services.base, x);
-                                   LegalTexts none;
-                                   none.set_revision(content_revision(none));
-                                   respond_with_read<LegalTexts>(x, none);
-                                 });
+  find_legal_texts(services, pyramid, std::bind_front(respond_with_read<LegalTexts>, x));
 }
 
 } // namespace

@@ -102,12 +102,4 @@ tl::expected<std::string, problem> league_list::get(
   return answer.dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
-std::optional<league_list::league_season> league_list::first(
-  const std::function<bool(const std::string&)>& is_shown) const {
-  for (const auto& x : known_.leagues)
-    if (!x.division.cup() && is_shown(std::string{pyramid_of(x.key)}))
-      return league_season{x.key, x.seasons.back()};
-  return std::nullopt;
-}
-
 } // namespace touchline::front

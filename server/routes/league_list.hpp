@@ -36,15 +36,6 @@ public:
     std::chrono::steady_clock::time_point asked,
     const std::function<bool(const std::string& pyramid)>& is_shown);
 
-  /// Where the page begins: the newest season of the first division of those, as of the last list;
-  /// nothing when there is none.
-  struct league_season {
-    std::string league;
-    std::string season;
-  };
-  std::optional<league_season> first(
-    const std::function<bool(const std::string& pyramid)>& is_shown) const;
-
   struct listing {
     std::vector<listed_division> leagues;
     bool is_truncated = false;

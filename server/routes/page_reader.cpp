@@ -4,7 +4,7 @@
 #include "messages/pyramid.hpp"
 #include "messages/teams.hpp"
 #include "server/pages/league_pages.hpp"
-#include "server/routes/home_routes.hpp"
+#include "server/routes/legal_texts.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -12,6 +12,8 @@ touchline_node_test(every_page_test site/every_page_test.mjs
 touchline_node_test(league_home_test site/home_test.mjs LABELS api)
 touchline_node_test(notices_test site/notices_test.mjs LABELS api)
 touchline_node_test(home_page_test site/home_pages_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)
 touchline_node_test(served_pages_test site/served_pages_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
