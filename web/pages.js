@@ -110,7 +110,6 @@ export function Page({ where, office, site }) {
     const key = [where.league, where.season, where.page, where.page === 'team' && where.rest[0]];
     return el(competitionPage(where) ?? loadingPage, { where, site, key: key.join('/') });
   }
-  const isUnresolved = where.area === 'league' || (where.area === 'home' && !areaPages['home']);
-  const page = areaPages[isUnresolved ? 'start' : where.area] ?? NotFound;
+  const page = areaPages[where.area === 'league' ? 'start' : where.area] ?? NotFound;
   return el(page, { where, site, office, key: where.pyramid });
 }

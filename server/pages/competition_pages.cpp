@@ -3,7 +3,7 @@
 #include "actors/cups/cup_view.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
-#include "server/mail/match_phrases.hpp"
+#include "server/mail/match_text.hpp"
 #include "server/pages/match_html.hpp"
 #include "server/pages/table_html.hpp"
 #include "server/seasons/clashes.hpp"

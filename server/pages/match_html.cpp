@@ -2,7 +2,7 @@
 
 #include "messages/match_rules.hpp"
 #include "server/history/kick_off.hpp"
-#include "server/mail/match_phrases.hpp"
+#include "server/mail/match_text.hpp"
 
 #include <date/date.h>
 #include <nlohmann/json.hpp>
