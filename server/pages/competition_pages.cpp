@@ -199,7 +199,7 @@ page season_writer::fixtures(const std::string& round, const page_query& query) 
   const auto team = query.find("team");
   const auto month = query.find("month");
   const bool is_filtered = query.contains("all") || team != query.end() || month != query.end();
-  const auto matches = select([&, &key = key](const Fixture& x) {
+  const auto matches = select([&](const Fixture& x) {
     if (team != query.end() && !team->second.empty())
       return x.home() == team->second || x.away() == team->second;
     if (month != query.end())
