@@ -23,7 +23,7 @@ before(async () => {
   const goals = [{ team: 'ash', player: 'Anna Berg' }];
   await town.send('POST', `${town.at(1)}/results`, { number: 1, score: { home: 2, away: 1 }, goals });
   await town.send('POST', `${town.at(1)}/results`, { number: 2, score: { award: 'TO_AWAY' } });
-  await town.send('PATCH', `${town.at(1)}/fixtures/4`, { state: 'POSTPONED' });
+  await town.send('PATCH', `${town.at(1)}/fixtures/4`, { postponed: true });
   await town.createCup('ash elm', [8]);
   await town.draw('ash:elm');
   await town.result(1, 0, 3);
@@ -112,12 +112,13 @@ test('link previews tell results from walkovers and postponements', async () => 
 });
 
 test('a match has structured data, with its kick-off as an instant', async () => {
+  await town.send('PATCH', `${town.at(1)}/fixtures/3`, { date: '2030-07-07', time: '10:30' });
   assert.deepEqual((await headOf(`${premier}/match/3`)).event, {
     '@context': 'https://schema.org',
     '@type': 'SportsEvent',
     name: 'Ash v Cove',
     sport: 'Football',
-    startDate: `${sunday(1)}T09:30:00Z`,
+    startDate: '2030-07-07T09:30:00Z',
     eventStatus: 'https://schema.org/EventScheduled',
     homeTeam: { '@type': 'SportsTeam', name: 'Ash' },
     awayTeam: { '@type': 'SportsTeam', name: 'Cove' },
