@@ -7,7 +7,7 @@ import { pyramidOf } from './league_data.js';
 import { go, to } from './route.js';
 
 /** Admin pages that show all divisions at once, so that only the league is chosen. */
-const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'calendar', 'rollover', 'cups'];
+const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'calendar', 'rollover', 'cups', 'appointments'];
 
 /** With more leagues than this, only the current one is listed, and the search finds the others. */
 const mostLeagues = 12;

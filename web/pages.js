@@ -46,7 +46,8 @@ export const sharedPages = ['match', 'scorers', 'team', 'player', 'seasons'];
 /** The administrators' pages, by the name in the address. admin/pages.js has their components. */
 export const adminPages = [
   ...['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
-  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups', 'notices']
+  ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups', 'notices'],
+  'appointments'
 ];
 
 /** The pages of clubs and referees, and the generated forms. */

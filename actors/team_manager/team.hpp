@@ -92,7 +92,7 @@ struct team {
   static decided<event> decide(const state&, const AgeWatch&, const header&);
 
   /// Sends age.checked again when a change to the squad changes a verdict.
-  static void add_consequences(const state& before, decision<event>& made);
+  static void add_consequences(const state& before, const header&, decision<event>& made);
 
   static void apply(state&, const event&);
 

@@ -51,7 +51,7 @@ decided<TeamEvent> team::decide(const state& now, const AgeWatch& message, const
   return std::move(result.record(std::move(watched)));
 }
 
-void team::add_consequences(const state& before, decision<event>& made) {
+void team::add_consequences(const state& before, const header&, decision<event>& made) {
   if (before.age_watches().empty() || std::ranges::none_of(made.events, may_change_squad))
     return;
   auto after = before;

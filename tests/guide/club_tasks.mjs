@@ -119,7 +119,21 @@ test('a club asks to register its players once the league requires approval', as
   await open(admin, 'This week');
   // Registrations are not live events, so an open page would take a while to show them.
   await admin.reload();
-  await press(admin.locator('.task', { hasText: 'Wants to register' }), 'Register');
+  await press(admin, 'Review players');
+  await read(admin, 'Reject');
+  await press(admin, 'Approve');
+  await open(admin, 'Settings', 'Age limits');
+  await press(admin, 'Edit');
+  await fill(admin, { 'Under (years)': '8', 'At least (years)': '', 'Cut-off date (optional)': '' });
+  await press(admin, 'Save age limits');
+  await open(admin, 'This week');
+  await press(admin, 'Review players');
+  await read(admin, 'Grant dispensation');
+  await open(admin, 'Settings', 'Age limits');
+  await press(admin, 'Edit');
+  await fill(admin, { 'Under (years)': '' });
+  await press(admin, 'Save age limits');
+  await read(admin, 'No age limits');
   await page.reload();
   await read(page, 'registered');
 });

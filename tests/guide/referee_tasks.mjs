@@ -56,10 +56,30 @@ test('the secretary appoints a referee', async () => {
   await tap(admin, 'Next week');
   const row = admin.locator('.entry').last();
   await press(row, 'Appoint referee');
-  await fill(row, { Referee: 'Chris Bell' });
+  await fill(row, { Referee: { value: accounts.referee } });
   const home = await row.locator('.entry-team.home > span').last().innerText();
   const page = await myMatches();
   const card = page.locator('.report', { hasText: `${home} v` }).last();
   await read(card, 'Accept appointment');
   assert.match(await card.innerText(), /10:30/u);
+});
+
+test('the secretary fills a matchday with suggested referees', async () => {
+  const admin = await secretary();
+  await open(admin, 'This week');
+  await tap(admin, 'Next week');
+  await tap(admin, 'Next week');
+  await press(admin, 'Referees', 'Suggest referees');
+  await press(admin, await admin.locator('.save-bar .main').innerText());
+  await sees(admin, 'saved.');
+  await press(admin, 'Edit dates');
+  await read(admin, 'Add unavailable dates');
+});
+
+test('a referee says when they are unavailable', async () => {
+  const page = await myMatches();
+  await press(page, 'Add unavailable dates');
+  await fill(page, { 'First date': '2099-07-01', 'Last date (optional)': '2099-07-14' });
+  await press(page, 'Save dates');
+  await sees(page, '14 Jul 2099');
 });

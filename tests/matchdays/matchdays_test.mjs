@@ -157,7 +157,7 @@ test('This week has all divisions with their grounds, and a referee booked twice
   assert.match(await rows.nth(2).innerText(), /Northgate Reserves[^]*10:30 · Northgate Park/);
   for (const row of [rows.nth(0), rows.nth(2)]) {
     await tap('Appoint referee', row);
-    await row.locator('select').selectOption({ label: 'Rita' });
+    await row.locator('select').selectOption(await row.locator('option', { hasText: 'Rita' }).getAttribute('value'));
     await row.getByText('Referee: Rita').waitFor();
   }
   assert.match(await page.innerText('.last-change .warnings'), /Rita/);

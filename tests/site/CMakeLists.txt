@@ -17,3 +17,9 @@ touchline_node_test(home_page_test site/home_pages_test.mjs
 touchline_node_test(served_pages_test site/served_pages_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
+touchline_node_test(referee_plan_test site/referee_plan_test.mjs LABELS page)
+touchline_node_test(availability_test site/availability_test.mjs LABELS api)
+touchline_node_test(age_limits_test site/age_limits_test.mjs LABELS api)
+touchline_node_test(officials_page_test site/officials_page_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)

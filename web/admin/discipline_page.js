@@ -9,18 +9,12 @@ import { send } from '../office/outbox.js';
 import { today } from '../office/weeks.js';
 import { leaguePath, mayLeave, toLeague } from '../route.js';
 import { dayOfSeason } from '../words.js';
-import {
-  AwardForm,
-  FineForm,
-  MergerForm,
-  PointsForm,
-  SuspensionForm,
-  WithdrawalForm
-} from './discipline_forms.js';
+import { AwardForm, FineForm, PointsForm, SuspensionForm } from './discipline_forms.js';
 import { action, confirmation, openAfterSave, problem } from './forms.js';
 import { HistoryEntry, readHistory } from './history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from './league_matches.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
+import { MergerForm, WithdrawalForm } from './leaving_forms.js';
 import { texts } from './texts/discipline.js';
 
 /** By the name of their texts. */
@@ -37,7 +31,7 @@ const idOf = (division, team) => `${division.where.league}/${team}`;
 const rulesOf = division => division.entry.list.rules;
 const dateOf = x => x.date && dayOfSeason(x.date);
 
-/** @returns {import('./discipline_forms.js').PlayingTeam[]} */
+/** @returns {import('./discipline_form.js').PlayingTeam[]} */
 const playingTeams = divisions =>
   divisions.flatMap(division =>
     division.teams

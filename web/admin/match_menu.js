@@ -157,7 +157,7 @@ export class MatchMenu extends Component {
         score && mayVoid && this.opener('annul', verbs.void),
         !score && !isCup && this.choice(words.remove, () => this.remove(), 'main')
       ),
-      el(RefereeChoice, { item }),
+      el(RefereeChoice, { season: this.props.season, item }),
       close &&
         p(
           { class: 'more-actions' },

@@ -1,37 +1,18 @@
 // One match on This week: its score is saved as it is typed, and a menu has its other actions.
-import {
-  a,
-  button,
-  classes,
-  Component,
-  div,
-  el,
-  input,
-  li,
-  p,
-  span,
-  strong,
-  unseen
-} from '../components/elements.js';
+import { a, button, classes, Component, div, el, input, li, span } from '../components/elements.js';
 import { icon } from '../components/pieces.js';
-import { reasonOf } from '../match_reason.js';
 import { crest } from '../league_pieces.js';
-import { isByGoals, takesResult } from '../match_rules.js';
-import { accountsOf, pyramidOf } from '../office/catalogue.js';
-import { allowsExtraTime, needsShootout, offersShootout } from '../office/cup_ties.js';
-import { deskOf, saidOf } from '../office/desk.js';
-import { sendAndWarn } from '../office/last_change.js';
-import { aboutOf, expected, move, recordScore, takeBack } from '../office/matches.js';
-import { drop, latest, lost, refusal, send } from '../office/outbox.js';
-import { texts as office } from '../office/texts.js';
+import { takesResult } from '../match_rules.js';
+import { needsShootout } from '../office/cup_ties.js';
+import { expected, recordScore, takeBack } from '../office/matches.js';
+import { send } from '../office/outbox.js';
 import { mayDiscard, unsaved } from '../office/unsaved.js';
-import { entryConsequences } from '../office/waiting.js';
-import { isDue, today, usualTime } from '../office/weeks.js';
+import { isDue, today } from '../office/weeks.js';
 import { toLeague } from '../route.js';
-import { day, scoreNote } from '../words.js';
-import { kindOf, line, outcomeOf, refereeOf, titleOf, venueOf } from './league_matches.js';
+import { titleOf } from './league_matches.js';
+import { MatchDetails } from './match_details.js';
 import { MatchMenu } from './match_menu.js';
-import { RefereeChoice, usesReferees } from './referee_choice.js';
+import { goalsOf, question, reminder, rowButton, status } from './match_status.js';
 import { goalBoxes, ScoreTyping } from './score_typing.js';
 import { texts } from './texts/matches.js';
 
@@ -41,57 +22,6 @@ const words = texts.row;
 function goBeside(from, rows) {
   const all = goalBoxes();
   all[all.indexOf(from) + 2 * rows]?.focus();
-}
-
-/** A button that leaves the focus, and a phone's keyboard, in the goal box. */
-const rowButton = (text, onClick, kind = '') =>
-  button(
-    {
-      type: 'button',
-      class: classes('button small', kind),
-      key: text,
-      onMouseDown: event => event.preventDefault(),
-      onClick
-    },
-    text
-  );
-
-const linkButton = (text, onClick) => button({ type: 'button', class: 'link', onClick }, text);
-
-/** A score that the boxes can show. */
-const goalsOf = score => (score && isByGoals(score) ? score : null);
-
-/** A telephone number or an address as a link. */
-function reach(contact) {
-  if (/^[^@\s]+@[^@\s]+$/u.test(contact)) return a({ href: 'mailto:' + contact }, contact);
-  if (/^[+\d][\d\s/()-]{4,}$/u.test(contact))
-    return a({ href: 'tel:' + contact.replace(/[^\d+]/gu, '') }, contact);
-  return contact;
-}
-
-/** For a result that is due: what one club has reported, or whom to ask at the home team. */
-function reminder({ division: { where, names }, match }) {
-  const report = deskOf(where)?.reports.find(x => x.number === match.number);
-  if (report?.state === 'ONE_REPORT') {
-    const [{ name, score }] = saidOf(names, match, report);
-    return span(
-      { class: 'entry-ask' },
-      office.tasks.says(name, score),
-      ' ',
-      linkButton(words.accept(score), () => send(recordScore(where, match, names, score)))
-    );
-  }
-  const official = accountsOf(pyramidOf(where.league)).data?.accounts.find(
-    x => x.role === 'TEAM_OWNER' && x.teams.includes(match.home) && (x.contact || x.active)
-  );
-  return (
-    official &&
-    span(
-      { class: 'entry-ask' },
-      words.ask(official.name),
-      official.contact && [' ', reach(official.contact)]
-    )
-  );
 }
 
 /**
@@ -104,20 +34,15 @@ let currentRow = null;
 /** The division of the match that was typed into last, while it is on the page. */
 export const typedLeague = () => currentRow?.props.item.division.where.league ?? '';
 
-/** @param {Element | null} question */
-function reveal(question) {
-  question?.scrollIntoView({ block: 'nearest' });
-}
-
 /**
  * Properties: `season`, the LeagueSeason; `item`, a LeagueMatch; `position` of its division in the
- * league, from 0; `hasClash`.
+ * league, from 0; `hasClash`; `isLinked` if the address names this match.
  */
 export class MatchRow extends Component {
   constructor(properties) {
     super(properties);
-    /** @type {{menu: {part?: string, typed?: object} | null, isAppointing: boolean}} */
-    this.state = { menu: null, isAppointing: false };
+    /** @type {{menu: {part?: string, typed?: object} | null}} */
+    this.state = { menu: null };
     this.typing = new ScoreTyping({
       recorded: () => goalsOf(this.match.score),
       isInFuture: () => this.match.date > today(),
@@ -183,29 +108,6 @@ export class MatchRow extends Component {
     return goBeside(event.currentTarget, steps[event.key]);
   }
 
-  /** What has to be settled before the typed result is saved. */
-  question() {
-    const { typing, match } = this;
-    const { score, question } = typing;
-    if (!question || !score) return null;
-    const save = words.save;
-    return div(
-      { class: 'entry-question', role: 'alert', key: question, ref: reveal },
-      strong({}, words.notSavedYet),
-      question === 'future'
-        ? [
-            p({ key: 'p' }, office.match.inFuture(day(match.date))),
-            rowButton(save(score), () => typing.save(true), 'main'),
-            rowButton(words.cancel, () => typing.cancel())
-          ]
-        : [
-            p({ key: 'p' }, words.whichScore),
-            ...typing.longScores().map(x => rowButton(save(x), () => typing.keepLong(x))),
-            rowButton(save(score), () => typing.keepShort())
-          ]
-    );
-  }
-
   /** The way to ten goals or more, shown at the match that is being typed. */
   longScore() {
     const { typing } = this;
@@ -236,82 +138,6 @@ export class MatchRow extends Component {
     });
   }
 
-  refused(entry) {
-    if (entry.needsConfirmation) return entryConsequences(entry);
-    const typed = goalsOf(entry.shown?.score);
-    const recorded = goalsOf(this.props.item.stored.score);
-    const isRace = typed && recorded && entry.code !== 'invalid-argument';
-    const saveTyped = () => {
-      drop(entry);
-      this.record(typed);
-    };
-    return div(
-      { class: 'entry-refused', role: 'alert' },
-      strong({}, isRace ? words.twoResults : words.notSaved),
-      p({}, isRace ? words.recordedMeanwhile(recorded, typed) : entry.sentence),
-      typed && rowButton(words.save(typed), saveTyped, 'main'),
-      rowButton(isRace ? words.keep(recorded) : office.dismiss, () => drop(entry))
-    );
-  }
-
-  /** How far the entry is, or why the match has no score. */
-  status() {
-    const { match, division } = this;
-    const { where, names, fixtures, entry } = division;
-    const about = aboutOf(where, match);
-    if (refusal(about)) return this.refused(refusal(about));
-    if (latest(about)?.state === 'waiting')
-      return span({ class: 'entry-waits' }, lost() ? words.waitsHere : words.saving);
-    if (this.typing.isHalf && !this.typing.isLong)
-      return span({ class: 'entry-half' }, words.oneSide);
-    const goals = goalsOf(match.score);
-    if (goals && !scoreNote(goals)) {
-      const openResult = () => this.setState({ menu: { part: 'result' } });
-      if (offersShootout(entry.list, match, goals)) return linkButton(words.addShootout, openResult);
-      if (allowsExtraTime(entry.list, match)) return linkButton(words.addExtraTime, openResult);
-      return span({ class: 'entry-done' }, unseen(words.saved));
-    }
-    const outcome = outcomeOf({ division, match });
-    const date = match.state === 'POSTPONED' && match.postponed_from;
-    const restore = () =>
-      sendAndWarn(move(where, match, names, { date, time: usualTime(fixtures, date) }));
-    return (
-      outcome &&
-      span(
-        { class: 'entry-state' },
-        outcome,
-        match.reason && `: ${reasonOf(match, entry.list)}`,
-        date && [' ', linkButton(words.undo, restore)]
-      )
-    );
-  }
-
-  /** Kick-off, ground and referee. */
-  details() {
-    const { season, item, hasClash } = this.props;
-    const referee = refereeOf(item);
-    const isToPlay = takesResult(item.match);
-    const name = referee && texts.referee.appointed(referee.name, referee.state);
-    const { isAppointing } = this.state;
-    return div(
-      { class: 'entry-details' },
-      span({}, line(item.match.time, venueOf(season, item), kindOf(item), !isToPlay && name)),
-      hasClash && span({ class: 'tag bad' }, texts.clash),
-      isToPlay &&
-        usesReferees(item.division.where) &&
-        button(
-          {
-            type: 'button',
-            class: 'link',
-            'aria-expanded': String(isAppointing),
-            onClick: () => this.setState({ isAppointing: !isAppointing })
-          },
-          name || texts.referee.appoint
-        ),
-      isAppointing && el(RefereeChoice, { item, done: () => this.setState({ isAppointing: false }) })
-    );
-  }
-
   side(side) {
     const { names, where } = this.division;
     const team = this.match[side];
@@ -323,11 +149,12 @@ export class MatchRow extends Component {
     );
   }
 
-  render({ season, item }, { menu }) {
+  render({ season, item, hasClash, isLinked }, { menu }) {
     const { match } = this;
     return li(
       {
-        class: classes('entry', match.score && 'played', menu && 'chosen'),
+        class: classes('entry', match.score && 'played', menu && 'chosen', isLinked && 'linked'),
+        tabindex: isLinked ? '-1' : undefined,
         ...unsaved(this.typing.isUnsaved),
         onFocusOut: event => {
           if (!event.currentTarget.contains(event.relatedTarget)) this.typing.leave();
@@ -356,10 +183,10 @@ export class MatchRow extends Component {
         },
         icon('M5 12h.01', 'M12 12h.01', 'M19 12h.01')
       ),
-      this.details(),
+      el(MatchDetails, { season, item, hasClash }),
       div(
         { class: 'entry-status' },
-        this.question() ?? this.status(),
+        question(this) ?? status(this),
         this.longScore(),
         isDue(match) && reminder(item)
       ),

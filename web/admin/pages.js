@@ -1,6 +1,7 @@
 // The administrators' pages. They are loaded together, when the first of them is opened.
 import { el } from '../components/elements.js';
 import { SignedInPage } from '../office/signed_in_page.js';
+import { AppointmentsPage } from './appointments_page.js';
 import { CalendarPage } from './calendar_page.js';
 import { CupsPage } from './cups_page.js';
 import { DisciplinePage } from './discipline_page.js';
@@ -25,6 +26,7 @@ export { NoticeBoard } from './notice_board.js';
 /** By the name in the address after division and season; app.js lists the same names. */
 const pages = {
   weekend: WeekPage,
+  appointments: AppointmentsPage,
   schedule: SchedulePage,
   teams: TeamsPage,
   cups: CupsPage,

@@ -13,6 +13,7 @@ import {
   summary,
   ul
 } from '../components/elements.js';
+import { linkRow } from '../components/controls.js';
 import { empty, heading, instead, tabs } from '../components/pieces.js';
 import { accountsOf, may, me, pyramidOfAccount } from '../office/catalogue.js';
 import { FailedMail } from '../office/mail.js';
@@ -26,6 +27,7 @@ import { clubsOf, createAccount, isReadingLink, isUnclaimed, tenantsOf } from '.
 import { competitionsByTeam, readLeagueSeason } from './league_season.js';
 import { SquadEditor } from './squad_editor.js';
 import { texts } from './texts/people.js';
+import { texts as refereeTexts } from './texts/referees.js';
 import { texts as squads } from './texts/squads.js';
 
 const accountList = (where, accounts, remarkOn) =>
@@ -138,7 +140,7 @@ function officialsTab(where, season, { accounts, next }) {
   );
 }
 
-const refereesTab = (where, season, { accounts }) =>
+const refereesTab = (where, season, { accounts }) => [
   el(RoleCard, {
     key: 'referees',
     where,
@@ -148,7 +150,12 @@ const refereesTab = (where, season, { accounts }) =>
     title: texts.referees,
     help: texts.refereesHelp,
     invite: texts.inviteReferee
-  });
+  }),
+  div(
+    { class: 'card', key: 'appointments' },
+    linkRow({ title: refereeTexts.title, detail: refereeTexts.linkHelp, href: toLeague(where, 'appointments') })
+  )
+];
 
 /** The address names the team: …/LEAGUE/SEASON/people/squads/TEAM. */
 function squadsTab(where, season) {

@@ -1,76 +1,101 @@
-// Appoints a match's referee from the league's accounts.
-import { a, div } from '../components/elements.js';
-import { accountsOf, pyramidOf } from '../office/catalogue.js';
-import { deskOf } from '../office/desk.js';
+// Choosing a match's referee, with the reasons that speak against each candidate.
+import { buttonRow } from '../components/controls.js';
+import { a, div, el, label, option, select, span, unseen } from '../components/elements.js';
+import { badge, instead } from '../components/pieces.js';
 import { sendAndWarn } from '../office/last_change.js';
-import { aboutOf } from '../office/matches.js';
-import { latest, send } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';
-import { leaguePath, toLeague } from '../route.js';
-import { selectField } from './forms.js';
-import { isUnclaimed } from './invitations.js';
-import { refereeOf, titleOf } from './league_matches.js';
-import { texts } from './texts/matches.js';
+import { toLeague } from '../route.js';
+import { matchesOf, refereeOf, titleOf } from './league_matches.js';
+import { competitionsOf } from './league_season.js';
+import { appointment, readMatchday, switchOnReferees } from './matchday.js';
+import { findingsOf, matchesToday } from './referee_plan.js';
+import { texts } from './texts/referees.js';
 
-/** Referees have accounts that can only read. */
-const isRefereeAccount = x => x.role === 'VIEWER';
+/**
+ * @typedef {object} RefereeFieldProperties
+ * @property {import('./matchday.js').Matchday} matchday
+ * @property {import('./matchday.js').MatchdayMatch} match
+ * @property {import('./referee_plan.js').Choices} choices
+ * @property {(account: string) => void} change
+ * @property {string} [title] A visible label. Without one, only screen readers get a label.
+ * @property {any} [status] Shown in the place of the referee's reply.
+ */
 
-/** Anyone with an account may referee; referees come first. */
-const candidatesOf = where =>
-  (accountsOf(pyramidOf(where.league)).data?.accounts ?? [])
-    .filter(x => !x.suspended && !/-link-\d+$/u.test(x.account) && !isUnclaimed(x))
-    .sort(
-      (x, y) =>
-        Number(isRefereeAccount(y)) - Number(isRefereeAccount(x)) || x.name.localeCompare(y.name)
-    );
-
-/** Whether a division appoints referees, or has some to appoint. */
-export const usesReferees = where =>
-  Boolean(deskOf(where)?.rules?.referees) || candidatesOf(where).some(isRefereeAccount);
-
-/** @param {import('./league_matches.js').LeagueMatch} item */
-function appoint(item, account, name, isSwitchedOn) {
-  const { where } = item.division;
-  if (!isSwitchedOn)
-    send({
-      method: 'PATCH',
-      path: leaguePath(where) + 'desk',
-      body: { rules: { referees: true } },
-      about: `${where.league}/${where.season}/referees`,
-      label: texts.referee.switchOn
-    });
-  const command = {
-    method: 'PUT',
-    path: `${leaguePath(where)}fixtures/${item.match.number}/referee`,
-    body: { account, name },
-    about: `${aboutOf(where, item.match)}/referee`,
-    label: `${titleOf(item)}: ${texts.referee.label}`
+/** @param {RefereeFieldProperties} properties */
+function findingTexts({ matchday, match, choices }, referee) {
+  const titleAt = key => {
+    const other = matchday.matches.find(x => x.key === key);
+    return other ? titleOf(other.item) : '';
   };
-  sendAndWarn(command, texts.referee.saved(name));
+  return findingsOf(match, referee, choices).map(({ kind, about }) => {
+    if (kind === 'busy') return texts.findings.busy(titleAt(about));
+    return kind === 'connected' ? texts.findings.connected(about) : texts.findings[kind];
+  });
 }
 
-/** @param {{item: import('./league_matches.js').LeagueMatch, done?: () => void}} properties */
-export function RefereeChoice({ item, done }) {
+/** @param {RefereeFieldProperties} properties */
+function optionGroups(properties) {
+  const { matchday, choices } = properties;
+  const all = matchday.referees.map(referee => {
+    const findings = findingTexts(properties, referee);
+    const count = referee.elsewhere + matchesToday(referee, choices);
+    const group = !referee.isRegular ? 'others' : findings.length > 0 ? 'doubtful' : 'free';
+    return { value: referee.account, text: texts.option(referee.name, count, findings), group };
+  });
+  return Object.entries(texts.groups).map(([group, name]) => {
+    const own = all.filter(x => x.group === group);
+    return (
+      own.length > 0 &&
+      el('optgroup', { key: group, label: name }, ...own.map(x => option({ key: x.value, value: x.value }, x.text)))
+    );
+  });
+}
+
+/** @param {RefereeFieldProperties} properties */
+export function RefereeField(properties) {
+  const { matchday, match, choices, change, title, status } = properties;
+  const account = choices.get(match.key) ?? '';
+  const chosen = matchday.referees.find(x => x.account === account);
+  const stored = refereeOf(match.item);
+  const reply =
+    stored?.account === account &&
+    stored.state !== 'REFUSED' &&
+    badge(office.referee.states[stored.state], stored.state === 'ACCEPTED' ? 'good' : '');
+  return div(
+    { class: 'referee-field' },
+    label(
+      { class: 'field' },
+      title ? span({}, title) : unseen(texts.labelOf(titleOf(match.item))),
+      select(
+        { name: `referee-${match.key}`, value: account, onChange: event => change(event.currentTarget.value) },
+        option({ value: '' }, texts.nobody),
+        ...optionGroups(properties)
+      )
+    ),
+    buttonRow(status || reply, ...(chosen ? findingTexts(properties, chosen) : []).map(x => badge(x, 'bad')))
+  );
+}
+
+/**
+ * Appoints one match's referee as soon as they are chosen.
+ * @param {{season: any, item: import('./league_matches.js').LeagueMatch, done?: () => void}} properties
+ */
+export function RefereeChoice({ season, item, done }) {
   const { where } = item.division;
-  const accounts = candidatesOf(where);
-  const isSwitchedOn = deskOf(where)?.rules?.referees;
-  const stored = refereeOf(item);
-  const asked = stored?.state === 'REFUSED' ? undefined : stored;
-  const last = latest(`${aboutOf(where, item.match)}/referee`);
+  const source = readMatchday(season, matchesOf(competitionsOf(season)), item.match.date, item.key);
+  const matchday = source.data;
+  const match = matchday?.matches.find(x => x.key === item.key);
+  if (!matchday || !match) return div({ class: 'referee-choice' }, instead(source, texts.theMatchday, 1));
+  const change = account => {
+    const referee = matchday.referees.find(x => x.account === account);
+    switchOnReferees(where);
+    sendAndWarn(appointment(item, referee), referee && texts.appointed(referee.name));
+    done?.();
+  };
   return div(
     { class: 'referee-choice' },
-    selectField({
-      label: texts.referee.label,
-      name: `referee-${item.match.number}`,
-      value: last?.body.account ?? asked?.account ?? '',
-      note: asked && office.referee.states[asked.state],
-      options: [['', texts.referee.nobody], ...accounts.map(x => [x.account, x.name])],
-      change: account => {
-        appoint(item, account, accounts.find(x => x.account === account)?.name ?? '', isSwitchedOn);
-        done?.();
-      }
-    }),
-    !accounts.some(isRefereeAccount) &&
-      a({ class: 'more', href: toLeague(where, 'people', 'referees') }, texts.referee.add)
+    el(RefereeField, { matchday, match, choices: matchday.saved, change, title: texts.label }),
+    !matchday.referees.some(x => x.isRegular) &&
+      a({ class: 'more', href: toLeague(where, 'people', 'referees') }, texts.invite)
   );
 }

@@ -3,6 +3,7 @@ import { linkRow, rowList } from '../components/controls.js';
 import { a, el, p } from '../components/elements.js';
 import { card, instead, notice } from '../components/pieces.js';
 import { to, toLeague } from '../route.js';
+import { AgeLimitsForm } from './age_limits_form.js';
 import { DetailsForm, DivisionsForm } from './league_forms.js';
 import { readLeagueSeason } from './league_season.js';
 import { OtherActions } from './other_actions.js';
@@ -23,7 +24,7 @@ const EndSeason = ({ where, season }) =>
       );
 
 /** By the name after "settings" in the address. */
-const subPages = { details: DetailsForm, divisions: DivisionsForm, end: EndSeason };
+const subPages = { details: DetailsForm, divisions: DivisionsForm, ages: AgeLimitsForm, end: EndSeason };
 
 function showImport(event) {
   event.preventDefault();
@@ -59,7 +60,7 @@ export function SettingsPage({ where }) {
     texts.title,
     el(PublicSwitch, { where }),
     card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new')),
-    card(texts.season, links(where, 'calendar', 'rules', 'cups', 'import', 'history', 'end', 'rollover')),
+    card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover')),
     el(OtherActions, { where })
   );
 }

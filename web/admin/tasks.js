@@ -1,5 +1,6 @@
 // What waits for the league's decision in one competition. Each task is settled where it is shown.
-import { button, Component, div, el, li, p, span, strong } from '../components/elements.js';
+import { rowList } from '../components/controls.js';
+import { button, classes, Component, div, el, li, p, span, strong } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { isByGoals, isSameScore } from '../match_rules.js';
 import {
@@ -16,11 +17,14 @@ import { sendAndWarn } from '../office/last_change.js';
 import { aboutOf, awardMatch, awardOf, recordScore } from '../office/matches.js';
 import { texts as office } from '../office/texts.js';
 import { later, today } from '../office/weeks.js';
-import { leaguePath } from '../route.js';
+import { current, leaguePath } from '../route.js';
 import { scoreText } from '../words.js';
-import { line, titleOf, whenOf } from './league_matches.js';
+import { grouped, line, titleOf, whenOf } from './league_matches.js';
+import { linkedKey } from './linked_match.js';
+import { isDecided, isFlagged, PlayerDecision } from './player_decision.js';
 import { Preview, previewOf } from './preview.js';
 import { RefereeChoice } from './referee_choice.js';
+import { TeamRegistrations } from './team_registrations.js';
 import { texts } from './texts/matches.js';
 import { Warnings } from './warnings.js';
 
@@ -34,18 +38,29 @@ const act = (label, command, kind = '') =>
     label
   );
 
-/** One entry of the list "Needs attention". */
-export const task = (key, title, body, ...choices) =>
+const taskItem = (properties, title, body, ...choices) =>
   li(
-    { class: 'task', key },
+    properties,
     strong({}, title),
     typeof body === 'string' ? body && p({}, body) : body,
     div({ class: 'task-choices' }, ...choices)
   );
 
+/** One entry of the list "Needs attention": a title, a sentence or elements, and buttons. */
+export const task = (key, title, body, ...choices) =>
+  taskItem({ class: 'task', key }, title, body, ...choices);
+
 /** @param {LeagueMatch} item */
-const matchTask = (kind, item, ...rest) =>
-  task(`${kind}/${item.key}`, line(titleOf(item), whenOf(item.match)), ...rest);
+const isLinked = item => item.key === linkedKey(current());
+
+/** @param {LeagueMatch} item */
+const matchTask = (kind, item, body, ...choices) =>
+  taskItem(
+    { class: classes('task', isLinked(item) && 'linked'), key: `${kind}/${item.key}`, tabindex: '-1' },
+    line(titleOf(item), whenOf(item.match)),
+    body,
+    ...choices
+  );
 
 /** The clubs, or a club and the saved result, disagree. */
 function reportTask(item, report) {
@@ -119,17 +134,26 @@ function requestTask(item, request, consent, all) {
   );
 }
 
-/** A line-up has a player who is suspended or not registered. */
+/** A line-up has a player who is suspended, not registered or outside the age limits. */
 function ineligibleTask(item, lineUp) {
   const { match } = item;
   const { where, names } = item.division;
   const players = lineUp.players.filter(x => x.barred);
   if (!players.length) return null;
   const award = lineUp.team === match.home ? 'TO_AWAY' : 'TO_HOME';
+  const sentenceAbout = x => words.ineligible(names.get(lineUp.team), x.name, phraseText(x.phrase, x.barred));
+  const failedAgeCheck = players
+    .map(x => ({ ...x, team: lineUp.team }))
+    .filter(x => x.player && isFlagged(x) && !isDecided(where, x));
   return matchTask(
     `ineligible-${lineUp.team}`,
     item,
-    players.map(x => words.ineligible(names.get(lineUp.team), x.name, phraseText(x.phrase, x.barred))).join(' '),
+    div(
+      {},
+      p({}, players.map(sentenceAbout).join(' ')),
+      failedAgeCheck.length > 0 &&
+        rowList(failedAgeCheck, candidate => el(PlayerDecision, { where, candidate }), x => x.player)
+    ),
     match.score &&
       act(office.match.awarded(award, names.get(match.home), names.get(match.away)), () =>
         awardMatch(where, match, names, awardOf(match, award), words.ineligibleReason)
@@ -137,27 +161,15 @@ function ineligibleTask(item, lineUp) {
   );
 }
 
-const approve = (where, team, approved) => ({
-  method: 'PUT',
-  path: leaguePath(where) + 'registrations',
-  body: { team, approved },
-  about: `${where.league}/${where.season}/registrations/${team}`,
-  label: approved ? words.register : words.reject
-});
-
-function registrationTasks({ where, names }, registrations) {
-  const wanted = registrations.filter(x => x.state === 'WANTED');
-  return [...new Set(wanted.map(x => x.team))]
-    .filter(team => !isAnswered(approve(where, team, true).about))
-    .map(team =>
-      task(
-        `registration/${where.league}/${team}`,
-        names.get(team) ?? team,
-        words.wantsPlayers(wanted.filter(x => x.team === team).map(x => x.name)),
-        act(words.register, () => approve(where, team, true), 'good'),
-        act(words.reject, () => approve(where, team, false))
-      )
-    );
+function registrationTasks({ where, names, name }, all) {
+  const waiting = all.filter(x => !isDecided(where, x));
+  return grouped(waiting, x => x.team).map(([team, registrations]) =>
+    task(
+      `registration/${where.league}/${team}`,
+      line(names.get(team), name),
+      el(TeamRegistrations, { where, registrations })
+    )
+  );
 }
 
 /** A referee's note waits until somebody marks it as read. */
@@ -182,16 +194,22 @@ function noteTask(item, sheet) {
 const undecided = new Set(['REPORTS_DIFFER', 'RESULT_DISPUTED', 'NOT_RECORDED']);
 const recentDays = 14;
 
-/** An older match, or one that was awarded, needs no decision about its players or referee. */
-const isRecent = ({ date, score }) =>
-  date >= later(today(), -recentDays) && (!score || isByGoals(score));
+/**
+ * An awarded match needs no decision about its players or referee. Nor does an older one, unless a
+ * link leads to it.
+ * @param {LeagueMatch} item
+ */
+const isCurrent = item =>
+  (item.match.date >= later(today(), -recentDays) || isLinked(item)) &&
+  (!item.match.score || isByGoals(item.match.score));
 
 /**
- * A division's tasks, as list items.
+ * A competition's tasks, as list items.
+ * @param {any} season A LeagueSeason.
  * @param {import('./league_season.js').DivisionView} division
  * @param {LeagueMatch[]} all The matches of the whole league.
  */
-export function tasksOf(division, all) {
+export function tasksOf(season, division, all) {
   const { where } = division;
   const desk = division.fixtures.length > 0 ? deskOf(where) : null;
   const items = new Map(all.filter(x => x.division === division).map(x => [x.match.number, x]));
@@ -213,7 +231,7 @@ export function tasksOf(division, all) {
     ),
     ...each(
       desk?.line_ups,
-      (item, x) => isRecent(item.match) && !isSettled(item) && ineligibleTask(item, x)
+      (item, x) => isCurrent(item) && !isSettled(item) && ineligibleTask(item, x)
     ),
     ...each(desk?.sheets, (item, x) => x.unread && noteTask(item, x)),
     ...registrationTasks(division, desk?.registrations ?? []),
@@ -221,8 +239,8 @@ export function tasksOf(division, all) {
       desk?.appointments,
       (item, x) =>
         x.state === 'REFUSED' &&
-        isRecent(item.match) &&
-        matchTask('referee', item, words.declined(x.name, x.reason), el(RefereeChoice, { item }))
+        isCurrent(item) &&
+        matchTask('referee', item, words.declined(x.name, x.reason), el(RefereeChoice, { season, item }))
     )
   ].filter(Boolean);
 }

@@ -1,43 +1,29 @@
 // This week: the matches of all competitions by date, and what needs the secretary's attention.
-import {
-  a,
-  button,
-  Component,
-  div,
-  el,
-  h2,
-  h3,
-  p,
-  section,
-  strong,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  tr,
-  ul
-} from '../components/elements.js';
-import { read } from '../components/data.js';
+import { buttonRow } from '../components/controls.js';
+import { a, button, Component, div, el, h2, h3, p, section, strong, ul } from '../components/elements.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { hasLaterSeason } from '../league_data.js';
-import { crest, progress } from '../league_pieces.js';
-import { needsDate, takesResult } from '../match_rules.js';
+import { progress } from '../league_pieces.js';
+import { isScheduled, needsDate, takesResult } from '../match_rules.js';
+import { deskOf } from '../office/desk.js';
 import { LastChange } from '../office/last_change.js';
 import { mayDiscard } from '../office/unsaved.js';
-import { currentWeek, dayOf, isDue, today, weeksOf } from '../office/weeks.js';
-import { leaguePath, replace, toLeague } from '../route.js';
-import { positionText } from '../table_positions.js';
+import { currentWeek, dayOf, isDue, later, today, weeksOf } from '../office/weeks.js';
+import { replace, toLeague } from '../route.js';
 import { day } from '../words.js';
 import { ChangeForm } from './change_form.js';
 import { drawTask } from './cup_tasks.js';
 import { action } from './forms.js';
 import { clashingKeys, grouped, matchesOf } from './league_matches.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
+import { linkedKey, RevealLinked } from './linked_match.js';
 import { MatchRow, typedLeague } from './match_row.js';
+import { appointedTo, usesReferees } from './matchday.js';
+import { SmallTable } from './small_table.js';
 import { task, tasksOf } from './tasks.js';
 import { texts } from './texts/matches.js';
+import { texts as refereeTexts } from './texts/referees.js';
 import { Ties } from './ties.js';
 
 const words = texts.week;
@@ -47,39 +33,17 @@ const mostClashes = 3;
 
 const link = (label, href, kind = '') => a({ class: 'button ' + kind, href, key: label }, label);
 
-/** The table of the division whose results are being typed. */
-function SmallTable({ division }) {
-  const known = division.isCup ? null : read(leaguePath(division.where) + 'table').data;
-  if (!known?.rows.length) return null;
-  return section(
-    { class: 'card flush small-table', 'aria-label': words.table },
-    table(
-      {},
-      thead(
-        {},
-        tr(
-          {},
-          th({ scope: 'col', class: 'n' }, '#'),
-          th({ scope: 'col' }, division.name),
-          th({ scope: 'col', class: 'n' }, words.played),
-          th({ scope: 'col', class: 'n' }, words.points)
-        )
-      ),
-      tbody(
-        {},
-        ...known.rows.map(x =>
-          tr(
-            { key: x.team },
-            td({ class: 'n' }, positionText(known, x)),
-            th({ scope: 'row' }, crest(x.team, x.name, 18), ' ', x.name),
-            td({ class: 'n' }, x.played),
-            td({ class: 'n points' }, x.points)
-          )
-        )
-      )
-    ),
-    a({ class: 'more', href: toLeague(division.where, 'table') }, words.toTable)
-  );
+const appointmentDays = 7;
+
+/** The coming matches without a referee, in the competitions that appoint them. */
+function appointmentTask(where, all) {
+  const dates = all
+    .filter(x => isScheduled(x.match) && x.match.date >= today() && x.match.date <= later(today(), appointmentDays))
+    .filter(x => deskOf(x.division.where)?.rules.referees && !appointedTo(x))
+    .map(x => x.match.date)
+    .sort();
+  const appoint = link(refereeTexts.title, toLeague(where, 'appointments', dates[0]));
+  return dates.length > 0 && task('appointments', refereeTexts.unappointed(dates.length), '', appoint);
 }
 
 /** `otherWeeks` are the weeks that are not shown. */
@@ -103,7 +67,8 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
         link(attention.nextSeason, toLeague(where, 'rollover'), 'main')
       ),
     ...cups.map(drawTask),
-    ...playing.flatMap(x => tasksOf(x, all)),
+    ...playing.flatMap(x => tasksOf(season, x, all)),
+    appointmentTask(where, all),
     clashes.length > 0 &&
       task(
         'clashes',
@@ -162,7 +127,8 @@ class Matchday extends Component {
         season,
         item,
         position: divisions.indexOf(item.division),
-        hasClash: clashing.has(item.key)
+        hasClash: clashing.has(item.key),
+        isLinked: item.key === linkedKey(where)
       });
     return section(
       { class: 'card entries', 'aria-label': day(date) },
@@ -170,10 +136,21 @@ class Matchday extends Component {
         { class: 'date-bar' },
         h2({}, day(date)),
         open.length > 0 &&
-          action(words.postponeAll, toggle, 'small', {
-            'aria-expanded': String(isPostponing),
-            'aria-label': words.postponeAllOn(day(date))
-          })
+          buttonRow(
+            open.some(x => isScheduled(x.match) && usesReferees(season, x.division.where)) &&
+              a(
+                {
+                  class: 'button small',
+                  href: toLeague(where, 'appointments', date),
+                  'aria-label': refereeTexts.refereesOn(day(date))
+                },
+                refereeTexts.referees
+              ),
+            action(words.postponeAll, toggle, 'small', {
+              'aria-expanded': String(isPostponing),
+              'aria-label': words.postponeAllOn(day(date))
+            })
+          )
       ),
       isPostponing &&
         open.length > 0 &&
@@ -224,7 +201,7 @@ function weekBar(where, weeks, at, now) {
   );
 }
 
-/** The address may end with the Monday of a week. */
+/** The address may end with the Monday of a week, or name a match with "?match=N". */
 export function WeekPage({ where }) {
   const source = readLeagueSeason(where);
   const absent = instead(source, texts.theMatches, 8);
@@ -240,7 +217,9 @@ export function WeekPage({ where }) {
       empty(texts.noFixtures, texts.noFixturesHelp, link(texts.toTeams, toLeague(where, 'teams'), 'main'))
     );
   const now = currentWeek(weeks);
-  const chosen = weeks.findIndex(x => x.monday === where.rest[0]);
+  const linked = all.find(x => x.key === linkedKey(where));
+  const chosen = weeks.findIndex(x => x.monday === where.rest[0] || x.items.includes(linked));
+  const isLoaded = x => x.fixtures.length === 0 || deskOf(x.where);
   const at = chosen < 0 ? now : chosen;
   const { items } = weeks[at];
   const done = items.filter(x => !takesResult(x.match)).length;
@@ -262,6 +241,7 @@ export function WeekPage({ where }) {
       ),
       el(SmallTable, { division: divisions.find(x => x.where.league === tableOf) ?? items[0].division })
     ),
+    linked && divisions.every(isLoaded) && el(RevealLinked, { key: linked.key }),
     el(LastChange, {})
   );
 }

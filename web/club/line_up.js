@@ -9,6 +9,7 @@ import { pairOf } from '../office/matches.js';
 import { refusal, send } from '../office/outbox.js';
 import { unsaved } from '../office/unsaved.js';
 import { leaguePath, toLeague } from '../route.js';
+import { ageLimitsNote, ageProblem } from './age_limits.js';
 import { aboutLineUp, lineUpOf, suspensionsIn } from './due.js';
 import { matchLine } from './match_heading.js';
 import { isSamePlayer } from './players.js';
@@ -31,7 +32,7 @@ function objectionTo(item, player) {
   const tied = desk.cup_tied?.find(x => x.player === player.player);
   if (tied) return texts.lineUp.cupTied(names.get(tied.team));
   const isRegistered = desk.registrations.some(x => x.player === player.player && x.state === 'REGISTERED');
-  return desk.rules.registration && !isRegistered ? texts.lineUp.notRegistered : flagged;
+  return desk.rules.registration && !isRegistered ? texts.lineUp.notRegistered : ageProblem(desk, player.player) || flagged;
 }
 
 /** Properties: `item`, a TeamMatch; and `isFolded`, to show the squad only after a tap. */
@@ -89,6 +90,7 @@ export class LineUpCard extends Component {
       { class: 'card', ...unsaved(chosen) },
       h2({}, texts.lineUp.of(pairOf(item.names, item.match))),
       matchLine(item),
+      ageLimitsNote(item.desk),
       problem(refusal(aboutLineUp(item))?.sentence),
       isOpen
         ? this.squad()

@@ -1,9 +1,11 @@
 // /league/LEAGUE/SEASON/referee: a referee's matches in all competitions of the league.
+import { holder } from '../components/account.js';
 import { div, el } from '../components/elements.js';
 import { empty, heading, instead, linkButton } from '../components/pieces.js';
 import { pyramidFor } from '../league_data.js';
 import { LastChange } from '../office/last_change.js';
 import { toLeague } from '../route.js';
+import { Availability } from './availability.js';
 import { isComing, needsMatchReport } from './due.js';
 import { Linked, linkedMatch } from './linked.js';
 import { appointmentsIn, readSeasonMatches } from './own_matches.js';
@@ -29,7 +31,9 @@ export function RefereePage({ where }) {
     where.query.has('match') &&
       el(Linked, { key: where.query.get('match') }, linked ? card(linked) : empty(words.notAppointed, words.notAppointedHelp)),
     all.length === 0 && empty(words.none, words.noneYet, linkButton(texts.toFixtures, toLeague(where, 'fixtures'))),
-    [...others.filter(x => !isFinished(x)), ...others.filter(isFinished).reverse()].map(card),
+    others.filter(x => !isFinished(x)).map(card),
+    el(Availability, { account: holder()?.account, pyramid: pyramidFor(where) }),
+    others.filter(isFinished).reverse().map(card),
     el(LastChange, {})
   );
 }

@@ -5,6 +5,7 @@ import { badge, card, linkButton } from '../components/pieces.js';
 import { squadOf } from '../office/catalogue.js';
 import { latest, refusal, send } from '../office/outbox.js';
 import { leaguePath, toLeague } from '../route.js';
+import { ageLimitsNote, ageProblem } from './age_limits.js';
 import { aboutRegistrations, rejectionsOf } from './due.js';
 import { texts } from './texts.js';
 
@@ -12,8 +13,11 @@ import { texts } from './texts.js';
 
 const badgeKinds = { WANTED: 'under-way', REGISTERED: 'good', REJECTED: 'bad' };
 
-const registrationRow = x =>
-  row({ title: x.name, detail: x.reason }, badge(texts.registrations.states[x.state], badgeKinds[x.state]));
+const registrationRow = desk => x =>
+  row(
+    { title: x.name, detail: [ageProblem(desk, x.player), x.reason].filter(Boolean).join(' · ') },
+    badge(texts.registrations.states[x.state], badgeKinds[x.state])
+  );
 
 /** @param {Team} own */
 const ask = (own, players) =>
@@ -34,7 +38,8 @@ export function RegistrationsCard({ own }) {
   const missing = squad.filter(x => !registrations.some(y => y.player === x.player && y.state !== 'REJECTED'));
   return card(
     texts.registrations.title,
-    rowList(registrations, registrationRow),
+    ageLimitsNote(own.desk),
+    rowList(registrations, registrationRow(own.desk)),
     problem(refusal(aboutRegistrations(own))?.sentence),
     squad.length === 0 && [p({ class: 'quiet' }, texts.lineUp.noSquad), buttonRow(squadLink(own))],
     missing.length > 0 &&
@@ -48,7 +53,7 @@ export function RejectionsCard({ own }) {
   const rejected = rejectionsOf(own);
   return card(
     texts.registrations.rejected(own.name),
-    rowList(rejected, registrationRow),
+    rowList(rejected, registrationRow(own.desk)),
     p({ class: 'quiet' }, texts.registrations.rejectedHelp),
     buttonRow(squadLink(own), action(texts.registrations.askAgain, () => ask(own, rejected)))
   );

@@ -21,6 +21,7 @@ export function ownLeague() {
  * @typedef {object} Roles
  * @property {boolean} hasClub
  * @property {boolean} referees
+ * @property {boolean} [awaitsAppointment] A referee's account that has no match yet.
  * @property {number} due The number of things to do.
  */
 
@@ -40,7 +41,7 @@ export function rolesIn(pyramid) {
   const due = countOf(tasksOf(teamsIn(source.data.competitions), appointments));
   // An administrator who once stood in for a referee gets their usual start page back.
   const referees = appointments.some(x => !isOfficial(who, pyramid) || isOpen(x.match) || needsMatchReport(x));
-  return { hasClub, referees, due };
+  return { hasClub, referees, awaitsAppointment: !referees && who.role === 'VIEWER', due };
 }
 
 /** @param {string} pyramid */

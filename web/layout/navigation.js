@@ -57,6 +57,7 @@ const entry = (page, href) => ({ page, href, drawing: drawings[page], words: tex
  */
 function ownEntries({ office, pyramid }) {
   const roles = office?.me() && office.rolesIn(pyramid);
+  if (roles?.awaitsAppointment) return [entry('referee')];
   const pages = [roles?.hasClub && 'club', roles?.referees && 'referee'].filter(x => x);
   return pages.length > 0 ? [office.dueEntry(roles.due), ...pages.map(x => entry(x))] : [];
 }

@@ -65,6 +65,7 @@ export const partnerOf = path => partners[path.join('.')]?.split('.') ?? null;
 
 /** @type {Record<string, Hints>} */
 const hints = {
+  'desk.update': { unasked: 'rules.age_limits' },
   'table.adjust': { needs: 'team points' },
   'team.withdraw': { needs: 'team' },
   'team.merge': { needs: 'team duplicate' },

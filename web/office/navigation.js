@@ -48,6 +48,7 @@ export const adminEntries = due => [
 
 /** The entry of each page that has none of its own. */
 const parents = {
+  appointments: 'weekend',
   fixtures: 'schedule',
   match: 'schedule',
   mend: 'schedule',

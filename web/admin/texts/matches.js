@@ -1,6 +1,6 @@
 // Texts of This week, Fixtures and a match's actions.
 import { translated } from '../../components/language.js';
-import { listed, many } from '../../texts/english_grammar.js';
+import { many } from '../../texts/english_grammar.js';
 import { scoreText } from '../../words.js';
 
 const matches = count => many(count, 'match', 'matches');
@@ -77,22 +77,14 @@ export const texts = translated('matches', {
     granted: match => `Request approved for ${match}.`,
     ineligible: (team, player, why) => `${team} named an ineligible player, ${player} (${why}).`,
     ineligibleReason: 'Ineligible player',
-    wantsPlayers: players => `Wants to register ${listed(players)}.`,
-    register: 'Register',
-    reject: 'Reject',
     refereeNote: 'Referee’s note',
     markRead: 'Mark as read',
     declined: (name, reason) => `${name} cannot referee${reason ? ': ' + reason : ''}.`
   },
 
   referee: {
-    label: 'Referee',
     appoint: 'Appoint referee',
-    appointed: (name, state) => `Referee: ${name}${state === 'REFUSED' ? ' (declined)' : ''}`,
-    nobody: 'No referee',
-    add: 'Add a referee under People',
-    switchOn: 'Use referee appointments',
-    saved: name => `${name} was appointed.`
+    appointed: (name, state) => `Referee: ${name}${state === 'REFUSED' ? ' (declined)' : ''}`
   },
 
   menu: {

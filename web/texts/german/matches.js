@@ -1,6 +1,6 @@
 // German texts of This week, Fixtures and a match's actions.
 import { scoreText } from '../../words.js';
-import { clashes, listed, matches as matchCount, matchesWill } from './grammar.js';
+import { clashes, matches as matchCount, matchesWill } from './grammar.js';
 
 const counted = count => (count === 1 ? 'Spiel' : matchCount(count));
 
@@ -82,23 +82,15 @@ export const matches = {
     ineligible: (team, player, why) =>
       `${team} hat einen nicht spielberechtigten Spieler aufgestellt: ${player} (${why}).`,
     ineligibleReason: 'Nicht spielberechtigter Spieler',
-    wantsPlayers: players => `Möchte ${listed(players)} anmelden.`,
-    register: 'Anmeldung freigeben',
-    reject: 'Ablehnen',
     refereeNote: 'Bemerkung des Schiedsrichters',
     markRead: 'Als gelesen markieren',
     declined: (name, reason) => `${name} kann das Spiel nicht leiten${reason ? ': ' + reason : ''}.`
   },
 
   referee: {
-    label: 'Schiedsrichter',
     appoint: 'Schiedsrichter ansetzen',
     appointed: (name, state) =>
-      `Schiedsrichter: ${name}${state === 'REFUSED' ? ' (hat abgelehnt)' : ''}`,
-    nobody: 'Kein Schiedsrichter',
-    add: 'Schiedsrichter unter „Personen“ hinzufügen',
-    switchOn: 'Schiedsrichteransetzungen verwenden',
-    saved: name => `${name} wurde angesetzt.`
+      `Schiedsrichter: ${name}${state === 'REFUSED' ? ' (hat abgelehnt)' : ''}`
   },
 
   menu: {

@@ -10,6 +10,8 @@ import { money } from './money.js';
 import { notices } from './notices.js';
 import { office } from './office.js';
 import { people } from './people.js';
+import { referees } from './referees.js';
+import { registrations } from './registrations.js';
 import { rollover } from './rollover.js';
 import { rules } from './rules.js';
 import { settings } from './settings.js';
@@ -30,6 +32,8 @@ export const parts = {
   notices,
   office,
   people,
+  referees,
+  registrations,
   rollover,
   rules,
   settings,

@@ -12,6 +12,7 @@ export const settings = {
   links: {
     calendar: ['Rahmenterminplan', 'Regelspieltage, Spielpausen und Spielplanregeln'],
     rules: ['Regeln', 'Punkte, Kriterien bei Punktgleichheit und Zahl der Begegnungen'],
+    ages: ['Altersgrenzen', 'Wer in welcher Staffel und welchem Pokal spielen darf'],
     cups: ['Pokale', 'Pokalwettbewerbe und Tagesturniere'],
     history: ['Protokoll', 'Sehen, wer was geändert hat, und Fehler rückgängig machen'],
     end: ['Saison beenden', 'Alle Staffeln vorzeitig beenden'],
