@@ -1,12 +1,10 @@
 // Notices from the secretary, the privacy notice and the legal notice.
 #include "actors/site/site.hpp"
-#include "messages/field_names.hpp"
 #include "messages/mail.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
-#include <set>
 
 namespace touchline::actors {
 
@@ -101,23 +99,6 @@ Notices page_of_notices(const SiteState& now, uint32_t before, bool is_for_clubs
   return out;
 }
 
-/// The leagues whose clubs get a notice by email.
-tl::expected<std::set<std::string>, phrase> emailed_leagues(const NoticePost& message) {
-  if (!message.email())
-    return std::set<std::string>{};
-  if (message.joined_size() > max_emailed_leagues)
-    return tl::unexpected{phrase("site.too-many-emailed-leagues",
-                                 "A notice can be emailed to at most {limit} joined leagues.",
-                                 {{"limit", max_emailed_leagues}})};
-  std::set<std::string> out{message.pyramid()};
-  for (const auto& x : message.joined()) {
-    if (auto wrong = check_key(field_names::league_key, x.pyramid()))
-      return tl::unexpected{std::move(*wrong)};
-    out.insert(x.pyramid());
-  }
-  return out;
-}
-
 LegalTexts legal_reply(LegalTexts texts) {
   texts.set_revision(content_revision(texts));
   return texts;
@@ -145,15 +126,12 @@ decided<SiteEvent> site::decide(const state& now, const NoticePost& message, con
   notice.set_posted_ms(head.time_ms);
   if (auto wrong = check_notice(notice))
     return refuse(INVALID_ARGUMENT, *wrong);
-  const auto leagues = emailed_leagues(message);
-  if (!leagues)
-    return refuse(INVALID_ARGUMENT, leagues.error());
   if (now.notices_size() >= max_league_notices)
     return refuse_another_notice();
   auto result = save_notice(notice);
-  for (const auto& pyramid : *leagues) {
+  if (message.email()) {
     MailNotice email;
-    email.set_pyramid(pyramid);
+    email.set_pyramid(message.pyramid());
     email.set_notice(notice.notice());
     email.set_title(notice.title());
     email.set_text(notice.text());

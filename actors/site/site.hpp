@@ -22,8 +22,6 @@ inline constexpr size_t max_struck_code_points = 500;
 /// Notices of a league, and of one page of them.
 inline constexpr int max_league_notices = 200;
 inline constexpr int notices_per_page = 20;
-/// Joined leagues whose clubs one notice is emailed to.
-inline constexpr int max_emailed_leagues = 32;
 
 /// The longest text of a notice, and of a privacy notice or legal notice, in Unicode code points.
 inline constexpr size_t max_notice_code_points = 4'000;

@@ -90,7 +90,7 @@ test('the secretary posts a notice, emails one, edits, removes and restores', as
   await button(page, 'Post notice').click();
   await page.getByText('The notice is being emailed to all clubs.').waitFor();
   await eventually(
-    async () => (await server.ask('op', 'GET', '/v1/pyramids/town/mail?limit=100')).text.includes('Gate code'),
+    async () => (await town.get('/v1/pyramids/town/mail')).letters.some(x => x.kind === 'NOTICES' && x.account === 'town/coach'),
     'the email is queued'
   );
 

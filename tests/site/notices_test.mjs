@@ -51,8 +51,6 @@ test('invalid notices are refused with the reason, and change nothing', async ()
   assert.match(await refused({ title: 'Long', text: 'é'.repeat(4001) }), /4,?001 characters, but the limit is 4,?000/);
   assert.match(await refused({ title: 'Bell', text: '\u0007' }), /cannot be shown/);
   assert.match(await refused({ title: 'Unread', on_home_page: false }), /Choose to show/);
-  const toOthers = { title: 'Hello', email: true, joined: [{ pyramid: 'city' }] };
-  assert.equal(await statusOf('town/admin', 'POST', `${at}/notices`, toOthers), 403);
   assert.equal(await statusOf('op', 'PATCH', `${at}/notices/99`, { title: 'New', restore: {} }), 404);
   assert.deepEqual(await titles('op', 'club-notices'), ['Gate code', 'Frost']);
 });

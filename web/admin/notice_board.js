@@ -1,14 +1,12 @@
 // The secretary writes, edits and removes the league's notices.
 import { buttonRow, hint } from '../components/controls.js';
-import { read } from '../components/data.js';
 import { Component, div, el, p } from '../components/elements.js';
-import { badge, card, empty, heading, instead } from '../components/pieces.js';
+import { badge, card, empty, heading } from '../components/pieces.js';
 import { pyramidFor } from '../league_data.js';
 import { sendsMail } from '../office/catalogue.js';
 import { send } from '../office/outbox.js';
 import { fullNotice, NoticeList } from '../site/notice_list.js';
 import { action, areaField, checkField, confirmation, Form, problem, textField } from './forms.js';
-import { tenantsOf } from './invitations.js';
 import { texts } from './texts/notices.js';
 
 /** @typedef {import('../site/notice.js').Notice} Notice */
@@ -111,13 +109,11 @@ export class NoticeBoard extends Component {
     ];
   }
 
-  /** @param {any} league Absent if the league has no description, and so no joined leagues. */
-  newNoticeCard(league) {
-    const joined = league ? tenantsOf(league).slice(1).map(pyramid => ({ pyramid })) : [];
+  newNoticeCard() {
     return card(
       texts.write,
       el(NoticeForm, {
-        save: fields => this.send('POST', '', { ...fields, joined }),
+        save: fields => this.send('POST', '', fields),
         done: notice => this.report({ done: postedText(notice) }),
         cancel: () => this.show({})
       })
@@ -125,17 +121,15 @@ export class NoticeBoard extends Component {
   }
 
   render({ pyramid }, { open, done, refused, removed }) {
-    const league = read(`/v1/pyramids/${encodeURIComponent(pyramid)}/league`);
-    const missing = league.problem?.status === 404 ? null : instead(league, texts.theLeague);
-    const write = open === null && !missing && action(texts.write, () => this.show({ open: 'new' }), 'main');
+    const write = open === null && action(texts.write, () => this.show({ open: 'new' }), 'main');
     const none = open === null && empty(texts.none, texts.noneHelp);
     return div(
       { class: 'middle' },
       heading(texts.title, write),
       confirmation(done, removed && action(texts.undo, () => this.restore(removed), 'small')),
       problem(refused),
-      open === 'new' && this.newNoticeCard(league.data),
-      missing ?? el(NoticeList, { pyramid, isForClubs: true, none, draw: x => this.noticeCard(x) })
+      open === 'new' && this.newNoticeCard(),
+      el(NoticeList, { pyramid, isForClubs: true, none, draw: x => this.noticeCard(x) })
     );
   }
 }

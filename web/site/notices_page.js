@@ -18,7 +18,7 @@ export function NoticesPage({ where, office }) {
   if (league.problem && league.problem.status !== 404)
     return div({}, heading(texts.title), instead(league, texts.theNotices));
   if ((!league.data && !league.problem) || (holder() && !who)) return loadingPage();
-  // Emails to the clubs of a joined league link to its own key.
+  // A league that has joined another shares its notices.
   const pyramid = league.data?.joined_to || where.pyramid;
   if (office?.isOfficial(who, pyramid)) return el(NoticeBoard, { pyramid });
   const isForClubs = who?.role === 'TEAM_OWNER' && readNotices(pyramid, true).problem?.status !== 403;

@@ -3,7 +3,6 @@ import { translated } from '../../components/language.js';
 
 export const texts = translated('notices', {
   title: 'Notices',
-  theLeague: 'the league',
   write: 'Write a notice',
   noticeTitle: 'Title',
   text: 'Text',

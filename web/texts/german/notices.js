@@ -5,7 +5,6 @@
 /** @type {import('./translation.js').Translation<English>} */
 export const notices = {
   title: 'Mitteilungen',
-  theLeague: 'die Liga',
   write: 'Mitteilung schreiben',
   noticeTitle: 'Titel',
   text: 'Text',
