@@ -68,47 +68,55 @@ public:
       published_{published} {}
 
   tl::expected<AccountMatches, refusal> read(const League& league) {
-    for (const auto* competitions : {&league.divisions(), &league.cups()})
-      for (const auto& x : *competitions) {
-        for (const auto& key : x.former_keys())
-          if (!asked_.season().empty())
-            add_season(key, asked_.season());
-        if (!asked_.season().empty())
-          add_season(x.league(), asked_.season());
-        else if (!add_current_seasons(x))
-          return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
-      }
+    if (!asked_.season().empty())
+      add_asked_season(league);
+    else if (!add_current_seasons(league))
+      return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
     if (const auto& failure = reads_.failure())
       return tl::unexpected{*failure};
     return std::move(out_);
   }
 
 private:
-  /// False if the store cannot be read. The divisions must be added before the cups.
-  bool add_current_seasons(const Division& competition) {
-    const auto& key = competition.league();
-    const auto seasons = seasons_of(access_.store(), key, max_searched_seasons);
-    if (!seasons || seasons->empty())
-      return seasons.has_value();
-    if (competition.cup()) {
-      for (const auto& season : *seasons)
-        if (current_.empty() ? season == seasons->back() : season >= *current_.begin())
-          add_season(key, season);
-      return true;
-    }
-    if (seasons->size() > 1)
-      if (auto list = reads_.of_season<FixtureList, FixtureListGet>(key, seasons->rbegin()[1]);
-          !list.complete() && !list.teams().empty()) {
-        current_.insert(list.season());
-        add_list(std::move(list));
-      }
-    current_.insert(seasons->back());
-    add_season(key, seasons->back());
-    return true;
+  FixtureList read_list(const std::string& key, const std::string& season) {
+    return reads_.of_season<FixtureList, FixtureListGet>(key, season);
   }
 
-  void add_season(const std::string& key, const std::string& season) {
-    add_list(reads_.of_season<FixtureList, FixtureListGet>(key, season));
+  void add_asked_season(const League& league) {
+    for (const auto* competitions : {&league.divisions(), &league.cups()})
+      for (const auto& x : *competitions) {
+        for (const auto& key : x.former_keys())
+          add_list(read_list(key, asked_.season()));
+        add_list(read_list(x.league(), asked_.season()));
+      }
+  }
+
+  /// The league's latest season, and the competitions of the season before that are unfinished.
+  /// False if the store cannot be read.
+  bool add_current_seasons(const League& league) {
+    std::vector<std::pair<std::string, std::string>> stored;
+    // The last two seasons of each division. A league of only cups goes by those.
+    std::set<std::string> recent;
+    for (const auto* competitions : {&league.divisions(), &league.cups()})
+      for (const auto& x : *competitions) {
+        const auto seasons = seasons_of(access_.store(), x.league(), max_searched_seasons);
+        if (!seasons)
+          return false;
+        for (auto i = seasons->size() - std::min<size_t>(seasons->size(), 2); i < seasons->size();
+             ++i) {
+          stored.emplace_back(x.league(), (*seasons)[i]);
+          if (!x.cup() || league.divisions().empty())
+            recent.insert((*seasons)[i]);
+        }
+      }
+    for (const auto& [key, season] : stored) {
+      const auto is_latest = recent.empty() || season >= *recent.rbegin();
+      if (!is_latest && !recent.contains(season))
+        continue;
+      if (auto list = read_list(key, season); is_latest || !list.complete())
+        add_list(std::move(list));
+    }
+    return true;
   }
 
   bool is_wanted(const FixtureList& list, const std::string& team) const {
@@ -173,8 +181,6 @@ private:
   const Grant& who_;
   const AccountMatchesRequest& asked_;
   const publication_lookup& published_;
-  /// The seasons that the divisions are playing.
-  std::set<std::string> current_;
   AccountMatches out_;
 };
 

@@ -75,7 +75,7 @@ export class YouthLeague {
     await this.op('POST', this.path(key, 'fixtures'), { league_name: `Under ${age.slice(1)}`, teams, fixtures, rules: { meetings: 1 } });
   }
 
-  /** A cup of one match, which was yesterday. */
+  /** A cup of one match, which was two days ago. */
   async addCup(home, away) {
     const teams = [home, away].map(team => ({ team, name: nameOf(team) }));
     const format = { rounds: [{ dates: [inDays(-2)] }] };

@@ -126,6 +126,21 @@ test('an account’s matches are those of its teams and appointments, in all com
   assert.equal(await status(undefined, x.matchesPath(sam)), 401);
 });
 
+test('last season’s competitions are listed until they are finished', async () => {
+  const { x, u12, ash } = await newLeague();
+  await x.addCup('ash-u12', 'elm-u12');
+  const { teams } = await x.op('GET', x.path(u12, 'fixtures'));
+  const next = { league_name: 'Under 12', teams, start: inDays(100), end: inDays(300) };
+  await x.op('POST', `/v1/leagues/${u12}/seasons/then/fixtures`, next);
+  const seasons = async () =>
+    (await server.must(ash, 'GET', x.matchesPath(ash))).competitions.map(y => `${y.list.league_name} ${y.list.season}`);
+  await becomes(seasons, ['Under 12 now', 'Under 12 then', 'Valley Cup now']);
+  await x.op('POST', x.path(u12, 'end'), { how: 'WITHOUT_RESULT' });
+  await becomes(seasons, ['Under 12 then', 'Valley Cup now']);
+  await x.op('POST', x.path(x.cup, 'results'), { number: 1, score: { home: 1, away: 0 } });
+  await becomes(seasons, ['Under 12 then']);
+});
+
 test('a referee is told no reason for a suspension or a request, and no hidden name', async () => {
   const { x, u12, ash } = await newLeague({ referees: true, line_ups: true });
   const rita = await x.account('rita', 'VIEWER');

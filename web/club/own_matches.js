@@ -150,18 +150,17 @@ export const appointmentsIn = entries =>
     .sort(byKickOff);
 
 /**
- * The same for a page of one season. The usual answer is used if it covers that season, because it
- * is the one that is available offline.
+ * The same for a page of one season. The latest season uses the same request as the to-do list,
+ * whose answer is available offline.
  * @param {string} pyramid
  * @param {string} season
  * @returns {{source: any, entries: any[]}}
  */
 export function readSeasonMatches(pyramid, season) {
   const inSeason = source => source.data?.competitions.filter(x => x.list.season === season) ?? [];
-  const usual = readMatches(pyramid);
   const isNewest = (read('/v1/leagues').data?.leagues ?? [])
-    .filter(x => x.pyramid === pyramid && x.seasons.includes(season))
-    .every(x => x.seasons.at(-1) === season);
-  const source = isNewest ? usual : readMatches(pyramid, { season });
+    .filter(x => x.pyramid === pyramid)
+    .every(x => x.seasons.every(y => y <= season));
+  const source = readMatches(pyramid, isNewest ? {} : { season });
   return { source, entries: inSeason(source) };
 }
