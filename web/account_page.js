@@ -15,13 +15,17 @@ const runsCluster = office =>
   office.readRights().data?.has_cluster &&
   readOnce('/v1/cluster/nodes').data?.nodes.length > 1;
 
+/** The name of an account's league, if visitors may see it. */
+const leagueNameOf = account =>
+  read('/v1/leagues').data?.leagues.find(x => account.startsWith(x.pyramid + '/'))?.pyramid_name;
+
 export function AccountPage({ entered }) {
   const words = texts.account;
   const now = holder();
   if (!now)
     return el(
       SignInPage,
-      { entered, tokenHelp: words.tokenHelp },
+      { entered, tokenHelp: words.tokenHelp, groupOf: leagueNameOf },
       read('/v1/first-account').data?.mail && el(LostPassword, {})
     );
   const office = loadOffice();

@@ -1,21 +1,12 @@
-// For whoever lost his password, where the league sends mail.
-import {
-  button,
-  Component,
-  details,
-  form,
-  input,
-  label,
-  p,
-  span,
-  summary
-} from './components/elements.js';
+// The form that asks for a password reset email, on servers that send email.
+import { button, Component, details, form, p, summary } from './components/elements.js';
 import { postSecret } from './components/account.js';
 import { texts } from './components/language.js';
+import { userField } from './components/sign_in.js';
 
-/** What the league answers, which is the same for every name; or why it does not. */
-const askForLetter = account =>
-  postSecret(`/v1/accounts/${encodeURIComponent(account)}/lost-password`).then(
+/** The server's answer is the same whether or not there is such an account. */
+const requestReset = user =>
+  postSecret('/v1/lost-password', { user }).then(
     () => texts.account.resetSent,
     error => (error instanceof TypeError ? texts.notReached : error.message)
   );
@@ -23,39 +14,26 @@ const askForLetter = account =>
 export class LostPassword extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { busy: false, said: '' };
+    this.state = { busy: false, outcome: '' };
   }
 
   async submit(event) {
     event.preventDefault();
-    const account = event.currentTarget.elements.account.value.trim().toLowerCase();
-    this.setState({ busy: true, said: '' });
-    this.setState({ busy: false, said: await askForLetter(account) });
+    const user = event.currentTarget.elements.account.value;
+    this.setState({ busy: true, outcome: '' });
+    this.setState({ busy: false, outcome: await requestReset(user) });
   }
 
-  render(_, { busy, said }) {
+  render(_, { busy, outcome }) {
+    const words = texts.account;
     return details(
       {},
-      summary({}, texts.account.lostPassword),
+      summary({}, words.lostPassword),
       form(
         { class: 'stack', onSubmit: event => this.submit(event) },
-        label(
-          { class: 'field' },
-          span({}, texts.account.account),
-          input({
-            name: 'account',
-            required: true,
-            maxlength: 200,
-            autocomplete: 'username',
-            autocapitalize: 'none',
-            spellcheck: false
-          })
-        ),
-        said && p({ role: 'status' }, said),
-        button(
-          { class: 'button', type: 'submit', disabled: busy },
-          busy ? texts.account.sendingReset : texts.account.sendReset
-        )
+        userField(),
+        outcome && p({ role: 'status' }, outcome),
+        button({ class: 'button', type: 'submit', disabled: busy }, busy ? words.sendingReset : words.sendReset)
       )
     );
   }

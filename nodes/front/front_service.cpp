@@ -30,6 +30,7 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
   add_cluster_routes(routes_, services_);
   add_flow_routes(routes_, services_, *hooks_);
   add_account_routes(routes_, services_, first_);
+  add_sign_in_routes(routes_, services_);
   add_event_routes(routes_, services_, *hooks_, *events_);
   add_page_routes(routes_);
   auto serve_document = [this](const shared_exchange& x) {

@@ -3,6 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/identity/email_index.hpp"
 #include "actors/league_accounts/account_mail.hpp"
 #include "actors/league_accounts/league_accounts.hpp"
 #include "messages/league_policy.hpp"
@@ -59,6 +60,8 @@ public:
   int64_t now_ms = noon;
   /// Whence messages come.
   std::string from = "http 192.0.2.1";
+  /// The revision that the cluster uses.
+  uint32_t revision = UINT32_MAX;
 
   /// Decides and applies; "ok", or code and sentence of the refusal.
   template <class Message>
@@ -66,6 +69,7 @@ public:
     header head;
     head.time_ms = now_ms;
     head.by.from = from;
+    head.revision = revision;
     auto decided = identity::decide(state_, message, head);
     if (!decided)
       return said(decided.error());
@@ -371,6 +375,44 @@ BOOST_AUTO_TEST_CASE(an_account_with_an_address_gets_its_invitation_by_mail) {
   account.send(suspend(true));
   BOOST_TEST(account.told == std::vector<std::string>{"mail.subscribe"},
              boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(the_email_index_hears_of_a_new_address_but_not_during_an_upgrade) {
+  account_context account;
+  make_active(account, TEAM_OWNER);
+  const auto links_after = [&account](const std::string& address) {
+    auto update = about<AccountUpdate>(arsenal);
+    update.set_mail(address);
+    BOOST_TEST(account.send(update) == "ok");
+    return std::ranges::count(account.told, "emailindex.link");
+  };
+  BOOST_TEST(links_after("jane@example.org") == 1);
+  BOOST_TEST(links_after("JANE@example.org") == 0);
+  BOOST_TEST(links_after("joe@example.org") == 2);
+  BOOST_TEST(links_after("") == 1);
+  account.revision = 2;
+  BOOST_TEST(links_after("jane@example.org") == 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_full_entry_of_the_email_index_keeps_its_oldest_accounts) {
+  actors::EmailIndexState entry;
+  const auto link = [&entry](int number, bool is_removed) {
+    auto message = about<EmailIndexLink>("en/user" + std::to_string(number));
+    message.set_removed(is_removed);
+    const auto decided = actors::email_index::decide(entry, message, {});
+    BOOST_TEST_REQUIRE(decided.has_value());
+    for (const auto& change : decided->events)
+      actors::email_index::apply(entry, change);
+  };
+  link(0, false);
+  for (int i = 0; i <= actors::max_accounts_per_email; ++i)
+    link(i, false);
+  BOOST_TEST(entry.accounts_size() == actors::max_accounts_per_email);
+  BOOST_TEST(entry.accounts(1) == "en/user1");
+  link(0, true);
+  link(99, false);
+  BOOST_TEST(entry.accounts(0) == "en/user1");
+  BOOST_TEST(*entry.accounts().rbegin() == "en/user99");
 }
 
 BOOST_AUTO_TEST_CASE(a_stored_unsubscription_does_not_stop_invitations_and_password_resets) {

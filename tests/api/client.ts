@@ -90,7 +90,9 @@ async function haveAccount(client: League, viewer: League, show: (token: string)
   show((await logIn(viewer, account, 'battery staple')).token);
   const change = { password: 'battery staple', new_password: 'correct horse' };
   await done(viewer.PUT('/v1/accounts/{account}/password', { params, body: change }));
-  const granted = await logIn(viewer, account, 'correct horse');
+  const signIn = { user: account.toUpperCase(), password: 'correct horse' };
+  const granted = await done(viewer.POST('/v1/tokens', { body: signIn }));
+  if (!('token' in granted)) throw new Error('a user name needs no choice');
   show(granted.token);
   const forbidden = await refused(
     viewer.POST('/v1/leagues/{league}/teams', { params: { path: cup }, body: { name: 'Mine' } })

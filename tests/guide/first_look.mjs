@@ -63,7 +63,7 @@ test('a club official signs in with the printed password, and has a result to re
   assert.ok(Object.values(accounts).every(x => demo.run.output.includes(x)));
   const page = await visitor();
   await tap(page, 'Sign in', page.locator('header'));
-  await fill(page, { 'User name': accounts.club, Password: demo.password });
+  await fill(page, { 'Email address or user name': accounts.club, Password: demo.password });
   await press(page, 'Sign in');
   await open(page, 'My club');
   await read(page, 'Results to report');

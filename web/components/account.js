@@ -69,14 +69,28 @@ export async function postSecret(path, body, method = 'POST') {
   return answer;
 }
 
-/** Gets a token for a password. Throws an Error with a sentence. */
-export async function signIn(account, password, stays = now?.account === account && now.stays) {
-  const path = `/v1/accounts/${encodeURIComponent(account)}/tokens`;
-  const forHours = hours => postSecret(path, { password, lifetime_ms: hours * hour });
-  const body = await forHours(stays ? 30 * 24 : 12).catch(why => {
-    // During an upgrade a node of the last release may answer, which grants no more.
+/**
+ * Gets a token for a password. Throws an Error with a sentence.
+ * @param {string} user An email address or a user name.
+ * @returns {Promise<{account: string, name: string}[]>} Empty once signed in. Otherwise the password
+ *   fits these accounts, and the person must choose one.
+ */
+export async function signIn(user, password, stays = now?.account === user && now.stays) {
+  const forHours = async hours => {
+    const body = { password, lifetime_ms: hours * hour };
+    try {
+      return await postSecret('/v1/tokens', { user, ...body });
+    } catch (/** @type {any} */ why) {
+      // During an upgrade a node of the last release may answer, which takes only user names.
+      if (why.cause !== 404 || user.includes('@')) throw why;
+      return postSecret(`/v1/accounts/${encodeURIComponent(user.trim().toLowerCase())}/tokens`, body);
+    }
+  };
+  const answer = await forHours(stays ? 30 * 24 : 12).catch(why => {
+    // Such a node may also grant no more than an hour.
     if (why.cause === 422) return forHours(1);
     throw why;
   });
-  keep(body.account, body.token, body.id, stays);
+  if (answer.token) keep(answer.account, answer.token, answer.id, stays);
+  return answer.choices ?? [];
 }

@@ -1,123 +1,109 @@
-// The sign-in page: with a password, or with a token.
-import {
-  button,
-  Component,
-  details,
-  div,
-  form,
-  input,
-  label,
-  p,
-  span,
-  summary
-} from './elements.js';
+// The sign-in page: with an email address or user name and a password, or with a token.
+import { button, Component, details, div, form, h2, input, label, p, summary } from './elements.js';
 import { keep, signIn } from './account.js';
+import { action, problem, row, rowList } from './controls.js';
 import { clear } from './data.js';
 import { texts } from './language.js';
 import { heading } from './pieces.js';
+import { field } from './secret_form.js';
+
+/** The field `account`, for an email address or a user name. */
+export const userField = () =>
+  field('account', texts.account.user, {
+    maxlength: 320,
+    autocomplete: 'username',
+    autocapitalize: 'none',
+    inputmode: 'email',
+    spellcheck: false
+  });
+
+function tokenForm(help, done) {
+  const words = texts.account;
+  const onSubmit = event => {
+    event.preventDefault();
+    const token = event.currentTarget.elements.token.value.trim();
+    if (!token) return;
+    keep(words.ofToken, token);
+    done();
+  };
+  return details(
+    {},
+    summary({}, words.withToken),
+    form(
+      { class: 'stack', onSubmit },
+      field('token', words.aToken, { type: 'password', maxlength: 600, autocomplete: 'off' }),
+      p({ class: 'quiet' }, help),
+      button({ class: 'button', type: 'submit' }, words.use)
+    )
+  );
+}
 
 /**
  * Calls `entered` after signing in. `tokenHelp` says where to get a token; children are shown below
- * the form.
+ * the form. `groupOf` may name what an account belongs to, for people who have several.
  */
 export class SignInPage extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { busy: false, wrong: '' };
+    this.state = { busy: false, wrong: '', choices: [] };
   }
 
-  async enter(event) {
-    event.preventDefault();
-    const { account, password, stays } = event.currentTarget.elements;
+  /** @param {any} fields Of the form. @param {string} user */
+  async enter(fields, user) {
     this.setState({ busy: true, wrong: '' });
     try {
-      await signIn(account.value.trim(), password.value, stays.checked);
-      this.done();
+      const choices = await signIn(user, fields.password.value, fields.stays.checked);
+      this.setState({ busy: false, choices });
+      if (!choices.length) this.done();
     } catch (/** @type {any} */ why) {
-      this.setState({
-        busy: false,
-        wrong: why instanceof TypeError ? texts.notReached : why.message
-      });
+      this.setState({ busy: false, wrong: why instanceof TypeError ? texts.notReached : why.message });
     }
   }
 
   done() {
-    this.setState({ busy: false, wrong: '' });
     clear();
     this.props.entered();
   }
 
-  render({ children, tokenHelp }, { busy, wrong }) {
+  choiceList() {
     const words = texts.account;
+    const choice = ({ account, name }) =>
+      row(
+        { title: name, detail: [this.props.groupOf?.(account), account].filter(Boolean).join(' · ') },
+        action(words.signIn, event => this.enter(event.currentTarget.form.elements, account), 'main', {
+          disabled: this.state.busy,
+          'aria-label': words.signInAs(`${name} (${account})`)
+        })
+      );
+    return div({ role: 'status' }, h2({}, words.choose), rowList(this.state.choices, choice));
+  }
+
+  render({ children, tokenHelp }, { busy, wrong, choices }) {
+    const words = texts.account;
+    const onSubmit = event => {
+      event.preventDefault();
+      const fields = event.currentTarget.elements;
+      this.enter(fields, fields.account.value);
+    };
+    const onInput = event => event.target.name !== 'stays' && this.setState({ choices: [] });
+    const password = { type: 'password', maxlength: 1024, autocomplete: 'current-password' };
     return div(
       { class: 'narrow' },
       heading(words.signIn),
       div(
         { class: 'card' },
         form(
-          { class: 'stack', onSubmit: event => this.enter(event) },
-          label(
-            { class: 'field' },
-            span({}, words.account),
-            input({
-              name: 'account',
-              required: true,
-              maxlength: 200,
-              autocomplete: 'username',
-              autocapitalize: 'none',
-              spellcheck: false
-            })
-          ),
-          label(
-            { class: 'field' },
-            span({}, words.password),
-            input({
-              name: 'password',
-              type: 'password',
-              required: true,
-              maxlength: 1024,
-              autocomplete: 'current-password'
-            })
-          ),
+          { class: 'stack', onSubmit, onInput },
+          userField(),
+          field('password', words.password, password),
           label({ class: 'check' }, input({ name: 'stays', type: 'checkbox' }), words.stay),
-          p({ class: 'bad-words', role: 'alert' }, wrong),
-          button(
-            { class: 'button main', type: 'submit', disabled: busy },
-            busy ? words.busy : words.signIn
-          )
+          problem(wrong),
+          choices.length > 0
+            ? this.choiceList()
+            : button({ class: 'button main', type: 'submit', disabled: busy }, busy ? words.busy : words.signIn)
         ),
         children,
-        details(
-          {},
-          summary({}, words.withToken),
-          form(
-            {
-              class: 'stack',
-              onSubmit: event => {
-                event.preventDefault();
-                const text = event.currentTarget.elements.token.value.trim();
-                if (text) {
-                  keep(words.ofToken, text);
-                  this.done();
-                }
-              }
-            },
-            label(
-              { class: 'field' },
-              span({}, words.aToken),
-              input({
-                name: 'token',
-                type: 'password',
-                required: true,
-                maxlength: 600,
-                autocomplete: 'off',
-                spellcheck: false
-              })
-            ),
-            p({ class: 'quiet' }, tokenHelp),
-            button({ class: 'button', type: 'submit' }, words.use)
-          )
-        )
+        tokenForm(tokenHelp, () => this.done())
       )
     );
   }

@@ -21,6 +21,9 @@ void add_flow_routes(route_list& routes, gateway& services, gateway_hooks& hooks
 /// The list of accounts, and the first account.
 void add_account_routes(route_list& routes, gateway& services, first_account& first);
 
+/// POST /v1/tokens.
+void add_sign_in_routes(route_list& routes, gateway& services);
+
 /// /v1/events.
 void add_event_routes(route_list& routes, gateway& services, gateway_hooks& hooks,
                       event_hub& events);
