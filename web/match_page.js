@@ -1,18 +1,19 @@
 // One match: when and where, who scored, and how both teams stand.
-import { a, div, el, h2, li, p, section, span, strong, ul } from './components/elements.js';
+import { a, div, el, li, p, section, span, strong, ul } from './components/elements.js';
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { placeInCup, roundOfMatch, teamName, verdictText } from './cup/cup_words.js';
-import { readGrounds, venueText } from './grounds.js';
 import { adminPart, loadedOffice } from './lazy.js';
 import { readCup } from './league_data.js';
 import { byDay, matchLine, stateOf } from './match_list.js';
 import { crest, formMarks } from './league_pieces.js';
-import { empty, heading, instead } from './components/pieces.js';
+import { card, empty, heading, instead, linkButton } from './components/pieces.js';
 import { reasonOf } from './match_reason.js';
 import { isSuperseded, isUnarranged } from './match_rules.js';
 import { PageTools } from './page_tools.js';
 import { leaguePath, toLeague } from './route.js';
+import { texts as teamTexts } from './site/texts/team.js';
+import { readVenue, venueLines } from './site/venue.js';
 import { positionOf, tiedWith } from './table_positions.js';
 import { day, versus } from './words.js';
 
@@ -52,8 +53,8 @@ function Side({ where, team, names, table, forms }) {
   const row = table?.rows.find(x => x.team === team);
   return a(
     { href: toLeague(where, 'team', team) },
-    crest(team, names.get(team) ?? team, 56),
-    span({}, names.get(team) ?? team),
+    crest(team, names.get(team) ?? '', 56),
+    span({}, names.get(team) ?? ''),
     row && span({ class: 'quiet' }, texts.match.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
     forms.has(team) && formMarks(forms.get(team))
   );
@@ -76,98 +77,95 @@ const cupNotes = (cup, match) => [
   )
 ];
 
+const roundOf = (cup, match) =>
+  match.stage > 0 ? cup && roundOfMatch(cup, match) : match.round && texts.round(match.round);
+
+/** The date, the teams and the score. */
+function Summary({ where, match, list, cup, names }) {
+  const words = texts.match;
+  const table = match.tie > 0 ? undefined : read(leaguePath(where) + 'table').data;
+  const stats = read(leaguePath(where) + 'stats').data;
+  const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
+  const side = team => el(Side, { where, team, names, table, forms });
+  const facts = [
+    match.date ? day(match.date) : !isUnarranged(match) && texts.fixtures.noDay,
+    match.time,
+    cup && cup.league_name,
+    roundOf(cup, match),
+    match.decider && words.decider
+  ];
+  const state = stateOf(where, match);
+  return section(
+    { class: 'card', 'aria-label': words.title },
+    p({ class: 'match-note' }, facts.filter(Boolean).join(' · ')),
+    div(
+      { class: 'face-off' },
+      side(match.home),
+      match.score
+        ? strong({ class: 'big-score' }, `${match.score.home}${texts.dash}${match.score.away}`)
+        : span({ class: 'big-score open' }, match.time || words.versus),
+      side(match.away)
+    ),
+    (state || match.reason) &&
+      p(
+        { class: 'match-note' },
+        strong({}, state),
+        (match.reason || isSuperseded(match)) && span({ class: 'quiet' }, ` ${reasonOf(match, list)}`)
+      ),
+    cup && cupNotes(cup, match)
+  );
+}
+
+function Ground({ where, match, list }) {
+  const venue = readVenue(where, match, list);
+  return venue?.name ? div({ class: 'card' }, venueLines(venue)) : null;
+}
+
+/** The goals and line-ups of a match that has a result. */
+function Report({ where, match }) {
+  const words = texts.match;
+  const readPart = name => read(`${leaguePath(where)}${name}?number=${match.number}`).data;
+  const goals = readPart('goals')?.matches[0]?.goals ?? [];
+  const lineUps = readPart('line-ups')?.line_ups ?? [];
+  const bothSides = (title, listOf, items) =>
+    card(title, div({ class: 'goals' }, listOf(where, match.home, items), listOf(where, match.away, items)));
+  return [
+    goals.length > 0 && bothSides(words.goals, goalsOf, goals),
+    lineUps.some(x => x.players.some(y => y.name)) && bothSides(words.lineUps, playersOf, lineUps)
+  ];
+}
+
+function OtherMeetings({ where, match, list, cup, names }) {
+  const pairOf = x => [x.home, x.away].sort().join();
+  const others = list.fixtures
+    .filter(x => x !== match && pairOf(x) === pairOf(match) && !isSuperseded(x))
+    .sort(byDay);
+  const noteOf = x => [x.stage > 0 && roundOf(cup, x), x.date && day(x.date)].filter(Boolean).join(' · ');
+  const lines = others.map(x => matchLine(where, names, x, noteOf(x)));
+  return others.length > 0 && card(texts.match.others, ul({ class: 'matches' }, ...lines));
+}
+
 export function MatchPage({ where }) {
   const words = texts.match;
   const source = read(leaguePath(where) + 'fixtures');
   const missing = instead(source, words.theMatch, 6);
   if (missing) return div({}, heading(words.title), missing);
-  const { fixtures, teams } = source.data;
-  const match = fixtures.find(x => String(x.number) === where.rest[0]);
-  if (!match) return div({}, heading(words.title), empty(words.none, words.noneHelp));
-  const cup = match.stage > 0 && readCup(where).data;
-  const roundOf = x => (x.stage > 0 ? cup && roundOfMatch(cup, x) : x.round && texts.round(x.round));
-  const table = match.tie > 0 ? undefined : read(leaguePath(where) + 'table').data;
-  const stats = read(leaguePath(where) + 'stats').data;
-  const known = match.score && read(`${leaguePath(where)}goals?number=${match.number}`).data;
-  const goals = known?.matches[0]?.goals ?? [];
-  const played = match.score && read(`${leaguePath(where)}line-ups?number=${match.number}`).data;
-  const lineUps = played?.line_ups ?? [];
-  const names = new Map(teams.map(x => [x.team, x.name]));
-  const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
-  const name = team => names.get(team) ?? team;
-  const others = fixtures
-    .filter(
-      x => x !== match && [x.home, x.away].sort().join() === [match.home, match.away].sort().join()
-    )
-    .filter(x => !isSuperseded(x))
-    .sort(byDay);
-  const otherNote = x => [x.stage > 0 && roundOf(x), x.date && day(x.date)].filter(Boolean).join(' · ');
-  const side = team => el(Side, { where, team, names, table, forms });
-  const { home, away } = match.score ?? {};
-  const ground = readGrounds(where)(match);
-  const venue = [venueText(match, ground), ground?.address].filter(Boolean).join(', ');
+  const list = source.data;
+  const match = list.fixtures.find(x => String(x.number) === where.rest[0]);
+  if (!match) {
+    const next = linkButton(teamTexts.seeFixtures, toLeague(where, 'fixtures'));
+    return div({}, heading(words.title), empty(words.none, words.noneHelp, next));
+  }
+  const names = new Map(list.teams.map(x => [x.team, x.name]));
+  const shown = { where, match, list, names, cup: match.stage > 0 && readCup(where).data };
   const office = loadedOffice();
   return div(
     { class: 'match-page' },
-    heading(versus(name(match.home), name(match.away)), el(PageTools, {})),
-    section(
-      { class: 'card', 'aria-label': words.title },
-      p(
-        { class: 'match-note' },
-        [
-          match.date ? day(match.date) : !isUnarranged(match) && texts.fixtures.noDay,
-          match.time,
-          cup && cup.league_name,
-          roundOf(match),
-          match.decider && words.decider
-        ]
-          .filter(Boolean)
-          .join(' · ')
-      ),
-      venue && p({ class: 'match-note quiet' }, venue),
-      div(
-        { class: 'face-off' },
-        side(match.home),
-        match.score
-          ? strong({ class: 'big-score' }, `${home}${texts.dash}${away}`)
-          : span({ class: 'big-score open' }, match.time || words.versus),
-        side(match.away)
-      ),
-      (stateOf(where, match) || match.reason) &&
-        p(
-          { class: 'match-note' },
-          strong({}, stateOf(where, match)),
-          (match.reason || isSuperseded(match)) &&
-            span({ class: 'quiet' }, ` ${reasonOf(match, source.data)}`)
-        ),
-      cup && cupNotes(cup, match)
-    ),
+    heading(versus(names.get(match.home) ?? '', names.get(match.away) ?? ''), el(PageTools, {})),
+    el(Summary, shown),
+    el(Ground, shown),
     office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),
-    goals.length > 0 &&
-      section(
-        { class: 'card', 'aria-label': words.goals },
-        h2({}, words.goals),
-        div(
-          { class: 'goals' },
-          goalsOf(where, match.home, goals),
-          goalsOf(where, match.away, goals)
-        )
-      ),
-    lineUps.some(x => x.players.some(y => y.name)) &&
-      section(
-        { class: 'card', 'aria-label': words.lineUps },
-        h2({}, words.lineUps),
-        div(
-          { class: 'goals' },
-          playersOf(where, match.home, lineUps),
-          playersOf(where, match.away, lineUps)
-        )
-      ),
-    others.length > 0 &&
-      section(
-        { class: 'card', 'aria-label': words.others },
-        h2({}, words.others),
-        ul({ class: 'matches' }, ...others.map(x => matchLine(where, names, x, otherNote(x))))
-      )
+    match.score && el(Report, shown),
+    el(OtherMeetings, shown)
   );
 }

@@ -4,8 +4,9 @@ import { texts } from './components/language.js';
 import { icon } from './components/pieces.js';
 
 /** Addresses are shared, not what somebody typed into them. */
-const address = () => location.origin + location.pathname + location.search;
+const address = path => location.origin + (path ?? location.pathname + location.search);
 
+/** `path` is shared in place of the page's own address, if it is given. */
 export class PageTools extends Component {
   constructor(properties) {
     super(properties);
@@ -14,7 +15,7 @@ export class PageTools extends Component {
 
   /** The telephone's own way; elsewhere the address is copied. */
   async share() {
-    const what = { title: document.title, url: address() };
+    const what = { title: document.title, url: address(this.props.path) };
     try {
       if (navigator.share) return await navigator.share(what);
       await navigator.clipboard.writeText(what.url);

@@ -20,6 +20,7 @@ export const areaPages = {
   notices: later(() => import('./site/notices_page.js').then(x => x.NoticesPage)),
   privacy: LegalPage,
   legal: LegalPage,
+  team: later(() => import('./site/team/address.js').then(x => x.TeamAddressPage)),
   cluster: later(async () => {
     const style = loadStyle('/page/operator/cluster.css');
     const [pages] = await Promise.all([import('./operator/cluster_pages.js'), style]);
@@ -35,7 +36,7 @@ export const competitionPages = {
   positions: later(() => import('./positions_page.js').then(x => x.PositionsPage)),
   forecast: later(() => import('./forecast_page.js').then(x => x.ForecastPage)),
   scorers: later(() => import('./scorers_page.js').then(x => x.ScorersPage)),
-  team: later(() => import('./team_page.js').then(x => x.TeamPage)),
+  team: later(() => import('./site/team/page.js').then(x => x.TeamPage)),
   player: later(() => import('./player_page.js').then(x => x.PlayerPage)),
   seasons: later(() => import('./seasons_page.js').then(x => x.SeasonsPage))
 };

@@ -7,6 +7,7 @@ import { byDay } from './match_list.js';
 import { crest } from './league_pieces.js';
 import { card, empty, heading, instead, linkButton, tile } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
+import { texts as teamTexts } from './site/texts/team.js';
 import { birthday, dayOfSeason } from './words.js';
 import { number } from './components/formats.js';
 
@@ -14,9 +15,9 @@ import { number } from './components/formats.js';
 function scoringMatch(where, names, team, { match, goals }) {
   const isHome = match.home === team;
   const other = isHome ? match.away : match.home;
-  const name = names.get(other) ?? other;
+  const name = names.get(other) ?? '';
   const minutes = goals.filter(x => x.minute).map(x => `${x.minute}′`);
-  const venue = (isHome ? texts.team.home : texts.team.guest)[1];
+  const venue = (isHome ? teamTexts.home : teamTexts.guest)[1];
   return linkRow({
     href: toLeague(where, 'match', String(match.number)),
     before: crest(other, name),
@@ -60,8 +61,8 @@ export function PlayerPage({ where }) {
     heading(name),
     p(
       { class: 'who' },
-      crest(team, names.get(team) ?? team),
-      a({ href: toLeague(where, 'team', team) }, names.get(team) ?? team),
+      crest(team, names.get(team) ?? ''),
+      a({ href: toLeague(where, 'team', team) }, names.get(team) ?? ''),
       player && words.positions[player.position] && span({}, words.positions[player.position])
     ),
     div(

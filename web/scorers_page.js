@@ -64,7 +64,7 @@ export function ScorersPage({ where }) {
                 { scope: 'row', class: 'team' },
                 div(
                   { class: 'who' },
-                  crest(x.team, names.get(x.team) ?? x.team),
+                  crest(x.team, names.get(x.team) ?? ''),
                   span(
                     {},
                     a(
@@ -73,7 +73,7 @@ export function ScorersPage({ where }) {
                     ),
                     a(
                       { class: 'quiet-link', href: toLeague(where, 'team', x.team) },
-                      names.get(x.team) ?? x.team
+                      names.get(x.team) ?? ''
                     )
                   )
                 )

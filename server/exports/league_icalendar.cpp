@@ -65,10 +65,17 @@ std::string begin_of(const Fixture& x, const FixtureList& list) {
   return calendar_line("DTSTART:" + date + 'T' + time + "00") + duration;
 }
 
-/// Where a match is: at the ground that it was given, or at that of its hosts.
-std::string place_of(const Fixture& x, const std::map<std::string, std::string>& grounds) {
-  auto own = grounds.find(x.home());
-  return venue_text(x, own == grounds.end() ? std::string_view{} : own->second);
+/// Where a match is: at the ground that it was given, or at that of its home team.
+std::string place_of(const Fixture& x, const calendar_part& part) {
+  const auto home = part.grounds.find(x.home());
+  // A tournament is not played at its teams' grounds.
+  const bool has_home = home != part.grounds.end() && !part.list.cup().format().has_tournament();
+  const auto home_ground = has_home ? home->second : std::string{};
+  auto place = venue_text(x, home_ground);
+  const auto address = part.addresses.find(x.ground().empty() ? home_ground : x.ground());
+  if (address != part.addresses.end())
+    place.append(", ").append(address->second);
+  return place;
 }
 
 std::string event_of(const calendar_part& part, const Fixture& x,
@@ -91,9 +98,7 @@ std::string event_of(const calendar_part& part, const Fixture& x,
     about.append(", ").append(x.round());
   if (is_for_team && list.rules().cup())
     summary.append(" (").append(about).append(")");
-  // A tournament is not played at its teams' grounds.
-  const auto place
-    = list.cup().format().has_tournament() ? venue_text(x) : place_of(x, part.grounds);
+  const auto place = place_of(x, part);
   // A match without a time takes up nobody's whole day, and one that is off no time at all.
   const auto is_free = is_off || x.time().empty();
   return calendar_line("BEGIN:VEVENT")

@@ -25,6 +25,9 @@ struct calendar_part {
   FixtureList list;
   int64_t stamp_ms = 0;
   std::map<std::string, std::string> grounds = {};
+  /// Postal addresses by the ground's name. They are added to the location, so that it can be found
+  /// on a map.
+  std::map<std::string, std::string> addresses = {};
 };
 
 /// The same for several competitions of a season. The first gives the calendar its name and time

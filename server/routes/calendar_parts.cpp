@@ -18,31 +18,40 @@ namespace touchline::front {
 
 namespace {
 
-/// Replaces the stadiums of teams by their home grounds, where the league has stored them.
-void add_home_grounds(actors::client& client, const std::string& division,
-                      std::map<std::string, std::string>& by_team) {
+/// The league that a competition was created in. Empty if it cannot be read.
+League described_league(actors::client& client, const std::string& competition) {
   PyramidDescribe describe;
-  describe.set_pyramid(std::string{pyramid_of(division)});
-  const auto described = client.ask("ground/league", describe);
+  describe.set_pyramid(std::string{pyramid_of(competition)});
+  const auto described = client.ask("calendar/league", describe);
   League league;
-  const auto is_joined
-    = described.ok() && league.ParseFromString(described.body) && !league.joined_to().empty();
+  return described.ok() && league.ParseFromString(described.body) ? league : League{};
+}
+
+/// Replaces the stadiums of teams by their home grounds, where the league has stored them, and adds
+/// the grounds' addresses.
+void add_stored_grounds(actors::client& client, const League& league, calendar_part& part) {
+  const auto& division = part.list.league();
   GroundList list;
-  list.set_pyramid(is_joined ? league.joined_to() : describe.pyramid());
+  list.set_pyramid(league.joined_to().empty() ? std::string{pyramid_of(division)}
+                                              : league.joined_to());
   const auto listed = client.ask("ground/list", list);
   Grounds grounds;
   if (!listed.ok() || !grounds.ParseFromString(listed.body))
     return;
-  for (auto& [team, name] : by_team)
+  for (const auto& ground : grounds.grounds())
+    if (!ground.address().empty())
+      part.addresses[ground.name()] = ground.address();
+  for (auto& [team, name] : part.grounds)
     for (const auto& ground : grounds.grounds())
       if (std::ranges::count(ground.teams(), team_id(list.pyramid(), division, team)) > 0)
         name = ground.name();
 }
 
 /// Waits for the teams. One that does not answer has no ground for now.
-std::map<std::string, std::string> grounds_of(league_services& services, const FixtureList& list,
-                                              const std::string& team) {
-  std::map<std::string, std::string> out;
+void add_calendar_grounds(league_services& services, const League& league, calendar_part& part,
+                          const std::string& team) {
+  const auto& list = part.list;
+  auto& out = part.grounds;
   for (auto& x : list.fixtures())
     if (x.ground().empty() && (team.empty() || x.home() == team || x.away() == team))
       out[x.home()];
@@ -57,11 +66,15 @@ std::map<std::string, std::string> grounds_of(league_services& services, const F
     });
   }
   client->finish();
-  add_home_grounds(*client, list.league(), out);
+  add_stored_grounds(*client, league, part);
+  // A whole competition's calendar can be imported again, and its locations become grounds' names.
+  if (team.empty())
+    part.addresses.clear();
   const auto rules = services.shown.known(std::string{pyramid_of(list.league())});
-  for (auto& [host, ground] : out)
-    ground = rules.knows_struck ? without_struck(ground, rules.people) : std::string{};
-  return out;
+  for (auto* texts : {&out, &part.addresses})
+    for (auto& [key, text] : *texts)
+      text = rules.knows_struck ? without_struck(text, rules.people) : std::string{};
+  std::erase_if(part.addresses, [](const auto& x) { return x.second.empty(); });
 }
 
 /// When the latest record of an entity was made.
@@ -134,8 +147,15 @@ tl::expected<std::vector<calendar_part>, problem> read_calendar_parts(league_ser
       out.push_back(std::move(x));
     }
   }
-  for (auto& x : out)
-    x.grounds = grounds_of(services, x.list, team);
+  const auto league = described_league(*services.base.client_for({}), list.league());
+  const auto& own_zone = list.rules().time_zone();
+  for (auto& x : out) {
+    add_calendar_grounds(services, league, x, team);
+    // A cup does not follow its league's settings, and may have been created without a time zone.
+    if (x.list.rules().time_zone().empty())
+      x.list.mutable_rules()->set_time_zone(own_zone.empty() ? league.settings().time_zone()
+                                                             : own_zone);
+  }
   return out;
 }
 

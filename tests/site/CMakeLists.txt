@@ -23,3 +23,12 @@ touchline_node_test(age_limits_test site/age_limits_test.mjs LABELS api)
 touchline_node_test(officials_page_test site/officials_page_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
+touchline_node_test(site_sign_in_test site/sign_in_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)
+touchline_node_test(site_team_test site/team_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)
+touchline_node_test(site_keys_test site/keys_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)

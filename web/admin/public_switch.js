@@ -6,6 +6,7 @@ import { leagueOf, pyramidOf, readRights } from '../office/catalogue.js';
 import { copy } from '../office/invitation.js';
 import { send } from '../office/outbox.js';
 import { toLeague } from '../route.js';
+import { isPublic } from '../site/visibility.js';
 import { action, checkField, problem, textField } from './forms.js';
 import { tenantsOf } from './invitations.js';
 import { readLeagueSeason } from './league_season.js';
@@ -15,14 +16,6 @@ import { texts } from './texts/joining.js';
 const words = texts.visibility;
 
 const rulesPath = tenant => leagueOf({ league: tenant }) + 'rules';
-
-/** A league that has not chosen follows the server's start-up flag. */
-function isPublic(tenant) {
-  const audience = read(rulesPath(tenant)).data?.disclosure?.audience;
-  return (
-    audience === 'EVERYBODY' || (audience !== 'OWN_ACCOUNTS' && readRights().data?.public_reads)
-  );
-}
 
 /** Properties: `where`. */
 export class PublicSwitch extends Component {

@@ -12,7 +12,7 @@ export const sideName = side =>
   side.vacant ? texts.cup.vacant : phraseText(side.phrase, side.name);
 
 /** The name of a team that has entered. */
-export const teamName = (cup, team) => cup.teams.find(x => x.team === team)?.name ?? team;
+export const teamName = (cup, team) => cup.teams.find(x => x.team === team)?.name ?? '';
 
 /** A replay is listed only after a result, and two legs have an aggregate from their first result. */
 const hasLegs = tie => tie.matches.length > 1 && Boolean(tie.aggregate || !tie.matches[0].score);

@@ -1,53 +1,41 @@
-// A calendar to subscribe to: an address with a key of its own, made when somebody wants it.
-import { button, Component, input, label, p, span } from '../components/elements.js';
-import { postSecret } from '../components/account.js';
+// A calendar to subscribe to, on the pages of clubs and administrators.
+import { button, Component, div, el, p } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
-import { leaguePath } from '../route.js';
-import { copy } from './invitation.js';
+import { calendarAddress, privateCalendarAddress, subscriptionLinks } from '../site/calendar/address.js';
+import { CalendarOptions, TimeZoneWarning } from '../site/calendar/subscribe.js';
+import { isPublic } from '../site/visibility.js';
 import { texts } from './texts.js';
 import { failureText } from './failure.js';
 
+/** Properties: `where`, and `team` for a team's calendar. */
 export class CalendarLink extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { address: '', copied: false, failed: '' };
+    this.state = { address: '', failed: '' };
   }
 
-  async make() {
+  /** A public league's address needs no key, so it still works when the account is handed on. */
+  async make(isOpen) {
     const { where, team } = this.props;
     try {
-      const name = texts.calendarLink.name;
-      const { key } = await postSecret('/v1/links', { name, league: where.league });
-      // That of a club goes on with its next season.
-      const path = team
-        ? `/v1/leagues/${encodeURIComponent(where.league)}/teams/${encodeURIComponent(team)}/`
-        : leaguePath(where);
-      const address = `${location.origin}${path}fixtures.ics?key=${key}`;
+      const address = isOpen ? calendarAddress(where, team) : await privateCalendarAddress(where, team);
       this.setState({ address, failed: '' });
     } catch (wrong) {
       this.setState({ failed: failureText(wrong) });
     }
   }
 
-  render(_, { address, copied, failed }) {
-    if (!address)
-      return p(
-        {},
-        button({ type: 'button', class: 'link', onClick: () => this.make() }, texts.calendarLink.make),
-        failed && notice('bad', texts.calendarLink.failed, failed)
-      );
-    return label(
-      { class: 'field' },
-      span({}, texts.calendarLink.help),
-      input({ readOnly: true, value: address, name: 'calendar', onFocus: x => x.target.select() }),
-      button(
-        {
-          type: 'button',
-          class: 'button small',
-          onClick: () => copy(address).then(() => this.setState({ copied: true }))
-        },
-        copied ? texts.invitation.copied : texts.invitation.copy
-      )
+  render({ where }, { address, failed }) {
+    const words = texts.calendarLink;
+    const isOpen = isPublic(where.league);
+    const make = { type: 'button', class: 'link', disabled: isOpen === undefined };
+    return div(
+      {},
+      el(TimeZoneWarning, { where }),
+      address
+        ? el(CalendarOptions, { address, isSecret: !isOpen, links: subscriptionLinks(address) })
+        : p({}, button({ ...make, onClick: () => this.make(isOpen) }, words.make)),
+      failed && notice('bad', words.failed, failed)
     );
   }
 }

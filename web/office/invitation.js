@@ -1,24 +1,12 @@
 // An invitation as something to send: a link that opens this page, and a text around it.
 import { button, Component, div, el, input, label, p, span } from '../components/elements.js';
+import { copy } from '../components/clipboard.js';
 import { texts } from './texts.js';
 
 /** The part behind # never leaves the browser. */
 export const linkOf = code => `${location.origin}/#/invitation/${code}`;
 
-/** Where the clipboard is closed, as without TLS, a text that is selected can be copied. */
-export async function copy(text) {
-  try {
-    await navigator.clipboard.writeText(text);
-  } catch {
-    const from = document.createElement('textarea');
-    from.value = text;
-    from.className = 'unseen';
-    document.body.append(from);
-    from.select();
-    document.execCommand('copy');
-    from.remove();
-  }
-}
+export { copy };
 
 /** To copy a link, and to send it with what the device has for that. */
 export class LinkButtons extends Component {

@@ -307,10 +307,8 @@ export const texts = translated('office', {
   },
 
   calendarLink: {
-    name: 'Calendar',
     make: 'Get calendar link',
-    failed: 'The link could not be created',
-    help: 'Subscribe to this address in your calendar app. Keep it private: anyone who has it can see this league.'
+    failed: 'The link could not be created'
   },
 
   mail: {

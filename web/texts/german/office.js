@@ -322,10 +322,8 @@ export const office = {
   },
 
   calendarLink: {
-    name: 'Kalender',
     make: 'Kalenderlink erstellen',
-    failed: 'Der Link konnte nicht erstellt werden',
-    help: 'Abonnieren Sie diese Adresse in Ihrer Kalender-App. Geben Sie sie nicht weiter: Wer sie kennt, kann diese Liga sehen.'
+    failed: 'Der Link konnte nicht erstellt werden'
   },
 
   mail: {

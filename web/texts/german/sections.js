@@ -1,5 +1,6 @@
 // The German texts of the public pages that are loaded on demand, by the name of their module in
 // site/texts/.
 import { home, notices, search } from './home.js';
+import { team } from './team.js';
 
-export const sections = { home, notices, search };
+export const sections = { home, notices, search, team };

@@ -1,12 +1,20 @@
 // The competitions in which a team plays in a season, and its matches in all of them.
-import { read } from './components/data.js';
-import { competitionEntries, isCup, pyramidOf, readCup } from './league_data.js';
-import { isSuperseded } from './match_rules.js';
-import { leaguePath } from './route.js';
+import { read } from '../../components/data.js';
+import { competitionEntries, isCup, pyramidOf, readCup } from '../../league_data.js';
+import { isSuperseded } from '../../match_rules.js';
+import { leaguePath } from '../../route.js';
 
 /** @typedef {{league: string, season: string}} Where */
 
-const hasTeam = (teams, team) => Boolean(teams?.some(x => x.team === team));
+/**
+ * A team's details, as `read` gives them.
+ * @param {string} league The key of any of its league's competitions.
+ * @param {string} team
+ */
+export const readTeam = (league, team) =>
+  read(`/v1/leagues/${encodeURIComponent(league)}/teams/${encodeURIComponent(team)}`);
+
+export const hasTeam = (teams, team) => Boolean(teams?.some(x => x.team === team));
 
 /**
  * The season's competitions in which a team's key means the same team.

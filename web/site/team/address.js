@@ -1,0 +1,90 @@
+// /team/LEAGUE/TEAM: a team's stable address, which leads to its current division and season.
+import { div, el } from '../../components/elements.js';
+import { action, buttonRow } from '../../components/controls.js';
+import { read } from '../../components/data.js';
+import { empty, heading, instead, linkButton } from '../../components/pieces.js';
+import { loadingPage } from '../../lazy.js';
+import { pyramidFor, pyramidOf, teamId } from '../../league_data.js';
+import { followedTeam, followTeam } from '../../remembered.js';
+import { leaguePath, replace, to, toLeague } from '../../route.js';
+import { texts } from '../texts/team.js';
+import { hasTeam, readTeam } from './competitions.js';
+
+/** @typedef {import('../../route.js').Competition} Competition */
+
+/**
+ * The league and the id by which a team is followed and linked to.
+ * @param {Competition} where
+ * @param {string} team
+ */
+export function stableId(where, team) {
+  const pyramid = pyramidFor(where);
+  return { pyramid, team: teamId(pyramid, where.league, team) };
+}
+
+/**
+ * @param {Competition} where
+ * @param {string} key
+ */
+export function stableAddress(where, key) {
+  const { pyramid, team } = stableId(where, key);
+  return to('team', pyramid, team);
+}
+
+/**
+ * The first of the competitions that has the team; null if none has, and undefined while loading.
+ * @param {Competition[]} candidates
+ * @param {string} team
+ */
+function firstWithTeam(candidates, team) {
+  for (const where of candidates) {
+    const { data, problem } = read(leaguePath(where) + 'fixtures');
+    if (!data && problem?.status !== 404) return undefined;
+    if (hasTeam(data?.teams, team) && !data.rules?.moved?.includes(team)) return where;
+  }
+  return null;
+}
+
+/**
+ * Where to look for a team: where it says it plays, and then in its league's latest seasons. A
+ * cup's guest has no division, and a promoted team has no season in its new one yet.
+ * @param {any[]} entries Of /v1/leagues.
+ * @param {string} tenant
+ * @param {any} details
+ * @returns {Competition[]}
+ */
+function candidatesFor(entries, tenant, details) {
+  const latest = entries
+    .filter(x => pyramidOf(x.league) === tenant && x.seasons.length > 0)
+    .sort((x, y) => y.seasons.at(-1).localeCompare(x.seasons.at(-1)) || x.cup - y.cup)
+    .map(x => ({ league: x.league, season: x.seasons.at(-1) }));
+  return details?.season ? [{ league: details.league, season: details.season }, ...latest] : latest;
+}
+
+/** @param {{pyramid: string, team?: string}} properties `team` is the id in the address. */
+export function TeamNotFound({ pyramid, team }) {
+  const followed = followedTeam();
+  const isFollowed = followed?.pyramid === pyramid && followed?.team === team;
+  const steps = buttonRow(
+    linkButton(texts.toLeague, to('league', pyramid)),
+    isFollowed && action(texts.unfollow, () => followTeam(null))
+  );
+  return div({}, heading(texts.title), empty(texts.notFound, texts.notFoundHelp, steps));
+}
+
+/** @param {{where: import('../../route.js').Where}} properties */
+export function TeamAddressPage({ where }) {
+  const id = where.rest.join('/');
+  // The id of a team from a league that has joined this one is "LEAGUE/TEAM".
+  const [key, tenant = where.pyramid] = id.split('/').reverse();
+  const notFound = el(TeamNotFound, { pyramid: where.pyramid, team: id });
+  if (!key) return notFound;
+  const team = readTeam(tenant, key);
+  const leagues = read('/v1/leagues');
+  const isUnknown = [404, 422].includes(team.problem?.status);
+  const missing = (!isUnknown && instead(team, texts.theTeam)) || instead(leagues, texts.theTeam);
+  if (missing) return div({}, heading(texts.title), missing);
+  const found = firstWithTeam(candidatesFor(leagues.data.leagues, tenant, team.data), key);
+  if (found) queueMicrotask(() => replace(toLeague(found, 'team', key)));
+  return found === null ? notFound : loadingPage();
+}
