@@ -1,5 +1,6 @@
 // What an administrator sees of email while the mail server cannot be reached.
 import assert from 'node:assert/strict';
+import crypto from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
@@ -20,7 +21,7 @@ async function ask(method, route, body) {
     headers: {
       Authorization: `Bearer ${token}`,
       'Content-Type': 'application/json',
-      'Idempotency-Key': `${method}${route}`.replaceAll('/', '-')
+      'Idempotency-Key': crypto.randomUUID()
     },
     body: body && JSON.stringify(body)
   });
@@ -91,6 +92,35 @@ test('the account page offers no way to turn off invitations and password resets
   await form.locator('[role=status]').waitFor();
   assert.deepEqual((await ask('GET', '/v1/accounts/erika-muster')).without_mail, ['WEEKLY_SHEET']);
   await checkPage(page, 'mail-account-phone', { whole: true });
+});
+
+test('Remind clubs says who was reminded, and a double tap sends one reminder', async () => {
+  const yesterday = new Date(Date.now() - 86400000).toISOString().slice(0, 10);
+  await ask('POST', '/v1/leagues/pub/seasons/2026-27/fixtures', {
+    league_name: 'Pub League',
+    teams: [
+      { team: 'lion', name: 'Red Lion' },
+      { team: 'swan', name: 'Old Swan' }
+    ],
+    fixtures: [{ number: 1, home: 'lion', away: 'swan', date: yesterday }]
+  });
+  await ask('POST', '/v1/accounts', {
+    account: 'pub/leo',
+    name: 'Leo',
+    role: 'TEAM_OWNER',
+    teams: ['lion'],
+    mail: 'leo@league.test'
+  });
+  const queue = () => ask('GET', '/v1/pyramids/pub/mail');
+  await eventually(async () => (await queue()).subscribers === 1, 'the club gets email');
+  await page.goto(`${front.base}/league/pub/2026-27/weekend?match=1`);
+  await page.getByRole('button', { name: 'Remind clubs: Red Lion v Old Swan' }).dblclick();
+  await page.getByText('There is no email address for Old Swan.').waitFor();
+  await checkPage(page, 'mail-reminded-phone', { whole: true });
+  await page.getByRole('button', { name: /Remind clubs/ }).click();
+  await page.getByText('Red Lion were already reminded in the last hour.').waitFor();
+  const reminders = (await queue()).letters.filter(x => x.kind === 'MISSING_RESULTS');
+  assert.deepEqual(reminders.map(x => x.account), ['pub/leo']);
 });
 
 test('the sign-in page takes a request for a password reset', async () => {

@@ -1,12 +1,14 @@
-// Mail, where the league sends some: what one gets oneself, and what did not arrive.
+// An account's email preferences, and the emails that could not be sent.
 import {
   button,
   Component,
   div,
+  fieldset,
   form,
   h2,
   input,
   label,
+  legend,
   li,
   option,
   p,
@@ -16,6 +18,7 @@ import {
   strong,
   ul
 } from '../components/elements.js';
+import { confirmation, problem } from '../components/controls.js';
 import { read, refresh } from '../components/data.js';
 import { language, languages } from '../components/language.js';
 import { audienceNote } from './audience.js';
@@ -52,8 +55,38 @@ const languageField = chosen =>
     )
   );
 
-/** The kinds of email that one can unsubscribe from. */
-const optionalKinds = ['MOVED_MATCHES', 'MISSING_RESULTS', 'WEEKLY_SHEET'];
+const clubKinds = [
+  'MOVED_MATCHES',
+  'CHANGE_REQUESTS',
+  'UNCONFIRMED_REPORTS',
+  'DISPUTED_REPORTS',
+  'MISSING_RESULTS',
+  'SUSPENSIONS',
+  'OFFERS',
+  'NOTICES'
+];
+const adminKinds = ['CHANGE_REQUESTS', 'DISPUTED_REPORTS', 'ADMIN_TASKS', 'OFFERS'];
+const kindsOfRole = { TEAM_OWNER: clubKinds, LEAGUE_ADMINISTRATOR: adminKinds, OPERATOR: adminKinds };
+
+/**
+ * The kinds of email that an account can get and turn off. Anybody can be appointed as a referee.
+ * @param {{role: string}} account
+ */
+const optionalKinds = ({ role }) => [...(kindsOfRole[role] ?? []), 'APPOINTMENTS', 'WEEKLY_SHEET'];
+
+/** @param {{role: string, without_mail: string[]}} account */
+const kindChoices = account =>
+  fieldset(
+    { class: 'group' },
+    legend({}, texts.mail.choose),
+    ...optionalKinds(account).map(kind =>
+      label(
+        { key: kind, class: 'check' },
+        input({ type: 'checkbox', name: kind, defaultChecked: !account.without_mail.includes(kind) }),
+        texts.mail.kinds[kind]
+      )
+    )
+  );
 
 /** Where one gets mail, and what about. */
 export class MailForm extends Component {
@@ -65,17 +98,20 @@ export class MailForm extends Component {
   async submit(event) {
     event.preventDefault();
     const { elements } = event.currentTarget;
-    const chosen = optionalKinds.filter(kind => elements[kind].checked);
+    const own = me();
+    // Only changes are sent, because a cluster refuses new fields and kinds during an upgrade.
+    const changed = optionalKinds(own).filter(
+      kind => elements[kind].checked === own.without_mail.includes(kind)
+    );
     this.setState({ busy: true, said: '', wrong: '' });
     const outcome = await send({
       method: 'PATCH',
       path: `/v1/accounts/${encodeURIComponent(this.props.account)}/mail`,
       body: {
         mail: elements.mail.value.trim(),
-        // Left out if unchanged, because a cluster refuses the field until its upgrade is finished.
-        ...(elements.language.value !== me()?.language && { language: elements.language.value }),
-        on: chosen,
-        off: optionalKinds.filter(kind => !chosen.includes(kind))
+        ...(elements.language.value !== own.language && { language: elements.language.value }),
+        on: changed.filter(kind => elements[kind].checked),
+        off: changed.filter(kind => !elements[kind].checked)
       },
       label: texts.mail.title
     });
@@ -103,21 +139,10 @@ export class MailForm extends Component {
           audienceNote('account.setmail', 'mail')
         ),
         languageField(own.language),
-        ...optionalKinds.map(kind =>
-          label(
-            { key: kind },
-            input({
-              type: 'checkbox',
-              name: kind,
-              defaultChecked: !own.without_mail.includes(kind)
-            }),
-            ' ',
-            texts.mail.kinds[kind]
-          )
-        ),
+        kindChoices(own),
         p({ class: 'quiet' }, texts.mail.alwaysSent),
-        wrong && p({ class: 'bad-words', role: 'alert' }, wrong),
-        said && p({ role: 'status' }, said),
+        problem(wrong),
+        confirmation(said),
         button({ class: 'button', type: 'submit', disabled: busy }, texts.form.submit)
       )
     );

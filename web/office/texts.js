@@ -320,8 +320,26 @@ export const texts = translated('office', {
       LOST_PASSWORDS: 'Password resets',
       MOVED_MATCHES: 'Fixture changes',
       MISSING_RESULTS: 'Reminders about missing results',
-      WEEKLY_SHEET: 'Weekly summary, every Monday'
+      WEEKLY_SHEET: 'Weekly summary, every Monday',
+      APPOINTMENTS: 'My appointments as a referee',
+      CHANGE_REQUESTS: 'Requests to rearrange',
+      UNCONFIRMED_REPORTS: 'Scores to confirm',
+      DISPUTED_REPORTS: 'Disputed scores',
+      OFFERS: 'Transfer offers',
+      SUSPENSIONS: 'Suspensions',
+      ADMIN_TASKS: 'Declined appointments, referees’ notes and registrations',
+      NOTICES: 'Notices from the league'
     },
+    choose: 'Email me about',
+    remind: 'Remind clubs',
+    remindAbout: match => `Remind clubs: ${match}`,
+    reminded: {
+      QUEUED: teams => `A reminder is on its way to ${teams}.`,
+      ALREADY_REMINDED: teams => `${teams} were already reminded in the last hour.`,
+      NO_ADDRESS: teams => `There is no email address for ${teams}.`,
+      TURNED_OFF: teams => `${teams} have turned off these reminders.`
+    },
+    addAddress: 'Add an address',
     language: 'Language of emails',
     alwaysSent: 'Invitations and password resets are always sent.',
     paused: 'Email is paused',

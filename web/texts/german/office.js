@@ -335,8 +335,26 @@ export const office = {
       LOST_PASSWORDS: 'Links zum Zurücksetzen des Passworts',
       MOVED_MATCHES: 'Spielplanänderungen',
       MISSING_RESULTS: 'Erinnerungen an fehlende Ergebnisse',
-      WEEKLY_SHEET: 'Wochenübersicht, jeden Montag'
+      WEEKLY_SHEET: 'Wochenüberblick, jeden Montag',
+      APPOINTMENTS: 'Meine Ansetzungen als Schiedsrichter',
+      CHANGE_REQUESTS: 'Verlegungsanträge',
+      UNCONFIRMED_REPORTS: 'Zu bestätigende Ergebnisse',
+      DISPUTED_REPORTS: 'Strittige Ergebnisse',
+      OFFERS: 'Transferangebote',
+      SUSPENSIONS: 'Sperren',
+      ADMIN_TASKS: 'Abgelehnte Ansetzungen, Notizen der Schiedsrichter und Spielberechtigungen',
+      NOTICES: 'Mitteilungen der Liga'
     },
+    choose: 'E-Mails zu diesen Themen',
+    remind: 'Vereine erinnern',
+    remindAbout: match => `Vereine erinnern: ${match}`,
+    reminded: {
+      QUEUED: teams => `Eine Erinnerung an ${teams} ist unterwegs.`,
+      ALREADY_REMINDED: teams => `An ${teams} ging in der letzten Stunde bereits eine Erinnerung.`,
+      NO_ADDRESS: teams => `Für ${teams} ist keine E-Mail-Adresse hinterlegt.`,
+      TURNED_OFF: teams => `Für ${teams} sind diese Erinnerungen abbestellt.`
+    },
+    addAddress: 'Adresse eintragen',
     language: 'Sprache der E-Mails',
     alwaysSent: 'Einladungen und Links zum Zurücksetzen des Passworts werden immer gesendet.',
     paused: 'Der E-Mail-Versand ist unterbrochen',
