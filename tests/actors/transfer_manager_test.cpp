@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/transfer_manager/transfer_manager.hpp"
+#include "messages/mail.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
@@ -977,7 +978,8 @@ int waiting(transfers_context& league) {
 BOOST_AUTO_TEST_CASE(a_transfer_that_is_offered_begins_with_the_word_of_the_other_club) {
   auto league = open_league();
   auto offered = league.take(offer(), command_head("offer"));
-  BOOST_TEST(offered.messages.empty());
+  BOOST_TEST(offered.messages.size() == 1u);
+  BOOST_TEST(sent<MailAlert>(offered).at(0).items(0).to_team() == "elm");
   BOOST_TEST(waiting(league) == 1);
   BOOST_TEST(league.refusal_of(word<TransferAccept>("ash"), from(TEAM_OWNER))
                .starts_with("forbidden: Only elm can accept this offer"));
