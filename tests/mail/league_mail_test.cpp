@@ -153,7 +153,8 @@ BOOST_FIXTURE_TEST_CASE(a_cup_score_that_counts_after_two_days_announces_the_nex
   create_cup(one_match);
   give_address("sunday/elm", "off: WEEKLY_SHEET off: MISSING_RESULTS");
   collect();
-  collect_at(13, 17);
+  collect_at(13, 16);
+  time.set(13, 17);
   in_cup("result.create", "number: 2 score { home: 1 }");
   in_cup("result.report", "team: 'ash' number: 1 score { away: 1 }");
   collect()
