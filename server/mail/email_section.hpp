@@ -21,12 +21,14 @@ struct email_link {
 /// What an email says about one thing. Each part may be empty.
 struct email_section {
   /// The heading, and the subject if the email has no other section.
-  phrase title;
+  phrase title = {};
   std::vector<phrase> paragraphs = {};
   std::vector<phrase> lines = {};
   /// A paragraph below the list.
   phrase closing = {};
   email_link link = {};
+  /// False for lines that have their own numbers.
+  bool has_bullets = true;
 };
 
 /// Nothing if the reason for the email has gone.

@@ -45,21 +45,25 @@ constexpr const char* league_style = "margin:0 0 16px;padding-bottom:8px;font-si
                                      "border-bottom:3px solid #0b3d27";
 constexpr const char* heading_style = "margin:24px 0 8px;font-size:1.1em";
 constexpr const char* list_style = "margin:8px 0;padding-left:20px";
+constexpr const char* plain_list_style = "margin:8px 0;padding:0;list-style:none";
 constexpr const char* button_style = "display:inline-block;padding:11px 16px;border-radius:6px;"
                                      "background:#0b3d27;color:#fff;font-weight:bold;"
                                      "text-decoration:none";
 
+std::string style_attribute(const std::string& style) {
+  return style.empty() ? std::string{} : " style=\"" + style + '"';
+}
+
 /// An element on a line of its own. `content` is HTML.
 std::string element(const std::string& name, const std::string& content,
                     const std::string& style = {}) {
-  return '<' + name + (style.empty() ? "" : " style=\"" + style + '"') + '>' + content + "</" + name
-         + '>' + end_of_line;
+  return '<' + name + style_attribute(style) + '>' + content + "</" + name + '>' + end_of_line;
 }
 
-std::string link_to(const std::string& target, const std::string& label = {}) {
-  const auto begin = "<a href=\"" + escaped(target) + '"';
-  return label.empty() ? begin + '>' + escaped(target) + "</a>"
-                       : begin + " style=\"" + button_style + "\">" + escaped(label) + "</a>";
+std::string link_to(const std::string& target, const std::string& label,
+                    const std::string& style = {}) {
+  return "<a href=\"" + escaped(target) + '"' + style_attribute(style) + '>'
+         + escaped(label.empty() ? target : label) + "</a>";
 }
 
 std::string html_part(const letter_part& x) {
@@ -71,9 +75,9 @@ std::string html_part(const letter_part& x) {
   for (auto& line : x.lines)
     items += element("li", escaped(line));
   if (!items.empty())
-    out += element("ul", items, list_style);
+    out += element("ul", items, x.has_bullets ? list_style : plain_list_style);
   if (!x.link.empty())
-    out += element("p", link_to(x.link, x.label));
+    out += element("p", link_to(x.link, x.label, button_style));
   return out;
 }
 
@@ -89,7 +93,9 @@ std::string plain_text(const letter& x) {
       paragraph(one_line(part.text));
     std::string list;
     for (auto& line : part.lines)
-      list += (list.empty() ? "- " : std::string{end_of_line} + "- ") + one_line(line);
+      list.append(list.empty() ? "" : end_of_line)
+        .append(part.has_bullets ? "- " : "")
+        .append(one_line(line));
     if (!list.empty())
       paragraph(list);
     if (!part.label.empty())
@@ -107,7 +113,8 @@ std::string html_text(const letter& x) {
   auto body = x.league.empty() ? std::string{} : element("h1", escaped(x.league), league_style);
   for (auto& part : x.parts)
     body += html_part(part);
-  const auto why = escaped(x.why) + (x.turn_off.empty() ? "" : ' ' + link_to(x.turn_off));
+  const auto why
+    = escaped(x.why) + (x.turn_off.empty() ? "" : ' ' + link_to(x.turn_off, x.turn_off_label));
   body += "<hr>" + element("p", element("small", why));
   if (!x.translation_note.empty())
     body += element("p", element("small", escaped(x.translation_note)));

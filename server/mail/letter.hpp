@@ -15,6 +15,7 @@ struct letter_part {
   std::string label = {};
   /// Whether `text` is a heading.
   bool is_heading = false;
+  bool has_bullets = true;
 };
 
 /// One letter to one person. All texts are what people typed: the forms make them harmless.
@@ -37,6 +38,8 @@ struct letter {
   /// link is empty for emails that are always sent.
   std::string why;
   std::string turn_off;
+  /// What HTML shows in place of that link's address.
+  std::string turn_off_label;
   /// A language tag, and the note that ends the email if it was translated.
   std::string language = "en";
   std::string translation_note;

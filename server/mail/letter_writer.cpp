@@ -34,7 +34,7 @@ phrase summary_of(const MailLetter& what, size_t sections) {
     case MISSING_RESULTS:
       return phrase("email.missing-subject", "{count} results needed", {count});
     case APPOINTMENTS:
-      return phrase("email.appointments-subject", "{count} updates to your appointments", {count});
+      return phrase("email.appointments-subject", "Referee appointments: {count} matches", {count});
     case CHANGE_REQUESTS:
       return phrase("email.requests-subject", "{count} requests to rearrange", {count});
     case UNCONFIRMED_REPORTS:
@@ -58,7 +58,7 @@ phrase subject_of(const MailLetter& what, const std::vector<email_section>& sect
   if (what.kind() == WEEKLY_SHEET)
     return phrase("email.weekly-subject", "Weekly summary from {league}", {league});
   const auto topic = sections.size() == 1 ? sections[0].title : summary_of(what, sections.size());
-  return phrase("email.subject", "{topic} – {league}", {{"topic", topic}, league});
+  return phrase("email.subject", "{topic} | {league}", {{"topic", topic}, league});
 }
 
 void add_section(const email_section& section, const std::string& address, letter& out) {
@@ -68,6 +68,7 @@ void add_section(const email_section& section, const std::string& address, lette
   for (const auto& paragraph : section.paragraphs)
     out.parts.push_back({language.text_of(paragraph)});
   auto& list = out.parts.emplace_back();
+  list.has_bullets = section.has_bullets;
   for (const auto& line : section.lines)
     list.lines.push_back(language.text_of(line));
   auto& end = out.parts.emplace_back();
@@ -119,6 +120,7 @@ letter letter_writer::begin(const std::string& pyramid, const MailLetter& what,
   out.why += ' '
              + language.text_of(phrase("email.unsubscribe-link", "Unsubscribe from {emails}:",
                                        {{"emails", words_of(what.kind())}}));
+  out.turn_off_label = language.text_of(phrase("email.unsubscribe-label", "Unsubscribe"));
   out.turn_off
     = settings_.address + subscription_path + subscription_key(key_, {to.account(), what.kind()});
   return out;

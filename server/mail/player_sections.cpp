@@ -4,6 +4,8 @@
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include <algorithm>
 
 namespace touchline::mail {
@@ -34,8 +36,19 @@ phrase offer_text(const TransferProposal& offer, const TeamDetails& from, const 
            : phrase("email.offer-sell", "{team} are offering you {player}.", {team, name});
 }
 
+/// The reason for a card's suspension has its date as "2026-12-12", for the page to format.
+phrase suspension_reason(const Suspension& x) {
+  auto reason = nlohmann::json::parse(x.phrase(), nullptr, false);
+  if (!reason.is_object())
+    return x.reason();
+  Fixture match;
+  match.set_date(x.date());
+  reason["parameters"]["date"] = nlohmann::json::parse(day_text(match).json(), nullptr, false);
+  return phrase::restored(x.reason(), reason.dump());
+}
+
 phrase suspension_line(const Suspension& x) {
-  const auto reason = phrase::restored(x.reason(), x.phrase());
+  const auto reason = suspension_reason(x);
   return phrase("email.suspension-line",
                 "{player}: {count, plural, one {# match} other {# matches}}{has_reason, select, "
                 "true { ({reason})} other {}}",

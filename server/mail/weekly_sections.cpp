@@ -13,16 +13,20 @@ namespace touchline::mail {
 
 namespace {
 
-std::vector<phrase> table_lines(const LeagueTable& table) {
-  std::vector<phrase> out;
-  for (auto& row : table.rows())
-    out.push_back(phrase("email.table-row",
-                         "{position}. {team}, {points, plural, one {# point} other {# points}} "
-                         "from {played, plural, one {# match} other {# matches}}",
-                         {{"position", nodes::place_text(table, row)},
-                          {"team", row.name()},
-                          {"points", row.points()},
-                          {"played", row.played()}}));
+email_section table_section(const LeagueTable& table) {
+  email_section out{.paragraphs = {phrase("email.table", "Table:")}, .has_bullets = false};
+  for (auto& row : table.rows()) {
+    // A shared position is written "3=".
+    const auto position = nodes::place_text(table, row);
+    out.lines.push_back(
+      phrase("email.table-row",
+             "{position} {team}, {points, plural, one {# point} other {# points}} "
+             "from {played, plural, one {# match} other {# matches}}",
+             {{"position", position.ends_with('=') ? position : position + '.'},
+              {"team", row.name()},
+              {"points", row.points()},
+              {"played", row.played()}}));
+  }
   return out;
 }
 
@@ -87,7 +91,7 @@ std::vector<email_section> weekly_sections(league_news& news, const AccountDetai
       out.push_back({{}, {phrase("email.this-week", "This week's matches:")}, std::move(next)});
     const auto* table = list->rules().cup() ? nullptr : news.table(season);
     if (table)
-      out.push_back({{}, {phrase("email.table", "Table:")}, table_lines(*table)});
+      out.push_back(table_section(*table));
     out.back().link = {phrase("email.view-competition", "View {competition}",
                               {{"competition", list->league_name()}}),
                        season_path(season, table ? "table" : "fixtures")};

@@ -108,6 +108,22 @@ BOOST_FIXTURE_TEST_CASE(an_email_is_not_sent_to_somebody_who_turned_it_off_or_lo
   collect().are({"birch: Request declined: Birch v Cedar"});
 }
 
+BOOST_FIXTURE_TEST_CASE(a_notice_that_is_removed_while_the_server_is_down_is_not_sent,
+                        sunday_league) {
+  subscribe({"ash"});
+  server.reply_to("RCPT", "451 4.3.0 Try again later");
+  for (const std::string title : {"Mistake", "Meeting"})
+    send("notice.post", "pyramid: 'sunday' email: true text: 'Friday' title: '" + title + "'");
+  BOOST_TEST_REQUIRE(eventually([this] {
+    Mail queue;
+    queue.ParseFromString(send("mail.get", "pyramid: 'sunday'"));
+    return !queue.letters(0).reason().empty();
+  }));
+  send("notice.remove", "pyramid: 'sunday' notice: 1");
+  server.accept("RCPT");
+  collect().are({"ash: Meeting"});
+}
+
 BOOST_FIXTURE_TEST_CASE(the_server_administrator_stands_in_for_a_league_without_one,
                         sunday_league) {
   add_account("chief", "Chief", "OPERATOR");
@@ -119,7 +135,7 @@ BOOST_FIXTURE_TEST_CASE(the_server_administrator_stands_in_for_a_league_without_
   send("transfer.propose", "league: 'sunday' team: 'ash' player: 'ash.1'");
   collect()
     .are({"chief: Request to decide: Birch v Cedar", "chief: Transfer offer from Ash",
-          "chief: Request to decide: Ash v Birch – Pub League"})
+          "chief: Request to decide: Ash v Birch | Pub League"})
     .tell("chief", {"Ash want to sell Nell New to a club outside the league"});
   add_account("sunday/secretary", "Sue", "LEAGUE_ADMINISTRATOR");
   collect();

@@ -53,7 +53,7 @@ struct inbox {
   static std::string label_of(const nlohmann::json& email) {
     const auto to = email["to"].get<std::string>();
     auto subject = email["headers"]["subject"].get<std::string>();
-    if (const std::string end = " – Millbrook League"; subject.ends_with(end))
+    if (const std::string end = " | Millbrook League"; subject.ends_with(end))
       subject.resize(subject.size() - end.size());
     return to.substr(0, to.find('@')) + ": " + subject;
   }

@@ -41,7 +41,7 @@ void appoint_referees(sunday_league& x) {
   x.in_division("referee.appoint", "number: 1 account: 'sunday/rita' name: 'Rita Reed'");
   x.in_division("referee.appoint", "number: 7 account: 'sunday/rita' name: 'Rita Reed'");
   x.collect()
-    .are({"rita: 2 updates to your appointments"})
+    .are({"rita: Referee appointments: 2 matches"})
     .tell("rita", {"Referee appointment: Ash v Birch", "Date: Saturday 12 December 2026, 15:00",
                    division_page + "referee?match=1", division_page + "referee?match=7"});
   x.in_division("referee.answer", "number: 1 account: 'sunday/rita' accepts: true");
@@ -136,7 +136,8 @@ void report_on_saturday(sunday_league& x) {
           "secretary: Referee's note: Ash v Birch", "secretary: Disputed score: Cedar v Elm",
           "cedar: Disputed score: Cedar v Elm", "elm: Disputed score: Cedar v Elm"})
     .tell("birch", {"Ash – Birch: 2:1", "am Montag, 14. Dezember 2026, 18:00 Uhr gewertet",
-                    "Bert Boot: 1 Spiel (", division_page + "club/birch?show=suspensions"})
+                    "Bert Boot: 1 Spiel (Rote Karte am Samstag, 12. Dezember 2026)",
+                    division_page + "club/birch?show=suspensions"})
     .tell("secretary", {"A parent ran onto the pitch.", division_page + "weekend?match=2"})
     .tell("elm", {"Reported by Cedar: 1–0", "Reported by Elm: 1–1"});
 }
