@@ -1,5 +1,4 @@
 // A whole week of a league, as a real mail server receives it: exactly who gets which email.
-// `--log_level=message` prints every email as a line of JSON.
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
@@ -166,7 +165,6 @@ void start_next_week(sunday_league& x) {
 
 void check_senders_and_secrets(const std::vector<nlohmann::json>& emails) {
   for (const auto& email : emails) {
-    BOOST_TEST_MESSAGE(email.dump());
     const auto label = inbox::label_of(email);
     const auto text = email["text"].get<std::string>();
     const std::string league = label.starts_with("landlord") ? "Pub League" : "Millbrook League";
