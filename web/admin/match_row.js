@@ -13,6 +13,7 @@ import { titleOf } from './league_matches.js';
 import { MatchDetails } from './match_details.js';
 import { MatchMenu } from './match_menu.js';
 import { goalsOf, question, reminder, rowButton, status } from './match_status.js';
+import { RemindClubs } from './remind_clubs.js';
 import { goalBoxes, ScoreTyping } from './score_typing.js';
 import { texts } from './texts/matches.js';
 
@@ -188,7 +189,8 @@ export class MatchRow extends Component {
         { class: 'entry-status' },
         question(this) ?? status(this),
         this.longScore(),
-        isDue(match) && reminder(item)
+        isDue(match) && reminder(item),
+        isDue(match) && el(RemindClubs, { item })
       ),
       menu &&
         el(MatchMenu, {
