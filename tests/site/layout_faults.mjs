@@ -1,8 +1,9 @@
-// Finds text that a reader cannot read: cut off, outside its box, or on top of other text.
+// Finds text that a reader cannot read: cut off, outside its box, broken mid-word, or on top of other text.
 
 /** Runs in the browser, so it must not refer to anything outside itself. Returns sentences. */
 export function layoutFaults() {
   const slack = 1.5;
+  const isEnlarged = Boolean(document.documentElement.style.fontSize);
   const faults = [];
   const styles = new Map();
   const styleOf = x => styles.get(x) ?? styles.set(x, getComputedStyle(x)).get(x);
@@ -38,6 +39,16 @@ export function layoutFaults() {
     return { ...line, words };
   }
 
+  /** A word of ordinary length should fit on a line, unless the text is enlarged. */
+  function noteBrokenWords(node) {
+    for (const { 0: word, index } of node.data.matchAll(/(?<=^|\s)\p{L}{2,14}(?=$|\s)/gu)) {
+      range.setStart(node, index);
+      range.setEnd(node, index + word.length);
+      const tops = [...range.getClientRects()].filter(x => x.width > 0).map(x => x.top);
+      if (new Set(tops).size > 1) faults.push(`"${word}" is broken across lines`);
+    }
+  }
+
   const lines = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   const range = document.createRange();
@@ -48,8 +59,9 @@ export function layoutFaults() {
     if (!words || isFolded || element.closest('.unseen, .skip, svg, select, textarea, noscript')) continue;
     if (styleOf(element).visibility !== 'visible') continue;
     range.selectNodeContents(walker.currentNode);
-    for (const rect of range.getClientRects())
-      if (rect.width > 0) lines.push({ ...placeOf(rect, element, words), node: walker.currentNode });
+    const rects = [...range.getClientRects()].filter(x => x.width > 0);
+    lines.push(...rects.map(x => ({ ...placeOf(x, element, words), node: walker.currentNode })));
+    if (rects.length > 1 && !isEnlarged) noteBrokenWords(walker.currentNode);
   }
 
   lines.sort((x, y) => x.top - y.top);
@@ -61,9 +73,9 @@ export function layoutFaults() {
         faults.push(`"${x.words}" overlaps "${y.words}"`);
     }
 
-  const { scrollWidth, clientWidth, style } = document.documentElement;
+  const { scrollWidth, clientWidth } = document.documentElement;
   if (scrollWidth > clientWidth) faults.unshift(`the page is ${scrollWidth - clientWidth} px too wide`);
   const barRows = [...document.querySelectorAll('.bottom a')].filter(x => x.offsetParent).map(x => x.offsetTop);
-  if (!style.fontSize && new Set(barRows).size > 1) faults.push('the bottom menu has two rows');
+  if (!isEnlarged && new Set(barRows).size > 1) faults.push('the bottom menu has two rows');
   return [...new Set(faults)];
 }
