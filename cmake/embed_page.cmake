@@ -4,7 +4,8 @@
 #     [-D GZIP=...] [-D ESBUILD=...] -P embed_page.cmake
 #
 # FILES are relative to FOLDER. The same files give the same source. With GZIP each file is there compressed as well, unless that
-# saves nothing. With ESBUILD the page loads packed files; its sources are there to be read.
+# saves nothing. With ESBUILD the page loads packed files; its sources are there to be read. A page with a service_worker.js can
+# be installed: see version_page.cmake.
 cmake_minimum_required(VERSION 3.25)
 
 # The bytes of a file as a string literal, which compiles far faster than a list of numbers.
@@ -16,11 +17,25 @@ function(read_bytes file out_bytes out_size)
   set(${out_size} ${size} PARENT_SCOPE)
 endfunction()
 
+set(work ${OUTPUT}.page)
+file(REMOVE_RECURSE ${work})
 if(ESBUILD)
   include(${CMAKE_CURRENT_LIST_DIR}/pack_page.cmake)
-  pack_page(${FOLDER} ${OUTPUT}.page)
-  file(GLOB packed_files RELATIVE ${OUTPUT}.page ${OUTPUT}.page/packed/*)
+  pack_page(${FOLDER} ${work})
+  file(GLOB packed_files RELATIVE ${work} ${work}/packed/*)
   list(APPEND FILES ${packed_files})
+endif()
+
+# The files that the build writes, which are taken from the work folder.
+set(written ${packed_files})
+if(ESBUILD)
+  list(APPEND written index.html embedded.html)
+endif()
+if(service_worker.js IN_LIST FILES)
+  include(${CMAKE_CURRENT_LIST_DIR}/version_page.cmake)
+  version_page(${FOLDER} ${work})
+  list(APPEND FILES version.txt shell.html)
+  list(APPEND written index.html shell.html service_worker.js version.txt)
 endif()
 
 set(arrays "")
@@ -29,8 +44,8 @@ set(number 0)
 list(SORT FILES)
 foreach(name IN LISTS FILES)
   set(file ${FOLDER}/${name})
-  if(ESBUILD AND name MATCHES "^packed/|\\.html$")
-    set(file ${OUTPUT}.page/${name})
+  if(name IN_LIST written)
+    set(file ${work}/${name})
   endif()
   file(SHA256 ${file} hash)
   string(SUBSTRING ${hash} 0 16 etag)
@@ -50,6 +65,9 @@ foreach(name IN LISTS FILES)
   set(path "/page/${name}")
   if(name STREQUAL INDEX)
     set(path "/")
+  elseif(name STREQUAL service_worker.js)
+    # A service worker controls only the addresses below its own folder.
+    set(path "/${name}")
   endif()
   string(APPEND table "  {\"${path}\", {plain_${number}, ${size}}, ${compressed}, \"${etag}\"},\n")
   math(EXPR number "${number} + 1")

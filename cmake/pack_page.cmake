@@ -19,7 +19,8 @@ function(pack_page source work)
       file(APPEND ${work}/${page} "\nimport \"${work}/app.js\";\n")
     endforeach()
   endforeach()
-  execute_process(COMMAND ${esbuild} --splitting app.js WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND ${esbuild} --splitting --metafile=bundles.json app.js WORKING_DIRECTORY ${work}
+    COMMAND_ERROR_IS_FATAL ANY)
   # What is left of app.js only imports that file.
   file(GLOB app ${work}/packed/app-*.js)
   file(READ ${app} text)

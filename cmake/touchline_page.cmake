@@ -12,9 +12,11 @@ function(touchline_page output_variable)
   set(esbuild "")
   if(page_PACKED AND TOUCHLINE_ESBUILD)
     set(esbuild ${TOUCHLINE_ESBUILD})
-    # The bundles also contain the modules that the files import.
+  endif()
+  if(page_PACKED)
+    # The bundles and the version also depend on the modules that the files import.
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*)
-    list(APPEND sources ${scripts}/pack_page.cmake)
+    list(APPEND sources ${scripts}/pack_page.cmake ${scripts}/version_page.cmake)
   endif()
   set(output ${CMAKE_CURRENT_BINARY_DIR}/${page_FUNCTION}.cpp)
   add_custom_command(

@@ -6,6 +6,7 @@ import { read, readOnce, redraw } from './components/data.js';
 import { texts } from './components/language.js';
 import { loadOffice } from './lazy.js';
 import { LostPassword } from './lost_password.js';
+import { InstallHint } from './offline/install_hint.js';
 import { heading } from './components/pieces.js';
 import { SignInPage } from './components/sign_in.js';
 
@@ -23,11 +24,14 @@ export function AccountPage({ entered }) {
   const words = texts.account;
   const now = holder();
   if (!now)
-    return el(
-      SignInPage,
-      { entered, tokenHelp: words.tokenHelp, groupOf: leagueNameOf },
-      read('/v1/first-account').data?.mail && el(LostPassword, {})
-    );
+    return [
+      el(
+        SignInPage,
+        { entered, tokenHelp: words.tokenHelp, groupOf: leagueNameOf },
+        read('/v1/first-account').data?.mail && el(LostPassword, {})
+      ),
+      div({ class: 'narrow' }, el(InstallHint, {}))
+    ];
   const office = loadOffice();
   return div(
     { class: 'narrow' },
@@ -42,6 +46,7 @@ export function AccountPage({ entered }) {
         h2({}, words.another),
         el(office.PasswordForm, { key: now.account, account: now.account, entered: redraw })
       ),
-    office && el(office.MailForm, { key: 'mail of ' + now.account, account: now.account })
+    office && el(office.MailForm, { key: 'mail of ' + now.account, account: now.account }),
+    el(InstallHint, {})
   );
 }

@@ -6,6 +6,7 @@ import { offerLanguages } from './components/language.js';
 import { divisionName, leagueName } from './division_heading.js';
 import { Layout } from './layout/layout.js';
 import { currentScope } from './layout/scope.js';
+import { prepareForOffline } from './lazy.js';
 import './phrase_rules.js';
 import { followLinks, mayLeave, settle } from './route.js';
 import { notePage } from './start.js';
@@ -85,5 +86,6 @@ offerLanguages(translations).then(() => {
   addEventListener('resize', draw);
   followLinks();
   begin(draw);
+  prepareForOffline();
   moved();
 });

@@ -2,7 +2,7 @@
 // not begin with.
 import { Component, div, el } from './components/elements.js';
 import { holder } from './components/account.js';
-import { read, redraw } from './components/data.js';
+import { read, redraw, setSavedReads } from './components/data.js';
 import { loadParts, texts } from './components/language.js';
 import { loadStyle, withStyles } from './components/load_style.js';
 import { loadPhrases } from './components/phrases.js';
@@ -12,14 +12,41 @@ import { heading } from './components/pieces.js';
 export const loadSignedInTexts = () =>
   Promise.all([loadParts({ de: () => import('./texts/german/parts.js') }), loadPhrases()]);
 
-/** After an upgrade the front has other files than this page asks for: then it is loaded anew. */
-const again = (asked, pauseMs = 2000) =>
+/** A visitor's first view has the connection to itself for this long. */
+const firstViewMs = 3000;
+const retryMs = 2000;
+
+/** @type {Promise<typeof import('./offline/start.js') | void> | undefined} */
+let offline;
+
+function loadOffline() {
+  if (offline) return offline;
+  offline = import('./offline/start.js').catch(() => (offline = undefined));
+  setSavedReads(offline.then(x => x?.savedReads));
+  return offline;
+}
+
+/** Loads the code for working offline: at once if it is cached or there is work to protect. */
+export function prepareForOffline() {
+  addEventListener('touchline-signed-in', loadOffline);
+  setTimeout(loadOffline, firstViewMs);
+  if (holder() || navigator.serviceWorker?.controller) loadOffline();
+}
+
+export const loadComingMatches = () =>
+  loadSignedInTexts().then(() => import('./offline/coming_matches.js')).catch(() => {});
+
+/** An import fails without a connection, or after an upgrade has replaced the server's files. */
+const retryLater = asked =>
   setTimeout(async () => {
-    const own = await fetch(import.meta.url, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
+    const updates = await loadOffline();
+    // The code that would handle an upgrade may be among the files that have gone.
+    const own = updates ? null : await fetch(import.meta.url, { cache: 'no-store', method: 'HEAD' }).catch(() => null);
     if (own?.status === 404) location.reload();
+    await updates?.recoverFromFailedImport();
     asked.yet = false;
     redraw();
-  }, pauseMs);
+  }, retryMs);
 
 export const loadingPage = () =>
   div(
@@ -61,7 +88,7 @@ export function later(load, isPart = false) {
             };
             if (wasRead) setTimeout(tell, 50);
           },
-          () => again(asked)
+          () => retryLater(asked)
         );
       }
       return isPart ? null : loadingPage();
@@ -106,7 +133,7 @@ export function loadOffice() {
         office = found;
         redraw();
       },
-      () => again(asked)
+      () => retryLater(asked)
     );
   }
   return office;

@@ -27,8 +27,9 @@ function save(key, value) {
   }
 }
 
-/** @returns {string} The key of the league that was visited last, or ''. */
-export const lastLeague = () => load('league') ?? '';
+/** @returns {string} The key of the league that an installed app opens on, or that was visited last, or ''. */
+export const lastLeague = () =>
+  (location.pathname === '/' && new URLSearchParams(location.search).get('league')) || load('league') || '';
 
 /** @param {string} pyramid */
 export function rememberLeague(pyramid) {

@@ -108,6 +108,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_account_match_routes(routes, services_);
   if (services_.base.config.sends_mail)
     add_mail_routes(routes, services_.base);
+  add_manifest_route(routes, services_);
   add_league_page_routes(routes, services_);
   add_crawler_routes(routes, services_);
   for (auto& x : routes.all)

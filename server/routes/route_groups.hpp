@@ -52,6 +52,7 @@ void add_mail_routes(route_list& routes, gateway& services);
 
 /// A league's web app manifest.
 void add_manifest_route(route_list& routes, league_services& services);
+
 /// "https://league.example": the server as the client knows it. Empty if the request does not say.
 std::string origin_of(const exchange& x);
 

@@ -33,6 +33,11 @@ const constants = ['text', 'include', 'league', 'messages', 'storage', 'actors',
   .filter(x => /\.[ch]pp$/.test(x))
   .flatMap(constantsOf);
 
+// The page's limits are constants whose names start with "max".
+for (const file of filesBelow('web').filter(x => x.endsWith('.js')))
+  for (const [, name, value] of read(file).matchAll(/^(?:export )?const (max[A-Z]\w*) = (.*);$/gmu))
+    constants.push({ name, value, scopes: [] });
+
 /** The constant that a document names: `name`, or `scope::name` where several are called so. */
 function find(name, scopes = []) {
   const [last, ...outer] = name.split('::').reverse();

@@ -48,8 +48,9 @@ test("the runtime's files refer only to the runtime's files", () => {
 });
 
 test('every file that the page refers to exists', () => {
+  const generated = ['shell.html', 'version.txt'];
   for (const file of filesIn('.').filter(x => !x.startsWith('vendor/')))
-    for (const target of referencesOf(file))
+    for (const target of referencesOf(file).filter(x => !generated.includes(x)))
       assert.ok(existsSync(path.join(web, target)), `${file} refers to the missing ${target}`);
 });
 

@@ -399,7 +399,7 @@ test('a lost connection is told, with what is still shown, and comes back', asyn
   await page.waitForSelector('.league-table tbody tr');
   await page.context().setOffline(true);
   await page.waitForSelector('.banner', { timeout: 30000 });
-  assert.match(await page.textContent('.banner'), /cannot be reached.*This page was last updated at/s);
+  assert.match(await page.textContent('.banner'), /cannot be reached.*Offline copy, as of/s);
   assert.equal(await page.locator('.league-table tbody tr').count(), 20, 'the table stays');
   await page.context().setOffline(false);
   await page.waitForSelector('.banner', { state: 'detached', timeout: 30000 });

@@ -51,14 +51,19 @@ export class RealBrowser {
     if (this.profile) rmSync(this.profile, { recursive: true, force: true });
   }
 
-  /** A page of somebody new. With `expectsRefusals` its failed requests are no complaints. */
-  async open(options = {}) {
+  /**
+   * A page of somebody new. With `expectsRefusals` its failed requests are no complaints. Service
+   * workers would get past a test's `route`, so without `hasWorkers` the browser has none, as over
+   * plain HTTP.
+   */
+  async open({ hasWorkers = false, ...options } = {}) {
     const context = await this.chromium.newContext({
       viewport: sizes.desktop,
       // Without a graphics card every frame of an animation is drawn by a processor.
       reducedMotion: 'reduce',
       ...options
     });
+    if (!hasWorkers) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     const page = await context.newPage();
     // On a busy machine everything takes its time.
     page.setDefaultTimeout(patienceMs);

@@ -32,3 +32,11 @@ touchline_node_test(site_team_test site/team_test.mjs
 touchline_node_test(site_keys_test site/keys_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
+foreach(name offline offline_entries offline_match_day)
+  touchline_node_test(site_${name}_test site/${name}_test.mjs
+    NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+    LABELS page)
+endforeach()
+touchline_node_test(site_update_test site/update_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell /usr/bin/esbuild
+  LABELS page)

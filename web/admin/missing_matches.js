@@ -1,6 +1,6 @@
 // The matches that a division's fixture list lacks when its teams meet more often.
 import { isStruck, usualMeetings } from '../match_rules.js';
-import { most, send } from '../office/outbox.js';
+import { maxEntries, send } from '../office/outbox.js';
 import { leaguePath } from '../route.js';
 import { texts } from './texts/rules.js';
 
@@ -62,8 +62,8 @@ export async function addMatches({ where, name, entry }, pairings) {
     send({ method: 'POST', path: leaguePath(where) + path, body, label: texts.newMatchIn(name) });
   const outcomes = [];
   // Queued together, so that the outbox still has them if the page is closed meanwhile.
-  for (let at = 0; at < pairings.length; at += most / 2) {
-    const part = pairings.slice(at, at + most / 2);
+  for (let at = 0; at < pairings.length; at += maxEntries / 2) {
+    const part = pairings.slice(at, at + maxEntries / 2);
     outcomes.push(...(await Promise.all(part.map(x => post('fixtures/extra', x)))));
   }
   const hasWithdrawn = team => entry.list.rules.withdrawn.some(x => x.team === team);

@@ -15,6 +15,9 @@ try {
 /** {account, token, id, stays}, or null. */
 export const holder = () => now;
 
+/** Whether the page runs from the home screen, where closing it would end a temporary sign-in. */
+export const isInstalled = () => matchMedia('(display-mode: standalone)').matches;
+
 /** `id` is what the token is revoked by, when it is known. */
 export function keep(account, token, id = null, stays = false) {
   forget();
@@ -30,7 +33,9 @@ export function keep(account, token, id = null, stays = false) {
 
 export function forget() {
   const was = JSON.stringify(now);
+  const detail = now?.token;
   now = null;
+  if (detail) dispatchEvent(new CustomEvent('touchline-signed-out', { detail }));
   try {
     sessionStorage.removeItem(key);
     // Another tab may have signed in since.

@@ -11,14 +11,32 @@ import { abortAfter } from './timeout.js';
  * @property {(source: any) => boolean} isSlow Whether it changes so rarely that it is polled less.
  */
 
-const most = 128;
+/**
+ * @typedef {object} Source What is known at one path.
+ * @property {string} url
+ * @property {any} data
+ * @property {any} problem
+ * @property {number} seen When the server last confirmed the data, as `Date.now()`.
+ * @property {string} [token] The token that it was read with.
+ */
+
+/**
+ * @typedef {object} SavedReads Keeps answers beyond the life of the page. Its promises never reject.
+ * @property {(source: Source) => Promise<unknown>} save
+ * @property {(url: string) => Promise<{data: any, seen: number} | null>} find
+ * @property {(url: string) => Promise<unknown>} remove
+ */
+
+const most = 256;
 const pollMs = 2000;
 /** With a stream of events too: it may be silent for a wrong reason. */
 const checkMs = 20000;
 const patienceMs = 10000;
 const longestPauseMs = 15000;
+/** A weak signal hangs instead of failing. After this time a saved answer is shown meanwhile. */
+const restoreMs = 2000;
 
-/** url -> {url, data, problem, etag, at, loading, used} */
+/** The sources by their paths. */
 const known = new Map();
 let wanted = new Set();
 let before = new Set();
@@ -31,6 +49,10 @@ let streaming = false;
 let lastFullCheck = 0;
 /** @type {PathRules} */
 let rules = { isStreamed: () => false, isSlow: () => false };
+/** @type {Promise<SavedReads | undefined> | undefined} */
+let saved;
+/** @type {Set<any> | null} Collects the sources while `sourcesOf` runs. */
+let listed = null;
 
 /** How the connection is, 'good' or 'lost', when it last was, and when it is tried again. */
 export const connection = { state: 'good', heard: 0, retry: 0, sentence: '' };
@@ -44,11 +66,20 @@ export function begin(draw, pauseMs = pollMs) {
     if (!document.hidden) refresh();
   });
   addEventListener('online', () => refresh());
+  addEventListener('touchline-signed-out', () => {
+    for (const url of known.keys()) if (!wanted.has(url)) known.delete(url);
+  });
 }
 
 /** @param {PathRules} own How the application's own paths are kept fresh. */
 export function setPathRules(own) {
   rules = own;
+}
+
+/** @param {Promise<SavedReads | undefined>} store Gets the answers so far, and all later ones. */
+export function setSavedReads(store) {
+  saved = store;
+  for (const x of known.values()) if (x.data) saved.then(y => y?.save(x));
 }
 
 /** The page is drawn from here on: what it reads now is in sight. */
@@ -59,28 +90,20 @@ export function startReading() {
 
 /** What is known at a path, {data, problem, loading}; it is loaded when nothing is. */
 export function read(url) {
-  wanted.add(url);
   let x = known.get(url);
   if (!x) {
-    x = {
-      url,
-      data: null,
-      problem: null,
-      etag: null,
-      at: 0,
-      loading: false,
-      queued: false,
-      used: 0
-    };
+    x = { url, data: null, problem: null, etag: null, at: 0, seen: 0, loading: false, used: 0 };
     known.set(url, x);
     while (known.size > most)
       known.delete([...known.values()].filter(y => y !== x).sort((y, z) => y.used - z.used)[0].url);
   }
   x.used = performance.now();
+  if (listed?.add(x)) return x;
+  wanted.add(url);
   x.isOver = false;
   // What was there is shown at once, and asked about as well.
   const isStale = x.at === 0 || (!before.has(url) && performance.now() - x.at > pollMs);
-  if (isStale && !isLasting(x) && !x.loading && !x.problem && !x.queued) {
+  if (isStale && !isLasting(x) && !x.loading && !x.queued) {
     x.queued = true;
     queueMicrotask(() => {
       x.queued = false;
@@ -88,6 +111,21 @@ export function read(url) {
     });
   }
   return x;
+}
+
+/**
+ * The sources that a function reads, without loading them or keeping them fresh.
+ * @param {() => unknown} reader
+ * @returns {Source[]}
+ */
+export function sourcesOf(reader) {
+  listed = new Set();
+  try {
+    reader();
+    return [...listed];
+  } finally {
+    listed = null;
+  }
 }
 
 /** What has ended changes hardly ever: it is asked for once. */
@@ -121,63 +159,92 @@ class Problem {
   }
 }
 
-async function load(x) {
-  if (x.loading) return;
+/** Asks the server for a source, unless a request is under way. Resolves when that has ended. */
+export const load = x => (x.loading ? x.request : (x.request = request(x)));
+
+const fetchReply = ({ url, etag }) =>
+  fetch(url, {
+    headers: { Accept: 'application/json', ...headers(), ...(etag && { 'If-None-Match': etag }) },
+    signal: abortAfter(patienceMs),
+    cache: 'no-store'
+  });
+
+/** Whether the reply has changed the source. Throws if the server could not answer. */
+async function take(x, reply, token) {
+  const changed = reply.status !== 304 || x.problem !== null;
+  if (reply.ok) {
+    x.data = await reply.json();
+    x.etag = reply.headers.get('ETag');
+  }
+  if (reply.ok || reply.status === 304) {
+    Object.assign(x, { problem: null, seen: Date.now(), isSaved: false, token });
+    saved?.then(y => y?.save(x));
+    return changed;
+  }
+  const seconds = Number(reply.headers.get('Retry-After')) || 0;
+  const problem = new Problem(reply.status, await bodyOf(reply), seconds * 1000);
+  if (problem.status >= 500 || problem.status === 429) {
+    // What was known stays in sight while the server cannot answer for a moment.
+    if (x.data || (await restore(x))) throw problem;
+  } else {
+    saved?.then(y => y?.remove(x.url));
+    if (problem.status === 401 || x.isSaved) Object.assign(x, { data: null, etag: null });
+    Object.assign(x, { seen: Date.now(), isSaved: false });
+  }
+  // Without the token what everybody may read goes on; the rest is not shown any more.
+  if (problem.status === 401 && token && token === holder()?.token) {
+    forget();
+    x.isOutrun = true;
+  } else {
+    x.problem = problem;
+  }
+  return true;
+}
+
+async function request(x) {
   x.loading = true;
   x.isOutrun = false;
   const token = holder()?.token;
-  let changed = false;
+  const begun = Date.now();
+  const hanging = setTimeout(
+    () => connection.heard <= begun && restore(x).then(is => is && lost(null)),
+    connection.state === 'lost' ? 0 : restoreMs
+  );
+  let changed = true;
   try {
-    const asked = {
-      headers: { Accept: 'application/json', ...headers() },
-      signal: abortAfter(patienceMs)
-    };
-    if (x.etag) asked.headers['If-None-Match'] = x.etag;
-    asked.cache = 'no-store';
-    const reply = await fetch(x.url, asked);
-    if (reply.status === 304) {
-      changed = x.problem !== null;
-      x.problem = null;
-    } else if (reply.ok) {
-      x.data = await reply.json();
-      x.etag = reply.headers.get('ETag');
-      x.problem = null;
-      changed = true;
-    } else {
-      const seconds = Number(reply.headers.get('Retry-After')) || 0;
-      const problem = new Problem(reply.status, await bodyOf(reply), seconds * 1000);
-      // Without the token what everybody may read goes on; the rest is not shown any more.
-      const isOver = problem.status === 401 && token && token === holder()?.token;
-      if (isOver) forget();
-      if (problem.status === 401) {
-        x.data = null;
-        x.etag = null;
-      }
-      if (isOver) {
-        x.loading = false;
-        redraw();
-        return load(x);
-      }
-      // What was known stays in sight while the front cannot answer for a moment.
-      if (x.data && (problem.status >= 500 || problem.status === 429)) throw problem;
-      x.problem = problem;
-      changed = true;
-    }
-    x.at = performance.now();
+    changed = await take(x, await fetchReply(x), token);
     heard();
   } catch (why) {
+    await restore(x);
     lost(why instanceof Problem ? why : null);
-    if (!x.data)
-      x.problem =
-        why instanceof Problem
-          ? why
-          : new Problem(0, { detail: texts.notReached }, 0);
-    changed = true;
+    if (!x.data) x.problem = new Problem(0, { detail: texts.notReached }, 0);
   }
+  clearTimeout(hanging);
+  x.at = performance.now();
   x.loading = false;
   if (changed && known.get(x.url) === x) redraw();
-  if (x.isOutrun) load(x);
+  if (x.isOutrun) await load(x);
 }
+
+/** Fills a source that the server has not answered from its saved copy, if there is one. */
+async function restore(x) {
+  const copy = !x.seen && (await (await saved)?.find(x.url));
+  if (!copy || x.seen) return false;
+  Object.assign(x, copy, { problem: null, isSaved: true });
+  // Saved data is never shown without the banner.
+  failures ||= 1;
+  return true;
+}
+
+const inSight = () => [...before, ...wanted].map(x => known.get(x)).filter(x => x?.data);
+
+/** Whether the page shows data that may be out of date, because the server does not answer. */
+export const isOffline = () => connection.state === 'lost' || inSight().some(x => x.isSaved);
+
+/** When the oldest data in sight came from the server; Infinity if there is none. */
+export const shownAsOf = () => Math.min(...inSight().filter(x => !isLasting(x)).map(x => x.seen));
+
+const announceConnection = () => dispatchEvent(new Event('touchline-connected'));
 
 function heard() {
   connection.heard = Date.now();
@@ -186,6 +253,7 @@ function heard() {
     connection.state = 'good';
     redraw();
     refresh();
+    announceConnection();
   }
 }
 
@@ -211,11 +279,12 @@ const isSlow = x =>
 
 /** What changes with the program only is asked for once. */
 const isLasting = x =>
-  (x.isOver && x.data) ||
-  (x.url === '/openapi.json' && x.data) ||
-  (x.url === '/v1/first-account' && x.data?.open === false);
+  x.data &&
+  !x.isSaved &&
+  (x.isOver || x.url === '/openapi.json' || (x.url === '/v1/first-account' && x.data.open === false));
 
-const isDue = x => !isLasting(x) && (!isSlow(x) || performance.now() - x.at > slowMs || x.problem);
+const isDue = x =>
+  !isLasting(x) && (!isSlow(x) || performance.now() - x.at > slowMs || x.problem || x.isSaved);
 
 /** @param {(url: string) => boolean} which Of the paths in sight, those to request again. */
 export function refresh(which = () => true) {
@@ -259,6 +328,7 @@ function schedule(pause) {
 export function setStreaming(is) {
   if (streaming === is) return;
   streaming = is;
+  if (is) announceConnection();
   refresh();
   redraw();
 }

@@ -20,5 +20,8 @@ export const plural = (count, one, many = one + 's') =>
 export const timeOfDay = ms =>
   dates('clock', { ...minuteParts, second: '2-digit' }).format(new Date(ms));
 
+export const dayAndTime = ms =>
+  dates('stamp', { weekday: 'short', day: 'numeric', month: 'short', ...minuteParts }).format(ms);
+
 /** Of today or another day, where the reader is. */
 export const timeOfMinute = ms => dates('minutes', minuteParts).format(new Date(ms));

@@ -1,7 +1,7 @@
 // What every page has around its content.
 import { button, Component, div, el, span, strong } from './elements.js';
-import { connection, refresh } from './data.js';
-import { timeOfDay } from './formats.js';
+import { connection, isOffline, refresh, shownAsOf } from './data.js';
+import { dayAndTime } from './formats.js';
 import { texts } from './language.js';
 import { heading, notice } from './pieces.js';
 
@@ -24,13 +24,14 @@ class Countdown extends Component {
 
 /** Says that the connection is lost, and how old the data is. */
 export function Banner() {
-  if (connection.state !== 'lost') return null;
+  if (!isOffline()) return null;
+  const asOf = shownAsOf();
   return div(
     { class: 'banner', role: 'alert' },
     span(
       {},
       strong({}, connection.sentence),
-      connection.heard ? texts.frame.isFrom(timeOfDay(connection.heard)) : ''
+      asOf < Infinity ? texts.frame.isFrom(dayAndTime(asOf)) : ''
     ),
     // The clock is for eyes: read aloud each second it would drown everything else.
     span({ class: 'retry', 'aria-hidden': 'true' }, texts.frame.next, el(Countdown, {})),

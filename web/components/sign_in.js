@@ -1,6 +1,6 @@
 // The sign-in page: with an email address or user name and a password, or with a token.
 import { button, Component, details, div, form, h2, input, label, p, summary } from './elements.js';
-import { keep, signIn } from './account.js';
+import { isInstalled, keep, signIn } from './account.js';
 import { action, problem, row, rowList } from './controls.js';
 import { clear } from './data.js';
 import { texts } from './language.js';
@@ -96,7 +96,7 @@ export class SignInPage extends Component {
           { class: 'stack', onSubmit, onInput },
           userField(),
           field('password', words.password, password),
-          label({ class: 'check' }, input({ name: 'stays', type: 'checkbox' }), words.stay),
+          label({ class: 'check' }, input({ name: 'stays', type: 'checkbox', defaultChecked: isInstalled() }), words.stay),
           problem(wrong),
           choices.length > 0
             ? this.choiceList()

@@ -7,7 +7,7 @@ export const common = {
   status: () => 'Something went wrong on the server.',
 
   frame: {
-    isFrom: time => ` This page was last updated at ${time}.`,
+    isFrom: time => ` Offline copy, as of ${time}.`,
     next: 'Trying again in ',
     now: 'Try now',
     account: name => `Account ${name}`,

@@ -1,6 +1,6 @@
 // Getting in for the first time: the first account of a league, and whoever was invited.
 import { div, el, input, p } from '../components/elements.js';
-import { postSecret, signIn } from '../components/account.js';
+import { isInstalled, postSecret, signIn } from '../components/account.js';
 import { heading } from '../components/pieces.js';
 import {
   fewestLetters,
@@ -82,7 +82,7 @@ export function InvitationPage({ code, entered }) {
       invitation: code,
       password: password.value
     });
-    await signIn(account, password.value);
+    await signIn(account, password.value, isInstalled());
   };
   return page(
     texts.first.welcome,

@@ -1,11 +1,10 @@
-// What somebody changed, on its way to the league. An entry waits on this device until the league
-// has answered, also over a lost connection and a closed tab, and takes effect once: it keeps its
-// Idempotency-Key.
-import { forget, headers, holder } from '../components/account.js';
-import { redraw } from '../components/data.js';
-import { bodyOf } from '../components/phrases.js';
+// The queue of commands on their way to the server. An entry waits on this device until the server
+// has answered, even if the connection is lost or the page is closed. It takes effect once, because
+// every attempt, from any tab, has the same Idempotency-Key.
+import { forget, holder } from '../components/account.js';
+import { connection, redraw } from '../components/data.js';
 import { refreshLeague, refreshLeagueList } from '../league_data.js';
-import { abortAfter } from '../components/timeout.js';
+import { request } from '../offline/command_request.js';
 import { texts } from './texts.js';
 
 /**
@@ -19,8 +18,8 @@ import { texts } from './texts.js';
  */
 
 /**
- * @typedef {Command & {key: string, account: string, tries: number, at: number,
- *   state: 'waiting' | 'refused' | 'done', sentence: string, code: string, needsConfirmation?: boolean}} Entry
+ * @typedef {Command & {key: string, account: string, at: number, state: 'waiting' | 'refused' | 'done',
+ *   sentence: string, code: string, needsConfirmation?: boolean}} Entry
  */
 
 /**
@@ -32,42 +31,79 @@ import { texts } from './texts.js';
  *   cancel later cup matches. Sends it again, accepting that.
  */
 
-const place = 'touchline.outbox';
+/** Other versions of the page read this list too, after an upgrade or a rollback. */
+const storageKey = 'touchline.outbox';
 /** The most that waits on one device. */
-export const most = 500;
-const patienceMs = 15000;
+export const maxEntries = 500;
 /** A search for a fixture list takes its time on a busy machine. */
 export const longPatienceMs = 90000;
 const longestPauseMs = 15000;
-/** After these a command may have taken effect, or may be sent again a little later. */
-const unknownStates = new Set([408, 421, 429, 502, 503, 504, 507]);
 /** How long a finished entry is shown in the place of older data. */
 const lingerMs = 8000;
+/** The tab that made an entry gets this long to send it, before other tabs try. */
+const headStartMs = 2000;
 
 /** @type {Entry[]} */
-let entries = load();
-/** @type {Map<string, (x: Outcome) => void>} */
-const waiting = new Map();
+let entries = [];
+/** @type {Map<string, (x: Outcome) => void>} Who waits in this tab for an entry's outcome, by key. */
+const callers = new Map();
+/** @type {WeakSet<Entry>} Entries that could not be sent at once, so that their form may be gone. */
+const delayed = new WeakSet();
 let timer = 0;
 let busy = false;
 let failures = 0;
 let isLost = false;
+let isStored = true;
 
-/** @returns {Entry[]} */
-function load() {
+/** Takes over what other tabs have entered, sent or dismissed. */
+function readStored() {
+  if (!isStored) return;
+  /** @type {Entry[]} */
+  let stored;
   try {
-    return JSON.parse(localStorage.getItem(place) ?? '[]').filter(x => x.state !== 'done');
+    stored = JSON.parse(localStorage.getItem(storageKey) ?? '[]').filter(x => x.key);
   } catch {
-    return [];
+    return;
   }
+  const own = new Map(entries.map(x => [x.key, x]));
+  const shared = stored
+    .filter(x => own.get(x.key)?.state !== 'done')
+    .map(x => Object.assign(own.get(x.key) ?? {}, x));
+  // If another tab has sent an entry whose caller is here, repeating it fetches the same answer.
+  const kept = entries.filter(x => !shared.includes(x) && (x.state === 'done' || callers.has(x.key)));
+  entries = [...kept, ...shared];
 }
 
-function store() {
+/**
+ * Changes the entries, starting from the stored ones so that no other tab's change is lost.
+ * @param {() => unknown} edit
+ */
+function change(edit) {
+  readStored();
+  edit();
   try {
-    localStorage.setItem(place, JSON.stringify(entries.filter(x => x.state !== 'done')));
+    localStorage.setItem(storageKey, JSON.stringify(unfinished()));
+    isStored = true;
   } catch {
-    // Then it lasts as long as the page.
+    isStored = false;
   }
+  showChange();
+}
+
+/** Also answers the callers of entries that were refused in another tab, or with an earlier entry. */
+function showChange() {
+  for (const x of entries)
+    if (x.state === 'refused') answer(x, { ok: false, status: 0, body: { detail: x.sentence, code: x.code } });
+  redraw();
+}
+
+/**
+ * @param {Entry} entry
+ * @param {Outcome} outcome
+ */
+function answer(entry, outcome) {
+  callers.get(entry.key)?.(outcome);
+  callers.delete(entry.key);
 }
 
 /** Visible in every browser, also without TLS. */
@@ -76,25 +112,32 @@ export function drawKey() {
   return Array.from(bytes, x => x.toString(16).padStart(2, '0')).join('');
 }
 
-/** All that is not done, the oldest first. */
-export const open = () => entries.filter(x => x.state !== 'done');
+const unfinished = () => entries.filter(x => x.state !== 'done');
+
+/** @param {Entry} entry */
+const isOwn = entry => entry.account === holder()?.account;
+
+/** The signed-in account's entries that are waiting or were refused, the oldest first. */
+export const open = () => unfinished().filter(isOwn);
 
 /** What was said last about a thing, while the league's own data may be older. */
 export const latest = about =>
-  entries.filter(x => x.about === about && x.state !== 'refused').at(-1);
+  entries.filter(x => isOwn(x) && x.about === about && x.state !== 'refused').at(-1);
 
 /** Why the last thing that was said about something was refused. */
 export const refusal = about => {
-  const last = entries.filter(x => x.about === about).at(-1);
+  const last = entries.filter(x => isOwn(x) && x.about === about).at(-1);
   return last?.state === 'refused' ? last : undefined;
 };
 
 /** Whether the league cannot be reached at the moment. */
-export const lost = () => isLost;
+export const lost = () => isLost || connection.state === 'lost';
 
-/** Whether somebody else has to sign in, or the same person again, before the rest can go. */
-export const needsSignIn = () =>
-  entries.some(x => x.state === 'waiting' && x.account !== holder()?.account);
+/** Whether the entries will survive closing the page. The browser's storage may be full or blocked. */
+export const isKept = () => isStored;
+
+/** The entries that wait until their account is signed in again. */
+export const held = () => entries.filter(x => x.state === 'waiting' && !isOwn(x));
 
 /**
  * Sends a command as soon as that is possible. With `about` a refused entry stays until `drop`.
@@ -102,35 +145,42 @@ export const needsSignIn = () =>
  * @returns {Promise<Outcome>}
  */
 export function send(command) {
-  if (open().length >= most)
-    return Promise.resolve({ ok: false, status: 0, body: { detail: texts.outbox.full(most) } });
-  // What waits stays, and goes first: a correction rests on the result before it.
-  if (command.about)
-    entries = entries.filter(x => x.about !== command.about || x.state === 'waiting');
+  if (unfinished().length >= maxEntries)
+    return Promise.resolve({ ok: false, status: 0, body: { detail: texts.outbox.full(maxEntries) } });
   /** @type {Entry} */
   const entry = {
     ...command,
     key: drawKey(),
     account: holder()?.account ?? '',
-    tries: 0,
     at: Date.now(),
     state: 'waiting',
     sentence: '',
     code: ''
   };
-  entries.push(entry);
-  store();
-  redraw();
-  const outcome = new Promise(done => waiting.set(entry.key, done));
+  const outcome = new Promise(done => callers.set(entry.key, done));
+  if (lost()) delayed.add(entry);
+  change(() => {
+    // What waits stays, and goes first: a correction rests on the result before it.
+    if (command.about)
+      entries = entries.filter(x => !isOwn(x) || x.about !== command.about || x.state === 'waiting');
+    entries.push(entry);
+  });
   soon(0);
   return outcome;
 }
 
 /** Forgets a refused entry, and those about the same thing that were refused with it. */
 export function drop(entry) {
-  entries = entries.filter(x => x.about !== entry.about || x.state !== 'refused');
-  store();
-  redraw();
+  change(() => (entries = entries.filter(x => x.about !== entry.about || x.state !== 'refused')));
+}
+
+/**
+ * Gives up waiting entries. One that was sent without an answer may still have taken effect.
+ * @param {Entry[]} unwanted
+ */
+export function discard(unwanted) {
+  change(() => (entries = entries.filter(x => !unwanted.some(y => y.key === x.key))));
+  for (const x of unwanted) answer(x, { ok: false, status: 0, body: { detail: texts.outbox.discarded } });
 }
 
 /** Whether a refusal only lists what the command would do to a cup's later matches. */
@@ -149,7 +199,7 @@ const resend = ({ method, path, body, label, about, shown }, isConfirmed) =>
  * @param {Entry} entry
  */
 export function confirmEntry(entry) {
-  const [first, ...later] = entries.filter(x => x.about === entry.about && x.state === 'refused');
+  const [first, ...later] = open().filter(x => x.about === entry.about && x.state === 'refused');
   if (!first) return;
   resend(first, true);
   for (const x of later) resend(x, false);
@@ -172,46 +222,19 @@ async function work() {
   busy = true;
   try {
     for (;;) {
-      const next = entries.find(x => x.state === 'waiting' && x.account === holder()?.account);
-      if (!next) break;
-      const isKnown = await deliver(next);
-      failures = isKnown ? 0 : failures + 1;
-      isLost = !isKnown;
-      if (isKnown) continue;
-      redraw();
-      soon(Math.min(longestPauseMs, 500 * 2 ** Math.min(failures, 5)));
-      return;
+      readStored();
+      const next = open().find(x => x.state === 'waiting');
+      isLost = next !== undefined && !(await deliver(next));
+      if (!next || isLost) break;
+      failures = 0;
     }
   } finally {
     busy = false;
   }
-}
-
-/**
- * One attempt; null when nobody knows what became of it.
- * @param {{method: string, path: string, body?: object, key?: string, patience?: number}} x
- * @returns {Promise<Outcome | null>}
- */
-async function request({ method, path, body, key, patience = patienceMs }) {
-  try {
-    const reply = await fetch(path, {
-      method,
-      headers: {
-        Accept: 'application/json',
-        // Refuse half a score instead of reading the other half as 0.
-        Prefer: 'handling=strict',
-        ...headers(),
-        ...(key ? { 'Idempotency-Key': key } : {}),
-        ...(body ? { 'Content-Type': 'application/json' } : {})
-      },
-      body: body ? JSON.stringify(body) : undefined,
-      signal: abortAfter(patience)
-    });
-    if (unknownStates.has(reply.status)) return null;
-    return { ok: reply.ok, status: reply.status, body: await bodyOf(reply) };
-  } catch {
-    return null;
-  }
+  if (!isLost) return;
+  for (const x of open()) delayed.add(x);
+  redraw();
+  soon(Math.min(longestPauseMs, 500 * 2 ** Math.min(++failures, 5)));
 }
 
 /**
@@ -232,17 +255,18 @@ export const ask = async question =>
  */
 async function deliver(entry) {
   const token = holder()?.token;
-  ++entry.tries;
-  store();
   const outcome = await request(entry);
   if (!outcome) return false;
   if (outcome.status === 401) {
     // It waits until the same account is signed in again.
+    for (const x of open()) delayed.add(x);
     if (token === holder()?.token) forget();
     redraw();
     return true;
   }
-  finish(entry, outcome);
+  change(() => (outcome.ok ? accept(entry, outcome) : refuse(entry, outcome)));
+  refreshLeague();
+  if (!entry.about) refreshLeagueList();
   return true;
 }
 
@@ -250,47 +274,52 @@ async function deliver(entry) {
  * @param {Entry} entry
  * @param {Outcome} outcome
  */
-function finish(entry, outcome) {
-  const needsConfirmation = !outcome.ok && asksForConfirmation(outcome);
-  if (needsConfirmation) outcome.confirm = () => resend(entry, true);
-  if (outcome.ok) {
-    entry.state = 'done';
-    setTimeout(() => {
-      entries = entries.filter(x => x !== entry);
-      redraw();
-    }, lingerMs);
-  } else if (entry.about || !waiting.has(entry.key)) {
-    // After a reload no form is waiting to show the refusal, so the entry stays to show it.
-    entry.about ??= entry.key;
-    // What was said later about the same thing rested on it.
-    for (const x of entries)
-      if (x.about === entry.about && x.state === 'waiting')
-        Object.assign(x, {
-          state: 'refused',
-          sentence: outcome.body.detail,
-          code: outcome.body.code ?? '',
-          needsConfirmation
-        });
-  } else {
+function accept(entry, outcome) {
+  entry.state = 'done';
+  answer(entry, outcome);
+  setTimeout(() => {
     entries = entries.filter(x => x !== entry);
-  }
-  store();
-  waiting.get(entry.key)?.(outcome);
-  waiting.delete(entry.key);
-  refreshLeague();
-  if (!entry.about) refreshLeagueList();
-  redraw();
+    redraw();
+  }, lingerMs);
 }
 
-addEventListener('online', retry);
-addEventListener('touchline-signed-in', retry);
-// Another tab has sent, or entered, something.
+/**
+ * @param {Entry} entry
+ * @param {Outcome} outcome
+ */
+function refuse(entry, outcome) {
+  const needsConfirmation = asksForConfirmation(outcome);
+  if (needsConfirmation) outcome.confirm = () => resend(entry, true);
+  if (!entry.about && callers.has(entry.key) && !delayed.has(entry)) {
+    entries = entries.filter(x => x !== entry);
+  } else if (entries.includes(entry)) {
+    // Its form may be gone, so the entry stays to show the refusal.
+    entry.about ??= entry.key;
+    const { detail: sentence, code = '' } = outcome.body;
+    // What was said later about the same thing rested on it.
+    for (const x of entries)
+      if (x.account === entry.account && x.about === entry.about && x.state === 'waiting')
+        Object.assign(x, { state: 'refused', sentence, code, needsConfirmation });
+  }
+  answer(entry, outcome);
+}
+
+const isOnlyInMemory = () => !isStored && unfinished().length > 0;
+
+for (const type of ['online', 'touchline-connected', 'touchline-signed-in']) addEventListener(type, retry);
+document.addEventListener('visibilitychange', retry);
 addEventListener('storage', event => {
-  if (event.key !== place || busy) return;
-  const own = new Set(waiting.keys());
-  const others = load().filter(x => !own.has(x.key));
-  entries = [...entries.filter(x => own.has(x.key) || x.state === 'done'), ...others];
-  redraw();
-  soon(2000);
+  if (event.key !== storageKey) return;
+  readStored();
+  showChange();
+  refreshLeague();
+  soon(headStartMs);
 });
-if (entries.length) soon(0);
+addEventListener('beforeunload', event => isOnlyInMemory() && event.preventDefault());
+addEventListener('touchline-before-reload', event => {
+  // A caller may have more to send after this entry.
+  const isAwaited = !isLost && open().some(x => callers.has(x.key));
+  if (isAwaited || isOnlyInMemory()) event.preventDefault();
+});
+readStored();
+soon(0);

@@ -70,8 +70,7 @@ document.addEventListener(
   { capture: true }
 );
 
-addEventListener('beforeunload', event => {
-  if (hasUnsaved(document)) event.preventDefault();
-});
+for (const type of ['beforeunload', 'touchline-before-reload'])
+  addEventListener(type, event => hasUnsaved(document) && event.preventDefault());
 
 guardLeaving(() => mayDiscard(document));

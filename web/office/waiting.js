@@ -1,20 +1,10 @@
-// What waits on this device, said on every page until it has gone.
-import {
-  a,
-  button,
-  details,
-  div,
-  el,
-  li,
-  p,
-  span,
-  strong,
-  summary,
-  ul
-} from '../components/elements.js';
+// The banner about entries that are waiting on this device, or were refused.
+import { a, details, div, el, li, p, span, strong, summary, ul } from '../components/elements.js';
 import { holder } from '../components/account.js';
+import { action } from '../components/controls.js';
+import { isOffline } from '../components/data.js';
 import { Consequences } from './consequences.js';
-import { confirmEntry, drop, lost, needsSignIn, open, retry } from './outbox.js';
+import { confirmEntry, discard, drop, held, isKept, lost, open, retry } from './outbox.js';
 import { texts } from './texts.js';
 
 /**
@@ -29,62 +19,69 @@ export const entryConsequences = (entry, isRevealed = true) =>
     isRevealed
   });
 
-/** Nothing while everything goes its way: a moment's wait is no news. */
-export function Waiting() {
-  const all = open();
-  const waiting = all.filter(x => x.state === 'waiting');
-  const refused = all.filter(x => x.state === 'refused');
-  const isHeld = needsSignIn();
-  if ((!waiting.length || !(lost() || isHeld)) && !refused.length) return null;
-  return div(
-    { class: 'banner waiting', role: 'status' },
-    waiting.length > 0 &&
-      (lost() || isHeld) &&
-      details(
-        {},
-        summary(
-          {},
-          strong({}, texts.outbox.waits(waiting.length)),
-          ' ',
-          span({}, isHeld && !holder() ? texts.outbox.signIn : texts.outbox.goes)
-        ),
-        ul({}, ...waiting.map(x => li({ key: x.key }, x.label)))
-      ),
-    isHeld
-      ? a({ class: 'button small', href: '#/account' }, texts.signIn)
-      : waiting.length > 0 &&
-          lost() &&
-          button({ type: 'button', class: 'button small', onClick: retry }, texts.outbox.now),
-    refused.length > 0 &&
-      details(
-        {},
-        summary(
-          {},
-          strong(
-            {},
-            refused.every(x => x.needsConfirmation)
-              ? texts.outbox.unconfirmed(refused.length)
-              : texts.outbox.refused(refused.length)
-          )
-        ),
-        ul(
-          {},
-          ...refused.map(x =>
-            li(
-              { key: x.key },
-              strong({}, x.label),
-              x.needsConfirmation
-                ? entryConsequences(x, false)
-                : [
-                    p({}, x.sentence),
-                    button(
-                      { type: 'button', class: 'button small', onClick: () => drop(x) },
-                      texts.dismiss
-                    )
-                  ]
-            )
-          )
-        )
-      )
+/** @typedef {import('./outbox.js').Entry} Entry */
+
+const smallButton = (words, onClick) => action(words, onClick, 'small');
+
+/** @param {Entry[]} entries */
+const discardButton = entries =>
+  smallButton(
+    texts.outbox.discard(entries.length),
+    () => confirm(texts.outbox.askDiscard(entries.length)) && discard(entries)
   );
+
+/** @param {Entry[]} entries */
+const countAnd = (entries, sentence) =>
+  summary({}, strong({}, texts.outbox.waits(entries.length)), ' ', span({}, sentence));
+
+/** @param {Entry[]} entries */
+const waitingPart = entries => [
+  details(
+    {},
+    countAnd(entries, isKept() ? texts.outbox.goes : texts.outbox.keepOpen),
+    ul({}, ...entries.map(x => li({ key: x.key }, x.label))),
+    discardButton(entries)
+  ),
+  // The offline banner has such a button too.
+  !isOffline() && smallButton(texts.outbox.now, retry)
+];
+
+/**
+ * Only the account that made these entries sees what they are.
+ * @param {Entry[]} entries
+ */
+const heldPart = entries => [
+  details(
+    {},
+    countAnd(entries, holder() ? texts.outbox.otherAccount : texts.outbox.signIn),
+    discardButton(entries)
+  ),
+  !holder() && a({ class: 'button small', href: '#/account' }, texts.signIn)
+];
+
+/** @param {Entry[]} entries */
+function refusedPart(entries) {
+  const { unconfirmed, refused } = texts.outbox;
+  const title = entries.every(x => x.needsConfirmation) ? unconfirmed : refused;
+  const item = x =>
+    li(
+      { key: x.key },
+      strong({}, x.label),
+      x.needsConfirmation
+        ? entryConsequences(x, false)
+        : [p({}, x.sentence), smallButton(texts.dismiss, () => drop(x))]
+    );
+  return details({}, summary({}, strong({}, title(entries.length))), ul({}, ...entries.map(item)));
+}
+
+/** Shows nothing during the moment that an entry normally takes. */
+export function Waiting() {
+  const waiting = lost() ? open().filter(x => x.state === 'waiting') : [];
+  const refused = open().filter(x => x.state === 'refused');
+  const parts = [
+    waiting.length > 0 && waitingPart(waiting),
+    held().length > 0 && heldPart(held()),
+    refused.length > 0 && refusedPart(refused)
+  ];
+  return parts.some(Boolean) ? div({ class: 'banner waiting', role: 'status' }, ...parts) : null;
 }

@@ -25,7 +25,7 @@ export const german = {
   dash: ':',
 
   frame: {
-    isFrom: time => ` Diese Seite wurde zuletzt um ${time} Uhr aktualisiert.`,
+    isFrom: time => ` Offline, Stand: ${time} Uhr.`,
     next: 'Nächster Versuch in ',
     now: 'Jetzt versuchen',
     account: name => `Konto ${name}`,

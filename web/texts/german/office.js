@@ -66,8 +66,15 @@ export const office = {
     notReached:
       'Der Server ist nicht erreichbar. Prüfen Sie Ihre Verbindung und versuchen Sie es erneut.',
     waits: count => `${many(count, 'Änderung wartet', 'Änderungen warten')} auf die Übertragung.`,
-    goes: 'Nichts geht verloren. Die Übertragung geht weiter, sobald Sie wieder online sind.',
+    goes: 'Nichts geht verloren. Die Übertragung geht weiter, sobald diese Seite geöffnet und online ist.',
     signIn: 'Melden Sie sich erneut an, um die Übertragung abzuschließen.',
+    keepOpen:
+      'Dieser Browser kann keine Änderungen speichern. Lassen Sie die Seite geöffnet, bis Sie wieder online sind.',
+    otherAccount: 'Melden Sie sich mit dem zuvor verwendeten Konto an, um die Übertragung abzuschließen.',
+    discard: count => (count === 1 ? 'Änderung verwerfen' : 'Änderungen verwerfen'),
+    askDiscard: count =>
+      `${many(count, 'nicht übertragene Änderung', 'nicht übertragene Änderungen')} verwerfen? Das lässt sich nicht rückgängig machen.`,
+    discarded: 'Die Änderung wurde verworfen.',
     now: 'Jetzt versuchen',
     refused: count => `${many(count, 'Änderung wurde', 'Änderungen wurden')} nicht gespeichert`
   },

@@ -1,6 +1,7 @@
 // The German texts of the public pages that are loaded on demand, by the name of their module in
 // site/texts/.
 import { home, notices, search } from './home.js';
+import { install } from './install.js';
 import { team } from './team.js';
 
-export const sections = { home, notices, search, team };
+export const sections = { home, install, notices, search, team };

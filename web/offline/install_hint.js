@@ -1,0 +1,20 @@
+// How to put the page on a phone's home screen.
+import { isInstalled } from '../components/account.js';
+import { action } from '../components/controls.js';
+import { p } from '../components/elements.js';
+import { card } from '../components/pieces.js';
+import { texts } from '../site/texts/install.js';
+import { canInstall, install } from './installation.js';
+import { hasWorkers } from './worker.js';
+
+/** An iPad calls itself a Mac. */
+const isIos = () => /iPhone|iPad|Macintosh/u.test(navigator.userAgent) && navigator.maxTouchPoints > 0;
+
+export function InstallHint() {
+  if (isInstalled() || !hasWorkers) return null;
+  return card(
+    texts.title,
+    p({}, texts.benefit),
+    canInstall() ? action(texts.install, install) : p({ class: 'quiet' }, isIos() ? texts.iosSteps : texts.steps)
+  );
+}
