@@ -396,7 +396,7 @@ test('every form opens, and fits a phone with text of 200 %', async () => {
 
 test('the history undoes what was done to players, transfers and money', async () => {
   const { home, away } = drawn[0];
-  const [dora] = (await known('teams/' + home)).former_players;
+  const dora = (await known('teams/' + home)).former_players.find(x => x.player.name === 'Dora');
   await undo('Dora was released');
   await known('teams/' + home, x => x.squad.some(y => y.player === dora.player.player));
   await undo('Dora was registered');

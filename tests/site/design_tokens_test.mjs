@@ -25,7 +25,7 @@ function isLiteralColour(node) {
   if (node.type === 'Function') return colourFunctions.test(node.name) && !generate(node).includes('var(');
   return (
     node.type === 'Identifier' &&
-    !['transparent', 'currentColor'].includes(node.name) &&
+    !['transparent', 'currentcolor'].includes(node.name.toLowerCase()) &&
     Boolean(lexer.matchType('color', node).matched)
   );
 }
@@ -74,7 +74,8 @@ test('every custom property that is used is defined, and every token is used', (
 });
 
 test('every class in a style sheet is used by a page', () => {
-  const words = new Set(scripts.flatMap(x => textOf(x).match(/[\w-]+/gu)));
+  const users = [...scripts, ...filesIn('../server/pages/')];
+  const words = new Set(users.flatMap(x => textOf(x).match(/[\w-]+/gu) ?? []));
   // These are set by uPlot, or are values from the API.
   for (const x of ['uplot', 'D', 'failed']) words.add(x);
   const unused = sheets.flatMap(file => {

@@ -1,5 +1,5 @@
 // The officials of each club, and their invitations.
-import { action, panel, problem } from '../components/controls.js';
+import { action, panel, problem, row } from '../components/controls.js';
 import {
   Component,
   details,
@@ -91,9 +91,9 @@ function linkList(links) {
     h3({}, texts.links(links.length)),
     p({ class: 'quiet' }, texts.linksHelp),
     ul(
-      { class: 'links' },
+      { class: 'rows' },
       ...links.map(x =>
-        li({ key: x.link }, strong({}, x.name), el(LinkButtons, { ...x, small: true }))
+        li({ key: x.link }, row({ title: x.name }, el(LinkButtons, { ...x, small: true })))
       )
     ),
     details(

@@ -1,10 +1,11 @@
 // What the forms of the Discipline page share. Each takes `teams`, `done(sentence)` and `cancel()`.
+import { textField } from '../components/controls.js';
 import { Component, el, label, option, select, span } from '../components/elements.js';
 import { isVoid } from '../match_rules.js';
 import { audienceNote } from '../office/audience.js';
 import { send } from '../office/outbox.js';
 import { leaguePath } from '../route.js';
-import { Form, textField } from './forms.js';
+import { Form } from './forms.js';
 import { grouped } from './league_matches.js';
 import { texts } from './texts/discipline.js';
 

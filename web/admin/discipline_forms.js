@@ -1,4 +1,5 @@
 // The Discipline page's forms for points, awarded matches, suspensions and fines.
+import { numberField, pair, selectField, textField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { isStruck } from '../match_rules.js';
 import { squadOf, teamPath } from '../office/catalogue.js';
@@ -8,7 +9,6 @@ import { today } from '../office/weeks.js';
 import { money } from '../words.js';
 import { amountField, toMinorUnits } from './amounts.js';
 import { decide, DisciplineForm, matchesOfTeam } from './discipline_form.js';
-import { numberField, pair, selectField, textField } from './forms.js';
 import { line, outcomeOf, whenOf } from './league_matches.js';
 import { texts } from './texts/discipline.js';
 

@@ -1,4 +1,5 @@
 // Deductions, awarded matches, suspensions, fines, withdrawals and mergers, across all competitions.
+import { action, confirmation, problem } from '../components/controls.js';
 import { a, Component, div, el, li, p, strong, ul } from '../components/elements.js';
 import { card, empty, heading, instead } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
@@ -10,7 +11,7 @@ import { today } from '../office/weeks.js';
 import { leaguePath, mayLeave, toLeague } from '../route.js';
 import { dayOfSeason } from '../words.js';
 import { AwardForm, FineForm, PointsForm, SuspensionForm } from './discipline_forms.js';
-import { action, confirmation, openAfterSave, problem } from './forms.js';
+import { openAfterSave } from './forms.js';
 import { HistoryEntry, readHistory } from './history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from './league_matches.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
@@ -55,10 +56,10 @@ function teamsFor(form, competitions) {
 }
 
 const row = (title, detail, button) =>
-  li({}, div({ class: 'grow' }, strong({}, title), p({ class: 'quiet' }, detail)), button);
+  li({ class: 'row' }, div({ class: 'grow' }, strong({}, title), p({ class: 'quiet' }, detail)), button);
 
 const listed = (title, rows, ...more) =>
-  rows.length > 0 && card(title, ul({ class: 'in-force' }, ...rows), ...more);
+  rows.length > 0 && card(title, ul({ class: 'rows in-force' }, ...rows), ...more);
 
 export class DisciplinePage extends Component {
   state = { key: 0 };

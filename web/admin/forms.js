@@ -1,21 +1,9 @@
-// The pieces that the admin pages' forms are made of.
+// The form of the admin pages. Its fields come from components/controls.js.
 import { action, buttonRow, problem } from '../components/controls.js';
 import { button, Component, el, form } from '../components/elements.js';
 import { Consequences } from '../office/consequences.js';
 import { mayDiscard, unsaved } from '../office/unsaved.js';
 import { texts } from './texts/shared.js';
-
-export {
-  action,
-  areaField,
-  checkField,
-  confirmation,
-  numberField,
-  pair,
-  problem,
-  selectField,
-  textField
-} from '../components/controls.js';
 
 /**
  * Which form of a page is open once one has been saved. Another form may have been opened before

@@ -1,4 +1,5 @@
 // The Discipline page's forms for withdrawing a team and for merging two.
+import { selectField, textField } from '../components/controls.js';
 import { div, li, p, strong, ul } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { isOpen } from '../match_rules.js';
@@ -7,13 +8,12 @@ import { teamPath } from '../office/catalogue.js';
 import { send } from '../office/outbox.js';
 import { today } from '../office/weeks.js';
 import { decide, DisciplineForm, matchesOfTeam } from './discipline_form.js';
-import { selectField, textField } from './forms.js';
 import { refused } from './setup_pieces.js';
 import { texts } from './texts/discipline.js';
 
 const preview = lines =>
   div(
-    { class: 'discipline-preview', key: 'preview' },
+    { class: 'panel discipline-preview', key: 'preview' },
     strong({}, texts.preview.title),
     ul({}, ...lines.map(x => li({ key: x }, x)))
   );

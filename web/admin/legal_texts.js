@@ -1,9 +1,10 @@
 // The form for a league's privacy notice and legal notice.
+import { areaField, confirmation } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { Component, el, h2, p, section } from '../components/elements.js';
 import { instead } from '../components/pieces.js';
 import { send } from '../office/outbox.js';
-import { areaField, confirmation, Form } from './forms.js';
+import { Form } from './forms.js';
 import { texts } from './texts/notices.js';
 
 const words = texts.legal;

@@ -1,4 +1,5 @@
 // Everything that an administrator does to one match, on This week and on the match's page.
+import { action, problem } from '../components/controls.js';
 import { a, button, Component, div, el, fieldset, h2, legend, p, section } from '../components/elements.js';
 import { isByGoals, isOpen, isUnarranged, takesResult } from '../match_rules.js';
 import { note } from '../office/audience.js';
@@ -13,7 +14,6 @@ import { mayDiscard } from '../office/unsaved.js';
 import { entryConsequences } from '../office/waiting.js';
 import { go, toLeague } from '../route.js';
 import { ChangeForm } from './change_form.js';
-import { action, problem } from './forms.js';
 import { matchesOf, matchKey, titleOf } from './league_matches.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { RefereeChoice } from './referee_choice.js';

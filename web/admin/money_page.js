@@ -1,4 +1,5 @@
 // Money, one division at a time: balances and fines, sponsors, and transfers if the league has them.
+import { selectField } from '../components/controls.js';
 import {
   a,
   div,
@@ -23,7 +24,6 @@ import { Offers, withoutWindows } from '../office/transfers.js';
 import { go, toLeague } from '../route.js';
 import { dayOfYear, money } from '../words.js';
 import { fromMinorUnits } from './amounts.js';
-import { selectField } from './forms.js';
 import { divisionsOf, readLeagueSeason } from './league_season.js';
 import './people_style.js';
 import { Sponsors } from './sponsors.js';

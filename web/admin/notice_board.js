@@ -1,12 +1,21 @@
 // The secretary writes, edits and removes the league's notices.
-import { buttonRow, hint } from '../components/controls.js';
+import {
+  action,
+  areaField,
+  buttonRow,
+  checkField,
+  confirmation,
+  hint,
+  problem,
+  textField
+} from '../components/controls.js';
 import { Component, div, el, p } from '../components/elements.js';
 import { badge, card, empty, heading } from '../components/pieces.js';
 import { pyramidFor } from '../league_data.js';
 import { sendsMail } from '../office/catalogue.js';
 import { send } from '../office/outbox.js';
 import { fullNotice, NoticeList } from '../site/notice_list.js';
-import { action, areaField, checkField, confirmation, Form, problem, textField } from './forms.js';
+import { Form } from './forms.js';
 import { texts } from './texts/notices.js';
 
 /** @typedef {import('../site/notice.js').Notice} Notice */

@@ -13,7 +13,7 @@ import {
   summary,
   ul
 } from '../components/elements.js';
-import { linkRow } from '../components/controls.js';
+import { action, hint, linkRow, panel, selectField } from '../components/controls.js';
 import { empty, heading, instead, tabs } from '../components/pieces.js';
 import { accountsOf, may, me, pyramidOfAccount } from '../office/catalogue.js';
 import { FailedMail } from '../office/mail.js';
@@ -22,7 +22,6 @@ import { nextStep } from '../next_step.js';
 import { go, toLeague } from '../route.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { ClubOfficials, officialsOf } from './club_officials.js';
-import { action, selectField } from './forms.js';
 import { clubsOf, createAccount, isReadingLink, isUnclaimed, tenantsOf } from './invitations.js';
 import { competitionsByTeam, readLeagueSeason } from './league_season.js';
 import { SquadEditor } from './squad_editor.js';
@@ -56,8 +55,7 @@ class RoleCard extends Component {
       ),
       link && linkPanel(link, () => this.setState({ link: null })),
       isOpen
-        ? div(
-            { class: 'panel' },
+        ? panel(
             el(PersonForm, {
               submit: texts.createLink,
               save: person => createAccount(pyramid, person, { role }, accounts),
@@ -126,7 +124,7 @@ function officialsTab(where, season, { accounts, next }) {
       invite: texts.inviteAdministrator
     }),
     otherAccounts(where, accounts, listed),
-    next && p({ class: 'hint' }, texts.notAll(accounts.length)),
+    next && hint(texts.notAll(accounts.length)),
     details(
       {},
       summary({}, texts.whoMay),

@@ -1,4 +1,5 @@
 // The switch that makes a league public, with every league that has joined it.
+import { action, checkField, problem, textField } from '../components/controls.js';
 import { a, Component, div, h2, p, section } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
@@ -7,7 +8,6 @@ import { copy } from '../office/invitation.js';
 import { send } from '../office/outbox.js';
 import { toLeague } from '../route.js';
 import { isPublic } from '../site/visibility.js';
-import { action, checkField, problem, textField } from './forms.js';
 import { tenantsOf } from './invitations.js';
 import { readLeagueSeason } from './league_season.js';
 import './people_style.js';

@@ -1,7 +1,7 @@
 // Settings: the way to everything that is set once or twice a season. Rare actions come last.
 import { linkRow, rowList } from '../components/controls.js';
 import { a, el, p } from '../components/elements.js';
-import { card, instead, notice } from '../components/pieces.js';
+import { card, instead, linkButton, notice } from '../components/pieces.js';
 import { to, toLeague } from '../route.js';
 import { AgeLimitsForm } from './age_limits_form.js';
 import { DetailsForm, DivisionsForm } from './league_forms.js';
@@ -20,7 +20,7 @@ const EndSeason = ({ where, season }) =>
         'sign',
         rolloverTexts.over,
         rolloverTexts.overHelp,
-        a({ class: 'button main', href: toLeague(where, 'rollover') }, rolloverTexts.title)
+        linkButton(rolloverTexts.title, toLeague(where, 'rollover'), 'main')
       );
 
 /** By the name after "settings" in the address. */

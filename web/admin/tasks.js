@@ -1,5 +1,5 @@
 // What waits for the league's decision in one competition. Each task is settled where it is shown.
-import { rowList } from '../components/controls.js';
+import { buttonRow, rowList } from '../components/controls.js';
 import { button, classes, Component, div, el, li, p, span, strong } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { isByGoals, isSameScore } from '../match_rules.js';
@@ -43,7 +43,7 @@ const taskItem = (properties, title, body, ...choices) =>
     properties,
     strong({}, title),
     typeof body === 'string' ? body && p({}, body) : body,
-    div({ class: 'task-choices' }, ...choices)
+    buttonRow(...choices)
   );
 
 /** One entry of the list "Needs attention": a title, a sentence or elements, and buttons. */

@@ -1,5 +1,5 @@
 // This week: the matches of all competitions by date, and what needs the secretary's attention.
-import { buttonRow } from '../components/controls.js';
+import { action, buttonRow } from '../components/controls.js';
 import { a, button, Component, div, el, h2, h3, p, section, strong, ul } from '../components/elements.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
@@ -14,7 +14,6 @@ import { replace, toLeague } from '../route.js';
 import { day } from '../words.js';
 import { ChangeForm } from './change_form.js';
 import { drawTask } from './cup_tasks.js';
-import { action } from './forms.js';
 import { clashingKeys, grouped, matchesOf } from './league_matches.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { linkedKey, RevealLinked } from './linked_match.js';

@@ -84,7 +84,7 @@ export function Groups({ cup, stage }) {
 /** Every group stage of a cup. */
 export function AllGroups({ cup }) {
   const stages = cup.stages.filter(x => hasGroups(cup, x));
-  if (!stages.length)
-    return empty(texts.cup.noGroups, texts.cup.noGroupsHelp, linkButton(texts.frame.bracket, toLeague(cup, 'table')));
+  const bracket = linkButton(texts.frame.bracket, toLeague(cup, 'table'));
+  if (!stages.length) return empty(texts.cup.noGroups, texts.cup.noGroupsHelp, bracket);
   return stages.map(stage => el(Groups, { key: stage.stage, cup, stage }));
 }

@@ -2,7 +2,8 @@
 import { a, button, div, el, p, Component } from '../components/elements.js';
 import { Warnings } from '../admin/warnings.js';
 import { read } from '../components/data.js';
-import { empty, heading, instead } from '../components/pieces.js';
+import { texts as frameTexts } from '../components/language.js';
+import { empty, heading, instead, linkButton } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { leaguePath, toLeague } from '../route.js';
 import { catalogue, isOfficial, leagueOf, may, me, squadOf } from './catalogue.js';
@@ -96,6 +97,8 @@ function wayBack(where, name, team) {
 }
 
 /** Each address has a form and an answer of its own. */
+const toStart = () => linkButton(frameTexts.frame.toStart, '/');
+
 export const ActionPage = ({ where }) => el(Action, { where, key: where.rest.join('/') });
 
 class Action extends Component {
@@ -116,11 +119,11 @@ class Action extends Component {
       return div(
         {},
         heading(title),
-        instead(document, texts.form.theForm, 4) ?? empty(texts.form.unknown, texts.form.noSuch)
+        instead(document, texts.form.theForm, 4) ?? empty(texts.form.unknown, texts.form.noSuch, toStart())
       );
     }
     if (!may(name, preset))
-      return div({}, heading(title), empty(texts.form.notAllowed, texts.form.askOfficial));
+      return div({}, heading(title), empty(texts.form.notAllowed, texts.form.askOfficial, toStart()));
     const back = wayBack(where, name, preset.team);
     if (answer)
       return div(

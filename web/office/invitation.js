@@ -1,4 +1,5 @@
 // An invitation as something to send: a link that opens this page, and a text around it.
+import { buttonRow } from '../components/controls.js';
 import { button, Component, div, el, input, label, p, span } from '../components/elements.js';
 import { copy } from '../components/clipboard.js';
 import { texts } from './texts.js';
@@ -17,8 +18,7 @@ export class LinkButtons extends Component {
 
   render({ name, link, small }, { copied }) {
     const kind = small ? 'button small' : 'button';
-    return div(
-      { class: 'button-row' },
+    return buttonRow(
       button(
         {
           type: 'button',

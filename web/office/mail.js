@@ -153,7 +153,7 @@ export class MailForm extends Component {
 
 /** @param {QueuedEmail} x */
 const withReason = x =>
-  div({}, strong({}, x.account), ': ', texts.mail.kinds[x.kind], p({ class: 'quiet' }, x.reason));
+  div({ class: 'grow' }, strong({}, x.account), ': ', texts.mail.kinds[x.kind], p({ class: 'quiet' }, x.reason));
 
 /**
  * Why emails are waiting: the queue is paused, or the server has put some of them off.
@@ -172,7 +172,7 @@ function waitingMail({ pause, waiting, letters }) {
   return section(
     { class: 'card' },
     h2({}, texts.mail.delayed(delayed.length)),
-    ul({ class: 'links' }, ...delayed.map(x => li({ key: x.letter }, withReason(x))))
+    ul({ class: 'rows' }, ...delayed.map(x => li({ key: x.letter }, withReason(x))))
   );
 }
 
@@ -198,10 +198,10 @@ function failedMail(path, failed) {
     { class: 'card' },
     h2({}, texts.mail.failed(failed.length)),
     ul(
-      { class: 'links' },
+      { class: 'rows' },
       ...failed.map(x =>
         li(
-          { key: x.letter },
+          { key: x.letter, class: 'row' },
           withReason(x),
           button(
             { type: 'button', class: 'button small', onClick: () => again(x.letter) },

@@ -1,8 +1,8 @@
 // What a transfer needs besides its form: a transfer window, and the other side's answer.
 import { buttonRow, problem } from '../components/controls.js';
-import { a, button, h2, li, p, section, strong, ul } from '../components/elements.js';
+import { button, h2, li, p, section, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
-import { instead, notice } from '../components/pieces.js';
+import { instead, linkButton, notice } from '../components/pieces.js';
 import { pyramidOf, toLeague } from '../route.js';
 import { money } from '../words.js';
 import { isOfficial, leagueOf, may, me, readTeam, squadOf, teamPath } from './catalogue.js';
@@ -24,7 +24,7 @@ export function withoutWindows(where) {
     words.noWindow,
     words.when,
     button({ type: 'button', class: 'button main', onClick: allow }, words.allow),
-    a({ class: 'button', href: toLeague(where, 'do', 'league.update') }, words.setWindows)
+    linkButton(words.setWindows, toLeague(where, 'do', 'league.update'))
   );
 }
 

@@ -1,5 +1,6 @@
 // The banner about entries that are waiting on this device, or were refused.
-import { a, details, div, el, li, p, span, strong, summary, ul } from '../components/elements.js';
+import { linkButton } from '../components/pieces.js';
+import { details, div, el, li, p, span, strong, summary, ul } from '../components/elements.js';
 import { holder } from '../components/account.js';
 import { action } from '../components/controls.js';
 import { isOffline } from '../components/data.js';
@@ -56,7 +57,7 @@ const heldPart = entries => [
     countAnd(entries, holder() ? texts.outbox.otherAccount : texts.outbox.signIn),
     discardButton(entries)
   ),
-  !holder() && a({ class: 'button small', href: '#/account' }, texts.signIn)
+  !holder() && linkButton(texts.signIn, '#/account', 'small')
 ];
 
 /** @param {Entry[]} entries */

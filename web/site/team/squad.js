@@ -16,7 +16,7 @@ import {
   ul
 } from '../../components/elements.js';
 import { texts as common } from '../../components/language.js';
-import { card, empty } from '../../components/pieces.js';
+import { badge, card, empty } from '../../components/pieces.js';
 import { loadedOffice } from '../../lazy.js';
 import { toLeague } from '../../route.js';
 import { birthday, money } from '../../words.js';
@@ -49,7 +49,7 @@ function squadActions(where, team) {
         link('player.delete', `shirt_number=${x.shirt_number}`),
         link('person.hide', `name=${x.name}`, `player=${x.player}`)
       ].filter(Boolean);
-      return links.length > 0 && span({ class: 'player-actions' }, ...links);
+      return links.length > 0 && span({ class: 'button-row player-actions' }, ...links);
     }
   };
 }
@@ -75,7 +75,7 @@ function SquadTable({ where, team, stats, actionsOf }) {
       th(
         { scope: 'row' },
         a({ class: 'player', href: toLeague(where, 'player', team.team, x.name) }, x.name),
-        x.transfer && span({ class: 'tag' }, texts.toBePaid),
+        x.transfer && badge(texts.toBePaid),
         ' ',
         actionsOf(x)
       ),
