@@ -491,6 +491,7 @@ test('the list of leagues goes on after 512', async () => {
   await makeLeague({ key: 'last' });
   const page = await phone();
   await page.goto(front.base + '/league/last');
+  await page.click('nav.bottom a:has-text("Table")');
   await page.waitForURL('**/league/last/now/table');
 });
 

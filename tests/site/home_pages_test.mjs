@@ -191,6 +191,14 @@ test('the privacy notice is written on the site page and linked in the footer', 
   await link(page, 'ann@example.org').and(page.locator('.middle a')).waitFor();
   assert.equal(await link(page, 'Legal notice').count(), 0);
   await checkPage(page, 'privacy-notice');
+
+  await town.send('PATCH', '/v1/leagues/town/rules', { disclosure: { audience: 'OWN_ACCOUNTS' } });
+  await page.close();
+  const outsider = await browser.open();
+  outsider.expectsRefusals = true;
+  await outsider.goto(front.base + '/league/town');
+  await link(outsider, 'Privacy notice').click();
+  await outsider.getByText('We store names.').waitFor();
 });
 
 test('the People page lists accounts beyond the first hundred', async () => {

@@ -1,6 +1,7 @@
 // A league's home page. It needs one read.
 import { read } from '../components/data.js';
 import { a, details, div, el, Fragment, h2, h3, li, p, section, span, summary, ul } from '../components/elements.js';
+import { texts as shared } from '../components/language.js';
 import { phraseText } from '../components/phrases.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { crest } from '../league_pieces.js';
@@ -87,14 +88,30 @@ const cupLine = cup =>
     span({ class: 'quiet' }, cup.winner ? texts.wonBy(cup.winner.name) : phraseText(cup.round_phrase, cup.round) || texts.finished)
   );
 
+/**
+ * A private league's footer has no links for a visitor, who may want to read them before signing in.
+ * @param {string} pyramid
+ * @param {any} problem Why the league cannot be shown.
+ */
+function otherLinks(pyramid, problem) {
+  const legal = problem.status === 401 && read(`/v1/pyramids/${encodeURIComponent(pyramid)}/legal`).data;
+  return p(
+    { class: 'home-links' },
+    more(to('search'), texts.search),
+    ['privacy', 'legal'].map(x => legal?.[x + '_notice'] && more(to(x, pyramid), shared.frame[x]))
+  );
+}
+
 /** @param {{where: import('../route.js').Where, office: any}} properties */
 export function HomePage({ where, office }) {
   const source = read(`/v1/pyramids/${encodeURIComponent(where.pyramid)}/home`);
   const missing = instead(source, texts.theLeague, 12);
-  if (missing) return div({}, heading('Touchline'), missing, source.problem && more(to('search'), texts.search));
+  if (missing) return div({}, heading('Touchline'), missing, source.problem && otherLinks(where.pyramid, source.problem));
   const { pyramid, name, notices, competitions, more_competitions: hidden } = source.data;
   const who = office?.me();
   const isAdmin = office?.isOfficial(who, pyramid);
+  // The set-up page creates another league for an account that belongs to none.
+  const maySetUp = isAdmin && who.account.startsWith(pyramid + '/');
   const cups = competitions.filter(x => x.cup);
   const toNotices = more(to('notices', pyramid), isAdmin ? texts.writeNotice : texts.allNotices);
   return div(
@@ -102,7 +119,7 @@ export function HomePage({ where, office }) {
     // Clubs may have notices that are not public.
     heading(withoutSeason(name), who && notices.length === 0 && toNotices),
     notices.length > 0 && card(texts.notices, notices.map(x => noticeView(x, 'h3')), toNotices),
-    competitions.length === 0 && empty(texts.noSeason, texts.noSeasonHelp, isAdmin && linkButton(texts.setUp, '#/office/new')),
+    competitions.length === 0 && empty(texts.noSeason, texts.noSeasonHelp, maySetUp && linkButton(texts.setUp, '#/office/new')),
     teamFinder(competitions),
     div(
       { class: 'home-columns' },
