@@ -211,7 +211,7 @@ page season_writer::fixtures(const std::string& round, const page_query& query) 
   out.title = dotted({is_asked ? name : words_.text_of(fixtures_title()), out.title});
   out.description = matches_summary(is_asked ? matches : around_today(matches), words_);
   if (!is_filtered && !name.empty())
-    out.content += element("h2", {}, {name});
+    out.content += classed("h2", "served-round", {name});
   out.content += matches_by_date(matches, words_);
   out.content += round_links();
   return out;

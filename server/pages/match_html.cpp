@@ -31,6 +31,13 @@ std::string date_of(Fixture match, const language& words) {
   return words.text_of(mail::day_text(match));
 }
 
+html goals_html(const Score& score, const language& words) {
+  auto out = classed("span", "home-goals", {std::to_string(score.home())});
+  out += classed("span", "dash", {words.text_of(phrase("page.between-goals", "–"))});
+  out += classed("span", "away-goals", {std::to_string(score.away())});
+  return out;
+}
+
 html match_item(const shown_match& match, const language& words, bool has_date) {
   const auto& x = match.fixture;
   const auto side = [](std::string_view classes, const std::string& name) {
@@ -40,7 +47,7 @@ html match_item(const shown_match& match, const language& words, bool has_date) 
                           ? x.time()
                           : words.text_of(phrase("page.versus", "v"));
   const auto middle
-    = shows_goals(x) ? html{words.text_of(goals_only(x))} : classed("span", "kick-off", {kick_off});
+    = shows_goals(x) ? goals_html(x.score(), words) : classed("span", "kick-off", {kick_off});
   const auto note
     = dotted({words.text_of(match.outcome), has_date && !x.date().empty() ? date_of(x, words) : "",
               match.context, match.venue});
