@@ -15,6 +15,7 @@ import { isScheduled } from './match_rules.js';
 import { empty, instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './route.js';
 import './phrase_rules.js';
+import './texts/english_pages.js';
 import { translations } from './texts/translations.js';
 import { dayOfSeason, withoutSeason } from './words.js';
 

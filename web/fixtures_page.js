@@ -18,7 +18,7 @@ import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { divisionHeading } from './division_heading.js';
 import { readGrounds, venueText } from './grounds.js';
-import { byDay, matchLine, roundsOf } from './match_list.js';
+import { byDay, matchLine } from './match_list.js';
 import { isSuperseded } from './match_rules.js';
 import { empty, icon, instead } from './components/pieces.js';
 import { progress } from './league_pieces.js';
@@ -33,6 +33,17 @@ import { day, month } from './words.js';
  * @property {{name: string, words: string, fixtures: any[]}[]} all `name` is for the address.
  * @property {number} current The round that is being played.
  */
+
+/** The rounds in the order of the list, with their fixtures. */
+function roundsOf(fixtures) {
+  const out = new Map();
+  for (const x of fixtures) {
+    const name = x.round || texts.fixtures.withoutRound;
+    if (!out.has(name)) out.set(name, { name, fixtures: [], playOff: x.play_off });
+    out.get(name).fixtures.push(x);
+  }
+  return [...out.values()];
+}
 
 /**
  * A division's current round is the last one that has begun.

@@ -59,7 +59,7 @@ export const loadingPage = () =>
 const loadPage = load =>
   withStyles(() => {
     loadStyle('/page/pages.css');
-    return load();
+    return Promise.all([load(), import('./texts/english_pages.js')]).then(([x]) => x);
   });
 
 /**

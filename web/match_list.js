@@ -70,14 +70,3 @@ export function matchLine(where, names, x, note = '') {
     )
   );
 }
-
-/** The rounds in the order of the list, with their fixtures. */
-export function roundsOf(fixtures) {
-  const out = new Map();
-  for (const x of fixtures) {
-    const name = x.round || texts.fixtures.withoutRound;
-    if (!out.has(name)) out.set(name, { name, fixtures: [], playOff: x.play_off });
-    out.get(name).fixtures.push(x);
-  }
-  return [...out.values()];
-}

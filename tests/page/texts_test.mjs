@@ -22,6 +22,7 @@ Object.assign(globalThis, {
 Object.defineProperty(globalThis, 'navigator', { value: { languages: [] } });
 
 const { loadParts, offerLanguages } = await load('components/language.js');
+await load('texts/english_pages.js');
 const { translations } = await load('texts/translations.js');
 const { scoreText, versus, weekdayNames } = await load('words.js');
 

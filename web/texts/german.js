@@ -3,7 +3,7 @@
 import { listed, many, ofMatches, points } from './german/grammar.js';
 import { sections } from './german/sections.js';
 
-/** @typedef {typeof import('./english.js').english} English */
+/** @typedef {typeof import('./english.js').english & typeof import('./english_pages.js').englishPages} English */
 
 /** @type {import('./german/translation.js').Translation<English> & {phrases: string, sections: object}} */
 export const german = {
