@@ -122,7 +122,7 @@ function Ground({ where, match, list }) {
 }
 
 /** The goals and line-ups of a match that has a result. */
-function Report({ where, match }) {
+function GoalsAndLineUps({ where, match }) {
   const words = texts.match;
   const readPart = name => read(`${leaguePath(where)}${name}?number=${match.number}`).data;
   const goals = readPart('goals')?.matches[0]?.goals ?? [];
@@ -165,7 +165,7 @@ export function MatchPage({ where }) {
     el(Summary, shown),
     el(Ground, shown),
     office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),
-    match.score && el(Report, shown),
+    match.score && el(GoalsAndLineUps, shown),
     el(OtherMeetings, shown)
   );
 }

@@ -107,7 +107,7 @@ export async function addBusiness(server) {
   ];
   for (const x of accounts) await server.activate(x.account, await send('POST', '/v1/accounts', x));
   await send('PUT', `${season}/fixtures/3/referee`, { account: referee, name: 'Rex Whistle' });
-  return { official, referee };
+  return { official, referee, transfer };
 }
 
 /** Opens a page as a visitor, or signed in as `account`. */

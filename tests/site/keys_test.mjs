@@ -22,13 +22,13 @@ import {
 const browser = new RealBrowser();
 let front;
 let server;
-let accounts;
+let business;
 
 before(
   async () => {
     ({ front, server } = await startServer('keys'));
     await createKeyedLeague(server);
-    accounts = await addBusiness(server);
+    business = await addBusiness(server);
     await server.must('op', 'PATCH', `/v1/leagues/${league}/site`, { shown_elsewhere: true });
     await browser.start();
   },
@@ -98,6 +98,10 @@ async function keysOn(targets, account, order) {
     await page.mainFrame().goto('about:blank');
     await page.mainFrame().goto(front.base + target, { waitUntil: 'commit' });
     await finishLoading();
+    const text = await page.locator('body').innerText();
+    // A page that shows an error in place of its content would pass for the wrong reason.
+    assert.equal(await page.locator('.notice.sign, .notice.bad').count(), 0, `${target}: ${text}`);
+    if (text.includes(business.transfer)) found.push(`${target}: the transfer’s id`);
     found.push(...(await page.evaluate(() => [...window.keysSeen])).map(x => `${target}: ${x}`));
   }
   await page.context().close();
@@ -146,8 +150,8 @@ test('the pages of a club and of a referee show no key', async () => {
     pagePath(premier, `team/${ash}/ledger`)
   ];
   const found = [
-    ...(await keysOn(ofClub, accounts.official, 'newest')),
-    ...(await keysOn(['/#/due', pagePath(premier, 'referee')], accounts.referee, 'newest'))
+    ...(await keysOn(ofClub, business.official, 'newest')),
+    ...(await keysOn(['/#/due', pagePath(premier, 'referee')], business.referee, 'newest'))
   ];
   assert.deepEqual(found, []);
 });

@@ -15,7 +15,8 @@ import {
   textarea,
   ul
 } from '../components/elements.js';
-import { copy, LinkButtons, linkOf } from '../office/invitation.js';
+import { copy } from '../clipboard.js';
+import { LinkButtons, linkOf } from '../office/invitation.js';
 import { texts as office } from '../office/texts.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { actsFor, inviteOfficial, isUnclaimed } from './invitations.js';

@@ -4,7 +4,7 @@ import { a, Component, div, h2, p, section } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
 import { leagueOf, pyramidOf, readRights } from '../office/catalogue.js';
-import { copy } from '../office/invitation.js';
+import { copy } from '../clipboard.js';
 import { send } from '../office/outbox.js';
 import { toLeague } from '../route.js';
 import { isPublic } from '../site/visibility.js';

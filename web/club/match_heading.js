@@ -2,6 +2,7 @@
 import { a, h2, p } from '../components/elements.js';
 import { badge } from '../components/pieces.js';
 import { readGrounds, venueText } from '../grounds.js';
+import { mapLink } from '../site/venue.js';
 import { cupRoundOf, pairOf, stateText } from '../office/matches.js';
 import { dayOfSeason } from '../words.js';
 import { texts } from './texts.js';
@@ -16,13 +17,12 @@ export const kickOffText = match => [match.date ? dayOfSeason(match.date) : stat
 export function groundLine({ where, match }) {
   const ground = readGrounds(where)(match);
   const venue = venueText(match, ground);
-  const link = 'https://www.openstreetmap.org/search?query=' + encodeURIComponent(ground?.address ?? '');
   return (
     venue &&
     p(
       { class: 'quiet' },
       venue,
-      ground?.address && [' · ', a({ href: link, target: '_blank', rel: 'noopener noreferrer', 'aria-label': texts.mapOf(venue) }, texts.map)]
+      ground?.address && [' · ', a({ ...mapLink(`${ground.name}, ${ground.address}`), 'aria-label': texts.mapOf(venue) }, texts.map)]
     )
   );
 }

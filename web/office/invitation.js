@@ -1,13 +1,11 @@
 // An invitation as something to send: a link that opens this page, and a text around it.
 import { buttonRow } from '../components/controls.js';
 import { button, Component, div, el, input, label, p, span } from '../components/elements.js';
-import { copy } from '../components/clipboard.js';
+import { copy } from '../clipboard.js';
 import { texts } from './texts.js';
 
 /** The part behind # never leaves the browser. */
 export const linkOf = code => `${location.origin}/#/invitation/${code}`;
-
-export { copy };
 
 /** To copy a link, and to send it with what the device has for that. */
 export class LinkButtons extends Component {

@@ -42,22 +42,20 @@ export function readVenue(where, match, list) {
   return { name: venueText(match, ground), address, place };
 }
 
-/** An ordinary link, which phones open in their map app. Nothing is loaded until it is followed. */
-const mapLink = place =>
-  a(
-    {
-      class: 'button small',
-      href: `https://www.google.com/maps/search/?api=1&query=${encodeURIComponent(place)}`,
-      target: '_blank',
-      rel: 'noopener noreferrer',
-      'aria-label': texts.mapOf(place)
-    },
-    texts.map
-  );
+/**
+ * The properties of an ordinary link, which phones open in their map app.
+ * @param {string} place
+ */
+export const mapLink = place => ({
+  href: `https://www.google.com/maps/search/?api=1&query=${encodeURIComponent(place)}`,
+  target: '_blank',
+  rel: 'noopener noreferrer',
+  'aria-label': texts.mapOf(place)
+});
 
 /** @param {Venue} venue */
 export const venueLines = ({ name, address, place }) =>
   div(
     { class: 'match-venue' },
-    row({ before: icon(...pin), title: name, detail: address }, place && mapLink(place))
+    row({ before: icon(...pin), title: name, detail: address }, place && a({ class: 'button small', ...mapLink(place) }, texts.map))
   );

@@ -1,6 +1,6 @@
 // One tap to subscribe to a calendar, with Google Calendar and the plain address as alternatives.
 import { a, Component, details, div, el, summary } from '../../components/elements.js';
-import { copy } from '../../components/clipboard.js';
+import { copy } from '../../clipboard.js';
 import { action, buttonRow, hint, problem, textField } from '../../components/controls.js';
 import { read } from '../../components/data.js';
 import { texts as common } from '../../components/language.js';

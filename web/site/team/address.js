@@ -13,7 +13,7 @@ import { hasTeam, readTeam } from './competitions.js';
 /** @typedef {import('../../route.js').Competition} Competition */
 
 /**
- * The league and the id by which a team is followed and linked to.
+ * The league and the id by which a team is followed.
  * @param {Competition} where
  * @param {string} team
  */
@@ -26,10 +26,7 @@ export function stableId(where, team) {
  * @param {Competition} where
  * @param {string} key
  */
-export function stableAddress(where, key) {
-  const { pyramid, team } = stableId(where, key);
-  return to('team', pyramid, team);
-}
+export const stableAddress = (where, key) => to('team', pyramidOf(where.league), key);
 
 /**
  * The first of the competitions that has the team; null if none has, and undefined while loading.
