@@ -143,9 +143,11 @@ test('every view has an address, and old ones lead there', async () => {
   await page.click('.match a');
   await page.waitForSelector('.match-page');
   assert.match(await pathOf(page), /\/match\/\d+$/);
-  // A league without a season is the one that is played.
+  // A league's own address is its home page, which leads to the current table.
   await at(page, '/league/girls-north');
-  await page.waitForSelector('.league-table');
+  await page.click('.league-home >> text=Table and form');
+  await page.waitForSelector('h1 .page-name');
+  await page.waitForFunction(() => document.title.startsWith('Table'));
   assert.equal(await pathOf(page), `${girls}/table`);
   assert.equal(await page.title(), 'Table · Girls League North');
   await page.context().close();
