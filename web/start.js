@@ -109,11 +109,12 @@ export function StartPage({ where, office }) {
   if (address) queueMicrotask(() => replace(address));
   if (address !== '') return loadingPage();
   const create = a({ class: 'button main', href: '#/office/new' }, words.makeFirst);
+  const signIn = a({ class: 'button', href: '#/account' }, words.signIn);
   if (!key)
     return div(
       {},
       heading('Touchline'),
-      empty(words.noLeagues, words.noLeaguesHelp, office?.isOfficial(office.me()) && create)
+      empty(words.noLeagues, words.noLeaguesHelp, holder() ? office?.isOfficial(office.me()) && create : signIn)
     );
   const name = entries.find(x => x.league === key)?.name;
   const search = a({ class: 'button', href: to('search') }, words.search);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, before, describe, test } from 'node:test';
+import { layoutFaults, setTextSize, smallPhone } from '../site/layout_faults.mjs';
 import { checkInBothColours, leavePicture, RealBrowser, sizes } from './real_browser.mjs';
 import { eventually, RealCluster } from './real_cluster.mjs';
 
@@ -425,6 +426,15 @@ const everyPage = {
   flow: null
 };
 
+async function faultsWithLargeText(page) {
+  await page.setViewportSize(smallPhone);
+  await setTextSize(page, '200%');
+  const faults = await page.evaluate(layoutFaults);
+  await setTextSize(page, '');
+  await page.setViewportSize(sizes.phone);
+  return faults;
+}
+
 // They wait for their answers at the same time.
 describe('every page', { concurrency: true }, () => {
   for (const [size, viewport] of Object.entries(sizes))
@@ -437,7 +447,11 @@ describe('every page', { concurrency: true }, () => {
         else await page.click('.flows tbody a:text("Result Added")');
         if (name === 'flow') await page.waitForSelector('.sequence .arrow');
         if (name === 'cluster' || name === 'positions') await page.waitForSelector('.u-over');
-        await checkInBothColours(page, `${name}-${size}`);
+        // every_page_test covers the other pages on a desktop, but has no cluster to show.
+        const isOfCluster = !hash || hash.includes('cluster');
+        if (size === 'phone' || isOfCluster || name === 'table')
+          await checkInBothColours(page, `${name}-${size}`);
+        if (size === 'phone' && isOfCluster) assert.deepEqual(await faultsWithLargeText(page), [], name);
       }
       await page.context().close();
     });

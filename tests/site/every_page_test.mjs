@@ -4,18 +4,15 @@ import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { pictures, RealBrowser, sizes, violationsOf } from '../page/real_browser.mjs';
 import { everyPage, redrawn } from './every_page.mjs';
-import { layoutFaults } from './layout_faults.mjs';
+import { layoutFaults, setTextSize, smallPhone } from './layout_faults.mjs';
 import { sampleSites } from './sample_sites.mjs';
 
-const smallPhone = { width: 320, height: 640 };
 const faultsShown = 3;
 const allRules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 const browser = new RealBrowser();
 
 before(() => browser.start());
 after(() => browser.stop());
-
-const setTextSize = (page, size) => page.evaluate(x => (document.documentElement.style.fontSize = x), size);
 
 /** The bottom menu is unpinned first, because axe takes a button that it half covers for a small one. */
 async function violations(page) {

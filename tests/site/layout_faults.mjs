@@ -1,5 +1,9 @@
 // Finds text that a reader cannot read: cut off, outside its box, broken mid-word, or on top of other text.
 
+export const smallPhone = { width: 320, height: 640 };
+
+export const setTextSize = (page, size) => page.evaluate(x => (document.documentElement.style.fontSize = x), size);
+
 /** Runs in the browser, so it must not refer to anything outside itself. Returns sentences. */
 export function layoutFaults() {
   const slack = 1.5;

@@ -20,6 +20,11 @@ async function full(atEnd) {
   const [{ league: division, pyramid, seasons }] = leagues;
   const season = seasons.at(-1);
   await api('PATCH', `/v1/leagues/${division}/site`, { shown_elsewhere: true });
+  const text = 'Pitches at Mill Lane are closed until further notice. Ask the league for another ground.';
+  await api('POST', `/v1/pyramids/${pyramid}/notices`, { title: 'Closed pitches', text, on_home_page: true });
+  const { revision } = await api('GET', `/v1/pyramids/${pyramid}/legal`);
+  const legal = { privacy_notice: 'We store the names of players.', legal_notice: 'Run by Pat Morgan.' };
+  await api('PATCH', `/v1/pyramids/${pyramid}/legal`, { ...legal, revision });
   const [team] = (await api('GET', `/v1/accounts/${encodeURIComponent(accounts.club)}`)).teams;
   const { top_scorers: scorers } = await api('GET', `/v1/leagues/${division}/seasons/${season}/stats`);
   const person = async account => ({ account, token: await demo.tokenOf(account) });

@@ -27,11 +27,7 @@ export function Footer({ scope: { site, pyramid } }) {
       { class: 'footer-links' },
       site?.has_privacy_notice && a({ href: to('privacy', pyramid) }, words.privacy),
       site?.has_legal_notice && a({ href: to('legal', pyramid) }, words.legal),
-      button({ type: 'button', class: 'link', onClick: toggleTheme }, isDark() ? words.light : words.dark)
-    ),
-    p(
-      {},
-      'Touchline. ',
+      button({ type: 'button', class: 'link', onClick: toggleTheme }, isDark() ? words.light : words.dark),
       span({ class: 'languages', role: 'group', 'aria-label': words.language }, languages().map(choice))
     )
   );
