@@ -83,6 +83,15 @@ test('the accounts page says that email is paused, and why', async () => {
   await checkPage(page, 'mail-paused-phone', { whole: true });
 });
 
+test('correcting a name on the People page keeps the email address', async () => {
+  await page.goto(`${front.base}/league/sunday/2026-27/accounts/referees`);
+  await page.getByRole('button', { name: /Manage.*Vera/ }).click();
+  await page.locator('.person input[name=name]').fill('Vera Vale');
+  await page.locator('.person button[type=submit]').click();
+  await page.locator('.person strong', { hasText: 'Vera Vale' }).waitFor();
+  assert.equal((await ask('GET', '/v1/accounts/sunday%2Fvera')).mail, 'vera@league.test');
+});
+
 test('the account page offers no way to turn off invitations and password resets', async () => {
   await page.goto(`${front.base}/#/account`);
   const form = page.locator('form:has(input[name=mail])');

@@ -153,7 +153,7 @@ export class AccountRow extends Component {
         panel(
           me()?.account !== key && this.buttons(),
           problem(refused),
-          el(PersonForm, { ...form, person: account, save: x => updatePerson(key, x) })
+          el(PersonForm, { ...form, person: account, save: x => updatePerson(key, x, account.contact) })
         ),
       open === 'hand-over' &&
         panel(

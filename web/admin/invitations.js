@@ -93,12 +93,16 @@ export async function sendAboutAccounts(command) {
 
 const detailsOf = ({ name, contact }) => ({ name, contact, ...mailIn(contact) });
 
-/** @param {Person} person */
-export const updatePerson = (account, person) =>
+/**
+ * An unchanged contact leaves the email address alone, which its holder may have set themselves.
+ * @param {Person} person
+ * @param {string} [formerContact]
+ */
+export const updatePerson = (account, person, formerContact) =>
   sendAboutAccounts({
     method: 'PATCH',
     path: accountPath(account),
-    body: detailsOf(person),
+    body: person.contact === formerContact ? { name: person.name } : detailsOf(person),
     label: person.name
   });
 
