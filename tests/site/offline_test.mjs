@@ -116,6 +116,27 @@ test('the saved table also opens when the signal hangs, or a proxy reports the s
   }
 });
 
+test("a proxy's errors neither delete the saved copies nor make the page ask without pause", async () => {
+  const league = await makeLeague();
+  const phone = await visitor(league);
+  const page = await phone.open(league.address + 'table');
+  await page.waitForSelector('.live.live');
+  signal.maintenanceStatus = 404;
+  signal.set('maintenance');
+  await page.waitForSelector(offlineBanner);
+  await page.close();
+  signal.maintenanceStatus = 502;
+  // The scorers were never saved, unlike the rest of their page.
+  const reopened = await phone.open(league.address + 'scorers');
+  await reopened.waitForSelector('text=Could not load');
+  await reopened.waitForSelector(offlineBanner);
+  signal.missed = [];
+  await reopened.waitForSelector('.retry >> text=/ [1-9]\\d s/');
+  await reopened.click('nav.bottom >> text=Table');
+  await reopened.waitForSelector('.league-table >> text=Ash');
+  assert.ok(signal.missed.filter(x => x.url === '/v1/leagues').length < 5);
+});
+
 test('a table that has become private, or is over 30 days old, is not shown offline', async () => {
   const league = await makeLeague();
   const [late, refused] = [await visitor(league), await visitor(league)];
@@ -137,6 +158,9 @@ test("an account's data is unreadable without its token, and is deleted on signi
   await ask('PATCH', `/v1/leagues/${league.key}/rules`, { disclosure: { audience: 'OWN_ACCOUNTS' } });
   const account = await makeAccount(league, 'Olga', 'TEAM_OWNER', { teams: ['ash'] });
   const phone = await newPhone();
+  let requestsToPersist = 0;
+  await phone.context.exposeFunction('notePersist', () => ++requestsToPersist);
+  await phone.context.addInitScript(() => navigator.storage && (navigator.storage.persist = () => window.notePersist()));
   const openSignedIn = async stays => {
     const page = await phone.open(league.address + 'table');
     await signIn(page, account, { stays });
@@ -165,7 +189,9 @@ test("an account's data is unreadable without its token, and is deleted on signi
   await stranger.evaluate(name => caches.delete(name), left);
 
   signal.set('good');
+  assert.equal(requestsToPersist, 0);
   const page = await openSignedIn(true);
+  assert.ok(requestsToPersist > 0, 'a lasting sign-in asks for persistent storage');
   const otherTab = await phone.open(league.address + 'table');
   await otherTab.waitForSelector('.league-table >> text=Ash');
   signal.set('none');

@@ -169,6 +169,8 @@ const fetchReply = ({ url, etag }) =>
     cache: 'no-store'
   });
 
+const isPassing = problem => problem?.status >= 500 || problem?.status === 429;
+
 /** Whether the reply has changed the source. Throws if the server could not answer. */
 async function take(x, reply, token) {
   const changed = reply.status !== 304 || x.problem !== null;
@@ -181,9 +183,11 @@ async function take(x, reply, token) {
     saved?.then(y => y?.save(x));
     return changed;
   }
+  // Some proxies answer 404 while the server is down.
+  if (reply.status === 404 && !reply.headers.get('Content-Type')?.includes('json')) throw new Error();
   const seconds = Number(reply.headers.get('Retry-After')) || 0;
   const problem = new Problem(reply.status, await bodyOf(reply), seconds * 1000);
-  if (problem.status >= 500 || problem.status === 429) {
+  if (isPassing(problem)) {
     // What was known stays in sight while the server cannot answer for a moment.
     if (x.data || (await restore(x))) throw problem;
   } else {
@@ -213,7 +217,7 @@ async function request(x) {
   let changed = true;
   try {
     changed = await take(x, await fetchReply(x), token);
-    heard();
+    if (!isPassing(x.problem)) heard();
   } catch (why) {
     await restore(x);
     lost(why instanceof Problem ? why : null);
