@@ -126,8 +126,8 @@ test("a proxy's errors neither delete the saved copies nor make the page ask wit
   await page.waitForSelector(offlineBanner);
   await page.close();
   signal.maintenanceStatus = 502;
-  // The scorers were never saved, unlike the rest of their page.
-  const reopened = await phone.open(league.address + 'scorers');
+  // The forecast was never saved, unlike the rest of its page.
+  const reopened = await phone.open(league.address + 'forecast');
   await reopened.waitForSelector('text=Could not load');
   await reopened.waitForSelector(offlineBanner);
   signal.missed = [];
