@@ -5,6 +5,7 @@ import { loadStyle } from '../components/load_style.js';
 import { badge, empty, heading, icon, instead, linkButton } from '../components/pieces.js';
 import { progress } from '../league_pieces.js';
 import { isScheduled } from '../match_rules.js';
+import { announce, LastChange } from '../office/last_change.js';
 import { drop, latest, lost, refusal, send } from '../office/outbox.js';
 import { unsaved } from '../office/unsaved.js';
 import { today } from '../office/weeks.js';
@@ -39,13 +40,14 @@ class MatchdayForm extends Component {
 
   /** @param {Iterable<[string, string]>} more */
   choose(more, told = '') {
+    announce(null);
     this.setState(({ draft }) => ({ draft: new Map([...draft, ...more]), told, failed: '' }));
   }
 
   suggest(unfilled) {
     const found = suggestReferees(this.props.matchday, this.choices);
     const left = unfilled - found.size;
-    this.choose(found, `${texts.suggested(found.size)} ${left > 0 ? texts.unfilled(left) : ''}`.trim());
+    this.choose(found, left > 0 ? texts.unfilled(left) : texts.suggested);
   }
 
   discard() {
@@ -62,12 +64,14 @@ class MatchdayForm extends Component {
     const outcomes = await Promise.all(sent);
     const refused = changed.filter((_, i) => !outcomes[i].ok);
     const saved = changed.length - refused.length;
-    this.setState(({ draft }) => ({
-      // A refused choice stays in its list, so that it can be changed or saved again.
-      draft: new Map([...refused.map(x => [x.key, choices.get(x.key)]), ...draft]),
-      told: saved > 0 ? texts.saved(saved) : '',
-      failed: refused.length > 0 ? texts.failed(refused.length) : ''
-    }));
+    const told = saved > 0 ? texts.saved(saved) : '';
+    if (refused.length === 0) return announce({ text: told });
+    // A refused choice stays in its list, so that it can be changed or saved again.
+    const kept = refused.map(x => [x.key, choices.get(x.key)]);
+    return this.setState(
+      ({ draft }) => ({ draft: new Map([...kept, ...draft]), told, failed: texts.failed(refused.length) }),
+      () => document.querySelector('.appointment .bad-words')?.parentElement?.scrollIntoView({ block: 'start' })
+    );
   }
 
   /** @param {MatchdayMatch} match */
@@ -171,4 +175,5 @@ function content(where) {
 }
 
 /** The address may end with a date. The page shows the first matchday from that date, or from today. */
-export const AppointmentsPage = ({ where }) => div({ class: 'middle' }, heading(texts.title), content(where));
+export const AppointmentsPage = ({ where }) =>
+  div({ class: 'middle' }, heading(texts.title), content(where), el(LastChange, {}));

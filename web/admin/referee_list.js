@@ -24,8 +24,10 @@ export class RefereeList extends Component {
     return div(
       {},
       row(
-        { title: name, detail: texts.load(count, count + elsewhere) },
-        isUnavailable && badge(texts.unavailable, 'bad'),
+        {
+          title: [name, ' ', isUnavailable && badge(texts.unavailable, 'bad')],
+          detail: texts.load(count, count + elsewhere)
+        },
         action(texts.editDates, toggle, 'small', {
           'aria-label': texts.editDatesOf(name),
           'aria-expanded': String(isOpen)

@@ -38,8 +38,7 @@ export const texts = translated('referees', {
   notSaved: reason => `Not saved. ${reason}`,
 
   suggest: 'Suggest referees',
-  suggested: count =>
-    count ? `Suggested referees for ${matches(count)}. Check them, then save.` : '',
+  suggested: 'Check the suggestions, then save.',
   unfilled: count => `No referee is free for ${matches(count)}.`,
   save: count => `Save ${many(count, 'change')}`,
   discard: 'Discard',

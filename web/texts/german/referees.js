@@ -40,8 +40,7 @@ export const referees = {
   notSaved: reason => `Nicht gespeichert. ${reason}`,
 
   suggest: 'Schiedsrichter vorschlagen',
-  suggested: count =>
-    count ? `Schiedsrichter für ${matches(count)} vorgeschlagen. Bitte prüfen und speichern.` : '',
+  suggested: 'Bitte Vorschläge prüfen und speichern.',
   unfilled: count => `Für ${matches(count)} ist kein Schiedsrichter frei.`,
   save: count => `${changes(count)} speichern`,
   discard: 'Verwerfen',
