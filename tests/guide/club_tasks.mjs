@@ -121,7 +121,7 @@ test('a club asks to register its players once the league requires approval', as
   await admin.reload();
   await press(admin, 'Review players');
   await read(admin, 'Reject');
-  await press(admin, 'Approve');
+  await press(admin.locator('.player-decision'), 'Approve');
   await open(admin, 'Settings', 'Age limits');
   await press(admin, 'Edit');
   await fill(admin, { 'Under (years)': '8', 'At least (years)': '', 'Cut-off date (optional)': '' });
