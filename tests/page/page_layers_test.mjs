@@ -48,7 +48,7 @@ test("the runtime's files refer only to the runtime's files", () => {
 });
 
 test('every file that the page refers to exists', () => {
-  const generated = ['shell.html', 'version.txt'];
+  const generated = ['shell.html', 'version.txt', 'packed/'];
   for (const file of filesIn('.').filter(x => !x.startsWith('vendor/')))
     for (const target of referencesOf(file).filter(x => !generated.includes(x)))
       assert.ok(existsSync(path.join(web, target)), `${file} refers to the missing ${target}`);
