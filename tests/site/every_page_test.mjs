@@ -76,6 +76,7 @@ test('text that cannot be read is recognised', async () => {
     [`<p style="${long}; border: 1px solid">Northgate Rovers</p>`, /sticks out/u],
     [`<div style="display: flex"><p style="${long}">Northgate Rovers</p><p>12</p></div>`, /overlaps/u],
     ['<p style="width: 40px; overflow-wrap: anywhere">Northgate</p>', /broken/u],
+    ['<main><p>12</p><p class="button" style="margin-top: -34px; padding-left: 50px">Save</p></main>', /overlaps/u],
     ['<nav class="bottom"><a>Table</a><br><a>Fixtures</a></nav>', /two rows/u],
     [`<p style="${long}; overflow: auto">Northgate Rovers</p>`, /^$/u]
   ]) {

@@ -68,12 +68,18 @@ export function layoutFaults() {
     if (rects.length > 1 && !isEnlarged) noteBrokenWords(walker.currentNode);
   }
 
+  // A button hides the text that runs under it.
+  for (const x of document.querySelectorAll('main .button'))
+    if (x.offsetWidth > 0 && !x.closest('details:not([open]), .scroller'))
+      lines.push({ ...placeOf(x.getBoundingClientRect(), x, x.innerText), node: x });
+
   lines.sort((x, y) => x.top - y.top);
   for (const [i, x] of lines.entries())
     for (let j = i + 1; j < lines.length && lines[j].top < x.bottom - slack; ++j) {
       const y = lines[j];
       const shared = Math.min(x.right, y.right) - Math.max(x.left, y.left);
-      if (x.node !== y.node && x.layer === y.layer && shared > slack)
+      const isSame = x.node.contains(y.node) || y.node.contains(x.node);
+      if (!isSame && x.layer === y.layer && shared > slack)
         faults.push(`"${x.words}" overlaps "${y.words}"`);
     }
 
