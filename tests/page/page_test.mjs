@@ -154,7 +154,7 @@ after(async () => {
 
 test('the table changes while a season is played, without being loaded again', async () => {
   const page = await open({ reducedMotion: 'no-preference' });
-  await page.goto(cluster.base(1) + '/');
+  await page.goto(cluster.base(1) + '/' + ofLeague('table'));
   await page.waitForSelector('.league-table tbody tr');
   await eventually(async () => (await resultsOf(page)) > 0, 'the first result');
   await page.evaluate(() => {
