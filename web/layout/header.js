@@ -10,7 +10,7 @@ import { Picker } from '../league_picker.js';
 import { adminPages } from '../pages.js';
 import { to } from '../route.js';
 import { todayInWords } from '../words.js';
-import { Navigation } from './navigation.js';
+import { MainMenu } from './navigation.js';
 
 /** @typedef {{scope: import('./scope.js').Scope}} Properties */
 
@@ -74,7 +74,7 @@ export function Header({ scope }) {
       where.season
         ? el(Picker, { where, page: adminPages.includes(where.page) ? where.page : 'table' })
         : div({ class: 'picker' }),
-      el(Navigation, { scope }),
+      el(MainMenu, { scope }),
       div(
         { class: 'tools' },
         el(Live, {}),

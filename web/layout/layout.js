@@ -9,7 +9,7 @@ import { Announcements } from './announcements.js';
 import { Footer } from './footer.js';
 import { FirstSteps, Header, PrintHeader } from './header.js';
 import { listenTo } from './live_updates.js';
-import { Navigation } from './navigation.js';
+import { MainMenu } from './navigation.js';
 import { isDark } from './theme.js';
 
 /** @param {Event} event */
@@ -45,7 +45,7 @@ export function Layout({ scope, isFirstDraw }) {
       el(Guard, {}, el(Page, { where, office, site }))
     ),
     el(Footer, { scope }),
-    el(Navigation, { scope, isBar: true }),
+    el(MainMenu, { scope, isBar: true }),
     el(Announcements, { where })
   );
 }

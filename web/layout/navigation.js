@@ -118,7 +118,7 @@ function currentPage({ where, office, isAdmin, pyramid }, entries, isBar) {
 }
 
 /** @param {{scope: import('./scope.js').Scope, isBar?: boolean}} properties */
-export function Navigation({ scope, isBar = false }) {
+export function MainMenu({ scope, isBar = false }) {
   const { competition, isAdmin } = scope;
   const entries = entriesOf(scope);
   if (entries.length === 0) return null;
