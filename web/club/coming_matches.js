@@ -52,9 +52,10 @@ export class ComingMatches extends Component {
       div(
         { class: 'row' },
         crest(other, names.get(other), 26),
-        div({ class: 'grow' }, a({ href }, strong({}, pairOf(names, match))), matchLine(item), groundLine(item)),
+        div({ class: 'grow' }, a({ href }, strong({}, pairOf(names, match))), matchLine(item)),
         team ? this.rearrangeButton(item, names.get(other)) : badge(texts.coming.refereeing)
       ),
+      groundLine(item),
       team && problem(refusal(aboutOwnRequest(item))?.sentence),
       this.state.moving === key && el(RequestForm, { item, close: () => this.setState({ moving: '' }) })
     );

@@ -1,9 +1,9 @@
 // Which match a card is about, and when and where it is played.
-import { a, h2, p } from '../components/elements.js';
+import { h2, p } from '../components/elements.js';
 import { badge } from '../components/pieces.js';
-import { readGrounds, venueText } from '../grounds.js';
-import { mapLink } from '../site/venue.js';
+import { isOpen } from '../match_rules.js';
 import { cupRoundOf, pairOf, stateText } from '../office/matches.js';
+import { readVenue, venueLines } from '../site/venue.js';
 import { dayOfSeason } from '../words.js';
 import { texts } from './texts.js';
 
@@ -13,18 +13,10 @@ export const competitionText = ({ list, match }) => (match.stage > 0 ? cupRoundO
 /** "Sun 3 Jan, 10:30". */
 export const kickOffText = match => [match.date ? dayOfSeason(match.date) : stateText(match), match.time].filter(Boolean).join(', ');
 
-/** The ground, with a link to a map if its address is known. */
-export function groundLine({ where, match }) {
-  const ground = readGrounds(where)(match);
-  const venue = venueText(match, ground);
-  return (
-    venue &&
-    p(
-      { class: 'quiet' },
-      venue,
-      ground?.address && [' · ', a({ ...mapLink(`${ground.name}, ${ground.address}`), 'aria-label': texts.mapOf(venue) }, texts.map)]
-    )
-  );
+/** The ground with a link to a map; nothing if it is not known, or if the match has been played. */
+export function groundLine({ where, match, list }) {
+  const venue = isOpen(match) && readVenue(where, match, list);
+  return venue && venue.name && venueLines(venue);
 }
 
 /** The competition and the kick-off, on one line. */

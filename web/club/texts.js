@@ -8,8 +8,6 @@ export const texts = translated('club', {
   toFixtures: 'See the fixtures',
   cancel: 'Cancel',
   someoneElse: 'Someone else',
-  map: 'Map',
-  mapOf: ground => `Map of ${ground}`,
   due: {
     title: 'To do',
     open: 'open',

@@ -3,8 +3,7 @@
 import { holder } from '../components/account.js';
 import { read, redraw } from '../components/data.js';
 import { operationsOf } from '../forms/operations.js';
-import { competitionEntries, leagueEntry, pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
-import { leaguePath } from '../route.js';
+import { pyramidFor, pyramidOf, pyramidPath } from '../league_data.js';
 
 /** The document changes with the program only. */
 const source = '/openapi.json';
@@ -128,83 +127,6 @@ export const usesTransfers = where =>
 export const isOfficial = (who, league = '') =>
   who?.role === 'OPERATOR' ||
   (who?.role === 'LEAGUE_ADMINISTRATOR' && (!league || belongsTo(who, league)));
-
-export const refereePath = (where, account) =>
-  `/v1/leagues/${encodeURIComponent(where.league)}/seasons/${encodeURIComponent(where.season)}/referees/${encodeURIComponent(account)}`;
-
-/** The divisions and cups of a season whose teams and matches an account's keys refer to. */
-export const competitionsOfAccount = (who, where) =>
-  competitionEntries(where)
-    .filter(x => rightsIn(who, x.league))
-    .filter(x => x.seasons.includes(where.season))
-    .map(x => ({ league: x.league, season: where.season }));
-
-/** Whether an account was asked to referee in any competition; undefined until that is known. */
-export function isReferee(who, where) {
-  if (!who) return false;
-  const all = competitionsOfAccount(who, where).map(x => read(refereePath(x, who.account)));
-  if (all.some(x => x.data?.appointments.length > 0)) return true;
-  return all.every(x => x.data || x.problem) ? false : undefined;
-}
-
-/**
- * The teams that the signed-in account speaks for in a season, each with its division, or with a cup
- * if it is a guest; null until they are known.
- * @returns {{where: {league: string, season: string}, team: string, name: string}[] | null}
- */
-export function ownTeams(where) {
-  const who = me();
-  const leagues = read('/v1/leagues');
-  if (!who || [leagues, readRights()].some(x => !x.data && !x.problem)) return null;
-  const lists = competitionsOfAccount(who, where).map(x => ({
-    where: x,
-    source: read(leaguePath(x) + 'fixtures')
-  }));
-  if (lists.some(x => !x.source.data && !x.source.problem)) return null;
-  const all = lists.flatMap(x =>
-    (x.source.data?.teams ?? [])
-      .filter(y => rightsIn(who, x.where.league)?.teams.includes(y.team))
-      .filter(y => !x.source.data.rules?.moved?.includes(y.team))
-      .map(({ team, name }) => ({ where: x.where, team, name }))
-  );
-  const isSame = (x, y) => x.team === y.team && pyramidOf(x.where.league) === pyramidOf(y.where.league);
-  // Cups are listed after the divisions.
-  return all.filter(x => !leagueEntry(x.where.league)?.cup || all.find(y => isSame(x, y)) === x);
-}
-
-/** The club that an account speaks for in a league, the first of several; empty for none. */
-export const ownTeam = (who, league) =>
-  who?.role === 'TEAM_OWNER' && rightsIn(who, league)
-    ? ([rightsIn(who, league), ...ownLeagues(who)].flatMap(x => x?.teams)[0] ?? '')
-    : '';
-
-/**
- * Where somebody begins who has a club, or referees: its league, the newest season and a page; null
- * for others, and undefined until it is known who it is.
- * @param {{league: string, seasons: string[]}[]} leagues
- */
-export function homeOf(leagues) {
-  const now = holder();
-  if (!now) return null;
-  const own = read('/v1/accounts/' + encodeURIComponent(now.account));
-  if (!own.data) return own.problem ? null : undefined;
-  const [newest] = leagues
-    .filter(x => x.seasons.length && ownTeam(own.data, x.league))
-    .map(x => ({ league: x.league, season: x.seasons.at(-1) ?? '' }))
-    .sort((x, y) => y.season.localeCompare(x.season));
-  if (newest) {
-    const teams = ownTeams(newest);
-    return teams ? { ...(teams[0]?.where ?? newest), page: 'club' } : undefined;
-  }
-  if (own.data.role !== 'VIEWER') return null;
-  for (const { league, seasons } of leagues) {
-    const where = { league, season: seasons.at(-1) ?? '' };
-    const is = where.season ? isReferee(own.data, where) : false;
-    if (is === undefined) return undefined;
-    if (is) return { ...where, page: 'referee' };
-  }
-  return null;
-}
 
 /**
  * Whether the one who is signed in may send a message about these. What is not offered here is

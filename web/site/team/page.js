@@ -136,7 +136,7 @@ export function TeamPage({ where, site }) {
       row && standingTiles(row, record),
       cups.length > 0 && cupTiles(cups, key)
     ],
-    tab === 'transfers' && office && el(office.Offers, { where, names, team: key }),
+    tab === 'transfers' && office && el(office.Offers, { where, team: key }),
     el(tabPages[tab], { key: tab, where, team, names, division, cups, stats, positions }),
     site?.shown_elsewhere &&
       tab === 'results' &&

@@ -8,8 +8,6 @@ export const club = {
   toFixtures: 'Spielplan ansehen',
   cancel: 'Abbrechen',
   someoneElse: 'Jemand anderes',
-  map: 'Karte',
-  mapOf: ground => `Karte: ${ground}`,
   due: {
     title: 'Aufgaben',
     open: 'offen',
