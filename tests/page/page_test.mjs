@@ -237,7 +237,7 @@ test('every page can be reached and used by keyboard alone', async () => {
 
   const theme = () => page.evaluate(() => document.documentElement.dataset.theme);
   await go(page, ofLeague('table'));
-  await tabTo(x => /dark mode/.test(x.label ?? ''), 'Shift+Tab');
+  await tabTo(x => x.tag === 'BUTTON' && /dark mode/.test(x.words));
   await page.keyboard.press('Enter');
   assert.equal(await theme(), 'dark');
   await page.reload();
