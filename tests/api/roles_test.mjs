@@ -667,6 +667,9 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
   // A result is corrected and taken back after it was recorded, nothing is decided about a season
   // that is over, and a new password makes the tokens void.
   const last = [
+    'notice.post',
+    'notice.update',
+    'notice.remove',
     'cup.create',
     'cup.update',
     'cup.updateround',
