@@ -58,6 +58,11 @@ bool is_own_goal(const Message& message) {
          && message.GetReflection()->GetBool(message, field);
 }
 
+/// A corrected match report replaces all of its cards, so its referee must see them all.
+bool is_own_report(const FieldDescriptor& field) {
+  return field.full_name() == "touchline.RefereeMatches.sheets";
+}
+
 /// One look at a message for one account.
 class people_view {
 public:
@@ -85,7 +90,7 @@ public:
     std::vector<const FieldDescriptor*> fields;
     access.ListFields(message, &fields);
     for (const auto* field : fields) {
-      if (field->cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE)
+      if (field->cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE || is_own_report(*field))
         continue;
       if (field->is_repeated()) {
         changed |= conceal_each(message, *field, team);

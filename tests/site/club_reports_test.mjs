@@ -167,3 +167,14 @@ test('an administrator keeps their teams until their role is set without them', 
   const outsider = { account: 'chief', name: 'Chief', role: 'LEAGUE_ADMINISTRATOR', teams: ['oak-u12'] };
   assert.deepEqual(codeOf(await server.ask('op', 'POST', '/v1/accounts', outsider)), [422, 'access.teams-for-other-role']);
 });
+
+test("a referee reads back a hidden player's card, so that a corrected report keeps it", async () => {
+  const { x, u12 } = await newLeague({ referees: true, cards: true });
+  const account = await x.account('rita', 'VIEWER');
+  await x.appoint(u12, 1, account);
+  await x.op('POST', `/v1/leagues/${u12}/hidden-people`, { name: 'Ada Ash' });
+  const cards = [card('ash', 'Ada Ash', 'RED')];
+  await server.must(account, 'POST', x.path(u12, 'match-reports'), { account, number: 1, cards });
+  const { sheets } = await server.must(account, 'GET', x.path(u12, `referees/${encodeURIComponent(account)}`));
+  assert.deepEqual(sheets[0].cards.map(y => y.name), ['Ada Ash']);
+});
