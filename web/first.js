@@ -5,7 +5,7 @@ try {
   if (chosen === 'light' || chosen === 'dark') dataset.theme = chosen;
   // The server wrote the page for a visitor who is not signed in, and did not see what follows "#".
   const isSignedIn = [sessionStorage, localStorage].some(x => x.getItem('touchline.token'));
-  const hasTeam = location.pathname === '/' && JSON.parse(localStorage.getItem('touchline.team'));
+  const hasTeam = location.pathname === '/' && JSON.parse(localStorage.getItem('touchline.team') ?? 'null');
   if (isSignedIn || hasTeam || location.hash.startsWith('#/')) dataset.personal = '';
 } catch {
   // Storage is not allowed, so there are no choices to apply.

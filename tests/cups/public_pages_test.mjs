@@ -113,12 +113,13 @@ async function sheetsOf(page, name) {
   return pdf.toString('latin1').match(/\/Type\s*\/Page\b/g).length;
 }
 
-test('a league opens on its division, without the code for cups, and offers its cup', async () => {
+test("a league's table is its division's, without the code for cups, and offers its cup", async () => {
   const page = await browser.open({ viewport: sizes.phone });
   const requested = [];
   page.on('request', x => requested.push(new URL(x.url()).pathname));
-  await page.goto(front.base + '/');
-  await page.waitForSelector('.league-table');
+  await page.goto(front.base + '/league/mill');
+  await page.click('.bottom >> text=Table');
+  await page.waitForSelector('.table-page .league-table');
   assert.match(page.url(), /mill\.2/);
   assert.deepEqual(requested.filter(x => /cup/.test(x)), []);
   const picker = page.locator('.picker select').first();
@@ -128,7 +129,7 @@ test('a league opens on its division, without the code for cups, and offers its 
   ]);
   await picker.selectOption('mill.101');
   await page.waitForSelector('.bracket');
-  assert.deepEqual(await shown(page, '.bottom a'), ['Bracket', 'Fixtures', 'Forecast', 'Scorers']);
+  assert.deepEqual(await shown(page, '.bottom a'), ['Home', 'Bracket', 'Fixtures', 'Forecast', 'Scorers']);
 });
 
 test('a phone shows one round at a time, beginning with the current one', async () => {

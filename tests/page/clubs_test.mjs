@@ -227,7 +227,7 @@ test('a league that wants it has referees, cards and line-ups', async () => {
     location.hash = x;
   }, `#/league/${league}/${season}/weekend`);
   await comesBackAndSees(page, 'Rita cannot referee.');
-  await page.selectOption('select[name=referee-3]', 'sunday/rosa');
+  await page.selectOption('.task .referee-choice select', 'sunday/rosa');
   await eventually(
     async () =>
       (await ask('GET', path + 'desk')).appointments.find(x => x.number === 3).account ===
@@ -298,7 +298,8 @@ test('a club asks to register its players, and the league approves', async () =>
   await eventually(async () => (await states()).length === 3, 'the request');
   await oak.context().close();
   const official = await asBoss('weekend');
-  await official.click('.task button:text-is("Register")');
+  await official.click('text=Review players');
+  await official.click('text=Approve all 3');
   await eventually(async () => (await states()).every(x => x === 'REGISTERED'), 'the approval');
   await official.context().close();
 });

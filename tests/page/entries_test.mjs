@@ -261,7 +261,7 @@ test('a chosen card is sent with the report, and the note becomes a task', async
   await checkPage(official, 'entries-note-phone');
   await official.click('text=Mark as read');
   await eventually(async () => !(await ask('GET', desk)).sheets[0].unread, 'the note is read');
-  await official.waitForSelector('.tasks', { state: 'detached' });
+  await official.waitForSelector('.referee-note', { state: 'detached' });
 });
 
 test('leaving asks before it discards input', async () => {

@@ -161,7 +161,8 @@ test('clubs get links, and a secretary who follows his is in', async () => {
   await other.waitForSelector(`a[aria-label^="Account ${league}/ash-rovers"]`);
   // His squad is his; the league's weekend is not offered.
   assert.equal(await other.locator('nav a', { hasText: 'This week' }).count(), 0);
-  await other.click('a.row >> text=Squad');
+  await other.click('nav.bottom >> text=My club');
+  await other.click('a.row >> text="Squad"');
   await other.click('text=Register player');
   await other.fill('input[name=name]', 'Anna Berg');
   await checkPage(other, 'office-player-phone', { whole: true });

@@ -3,7 +3,9 @@ import { areaField, confirmation } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { Component, el, h2, p, section } from '../components/elements.js';
 import { instead } from '../components/pieces.js';
+import { note } from '../office/audience.js';
 import { send } from '../office/outbox.js';
+import { texts as office } from '../office/texts.js';
 import { Form } from './forms.js';
 import { texts } from './texts/notices.js';
 
@@ -46,7 +48,7 @@ export class LegalTexts extends Component {
       areaField({
         name,
         label: words[name],
-        note: words[name + 'Help'],
+        note: note(`${words[name + 'Help']} ${office.audience.PUBLIC_VALUE}`),
         value: shown[name],
         rows: 6,
         maxlength: longestText,
