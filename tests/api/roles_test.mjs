@@ -11,6 +11,7 @@ import { operationsOf } from './document.mjs';
 const words = {
   all: 'all',
   pyramid: 'own league',
+  league: 'own league',
   teams: 'own teams',
   sponsors: 'own sponsors',
   account: 'own account',

@@ -298,7 +298,6 @@ test('a club asks to register its players, and the league approves', async () =>
   await eventually(async () => (await states()).length === 3, 'the request');
   await oak.context().close();
   const official = await asBoss('weekend');
-  await official.click('text=Review players');
   await official.click('text=Approve all 3');
   await eventually(async () => (await states()).every(x => x === 'REGISTERED'), 'the approval');
   await official.context().close();
