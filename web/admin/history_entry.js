@@ -24,7 +24,9 @@ const mostOpenDetails = 3;
  */
 export function readHistory(where, query) {
   const given = Object.entries({ ...query, limit: String(pageSize) }).filter(([, value]) => value);
-  return read(`${seasonPath(where)}/history?${new URLSearchParams(given)}`);
+  const source = read(`${seasonPath(where)}/history?${new URLSearchParams(given)}`);
+  // A copy from before the last change would offer undo commands that the server refuses.
+  return source.at === 0 ? { ...source, data: null } : source;
 }
 
 /** @param {{text: string, text_phrase: string}} entry */

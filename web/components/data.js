@@ -322,7 +322,8 @@ function schedule(pause) {
     // Paths that the stream does not cover, such as those of the cluster, are still polled.
     for (const url of wanted) {
       const x = known.get(url);
-      if (x && !rules.isStreamed(url) && !x.problem && isDue(x)) load(x);
+      const mayAnswer = !x?.problem?.status || isPassing(x.problem);
+      if (x && !rules.isStreamed(url) && mayAnswer && isDue(x)) load(x);
     }
     schedule(usualMs);
   }, pause);
