@@ -1,7 +1,10 @@
 // Adds emails to the queue, and gathers changes that follow each other quickly into one email.
 #pragma once
 
-#include "actors/mail_manager/mail_manager.hpp"
+#include "actors/mail_manager/mail_limits.hpp"
+#include "actors/mail_manager/mail_manager.pb.h"
+#include "messages/mail.hpp"
+#include "touchline/entity.hpp"
 
 #include <cstdint>
 #include <map>

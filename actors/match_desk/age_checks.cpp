@@ -1,8 +1,6 @@
 #include "actors/match_desk/age_checks.hpp"
 
-#include "actors/match_desk/desk_commands.hpp"
 #include "actors/match_desk/desk_links.hpp"
-#include "actors/match_desk/match_desk.hpp"
 
 #include <algorithm>
 #include <set>
@@ -94,20 +92,6 @@ void store_ages(const AgeChecked& checked, MatchDeskState& desk) {
     return;
   *all.Add() = checked;
   std::ranges::sort(all, {}, &AgeChecked::team);
-}
-
-decided<MatchDeskEvent> match_desk::decide(const state& now, const AgeChecked& message,
-                                           const header&) {
-  decision<event> result;
-  event checked;
-  *checked.mutable_ages_checked() = message;
-  result.record(checked);
-  if (now.known() && !now.waiting().empty()) {
-    auto next = now;
-    apply(next, checked);
-    answer_waiting(now, std::move(next), result);
-  }
-  return result;
 }
 
 } // namespace touchline::actors

@@ -2,7 +2,6 @@
 
 #include "actors/mail_alerts.hpp"
 #include "actors/match_desk/desk_reports.hpp"
-#include "actors/match_desk/match_desk.hpp"
 #include "actors/match_desk/suspensions.hpp"
 #include "messages/match_rules.hpp"
 
@@ -16,11 +15,6 @@ namespace {
 /// How long before an unconfirmed score counts the other club is reminded. If the league's wait is
 /// shorter than twice this, the reminder comes halfway through it.
 constexpr int64_t score_reminder_lead_ms = int64_t{24} * 60 * 60'000;
-
-bool may_need_alert(const MatchDeskEvent& x) {
-  return x.has_told() || x.has_reported() || x.has_consented() || x.has_ruled() || x.has_sheet()
-         || x.has_appointed() || x.has_suspended() || x.has_registered() || x.has_shared();
-}
 
 /// Empty if nobody is appointed, or they have declined.
 std::string active_referee(const DeskMatch& match) {
@@ -136,14 +130,14 @@ void alert_about_declined_requests(const MatchDeskState& before, const MatchDesk
 
 } // namespace
 
-void send_desk_alerts(const MatchDeskState& before, const header& head,
+bool may_need_alert(const MatchDeskEvent& x) {
+  return x.has_told() || x.has_reported() || x.has_consented() || x.has_ruled() || x.has_sheet()
+         || x.has_appointed() || x.has_suspended() || x.has_registered() || x.has_shared();
+}
+
+void send_desk_alerts(const MatchDeskState& before, const MatchDeskState& after, const header& head,
                       decision<MatchDeskEvent>& made) {
-  if (std::ranges::none_of(made.events, may_need_alert))
-    return;
-  auto after = before;
-  for (const auto& x : made.events)
-    match_desk::apply(after, x);
-  if (!after.known())
+  if (!after.known() || std::ranges::none_of(made.events, may_need_alert))
     return;
   mail_alerts alerts{after.league(), after.season()};
   alert_about_matches(before, after, head.time_ms, alerts);

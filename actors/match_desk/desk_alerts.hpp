@@ -6,9 +6,11 @@
 
 namespace touchline::actors {
 
+bool may_need_alert(const MatchDeskEvent& x);
+
 /// Adds a mail.alert to a decision whose events give a referee, a club or the league something to
 /// do.
-void send_desk_alerts(const MatchDeskState& before, const header& head,
+void send_desk_alerts(const MatchDeskState& before, const MatchDeskState& after, const header& head,
                       decision<MatchDeskEvent>& made);
 
 } // namespace touchline::actors

@@ -412,16 +412,19 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
 }
 
 void match_desk::add_consequences(const state& before, const header& head, decision<event>& made) {
-  send_desk_alerts(before, head, made);
   const auto matters = [&before](const event& x) {
     return may_change_fair_play(before, x) || may_change_age_watches(before, x) || x.has_linked()
            || (before.has_link() && may_change_shared_record(x));
   };
-  if (std::ranges::none_of(made.events, matters))
+  const bool is_shared = std::ranges::any_of(made.events, matters);
+  if (!is_shared && std::ranges::none_of(made.events, may_need_alert))
     return;
   auto after = before;
   for (auto& fact : made.events)
     apply(after, fact);
+  send_desk_alerts(before, after, head, made);
+  if (!is_shared)
+    return;
   update_fair_play(before, after, made);
   share_changes(before, after, made);
   update_age_watches(before, after, made);

@@ -1,6 +1,6 @@
-// What emails say about each topic of a MailItem. Each function reads the present state, and returns
-// nothing if the reason for the email has gone. The mail manager has already checked that the
-// account is the item's recipient.
+// What emails say about each topic of a MailItem. Each function reads the present state, and
+// returns nothing if the reason for the email has gone. The mail manager has already checked that
+// the account is the item's recipient.
 #pragma once
 
 #include "server/mail/email_section.hpp"

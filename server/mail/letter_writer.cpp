@@ -128,9 +128,9 @@ letter letter_writer::begin(const std::string& pyramid, const MailLetter& what,
 
 optional_section letter_writer::password_section(const MailLetter& what, const AccountDetails& to,
                                                  int64_t now_ms) const {
-  const email_link link{
-    phrase("email.choose-password", "Choose password"),
-    "/#/invitation/" + nodes::invitation_code(key_, {to.account(), what.invitation()})};
+  const email_link link{phrase("email.choose-password", "Choose password"),
+                        "/#/invitation/"
+                          + nodes::invitation_code(key_, {to.account(), what.invitation()})};
   const phrase_parameter account{"account", to.account()};
   if (what.kind() == INVITATIONS) {
     // A later invitation has an email of its own.
@@ -155,8 +155,9 @@ optional_section letter_writer::password_section(const MailLetter& what, const A
             "an hour to choose a new password.",
             {account})},
     {},
-    phrase("email.password-note",
-           "If you did not ask for this, you can ignore this email. Your password will not change."),
+    phrase(
+      "email.password-note",
+      "If you did not ask for this, you can ignore this email. Your password will not change."),
     link};
 }
 

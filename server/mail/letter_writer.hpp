@@ -1,5 +1,5 @@
-// Writes the text of an email when it is sent, with names, dates and codes as they are then. Nothing
-// of it is stored.
+// Writes the text of an email when it is sent, with names, dates and codes as they are then.
+// Nothing of it is stored.
 #pragma once
 
 #include "messages/mail.hpp"

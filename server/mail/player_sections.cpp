@@ -96,8 +96,9 @@ optional_section offer_section(league_news& news, const MailItem& item) {
   const auto player = offered_player(offer->buys() ? *answering : *from, *offer, item);
   if (player.empty())
     return std::nullopt;
-  email_section out{phrase("email.offer-title", "Transfer offer from {team}", {{"team", from->name()}}),
-                    {offer_text(*offer, *from, player)}};
+  email_section out{
+    phrase("email.offer-title", "Transfer offer from {team}", {{"team", from->name()}}),
+    {offer_text(*offer, *from, player)}};
   if (offer->fee().minor_units() != 0)
     out.lines = {phrase("email.offer-fee", "Fee: {fee}", {{"fee", amount_text(offer->fee())}})};
   out.link = {phrase("email.answer-offer", "Accept or decline"),

@@ -39,20 +39,21 @@ optional_section ended_appointment(league_news& news, const MailItem& item) {
 }
 
 email_section new_appointment(league_news& news, const MailItem& item, const current_match& match) {
-  return {phrase("email.appointment-title", "Referee appointment: {match}", {{"match", match.name}}),
-          {phrase("email.appointment", "You have been appointed to referee this match in "
-                                       "{competition}.",
-                  {{"competition", match.list.league_name()}})},
-          slot_lines(news, item.league(), match.fixture),
-          {},
-          answer_link(item)};
+  return {
+    phrase("email.appointment-title", "Referee appointment: {match}", {{"match", match.name}}),
+    {phrase("email.appointment",
+            "You have been appointed to referee this match in "
+            "{competition}.",
+            {{"competition", match.list.league_name()}})},
+    slot_lines(news, item.league(), match.fixture),
+    {},
+    answer_link(item)};
 }
 
 optional_section changed_appointment(league_news& news, const MailItem& item,
                                      const current_match& match) {
-  email_section out{
-    phrase("email.appointment-changed-title", "Your match has changed: {match}",
-           {{"match", match.name}})};
+  email_section out{phrase("email.appointment-changed-title", "Your match has changed: {match}",
+                           {{"match", match.name}})};
   out.lines = change_lines(news, item.league(), item.before(), match.fixture);
   if (out.lines.empty())
     return std::nullopt;

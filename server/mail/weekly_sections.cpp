@@ -84,8 +84,9 @@ std::vector<email_section> weekly_sections(league_news& news, const AccountDetai
     auto next = week_lines(news, *list, today, week.to(), false);
     if (played.empty() && next.empty())
       continue;
-    const auto lead = played.empty() ? phrase("email.no-results", "There were no results last week.")
-                                     : phrase("email.last-week", "Last week's results:");
+    const auto lead = played.empty()
+                        ? phrase("email.no-results", "There were no results last week.")
+                        : phrase("email.last-week", "Last week's results:");
     out.push_back({list->league_name(), {lead}, std::move(played)});
     if (!next.empty())
       out.push_back({{}, {phrase("email.this-week", "This week's matches:")}, std::move(next)});

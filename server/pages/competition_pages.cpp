@@ -120,11 +120,11 @@ private:
 /// The last results, followed by the next matches.
 std::vector<shown_match> around_today(std::vector<shown_match> all) {
   std::erase_if(all, [](const shown_match& x) { return is_void(x.fixture); });
-  const auto open = std::ranges::stable_partition(all, [](const shown_match& x) {
-    return x.fixture.has_score();
-  });
+  const auto open = std::ranges::stable_partition(
+    all, [](const shown_match& x) { return x.fixture.has_score(); });
   const auto played = all.size() - open.size();
-  const auto kept = std::min(played, max_in_description - std::min(open.size(), max_in_description / 2));
+  const auto kept
+    = std::min(played, max_in_description - std::min(open.size(), max_in_description / 2));
   all.erase(all.begin(), all.begin() + static_cast<ptrdiff_t>(played - kept));
   return all;
 }
@@ -163,7 +163,8 @@ page season_writer::rounds(const std::string& name) const {
   const auto all = select([](const Fixture&) { return true; });
   if (all.empty())
     out.content += no_fixtures(words_);
-  out.description = dotted({cup_.winner().empty() ? "" : winner, matches_summary(around_today(all), words_)});
+  out.description
+    = dotted({cup_.winner().empty() ? "" : winner, matches_summary(around_today(all), words_)});
   return out;
 }
 
@@ -247,7 +248,8 @@ std::optional<page> season_writer::team(const std::string& key) const {
     return std::nullopt;
   auto out = frame();
   const auto& name = team_name_in(list_.teams(), key);
-  const auto matches = select([&key](const Fixture& x) { return x.home() == key || x.away() == key; });
+  const auto matches
+    = select([&key](const Fixture& x) { return x.home() == key || x.away() == key; });
   out.title = dotted({name, out.title});
   out.description = matches_summary(around_today(matches), words_);
   out.path = season_page(list_, "team", key);
@@ -267,7 +269,8 @@ page table_page(const page_league& league, const LeagueTable& table, const langu
   out.description = table_summary(table);
   out.path = season_page(table, "table");
   out.content = heading(without_season(table.league_name()), words.text_of(table_title(false)));
-  out.content += classed("div", "columns", {classed("div", "card flush", {table_html(table, words)})});
+  out.content
+    += classed("div", "columns", {classed("div", "card flush", {table_html(table, words)})});
   return out;
 }
 

@@ -27,8 +27,8 @@ std::string notices_title(const language& words) {
   return words.text_of(phrase("page.notices", "Notices"));
 }
 
-std::vector<shown_match> home_matches(const LeagueHome& home,
-                                      const google::protobuf::RepeatedPtrField<HomeMatch>& matches) {
+std::vector<shown_match> home_matches(
+  const LeagueHome& home, const google::protobuf::RepeatedPtrField<HomeMatch>& matches) {
   std::vector<shown_match> out;
   for (const auto& x : matches) {
     const auto& all = home.competitions();
@@ -60,8 +60,9 @@ html competition_card(const HomeCompetition& competition, const language& words)
   if (competition.more_rows() > 0)
     content += link(season_page(competition, "table"),
                     words.text_of(phrase("page.full-table", "Full table")), "more");
-  return classed("section", "card",
-                 {element("h2", {}, {link(season_page(competition, "table"), competition.name())}), content});
+  return classed(
+    "section", "card",
+    {element("h2", {}, {link(season_page(competition, "table"), competition.name())}), content});
 }
 
 } // namespace
@@ -87,9 +88,9 @@ page home_page(const LeagueHome& home, const language& words) {
     out.content += competition_card(competition, words);
   if (home.more_competitions() > 0)
     out.content += link("/search", search_title(words), "more");
-  out.description = words.text_of(phrase("page.home-description",
-                                         "Tables, fixtures and results of {league}.",
-                                         {{"league", home.name()}}));
+  out.description
+    = words.text_of(phrase("page.home-description", "Tables, fixtures and results of {league}.",
+                           {{"league", home.name()}}));
   return out;
 }
 
@@ -112,9 +113,12 @@ page notices_page(const page_league& league, const Notices& notices, const langu
 
 page legal_page(const page_league& league, page_area area, const std::string& text,
                 const language& words) {
-  const auto title = area == page_area::privacy ? privacy_notice_title(words) : legal_notice_title(words);
+  const auto title
+    = area == page_area::privacy ? privacy_notice_title(words) : legal_notice_title(words);
   // It names the people who run the league, so it has no canonical path and is not indexed.
-  page out{.title = dotted({title, league.name}), .content = heading(league.name, title), .league = league};
+  page out{.title = dotted({title, league.name}),
+           .content = heading(league.name, title),
+           .league = league};
   out.content += classed("div", "card", {paragraphs(text)});
   return out;
 }

@@ -43,25 +43,24 @@ html match_item(const shown_match& match, const language& words, bool has_date) 
   const auto side = [](std::string_view classes, const std::string& name) {
     return classed("span", classes, {classed("span", "side", {name})});
   };
-  const auto kick_off = is_scheduled(x) && !x.time().empty()
-                          ? x.time()
-                          : words.text_of(phrase("page.versus", "v"));
+  const auto kick_off
+    = is_scheduled(x) && !x.time().empty() ? x.time() : words.text_of(phrase("page.versus", "v"));
   const auto middle
     = shows_goals(x) ? goals_html(x.score(), words) : classed("span", "kick-off", {kick_off});
   const auto note
     = dotted({words.text_of(match.outcome), has_date && !x.date().empty() ? date_of(x, words) : "",
               match.context, match.venue});
-  const auto line
-    = element("a", {{"href", match.path}},
-              {side("home", match.home), " ", classed("span", "score", {middle}), " ",
-               side("away", match.away), " ", note.empty() ? html{} : classed("span", "extra", {note})});
+  const auto line = element("a", {{"href", match.path}},
+                            {side("home", match.home), " ", classed("span", "score", {middle}), " ",
+                             side("away", match.away), " ",
+                             note.empty() ? html{} : classed("span", "extra", {note})});
   return classed("li", x.has_score() ? "match played" : "match to-come", {line});
 }
 
 std::string start_of(const Fixture& match, const std::string& time_zone) {
   if (const auto ms = nodes::kick_off_ms(match, time_zone))
-    return date::format("%FT%TZ", std::chrono::sys_seconds{
-                                    std::chrono::floor<std::chrono::seconds>(std::chrono::milliseconds{*ms})});
+    return date::format("%FT%TZ", std::chrono::sys_seconds{std::chrono::floor<std::chrono::seconds>(
+                                    std::chrono::milliseconds{*ms})});
   return match.time().empty() ? match.date() : match.date() + 'T' + match.time();
 }
 
@@ -116,8 +115,9 @@ html matches_by_date(const std::vector<shown_match>& matches, const language& wo
     html items;
     for (; at != matches.end() && at->fixture.date() == first.date(); ++at)
       items += match_item(*at, words, false);
-    cards += classed("section", "card",
-                     {classed("h2", "day", {date_of(first, words)}), classed("ul", "matches", {items})});
+    cards += classed(
+      "section", "card",
+      {classed("h2", "day", {date_of(first, words)}), classed("ul", "matches", {items})});
   }
   return classed("div", "days", {cards});
 }

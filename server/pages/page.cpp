@@ -59,9 +59,11 @@ html head_of(const page& what, const std::string& origin) {
 html menu_of(const page& what, const language& words) {
   html links;
   for (const auto& [path, text] : what.menu)
-    links += element("a", {{"href", path}, {"aria-current", path == what.path ? "page" : ""}}, {text});
+    links
+      += element("a", {{"href", path}, {"aria-current", path == what.path ? "page" : ""}}, {text});
   const auto name = words.text_of(phrase("page.menu", "Main menu"));
-  return links.empty() ? links : element("nav", {{"class", "served-menu"}, {"aria-label", name}}, {links});
+  return links.empty() ? links
+                       : element("nav", {{"class", "served-menu"}, {"aria-label", name}}, {links});
 }
 
 html footer_of(const page_league& league, const language& words) {
@@ -163,10 +165,9 @@ page not_found_page(const language& words, bool may_be_private) {
                            "private} other {}}. Check the address{private, select, true {, or sign "
                            "in} other {}}.",
                            {{"private", may_be_private}});
-  auto out = notice_page(words.text_of(phrase("page.not-found", "Page not found")),
-                         words.text_of(text),
-                         may_be_private ? sign_in_button(words)
-                                        : link("/search", search_title(words), "button"));
+  auto out = notice_page(
+    words.text_of(phrase("page.not-found", "Page not found")), words.text_of(text),
+    may_be_private ? sign_in_button(words) : link("/search", search_title(words), "button"));
   out.is_found = false;
   return out;
 }

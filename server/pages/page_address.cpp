@@ -13,9 +13,9 @@ namespace touchline::pages {
 
 namespace {
 
-constexpr auto public_pages = std::to_array<std::string_view>(
-  {"table", "groups", "fixtures", "match", "positions", "forecast", "scorers", "team", "player",
-   "seasons"});
+constexpr auto public_pages
+  = std::to_array<std::string_view>({"table", "groups", "fixtures", "match", "positions",
+                                     "forecast", "scorers", "team", "player", "seasons"});
 
 constexpr auto signed_in_pages = std::to_array<std::string_view>(
   {"weekend", "schedule", "teams",        "people", "discipline", "money", "settings", "history",

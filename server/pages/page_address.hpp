@@ -54,7 +54,8 @@ std::string path_of(std::initializer_list<std::string_view> names);
 
 /// "/league/en.1/2022-23/table" for a message with `league` and `season`, or "…/match/12".
 template <class Season>
-std::string season_page(const Season& season, std::string_view page, std::string_view subject = {}) {
+std::string season_page(const Season& season, std::string_view page,
+                        std::string_view subject = {}) {
   auto out = path_of({"league", season.league(), season.season(), page});
   return subject.empty() ? out : out + path_of({subject});
 }

@@ -14,7 +14,8 @@ std::string sitemap_xml(std::string_view list, std::string_view item, const std:
     items += "\n";
   }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-         + element(list, {{"xmlns", "http://www.sitemaps.org/schemas/sitemap/0.9"}}, {items}).markup()
+         + element(list, {{"xmlns", "http://www.sitemaps.org/schemas/sitemap/0.9"}}, {items})
+             .markup()
          + '\n';
 }
 

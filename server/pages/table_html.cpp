@@ -34,29 +34,22 @@ uint32_t plain_draws(const Standing& row) {
 
 std::vector<table_column> columns_of(const LeagueTable& table) {
   const bool has_shoot_outs = table.points().shootout_win() > 0;
-  std::vector<table_column> out{
-    {"played", "n", count_text<&Standing::played>},
-    {"won", "n", count_text<&Standing::won>}};
+  std::vector<table_column> out{{"played", "n", count_text<&Standing::played>},
+                                {"won", "n", count_text<&Standing::won>}};
   if (has_shoot_outs) {
-    out.push_back({"shoot_outs_won", "n",
-                   count_text<&Standing::shootouts_won>});
-    out.push_back({"shoot_outs_lost", "n",
-                   count_text<&Standing::shootouts_lost>});
+    out.push_back({"shoot_outs_won", "n", count_text<&Standing::shootouts_won>});
+    out.push_back({"shoot_outs_lost", "n", count_text<&Standing::shootouts_lost>});
   }
   if (!has_shoot_outs || std::ranges::any_of(table.rows(), plain_draws))
-    out.push_back({"drawn", "n",
-                   [](const Standing& x) { return std::to_string(plain_draws(x)); }});
+    out.push_back({"drawn", "n", [](const Standing& x) { return std::to_string(plain_draws(x)); }});
   out.push_back({"lost", "n", count_text<&Standing::lost>});
-  out.push_back({"goals_for", "n widest",
-                 count_text<&Standing::goals_for>});
-  out.push_back({"goals_against", "n widest",
-                 count_text<&Standing::goals_against>});
+  out.push_back({"goals_for", "n widest", count_text<&Standing::goals_for>});
+  out.push_back({"goals_against", "n widest", count_text<&Standing::goals_against>});
   out.push_back({"difference", "n", [](const Standing& x) {
                    return signed_text(int64_t{x.goals_for()} - x.goals_against());
                  }});
   if (!table.points().bonuses().empty())
-    out.push_back({"bonus", "n",
-                   count_text<&Standing::bonus_points>});
+    out.push_back({"bonus", "n", count_text<&Standing::bonus_points>});
   out.push_back({"points", "n points", [](const Standing& x) {
                    return x.points() < 0 ? signed_text(x.points()) : std::to_string(x.points());
                  }});
@@ -82,7 +75,8 @@ html column_heading(std::string_view name, std::string_view classes, const langu
 
 html row_html(const LeagueTable& table, const Standing& row,
               const std::vector<table_column>& columns) {
-  const auto name = classed("span", "team-name", {row.name(), row.adjustments().empty() ? "" : "*"});
+  const auto name
+    = classed("span", "team-name", {row.name(), row.adjustments().empty() ? "" : "*"});
   auto cells = classed("td", "place", {nodes::place_text(table, row)});
   cells += element("th", {{"scope", "row"}, {"class", "team"}},
                    {link(season_page(table, "team", row.team()), name)});

@@ -43,7 +43,8 @@ void respond_with_sitemap(const shared_exchange& x,
       paths.push_back("/sitemap.xml?league=" + percent_encoded(league->pyramid));
     return respond(pages::sitemap_index(origin, paths));
   }
-  const auto found = std::ranges::find(*leagues, asked, [](auto& league) { return league->pyramid; });
+  const auto found
+    = std::ranges::find(*leagues, asked, [](auto& league) { return league->pyramid; });
   if (found == leagues->end())
     return x->refuse(removed_league());
   respond(pages::sitemap(origin, listed_pages(**found)));

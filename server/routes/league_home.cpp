@@ -4,7 +4,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/routes/home_reader.hpp"
-#include "server/routes/league_services.hpp"
+#include "server/routes/league_problems.hpp"
 #include "server/routes/readable_leagues.hpp"
 
 #include <algorithm>

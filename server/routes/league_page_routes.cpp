@@ -56,15 +56,16 @@ http_response write_page(league_services& services, exchange& x) {
   const auto asked = query.find("language");
   const auto& words = pages::choose_language(asked == query.end() ? "" : asked->second,
                                              x.request.header("accept-language"));
-  auto page = read_page({services, x.began}, pages::read_page_address(x.request.path), query, words);
+  auto page
+    = read_page({services, x.began}, pages::read_page_address(x.request.path), query, words);
   if (!page && page.error().code != NOT_FOUND && page.error().code != UNAUTHENTICATED)
     return page_without_content(services, x);
   if (!page)
     page = page_for_problem(page.error(), x, words);
   if (!page->is_found)
     x.request.headers.erase("if-none-match");
-  auto out = page_response(pages::document_of(find_page_file("/")->bytes, *page, words, origin_of(x)),
-                           x.request);
+  auto out = page_response(
+    pages::document_of(find_page_file("/")->bytes, *page, words, origin_of(x)), x.request);
   out.set("Vary", "Accept-Encoding, Accept-Language");
   if (!page->is_found)
     out.status = not_found;
@@ -139,9 +140,10 @@ void add_league_page_routes(route_list& routes, league_services& services) {
   std::string address = "/league/{league}";
   for (int parts = 2; parts <= max_address_parts; ++parts, address += "/{more}")
     add_page(address);
-  routes.add({"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
-              on_worker(services.page_writer, std::bind_front(write_embedded_page, std::ref(services))),
-              outside_api});
+  routes.add(
+    {"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
+     on_worker(services.page_writer, std::bind_front(write_embedded_page, std::ref(services))),
+     outside_api});
   routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
               std::bind_front(serve_crest, std::ref(services)), outside_api});
 }

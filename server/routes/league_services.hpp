@@ -6,6 +6,7 @@
 #include "server/routes/league_directory.hpp"
 #include "server/routes/league_home.hpp"
 #include "server/routes/league_list.hpp"
+#include "server/routes/league_problems.hpp"
 #include "server/routes/public_leagues.hpp"
 #include "server/routes/publications.hpp"
 #include "server/routes/shown_leagues.hpp"
@@ -15,15 +16,6 @@
 #include <string>
 
 namespace touchline::front {
-
-/// The error for a league or season that was removed, which outsiders must not be able to tell from
-/// one that never existed.
-problem removed_league();
-
-problem administrators_only();
-
-/// Asks a visitor to sign in, and tells an account of another league that it has no access.
-problem private_league(const Grant& who);
 
 /// Reads of whole leagues that may wait. One more is refused with OVERLOADED; a command is answered
 /// with a warning that double bookings were not checked.

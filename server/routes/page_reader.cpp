@@ -57,13 +57,15 @@ private:
   uint32_t number_in_query(std::string_view name) const {
     uint32_t out = 0;
     if (const auto found = query_.find(name); found != query_.end())
-      std::from_chars(std::to_address(found->second.begin()), std::to_address(found->second.end()), out);
+      std::from_chars(std::to_address(found->second.begin()), std::to_address(found->second.end()),
+                      out);
     return out;
   }
 
   tl::expected<SearchResults, problem> search_for(const SearchRequest& request) const {
     return reads_
-      .start<SearchResults>([&](auto done) { reads_.services().directory.search(request, {}, done); })
+      .start<SearchResults>(
+        [&](auto done) { reads_.services().directory.search(request, {}, done); })
       .get();
   }
 
@@ -130,7 +132,8 @@ found_page page_reader::notices(const std::string& pyramid) const {
 
 found_page page_reader::legal(const pages::page_address& where) const {
   const auto texts
-    = reads_.start<LegalTexts>([&](auto done) { find_legal_texts(reads_.services(), where.key, done); })
+    = reads_
+        .start<LegalTexts>([&](auto done) { find_legal_texts(reads_.services(), where.key, done); })
         .get();
   if (!texts)
     return tl::unexpected{texts.error()};
@@ -174,8 +177,9 @@ found_page page_reader::competition(pages::page_address where) const {
     return reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where))
       .get()
       .map([&](const LeagueTable& x) { return pages::table_page(season.league, x, words_); });
-  season.grounds
-    = reads_.ask<Grounds>(about_league<GroundList>(season.league.pyramid)).get().value_or(Grounds{});
+  season.grounds = reads_.ask<Grounds>(about_league<GroundList>(season.league.pyramid))
+                     .get()
+                     .value_or(Grounds{});
   auto page = pages::competition_page(season, where, query_, words_);
   return page ? found_page{std::move(*page)} : tl::unexpected{removed_league()};
 }

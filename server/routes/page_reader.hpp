@@ -6,7 +6,8 @@
 
 namespace touchline::front {
 
-/// The league that a competition or league belongs to now. What a visitor cannot read is left empty.
+/// The league that a competition or league belongs to now. What a visitor cannot read is left
+/// empty.
 pages::page_league read_page_league(const visitor_reads& reads, const std::string& key);
 
 /// NOT_FOUND if there is no such page, and UNAUTHENTICATED if its league is private. Blocks until

@@ -1,5 +1,5 @@
-// Reads for a page that the server writes. Each is checked and filtered as for a visitor, and all of
-// them share one deadline.
+// Reads for a page that the server writes. Each is checked and filtered as for a visitor, and all
+// of them share one deadline.
 #pragma once
 
 #include "messages/disclosure.hpp"

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <thread>
 
 using namespace touchline;
@@ -145,9 +146,12 @@ BOOST_AUTO_TEST_CASE(no_file_of_the_page_names_another_host) {
       at = text.find("http", at + 1);
     return at;
   };
+  // These make links that a visitor may follow: to a map, a calendar, or an address in a notice.
+  const std::set<std::string_view> with_links{
+    "/page/site/venue.js", "/page/site/calendar/address.js", "/page/site/plain_text.js"};
   for (auto& file : front::page_files()) {
     // Packed files are made of the others.
-    if (file.path.find("/vendor/") != std::string_view::npos
+    if (file.path.find("/vendor/") != std::string_view::npos || with_links.contains(file.path)
         || file.path.starts_with("/page/packed/"))
       continue;
     BOOST_TEST(file.bytes.find("//cdn") == std::string_view::npos, file.path);
@@ -193,8 +197,7 @@ BOOST_AUTO_TEST_CASE(a_league_has_its_crest_and_other_sites_show_its_table_when_
   BOOST_TEST(image.header("content-security-policy").find("sandbox") != std::string::npos);
   BOOST_TEST(image.body.starts_with("\x89PNG"));
   auto page = node.ask("GET", "/league/en.1").body;
-  BOOST_TEST(page.find("\"http://localhost/v1/leagues/en/crest/image?v=1\"")
-             != std::string::npos);
+  BOOST_TEST(page.find("\"http://localhost/v1/leagues/en/crest/image?v=1\"") != std::string::npos);
   // What is no picture is refused, and nothing changes.
   auto script = node.ask("PATCH", "/v1/leagues/en.1/site", {bearer(admin)},
                          R"({"crest": "PHN2Zz48c2NyaXB0Lz48L3N2Zz4="})");

@@ -38,8 +38,9 @@ BOOST_AUTO_TEST_CASE(every_route_is_in_the_document_except_pages_and_probes) {
   for (const auto& route : node.served().custom_routes().all)
     if (paths[route.path][boost::to_lower_copy(route.method)]["operationId"] != route.operation)
       left_out.insert(route.operation);
-  const std::set<std::string> expected{"page",   "embedded-page", "crest.image", "livez",
-                                       "readyz", "metrics",       "openapi.json"};
+  const std::set<std::string> expected{"page",         "embedded-page", "crest.image",
+                                       "livez",        "readyz",        "metrics",
+                                       "openapi.json", "robots",        "sitemap"};
   BOOST_TEST(left_out == expected, boost::test_tools::per_element());
 }
 
