@@ -1,6 +1,7 @@
 #include "actors/mail_manager/alerts.hpp"
 
 #include "actors/league_accounts/account_mail.hpp"
+#include "actors/mail_manager/mail_manager.hpp"
 #include "actors/season_phrases.hpp"
 #include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"

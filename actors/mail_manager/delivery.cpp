@@ -1,5 +1,6 @@
 // Hands queued emails to a sender, and retries, fails or pauses according to its reports.
 #include "actors/mail_manager/alerts.hpp"
+#include "actors/mail_manager/mail_manager.hpp"
 #include "actors/mail_manager/match_emails.hpp"
 #include "messages/runtime/text.hpp"
 

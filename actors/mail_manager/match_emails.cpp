@@ -3,6 +3,7 @@
 #include "actors/calendar.hpp"
 #include "actors/cups/cup_model.hpp"
 #include "actors/mail_manager/alerts.hpp"
+#include "actors/mail_manager/mail_manager.hpp"
 
 #include <algorithm>
 #include <chrono>

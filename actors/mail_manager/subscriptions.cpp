@@ -1,5 +1,6 @@
 // Which accounts get email, and the emails about the accounts themselves.
 #include "actors/mail_manager/letter_maker.hpp"
+#include "actors/mail_manager/mail_manager.hpp"
 #include "actors/mail_manager/match_emails.hpp"
 #include "messages/pyramid.hpp"
 
