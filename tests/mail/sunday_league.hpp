@@ -64,7 +64,8 @@ struct inbox {
     labels.reserve(emails.size());
     for (const auto& email : emails)
       labels.push_back(label_of(email));
-    BOOST_TEST(listed(labels) == listed(std::move(expected)));
+    const auto wanted = listed(std::move(expected));
+    BOOST_TEST(listed(labels) == wanted);
     return *this;
   }
 
