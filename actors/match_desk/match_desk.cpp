@@ -347,7 +347,7 @@ decided<event> match_desk::decide(const state& now, const DeskUpdate& message, c
     return refuse(INVALID_ARGUMENT, *wrong);
   result.answer_with(rules);
   // A new cup may not know yet that it is one, and must go on following its divisions.
-  rules = is_inherited ? message.rules() : rules_to_store(now, std::move(rules));
+  rules = is_inherited ? message.rules() : rules_to_store(now, rules);
   if (now.has_rules() && rules.SerializeAsString() == now.rules().SerializeAsString())
     return result;
   if (is_inherited)

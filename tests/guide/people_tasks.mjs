@@ -25,7 +25,7 @@ async function acceptInvitation(link) {
   await sees(page, 'Your user name is millbrook/');
   await fill(page, { 'New password': 'a whole sentence' });
   await press(page, 'Set password');
-  await page.waitForURL('**/league/**');
+  await page.waitForURL(/\/league\/|#\/due/u);
   return page;
 }
 
@@ -35,6 +35,7 @@ test('an official is invited for all of a club’s teams, and gets a new passwor
   const club = page.locator('.club-officials', { hasText: 'Northgate Rovers Reserves' });
   await press(club, 'Invite');
   const official = await acceptInvitation(await createLink(page, 'Dana Fox'));
+  await open(official, 'My club');
   await press(official.locator('.tabs'), 'Northgate Rovers Reserves');
   await official.locator('h1:text("Northgate Rovers Reserves")').waitFor();
 

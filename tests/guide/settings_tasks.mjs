@@ -36,9 +36,24 @@ test('the league is made private and public, and gets a colour and a crest', asy
     return site.colour === '#123c7a' && site.crest > 0 && site.shown_elsewhere;
   }, 'the appearance');
   const shown = await visitor(address);
-  await press(shown, 'Show this table on your own website');
+  await shown.locator('h1:text("Millbrook")').waitFor();
+  await open(shown, 'Table', 'Show this table on your own website');
   await sees(shown, '<iframe');
   await api('PATCH', `${division}/site`, { colour: '', crest: '' });
+});
+
+test('a notice is posted and removed, and the legal texts are published', async () => {
+  const page = await secretary();
+  await open(page, 'Notices', 'Write a notice');
+  await fill(page, { Title: 'Pitches closed', Text: 'No matches on Sunday.', 'Show on the home page': true });
+  await press(page, 'Post notice');
+  await published('/v1/pyramids/millbrook/home', 'Pitches closed', true);
+  await press(page, 'Remove');
+  await published('/v1/pyramids/millbrook/home', 'Pitches closed', false);
+  await open(page, 'Settings', 'Public pages');
+  await fill(page, { 'Privacy notice': 'We hold names.', 'Legal notice': 'Run by the committee.' });
+  await press(page, 'Save texts');
+  await published('/v1/pyramids/millbrook/legal', 'Run by the committee.', true);
 });
 
 test('names are shortened, one is hidden, and a reason is removed', async () => {

@@ -274,7 +274,7 @@ test('an abandoned match is replayed on another date and pitch', async () => {
   await page.waitForSelector('text=No clashes.');
   await tap('Move match');
   await match(one, 4, x => x.state === 'SCHEDULED' && x.date === week(11) && x.pitch === 'Bottom');
-  await page.waitForSelector('.match-note >> text=The Rec, Bottom');
+  await page.waitForSelector('.match-venue >> text=The Rec, Bottom');
 });
 
 test('a match is reversed with its return match, or alone', async () => {
@@ -313,7 +313,7 @@ test('a decider is added, takes a shoot-out home team first, and is marked for v
   await open('fixtures?all=1', one, visitor);
   await visitor.waitForSelector('text=Decider · 4–2 pens · Northgate Park');
   await visitor.click('text=Decider · 4–2 pens');
-  await visitor.waitForSelector('text=Northgate Park, 1 Mill Lane');
+  await visitor.waitForSelector('.match-venue:has-text("Northgate Park") >> text=1 Mill Lane');
   assert.equal(await visitor.locator('.match-admin').count(), 0);
   await visitor.context().close();
 });
@@ -343,6 +343,7 @@ test('an official with teams in two divisions switches between them', async () =
   await nora.goto(`${front.base}/#/invitation/${code}`);
   await nora.fill('input[name=password]', password);
   await nora.keyboard.press('Enter');
+  await nora.click('nav.bottom >> text=My club');
   await nora.waitForSelector('h1:text("Northgate Rovers")');
   await nora.click('.tabs >> text=Northgate Reserves');
   await nora.waitForSelector('h1:text("Northgate Reserves")');

@@ -120,7 +120,7 @@ test('Android is sent to Google Calendar, and the address can be copied', async 
   assert.equal(google.host, 'calendar.google.com');
   await page.getByText('Other calendar options').tap();
   await page.getByRole('button', { name: 'Copy link' }).tap();
-  await page.getByText('Link copied').waitFor();
+  await page.getByText('Copied').waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   assert.equal(await calendarAt(copied), await calendarAt(google.searchParams.get('cid')));
 });

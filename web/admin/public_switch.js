@@ -6,7 +6,7 @@ import { instead } from '../components/pieces.js';
 import { leagueOf, pyramidOf, readRights } from '../office/catalogue.js';
 import { copy } from '../clipboard.js';
 import { send } from '../office/outbox.js';
-import { toLeague } from '../route.js';
+import { to, toLeague } from '../route.js';
 import { isPublic } from '../site/visibility.js';
 import { tenantsOf } from './invitations.js';
 import { readLeagueSeason } from './league_season.js';
@@ -63,7 +63,7 @@ export class PublicSwitch extends Component {
     const closedNames = season.data.league.divisions
       .filter(x => [x.league, ...x.former_keys].some(key => closed.includes(pyramidOf(key))))
       .map(x => x.name);
-    const address = `${location.origin}/league/${encodeURIComponent(where.league)}`;
+    const address = location.origin + to('league', season.data.league.pyramid);
     return card(
       checkField({
         label: words.label,

@@ -109,7 +109,7 @@ export const texts = section('team', {
     help: 'Add this address to your calendar app as a subscription. It updates when matches move.',
     secret: 'Keep it private: anyone who has it can see this league’s fixtures.',
     copy: 'Copy link',
-    copied: 'Link copied',
+    copied: 'Copied',
     linkName: 'Calendar',
     noTimeZone: 'This league has no time zone, so calendars may show the wrong kick-off times.',
     setTimeZone: 'Set the time zone'

@@ -109,7 +109,7 @@ export const team = {
     help: 'Abonnieren Sie diese Adresse in Ihrer Kalender-App. Verlegte Spiele werden aktualisiert.',
     secret: 'Geben Sie sie nicht weiter: Wer sie kennt, sieht den Spielplan dieser Liga.',
     copy: 'Link kopieren',
-    copied: 'Link kopiert',
+    copied: 'Kopiert',
     linkName: 'Kalender',
     noTimeZone: 'Diese Liga hat keine Zeitzone. Kalender zeigen deshalb eventuell falsche Anstoßzeiten.',
     setTimeZone: 'Zeitzone festlegen'
