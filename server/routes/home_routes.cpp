@@ -22,9 +22,9 @@ void respond_with_read(const shared_exchange& x, const tl::expected<Reply, probl
 }
 
 template <class Reply>
-route_description describe_read(std::string summary, std::vector<route_parameter> parameters) {
+route_description describe_read(const char* summary, std::vector<route_parameter> parameters) {
   parameters.push_back(if_none_match);
-  return {.summary = std::move(summary),
+  return {.summary = summary,
           .parameters = std::move(parameters),
           .response = {Reply::descriptor()->name()},
           .messages = {Reply::descriptor()}};

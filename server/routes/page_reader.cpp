@@ -65,13 +65,13 @@ private:
   tl::expected<SearchResults, problem> search_for(const SearchRequest& request) const {
     return reads_
       .start<SearchResults>(
-        [&](auto done) { reads_.services().directory.search(request, {}, done); })
+        [&](const auto& done) { reads_.services().directory.search(request, {}, done); })
       .get();
   }
 
   tl::expected<LeagueHome, problem> home_of(const std::string& pyramid) const {
     return reads_
-      .start<LeagueHome>([&](auto done) { reads_.services().homes.find(pyramid, {}, done); })
+      .start<LeagueHome>([&](const auto& done) { reads_.services().homes.find(pyramid, {}, done); })
       .get();
   }
 
@@ -131,10 +131,11 @@ found_page page_reader::notices(const std::string& pyramid) const {
 }
 
 found_page page_reader::legal(const pages::page_address& where) const {
-  const auto texts
-    = reads_
-        .start<LegalTexts>([&](auto done) { find_legal_texts(reads_.services(), where.key, done); })
-        .get();
+  const auto texts = reads_
+                       .start<LegalTexts>([&](const auto& done) {
+                         find_legal_texts(reads_.services(), where.key, done);
+                       })
+                       .get();
   if (!texts)
     return tl::unexpected{texts.error()};
   const auto& text

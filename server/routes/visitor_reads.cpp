@@ -25,7 +25,7 @@ void visitor_reads::ask_checked(const message_info& info, const shared_message& 
     if (rules->is_removed)
       return done(tl::unexpected{removed_league()});
     services.published.find_filter(address, *reply->GetDescriptor(), ask);
-  });
-} // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
+  }); // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
+}
 
 } // namespace touchline::front

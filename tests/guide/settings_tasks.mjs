@@ -45,7 +45,7 @@ test('the league is made private and public, and gets a colour and a crest', asy
 test('a notice is posted and removed, and the legal texts are published', async () => {
   const page = await secretary();
   await open(page, 'Notices', 'Write a notice');
-  await fill(page, { Title: 'Pitches closed', Text: 'No matches on Sunday.', 'Show on the home page': true });
+  await fill(page, { Title: 'Pitches closed', Text: 'No matches on Sunday.' });
   await press(page, 'Post notice');
   await published('/v1/pyramids/millbrook/home', 'Pitches closed', true);
   await press(page, 'Remove');
