@@ -7,6 +7,7 @@ import { divisionName, leagueName } from './division_heading.js';
 import { Layout } from './layout/layout.js';
 import { currentScope } from './layout/scope.js';
 import { prepareForOffline } from './lazy.js';
+import { isSignedInPage } from './pages.js';
 import './phrase_rules.js';
 import { followLinks, mayLeave, settle } from './route.js';
 import { notePage } from './start.js';
@@ -52,7 +53,7 @@ function show() {
   if (served) return;
   if (document.title !== titleOf(where)) document.title = titleOf(where);
   if (!['account', 'start', 'first', 'invitation'].includes(where.area))
-    notePage(addressNow(), Boolean(root.querySelector('main a[href="#/account"]')));
+    notePage(addressNow(), isSignedInPage(where) || Boolean(root.querySelector('main a[href="#/account"]')));
 }
 
 function moved() {

@@ -5,9 +5,13 @@ import { activateWorker, cacheOwnVersion, installWorker, ownVersion } from './wo
 
 const checkMs = 60000;
 const requestTimeoutMs = 10000;
-/** The page moves on without its worker if that takes longer to download, or to take over. */
+/** The page moves on without its worker if that takes longer to download. */
 const installTimeoutMs = 30000;
-const activationTimeoutMs = 2000;
+/**
+ * Chrome loses a navigation that the old worker is handling when it is replaced, so the page must
+ * not reload meanwhile. Chrome forces the replacement after five minutes.
+ */
+const activationTimeoutMs = 6 * 60000;
 /** A page that was used may show something only once, such as an invitation link. */
 const idleMs = 10 * 60000;
 /** Servers of two versions take turns during a rolling upgrade. The page does not follow each turn. */

@@ -2,6 +2,8 @@
 import { holder } from '../components/account.js';
 
 const address = '/service_worker.js';
+const quietMs = 400;
+const longestWaitMs = 5000;
 
 /** Browsers offer service workers only over HTTPS and on localhost. */
 export const hasWorkers = 'serviceWorker' in navigator;
@@ -50,6 +52,22 @@ export async function installWorker(version) {
   }
 }
 
+/** Resolves when the page has loaded nothing for `quietMs`, or after `longestWaitMs`. */
+const whenQuiet = () =>
+  new Promise(done => {
+    let timer = setTimeout(finish, quietMs);
+    const observer = new PerformanceObserver(() => {
+      clearTimeout(timer);
+      timer = setTimeout(finish, quietMs);
+    });
+    function finish() {
+      observer.disconnect();
+      done(null);
+    }
+    observer.observe({ type: 'resource' });
+    setTimeout(finish, longestWaitMs);
+  });
+
 /**
  * Puts the worker of a version in charge, and has it cache what this user needs.
  * @param {ServiceWorkerRegistration | undefined} registration
@@ -57,6 +75,8 @@ export async function installWorker(version) {
  */
 export async function activateWorker(registration, version) {
   const { active, waiting = null } = registration ?? {};
+  // A request that reaches the old worker just then can put the replacement off for minutes.
+  if (waiting) await whenQuiet();
   for (const x of [active, waiting]) x?.postMessage({ version, isSignedIn: Boolean(holder()) });
   await reached(waiting, 'activated');
 }

@@ -13,7 +13,7 @@ import { noticeView } from './notice.js';
 import { texts } from './texts/home.js';
 
 /** With more teams than this, visitors choose a division first. */
-const mostListedTeams = 32;
+const mostListedTeams = 16;
 
 /** @param {any} competition */
 const nameOf = ({ name, age_group }) =>
