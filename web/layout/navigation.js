@@ -19,6 +19,8 @@ import { to, toLeague } from '../route.js';
  */
 
 const barEntries = 5;
+/** On a wide screen, a longer menu gets a row of its own. */
+const topRowEntries = 7;
 
 /** Which entries stay in a phone's bar, the most important first. */
 const priority = ['due', 'club', 'referee', 'table', 'fixtures', 'groups', 'home', 'myTeam', 'scorers'];
@@ -119,13 +121,13 @@ function currentPage({ where, office, isAdmin, pyramid }, entries, isBar) {
 
 /** @param {{scope: import('./scope.js').Scope, isBar?: boolean}} properties */
 export function MainMenu({ scope, isBar = false }) {
-  const { competition, isAdmin } = scope;
+  const { competition } = scope;
   const entries = entriesOf(scope);
   if (entries.length === 0) return null;
   const current = currentPage(scope, entries, isBar);
   return nav(
     {
-      class: classes(isBar ? 'bottom' : 'menu', isAdmin && 'of-admin'),
+      class: classes(isBar ? 'bottom' : 'menu', entries.length > topRowEntries && 'own-row'),
       'aria-label': isBar ? texts.frame.pagesBelow : texts.frame.pages
     },
     ...entries.map(({ page, href, room, drawing, words, short, badge }) =>
