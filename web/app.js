@@ -51,7 +51,8 @@ function show() {
   // A crawler that may not use the API keeps the server's HTML too.
   if (!isServedUseful() || !root.querySelector('.loading, .notice.bad')) takeOver();
   if (served) return;
-  if (document.title !== titleOf(where)) document.title = titleOf(where);
+  const title = titleOf(where);
+  if (document.title !== title) document.title = title;
   if (!['account', 'start', 'first', 'invitation'].includes(where.area))
     notePage(addressNow(), isSignedInPage(where) || Boolean(root.querySelector('main a[href="#/account"]')));
 }

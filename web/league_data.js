@@ -39,6 +39,9 @@ export function leagueChanged() {
 
 export { pyramidOf };
 
+/** The key of the league that an entry of /v1/leagues belongs to. */
+export const pyramidOfEntry = entry => entry.pyramid || pyramidOf(entry.league);
+
 /** A division's entry in /v1/leagues; undefined while that is loading. */
 export const leagueEntry = league => read('/v1/leagues').data?.leagues.find(x => x.league === league);
 
@@ -74,7 +77,7 @@ export const teamId = (pyramid, division, team) =>
 /** The entries in /v1/leagues of all divisions and cups of the same league. */
 export const competitionEntries = where =>
   (read('/v1/leagues').data?.leagues ?? []).filter(
-    x => (x.pyramid || pyramidOf(x.league)) === pyramidFor(where)
+    x => pyramidOfEntry(x) === pyramidFor(where)
   );
 
 /** The same without the cups. */

@@ -3,7 +3,7 @@ import { div, el, label, option, select, unseen } from './components/elements.js
 import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { divisionName } from './division_heading.js';
-import { pyramidOf } from './league_data.js';
+import { pyramidOfEntry } from './league_data.js';
 import { go, to } from './route.js';
 
 /** Admin pages that show all divisions at once, so that only the league is chosen. */
@@ -24,7 +24,7 @@ function divisionsOf(entries) {
     .map(x => {
       const own = [...entries.filter(y => x.former_keys?.includes(y.league)), x];
       const keys = new Map(own.flatMap(y => y.seasons.map(season => [season, y.league])));
-      return { ...x, pyramid: x.pyramid || pyramidOf(x.league), keys };
+      return { ...x, pyramid: pyramidOfEntry(x), keys };
     });
 }
 

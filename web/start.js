@@ -5,7 +5,7 @@ import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { empty, heading, instead } from './components/pieces.js';
 import { loadingPage } from './lazy.js';
-import { pyramidOf } from './league_data.js';
+import { pyramidOfEntry } from './league_data.js';
 import { followedTeam, lastLeague } from './remembered.js';
 import { go, replace, to, toLeague } from './route.js';
 
@@ -29,16 +29,13 @@ export function afterSignIn() {
   go(beforeSignIn.hasAsked ? beforeSignIn.address : '/');
 }
 
-/** @param {Entry} entry */
-const leagueOf = entry => entry.pyramid || pyramidOf(entry.league);
-
 /**
  * The newest season of a league's first division, or of its first cup if it has no division.
  * @param {Entry[]} entries
  * @param {string} pyramid
  */
 export function firstCompetition(entries, pyramid) {
-  const own = entries.filter(x => x.seasons.length > 0 && leagueOf(x) === pyramid);
+  const own = entries.filter(x => x.seasons.length > 0 && pyramidOfEntry(x) === pyramid);
   const first = own.find(x => !x.cup) ?? own[0];
   return first && { league: first.league, season: first.seasons.at(-1) ?? '' };
 }
@@ -48,7 +45,7 @@ export function firstCompetition(entries, pyramid) {
  * @param {Entry[]} entries
  */
 export function usualLeague(entries) {
-  const all = new Set(entries.map(leagueOf));
+  const all = new Set(entries.map(pyramidOfEntry));
   if (all.has(lastLeague())) return lastLeague();
   return all.size === 1 ? [...all][0] : '';
 }
@@ -77,7 +74,7 @@ function startAddress(entries, office) {
   if (work !== '') return work;
   if (isSigningIn && beforeSignIn.address) return beforeSignIn.address;
   const followed = followedTeam();
-  if (followed && entries.some(x => leagueOf(x) === followed.pyramid))
+  if (followed && entries.some(x => pyramidOfEntry(x) === followed.pyramid))
     return to('team', followed.pyramid, followed.team);
   const usual = usualLeague(entries);
   return usual ? to('league', usual) : to('search');
@@ -104,7 +101,7 @@ export function StartPage({ where, office }) {
   const missing = instead(source, words.theLeagues, 12);
   if (missing) return div({}, heading('Touchline'), missing);
   const { leagues: entries, truncated } = source.data;
-  const key = where.league || where.pyramid;
+  const key = where.league;
   const address = key ? tableAddress(entries, key) : entries.length ? startAddress(entries, office) : '';
   if (address) queueMicrotask(() => replace(address));
   if (address !== '') return loadingPage();

@@ -20,8 +20,8 @@ inline constexpr int max_emailed_notices = 32;
 /// Letters of each list in an answer.
 inline constexpr uint32_t max_shown_letters = 100;
 
-/// Times in milliseconds. A letter that was put off is tried again after the first pause, then each
-/// time after twice as long, up to the longest one; after its patience it has failed.
+/// Times in milliseconds. A deferred email is retried after the first pause. Each further pause
+/// is twice as long, up to the longest. The email fails after `mail_patience_ms`.
 inline constexpr int64_t first_mail_pause_ms = 5'000;
 inline constexpr int64_t longest_mail_pause_ms = int64_t{60} * 60'000;
 inline constexpr int64_t mail_patience_ms = int64_t{2} * 24 * 60 * 60'000;

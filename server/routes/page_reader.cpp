@@ -164,8 +164,9 @@ found_page page_reader::competition(pages::page_address where) const {
       return tl::unexpected{season.error()};
     where.season = *season;
   }
+  tl::expected<LeagueTable, problem> table;
   if (where.page == "table") {
-    const auto table = reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where)).get();
+    table = reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where)).get();
     // All of a cup's rows have a group, but so have those of a division after a split.
     if (table && std::ranges::any_of(table->rows(), [](auto& x) { return x.group().empty(); }))
       return pages::table_page(read_page_league(reads_, where.key), *table, words_);
@@ -175,9 +176,8 @@ found_page page_reader::competition(pages::page_address where) const {
     return tl::unexpected{list.error()};
   pages::season_material season{read_page_league(reads_, where.key), std::move(*list), {}};
   if (where.page == "table" && !season.list.rules().cup())
-    return reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where))
-      .get()
-      .map([&](const LeagueTable& x) { return pages::table_page(season.league, x, words_); });
+    return table.map(
+      [&](const LeagueTable& x) { return pages::table_page(season.league, x, words_); });
   season.grounds = reads_.ask<Grounds>(about_league<GroundList>(season.league.pyramid))
                      .get()
                      .value_or(Grounds{});

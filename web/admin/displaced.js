@@ -26,7 +26,7 @@ export class Displaced {
   follow(where, cause) {
     this.cause = cause;
     const path = `${seasonPath(where)}/rearrangement`;
-    this.search.follow(cause && { path, body: cause, patience: longPatienceMs });
+    this.search.follow(cause && { path, body: cause, timeout: longPatienceMs });
   }
 
   /** The next `follow` asks again. */

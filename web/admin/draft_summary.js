@@ -33,7 +33,7 @@ export const requestDraft = (pyramid, season, body) =>
   ask({
     method: 'POST',
     path: `/v1/pyramids/${encodeURIComponent(pyramid)}/seasons/${encodeURIComponent(season)}/draft`,
-    patience: longPatienceMs,
+    timeout: longPatienceMs,
     body: { ...body, seed: parseInt(drawKey().slice(0, 8), 16) }
   });
 

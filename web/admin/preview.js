@@ -22,7 +22,7 @@ export class Preview {
 
   /**
    * Asks, unless the question is the same as the last one.
-   * @param {{method?: string, path: string, body: object, patience?: number} | null} question Null for none.
+   * @param {{method?: string, path: string, body: object, timeout?: number} | null} question Null for none.
    * @param {string} [stamp] Asks again when this changes.
    */
   follow(question, stamp = '') {

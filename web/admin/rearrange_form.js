@@ -31,7 +31,7 @@ export class RearrangeForm extends Component {
     const { start } = this.state;
     const matches = chosen.map(x => ({ league: x.division.where.league, number: x.match.number }));
     const path = `${seasonPath(where)}/rearrangement`;
-    return start >= '1000' ? { path, body: { matches, start }, patience: longPatienceMs } : null;
+    return start >= '1000' ? { path, body: { matches, start }, timeout: longPatienceMs } : null;
   }
 
   async save(change) {

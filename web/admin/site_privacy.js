@@ -16,7 +16,7 @@ const peopleRules = where => read(leagueOf(where) + 'hidden-people').data;
 export class HiddenPeople extends SiteSender {
   /** @param {string} people */
   showNames(people) {
-    // Only hiding spreads to joined leagues: each has to be opened by itself.
+    // Only hiding spreads to joined leagues: each must be made public separately.
     return this.send('site', { people }, 'PATCH', people === 'NO_NAMES' ? { people } : undefined);
   }
 

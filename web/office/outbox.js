@@ -239,7 +239,7 @@ async function work() {
 
 /**
  * Asks for something that changes nothing, once and now.
- * @param {{method: string, path: string, body?: object, patience?: number}} question
+ * @param {{method: string, path: string, body?: object, timeout?: number}} question
  * @returns {Promise<Outcome>}
  */
 export const ask = async question =>

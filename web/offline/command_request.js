@@ -21,10 +21,10 @@ const isAnswer = async reply =>
     Boolean(await reply.clone().json()));
 
 /**
- * @param {{method: string, path: string, body?: object, key?: string, patience?: number}} command
+ * @param {{method: string, path: string, body?: object, key?: string, timeout?: number}} command
  * @returns {Promise<{ok: boolean, status: number, body: any} | null>} Null if the outcome is unknown.
  */
-export async function request({ method, path, body, key, patience = timeoutMs }) {
+export async function request({ method, path, body, key, timeout = timeoutMs }) {
   try {
     const reply = await fetch(path, {
       method,
@@ -37,7 +37,7 @@ export async function request({ method, path, body, key, patience = timeoutMs })
         ...(body ? { 'Content-Type': 'application/json' } : {})
       },
       body: body ? JSON.stringify(body) : undefined,
-      signal: abortAfter(patience)
+      signal: abortAfter(timeout)
     });
     if (!(await isAnswer(reply))) return null;
     return { ok: reply.ok, status: reply.status, body: await bodyOf(reply) };
