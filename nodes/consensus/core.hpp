@@ -115,8 +115,9 @@ public:
   const membership& committed_members() const;
   /// Of the leader: how far a member's log is known to reach; 0 for unknown.
   uint64_t match_index(server_id id) const;
-  /// Of the leader: from which entry on a member needs the log that was offered the state, and has
-  /// not confirmed that it has it; 0 for none.
+  /// Of the leader: the snapshot that was offered to a member, until the member has installed it
+  /// and caught up with the log; otherwise 0. Compacting the log withdraws the offer, and the
+  /// member may then have to copy a second snapshot.
   uint64_t offered_index(server_id id) const;
   /// True between an offer and `snapshot_installed`: nothing may be applied.
   bool installing() const;

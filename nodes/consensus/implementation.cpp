@@ -161,6 +161,10 @@ bool implementation::is_sole_voter() const {
   return is_voter() && members.newest().voters() == 1;
 }
 
+bool implementation::leads_in(uint64_t term) const {
+  return library.state == RAFT_LEADER && library.current_term == term;
+}
+
 bool implementation::may_submit() const {
   return usable() && library.state == RAFT_LEADER && raft_transferee(&library) == 0;
 }
@@ -415,6 +419,8 @@ void implementation::receive(message& incoming, effects& out) {
   commit_change_before(incoming, out);
   if (std::holds_alternative<vote_request>(incoming.body))
     step_vote_request(incoming, out);
+  else if (std::holds_alternative<append_result>(incoming.body))
+    step_append_result(incoming, out);
   else
     step_receive(incoming, out);
   answers_stale_term = false;
@@ -505,6 +511,31 @@ void implementation::step_vote_request_as_voter(message& incoming, effects& out)
   library.configuration = {pretended.data(), static_cast<unsigned>(pretended.size())};
   step_receive(incoming, out);
   library.configuration = real;
+}
+
+void implementation::step_append_result(message& incoming, effects& out) {
+  const auto messages_before = out.messages.size();
+  step_receive(incoming, out);
+  const auto last_offer = offered.find(incoming.from);
+  raft_index match = 0;
+  if (last_offer == offered.end() || !leads_in(offered_term) || incoming.term != offered_term
+      || raft_match_index(&library, incoming.from, &match) != 0)
+    return;
+  const auto index = last_offer->second;
+  if (match >= index) {
+    if (match + options.max_inflight_entries >= commit_index)
+      offered.erase(last_offer);
+    return;
+  }
+  // F13: the library's heartbeats refer to its newest snapshot, but until the install timeout it
+  // reacts only to a rejection of the one that it offered.
+  auto& result = std::get<append_result>(incoming.body);
+  if (result.rejected <= index || out.messages.size() > messages_before)
+    return;
+  offered.erase(last_offer);
+  result.rejected = index;
+  result.last_index = std::min(result.last_index, index - 1);
+  step_receive(incoming, out);
 }
 
 void implementation::note_leader(const message& incoming) {
@@ -661,21 +692,16 @@ void implementation::collect_install(const raft_update& update, effects& out) {
   writes.clear();
 }
 
-/// A member that copies a state ignores later offers: it goes on from the first.
 void implementation::note_offer(server_id to) {
   if (std::exchange(offered_term, library.current_term) != library.current_term)
     offered.clear();
-  if (offered_index(to) == 0)
-    offered[to] = snapshot.index;
+  offered[to] = snapshot.index;
 }
 
 uint64_t implementation::offered_index(server_id id) const {
-  auto at = offered.find(id);
-  raft_index match = 0;
-  if (library.state != RAFT_LEADER || offered_term != library.current_term || at == offered.end()
-      || raft_match_index(&library, id, &match) != 0 || match >= at->second)
-    return 0;
-  return at->second;
+  const auto at = offered.find(id);
+  const auto stands = leads_in(offered_term) && at != offered.end() && at->second == snapshot.index;
+  return stands ? at->second : 0;
 }
 
 void implementation::send(const message& what, effects& out) {

@@ -85,6 +85,8 @@ public:
   void step_vote_request_as_voter(message& incoming, effects& out);
   /// Whether a candidate with this log may have the vote of a replica that takes over a state.
   bool is_behind_replaced_log(const vote_request& x) const;
+  /// F13, and the end of an offer whose member has caught up.
+  void step_append_result(message& incoming, effects& out);
   void note_leader(const message& incoming);
 
   // -- what the library answers -------------------------------------------------------------------
@@ -119,6 +121,7 @@ public:
   uint64_t offered_index(server_id id) const;
   bool is_voter() const;
   bool is_sole_voter() const;
+  bool leads_in(uint64_t term) const;
   bool may_submit() const;
   bool own_term_committed() const;
   const membership& committed_members() const;
@@ -156,7 +159,7 @@ public:
   /// The last entry of the log that an offered state takes the place of.
   uint64_t replaced_index = 0;
   uint64_t replaced_term = 0;
-  /// Of the leader of a term: the first state that it offered to each member.
+  /// Of the leader of a term: the last snapshot offered to each member that has not caught up yet.
   std::map<server_id, uint64_t> offered;
   uint64_t offered_term = 0;
   /// Of the message that is being received.

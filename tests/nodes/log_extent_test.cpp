@@ -82,8 +82,9 @@ BOOST_AUTO_TEST_CASE(entries_stay_for_those_who_are_a_little_behind) {
 
 BOOST_AUTO_TEST_CASE(whoever_copies_the_content_finds_the_log_from_the_offer_on) {
   auto log = log_of(200, 10);
-  BOOST_TEST(kept(log, 200, {180}, false, 60) == 60u);
-  BOOST_TEST(kept(log, 200, {180}, false, 195) == 180u);
+  BOOST_TEST(!log.first_kept(200, {180}, 60, false));
+  BOOST_TEST(!log.first_kept(200, {180}, 195, false));
+  BOOST_TEST(!log.first_kept(200, {}, 60, true, 100));
   // Within bounds: it has to begin anew.
   BOOST_TEST(kept(log, 200, {180}, false, 50) == 180u);
   BOOST_TEST(kept(log_of(200, 30), 200, {}, false, 60) == 191u);

@@ -8,6 +8,8 @@ foreach(part three_nodes_1 three_nodes_2 three_nodes_3 five_nodes)
   set_tests_properties(cluster_simulation_${part} PROPERTIES TIMEOUT 600)
 endforeach()
 
+touchline_test(catch_up_test SOURCES catch_up_test.cpp LINKS touchline_installed_league)
+
 # The test kit, with an application of its own.
 touchline_catalogue(kit_messages kit.proto)
 touchline_test(kit_test SOURCES kit_test.cpp LINKS kit_messages touchline_testing)

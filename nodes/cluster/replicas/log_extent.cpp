@@ -64,6 +64,11 @@ std::optional<uint64_t> log_extent::first_kept(uint64_t applied,
   if (!is_due && expiring < first_)
     return std::nullopt;
   auto last_of = [applied](uint64_t entries) { return applied - std::min(applied, entries) + 1; };
+  // Even a cut before the offered snapshot would replace it with a newer one, and a repeated offer
+  // would then make the follower copy everything again.
+  if (offered > 0 && offered >= last_of(options_.max_offered_entries)
+      && bytes_from(offered) <= options_.max_offered_log_bytes)
+    return std::nullopt;
   auto from = last_of(std::min(options_.trailing_entries, options_.max_kept_entries));
   if (expiring >= first_) {
     const auto early = std::min(expiring + 1, std::max(from, first_of_trailing_bytes(applied)));
@@ -76,10 +81,6 @@ std::optional<uint64_t> log_extent::first_kept(uint64_t applied,
   // By bytes the trailing entries may be too many as well.
   while (from <= applied && bytes_from(from) > options_.max_kept_log_bytes)
     from += (applied - from) / 2 + 1;
-  // Without these it would have to copy all of the content again.
-  if (offered > 0 && offered < from && offered >= last_of(options_.max_offered_entries)
-      && bytes_from(offered) <= options_.max_offered_log_bytes)
-    from = std::max(first_, offered);
   // Little is not worth a transaction.
   if (from <= first_ + (at_once || expiring >= first_ ? 0 : options_.trailing_entries / 4))
     return std::nullopt;

@@ -39,9 +39,10 @@ public:
   void cut(uint64_t index);
 
   /// The first entry to keep when the log is to be cut now. The content has everything up to
-  /// `applied`; `wanted` are entries from which on others may still ask for the log. Whoever copies
-  /// the content will ask from `offered` on; 0 for nobody. `at_once`: also when it is not too long.
-  /// The entries up to `expiring` are about to leave the journal; 0 for none.
+  /// `applied`; `wanted` are entries from which on others may still ask for the log. `offered` is
+  /// the snapshot that a follower is copying or catching up from, or 0; within the limits for that
+  /// case, nothing is cut. `at_once`: also when it is not too long. The entries up to `expiring`
+  /// are about to leave the journal; 0 for none.
   std::optional<uint64_t> first_kept(uint64_t applied, const std::vector<uint64_t>& wanted,
                                      uint64_t offered, bool at_once, uint64_t expiring = 0) const;
 

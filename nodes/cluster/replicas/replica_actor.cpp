@@ -799,13 +799,14 @@ std::vector<uint64_t> replica_actor::wanted_entries() const {
   for (auto& server : core_->members().servers)
     if (server.id != environment_->self
         && environment_->network->connected(consensus::node_of(server.id)))
+      // Sending an entry takes the term of the one before it.
       if (auto match = core_->match_index(server.id); match > 0)
-        out.push_back(match + 1);
+        out.push_back(match);
   return out;
 }
 
-/// From where on members will ask that copy the content, which goes on under way; 0 for nobody. A
-/// short absence is no reason to let them copy it again.
+/// The snapshot that members are copying or catching up from, or 0. A short absence is no reason to
+/// let them copy it again.
 uint64_t replica_actor::offered_entry() const {
   constexpr int64_t absence_ms = 30'000;
   uint64_t out = 0;

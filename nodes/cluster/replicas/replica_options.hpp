@@ -27,7 +27,7 @@ struct replica_options {
   uint64_t trailing_entries = 1'024;
   uint64_t max_kept_entries = 65'536;
   size_t max_kept_log_bytes = size_t{256} << 20;
-  /// The same for a member that fetches the content, until it has all of it.
+  /// The same for a member that copies a snapshot, until it has caught up with the log.
   uint64_t max_offered_entries = 1'048'576;
   size_t max_offered_log_bytes = size_t{2} << 30;
   /// Entries that are about to leave the journal are cut early, except for so many bytes of the
