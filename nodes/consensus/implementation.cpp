@@ -530,7 +530,7 @@ void implementation::step_append_result(message& incoming, effects& out) {
   // F13: the library's heartbeats refer to its newest snapshot, but until the install timeout it
   // reacts only to a rejection of the one that it offered.
   auto& result = std::get<append_result>(incoming.body);
-  if (result.rejected <= index || out.messages.size() > messages_before)
+  if (index == snapshot.index || result.rejected <= index || out.messages.size() > messages_before)
     return;
   offered.erase(last_offer);
   result.rejected = index;
