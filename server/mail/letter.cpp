@@ -1,6 +1,7 @@
 #include "server/mail/letter.hpp"
 
 #include "server/mail/header_text.hpp"
+#include "server/mail/html_escape.hpp"
 
 namespace touchline::mail {
 
@@ -17,25 +18,7 @@ std::string one_line(const std::string& text) {
 }
 
 std::string escaped(const std::string& text) {
-  std::string out;
-  for (char c : one_line(text))
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += c;
-    }
-  return out;
+  return escape_html(one_line(text));
 }
 
 // Email programs ignore style sheets, so styles are inline. Text keeps the program's own colours.

@@ -2,32 +2,16 @@
 
 namespace touchline::pages {
 
-std::string escaped(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  for (const char x : text) {
-    if (x == '&')
-      out += "&amp;";
-    else if (x == '<')
-      out += "&lt;";
-    else if (x == '>')
-      out += "&gt;";
-    else if (x == '"')
-      out += "&quot;";
-    else if (x == '\'')
-      out += "&#39;";
-    else
-      out += x;
-  }
-  return out;
-}
-
 html void_element(std::string_view name, attributes with) {
   html out;
   out.markup_.append("<").append(name);
   for (const auto& [key, value] : with)
     if (!value.empty())
-      out.markup_.append(" ").append(key).append("=\"").append(escaped(value)).append("\"");
+      out.markup_.append(" ")
+        .append(key)
+        .append("=\"")
+        .append(mail::escape_html(value))
+        .append("\"");
   out.markup_ += '>';
   return out;
 }

@@ -1,15 +1,14 @@
 // Builds HTML. Text is always escaped, and only elements make markup.
 #pragma once
 
+#include "server/mail/html_escape.hpp"
+
 #include <initializer_list>
 #include <string>
 #include <string_view>
 #include <utility>
 
 namespace touchline::pages {
-
-/// Escapes text for an element or a quoted attribute of HTML or XML.
-std::string escaped(std::string_view text);
 
 /// Names and values. An attribute with an empty value is left out.
 using attributes = std::initializer_list<std::pair<std::string_view, std::string_view>>;
@@ -19,9 +18,9 @@ class html {
 public:
   html() = default;
   // NOLINTBEGIN(google-explicit-constructor): text can stand wherever an element can.
-  html(std::string_view text) : markup_{escaped(text)} {}
-  html(const std::string& text) : markup_{escaped(text)} {}
-  html(const char* text) : markup_{escaped(text)} {}
+  html(std::string_view text) : markup_{mail::escape_html(text)} {}
+  html(const std::string& text) : markup_{mail::escape_html(text)} {}
+  html(const char* text) : markup_{mail::escape_html(text)} {}
   // NOLINTEND(google-explicit-constructor)
 
   html& operator+=(const html& more) {
