@@ -160,7 +160,7 @@ Reminder::Outcome outcome_of_reminder(const MailManagerState& state, const std::
         return Reminder::QUEUED;
       outcome = Reminder::TURNED_OFF;
     }
-  return outcome;
+  return state.joined_to().empty() ? outcome : Reminder::FORWARDED;
 }
 
 } // namespace
@@ -224,6 +224,8 @@ decided<event> mail_manager::decide(const state& now, const MailRemind& message,
   decision<event> result;
   letter_maker letters{now, head, result};
   Reminders reply;
+  MailAlert forwarded;
+  forwarded.set_pyramid(now.joined_to());
   for (const auto& team : message.teams()) {
     MailItem item;
     item.set_topic(MailItem::RESULT_REMINDER);
@@ -234,13 +236,17 @@ decided<event> mail_manager::decide(const state& now, const MailRemind& message,
     auto& reminder = *reply.add_reminders();
     reminder.set_team(team);
     reminder.set_outcome(outcome_of_reminder(now, pyramid, item, head.time_ms));
-    if (reminder.outcome() != Reminder::QUEUED)
+    if (reminder.outcome() != Reminder::QUEUED && reminder.outcome() != Reminder::FORWARDED)
       continue;
     queue_item(now, pyramid, item, letters);
+    if (!now.joined_to().empty())
+      *forwarded.add_items() = item;
     auto& reminded = *result.events.emplace_back().mutable_reminded();
     *reminded.mutable_item() = std::move(item);
     reminded.set_time_ms(head.time_ms);
   }
+  if (!forwarded.items().empty())
+    result.send(std::move(forwarded));
   return std::move(result.answer_with(reply));
 }
 

@@ -281,6 +281,25 @@ BOOST_AUTO_TEST_CASE(a_team_is_reminded_of_a_match_once_an_hour) {
   BOOST_TEST(x.mail().waiting() == 3u);
 }
 
+BOOST_AUTO_TEST_CASE(a_reminder_reaches_officials_with_an_account_in_the_league_that_was_joined) {
+  MailJoin join;
+  join.set_pyramid("big");
+  join.set_joining("en");
+  post old;
+  post big{"big"};
+  big.subscribe("big/club", {"en/ash"});
+  big.subscribe("big/other", {"ash", "birch"});
+  old.subscribe("en/birch", {"birch"});
+  BOOST_TEST((old.send(join) == "ok" && big.send(join) == "ok"));
+  BOOST_TEST(old.remind(1, {"ash", "birch"}) == "FORWARDED QUEUED ");
+  BOOST_TEST(old.remind(1, {"ash", "birch"}) == "ALREADY_REMINDED ALREADY_REMINDED ");
+  BOOST_TEST_REQUIRE(old.forwarded.size() == 1U);
+  BOOST_TEST(big.send(old.forwarded.at(0)) == "ok");
+  BOOST_TEST(big.take().account() == "big/club");
+  BOOST_TEST(big.mail().waiting() == 1U);
+  BOOST_TEST(old.mail().waiting() == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(joined_leagues_pass_on_what_concerns_the_other) {
   MailJoin join;
   join.set_pyramid("big");

@@ -340,6 +340,7 @@ export const texts = translated('office', {
     remindAbout: match => `Remind clubs: ${match}`,
     reminded: {
       QUEUED: teams => `A reminder is on its way to ${teams}.`,
+      FORWARDED: teams => `A reminder is on its way to any officials of ${teams} who receive emails.`,
       ALREADY_REMINDED: teams => `${teams} were already reminded in the last hour.`,
       NO_ADDRESS: teams => `There is no email address for ${teams}.`,
       TURNED_OFF: teams => `${teams} have turned off these reminders.`

@@ -357,6 +357,7 @@ export const office = {
     remindAbout: match => `Vereine erinnern: ${match}`,
     reminded: {
       QUEUED: teams => `Eine Erinnerung an ${teams} ist unterwegs.`,
+      FORWARDED: teams => `Eine Erinnerung geht an alle Verantwortlichen von ${teams}, die E-Mails erhalten.`,
       ALREADY_REMINDED: teams => `An ${teams} ging in der letzten Stunde bereits eine Erinnerung.`,
       NO_ADDRESS: teams => `Für ${teams} ist keine E-Mail-Adresse hinterlegt.`,
       TURNED_OFF: teams => `Für ${teams} sind diese Erinnerungen abbestellt.`
