@@ -5,7 +5,7 @@ import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { empty, heading, instead } from './components/pieces.js';
 import { loadingPage } from './lazy.js';
-import { pyramidOfEntry } from './league_data.js';
+import { pyramidOf, pyramidOfEntry } from './league_data.js';
 import { followedTeam, lastLeague } from './remembered.js';
 import { go, replace, to, toLeague } from './route.js';
 
@@ -65,6 +65,12 @@ function workPage(entries, office) {
 }
 
 /**
+ * The league of a competition, and any that it belonged to before.
+ * @param {Entry} x
+ */
+const leaguesOf = x => [pyramidOfEntry(x), x.league, ...(x.former_keys ?? [])].map(pyramidOf);
+
+/**
  * Where "/" leads; undefined while loading.
  * @param {Entry[]} entries
  * @param {any} office
@@ -74,7 +80,7 @@ function startAddress(entries, office) {
   if (work !== '') return work;
   if (isSigningIn && beforeSignIn.address) return beforeSignIn.address;
   const followed = followedTeam();
-  if (followed && entries.some(x => pyramidOfEntry(x) === followed.pyramid))
+  if (followed && entries.some(x => leaguesOf(x).includes(followed.pyramid)))
     return to('team', followed.pyramid, followed.team);
   const usual = usualLeague(entries);
   return usual ? to('league', usual) : to('search');

@@ -249,7 +249,12 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
 decided<event> team::decide(const state& now, const TeamGet& message, const header&) {
   if (now.details().team().empty())
     return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
-  return decision<event>{}.answer_with(now.details());
+  if (!now.has_carried())
+    return decision<event>{}.answer_with(now.details());
+  auto details = now.details();
+  details.set_moved_to_league(now.carried().to_league());
+  details.set_moved_to_team(now.carried().to_team());
+  return decision<event>{}.answer_with(details);
 }
 
 decided<event> team::decide(const state& now, const SponsorPay& message, const header&) {

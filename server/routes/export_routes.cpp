@@ -1,4 +1,5 @@
 // Routes that serve tables and fixtures in other forms than JSON messages.
+#include "server/routes/moved_teams.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include "messages/cup_links.hpp"
@@ -85,27 +86,26 @@ void read_for_calendar(league_services& services, const shared_exchange& x, Mess
     });
 }
 
-/// The calendar of the season that a team plays, or played last.
+/// The calendar of the season that a team plays, or played last. It follows a team that has moved
+/// to another league, if the reader may see that league.
 void serve_current_calendar(league_services& services, message_handler& messages,
-                            const shared_exchange& x) {
-  TeamGet get;
-  get.set_league(x->path.field("league"));
-  get.set_team(x->path.field("team"));
-  const auto serve
-    = [&services, &messages, x](const std::string& league, const std::string& season) {
-        const auto team = x->path.field("team");
-        if (season.empty())
-          return x->refuse(
-            wrong(NOT_FOUND, phrase("route.team-without-season",
-                                    "{team, team} have not been entered in a season yet.",
-                                    {{"team", excerpt(team)}})));
-        x->where.found = services.base.routes.find(number_of<FixtureListGet>);
-        x->where.fields = {{"league", league}, {"season", season}};
-        x->shown = calendar_of(services, *x, team);
-        x->request.query.clear();
-        messages.serve(x);
-      };
-  const auto with_team = [&services, x, serve](const TeamDetails& team) {
+                            const shared_exchange& x, const TeamGet& get, int moves = 0) {
+  const auto serve = [&services, &messages, x, team = get.team()](const std::string& league,
+                                                                  const std::string& season) {
+    if (season.empty())
+      return x->refuse(
+        wrong(NOT_FOUND, phrase("route.team-without-season",
+                                "{team, team} have not been entered in a season yet.",
+                                {{"team", excerpt(team)}})));
+    x->where.found = services.base.routes.find(number_of<FixtureListGet>);
+    x->where.fields = {{"league", league}, {"season", season}};
+    x->shown = calendar_of(services, *x, team);
+    x->request.query.clear();
+    messages.serve(x);
+  };
+  const auto with_team = [&services, &messages, x, serve, moves](const TeamDetails& team) {
+    if (const auto moved = moved_team(team, moves))
+      return serve_current_calendar(services, messages, x, *moved, moves + 1);
     if (!team.season().empty())
       return serve(team.league(), team.season());
     // A guest has no season of its own, only those of its cups.
@@ -182,7 +182,10 @@ void add_calendar_routes(route_list& routes, league_services& services, message_
                                 .content_type = "text/calendar"}});
   routes.add(
     {"GET", "/v1/leagues/{league}/teams/{team}/fixtures.ics", "team.ics", permission::reader,
-     std::bind_front(serve_current_calendar, std::ref(services), std::ref(messages)),
+     [&services, &messages](const shared_exchange& x) {
+       serve_current_calendar(services, messages, x,
+                              team_request(x->path.field("league"), x->path.field("team")));
+     },
      route_description{
        .summary
        = "Subscribe to a calendar of a team's league and cup fixtures in the current season",

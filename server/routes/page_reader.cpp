@@ -5,6 +5,7 @@
 #include "messages/teams.hpp"
 #include "server/pages/league_pages.hpp"
 #include "server/routes/legal_texts.hpp"
+#include "server/routes/moved_teams.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -147,13 +148,16 @@ found_page page_reader::legal(const pages::page_address& where) const {
 
 /// The team's page in the division and season that it plays in now.
 found_page page_reader::team(pages::page_address where) const {
-  auto get = about_division<TeamGet>(where.key);
-  get.set_team(where.subject());
-  const auto details = reads_.ask<TeamDetails>(get).get();
-  if (!details)
-    return tl::unexpected{details.error()};
-  where.key = details->league();
-  where.season = details->season();
+  std::optional get = team_request(where.key, where.subject());
+  for (int moves = 0; get; ++moves) {
+    const auto details = reads_.ask<TeamDetails>(*get).get();
+    if (!details)
+      return tl::unexpected{details.error()};
+    where.key = details->league();
+    where.season = details->season();
+    where.rest = {details->team()};
+    get = moved_team(*details, moves);
+  }
   return competition(std::move(where));
 }
 

@@ -304,6 +304,14 @@ test('at the rollover a joined league’s teams move in with all that they have'
     assert.equal(await statusOf(visitor, 'GET', `${ash}/fixtures.ics?key=${key}`), 200);
   });
 
+  await t.test('the calendar at the old address is as private as the new league', async () => {
+    const old = '/v1/leagues/u16/teams/ash/fixtures.ics';
+    const { key } = await server.must('u16/ash', 'POST', '/v1/links', { name: 'Old', league: 'u16' });
+    assert.equal(await statusOf(visitor, 'GET', old), 401);
+    const { text } = await server.ask(visitor, 'GET', `${old}?key=${key}`);
+    assert.match(text, new RegExp(`X-WR-CALNAME:.* ${plan.next_season}`));
+  });
+
   await t.test('the old season stays, and the leagues stay joined', async () => {
     assert.deepEqual(await get(visitor, `${oldSeason('u16')}/table`), oldTable);
     assert.equal(await statusOf('op', 'DELETE', `${host}/joined-leagues/u16`), 409);

@@ -196,3 +196,47 @@ test('the site opens on the followed team, also after its promotion', async () =
   await page.goto(front.base);
   await page.waitForURL(`${front.base}/league/${league}`);
 });
+
+/** A league of one division with two matches, whose teams have the same keys as the other's. */
+async function createSmallLeague(key, name) {
+  const own = teams.slice(0, 2).map(x => ({ team: x.team, name: `${name} ${x.name}` }));
+  for (const team of own) await send('POST', `/v1/leagues/${key}/teams`, team);
+  const fixtures = own.map((x, i) => ({ number: i + 1, date: sunday(i + 1), home: x.team, away: own[1 - i].team }));
+  await send('POST', `${seasonPath(key)}/fixtures`, { league_name: `${name} League`, teams: own, fixtures });
+}
+
+test('a followed team and its calendar move with a league that joins another', async () => {
+  await createSmallLeague('town', 'Town');
+  await createSmallLeague('inn', 'Inn');
+  const page = await open(pagePath('inn', `team/${ash}`));
+  const link = await subscribe(page).getAttribute('href');
+  await page.getByRole('button', { name: 'Follow', exact: true }).tap();
+  const opensOn = async address => {
+    await page.goto(front.base);
+    await page.waitForURL(front.base + address);
+    await page.getByRole('button', { name: 'Following', pressed: true }).waitFor();
+  };
+
+  const divisions = [{ league: 'inn', name: 'Inn Division', tier: 2 }];
+  await send('POST', '/v1/pyramids/town/joined-leagues', { joining: 'inn', divisions });
+  await opensOn(pagePath('inn', `team/${ash}`));
+
+  for (const key of ['town', 'inn'])
+    for (const number of [1, 2])
+      await send('POST', `${seasonPath(key)}/results`, { number, score: { home: number, away: 0 } });
+  const season = `/v1/pyramids/town/seasons/${year}`;
+  const plan = await send('POST', `${season}/rollover/preview`, {});
+  await send('POST', `${season}/rollover`, { fingerprint: plan.fingerprint });
+  const division = plan.divisions.find(x => x.teams.some(y => y.name === 'Inn Ash Rovers'));
+  const { team } = division.teams.find(x => x.name === 'Inn Ash Rovers');
+  assert.notEqual(team, ash);
+  await eventually(async () => {
+    const { status, text } = await server.ask('op', 'GET', `/v1/leagues/town/teams/${team}`);
+    return status === 200 && JSON.parse(text).season === '2100-01';
+  }, 'the team has arrived');
+  assert.match(await calendarAt(link), /Inn Ash Rovers 2100-01/u);
+  const moved = `/league/${division.league}/2100-01/team/${team}`;
+  const served = await (await fetch(`${front.base}/team/inn/${ash}`)).text();
+  assert.ok(served.includes(`${moved}"`), 'the canonical address is the new one');
+  await opensOn(moved);
+});

@@ -3,6 +3,7 @@ import { action, hint, selectField } from '../components/controls.js';
 import { Component, div, el, h2, section, ul } from '../components/elements.js';
 import { timeOfMinute } from '../components/formats.js';
 import { empty, heading, instead } from '../components/pieces.js';
+import { nextStep } from '../next_step.js';
 import { today } from '../office/weeks.js';
 import { day } from '../words.js';
 import { HistoryEntry, readHistory } from './history_entry.js';
@@ -47,7 +48,7 @@ export class HistoryPage extends Component {
     return div(
       {},
       pages[0].data?.complete === false && hint(texts.incomplete),
-      last.data && !entries.length && empty(texts.none, texts.noneYet),
+      last.data && !entries.length && empty(texts.none, texts.noneYet, nextStep(this.props.where, 'results')),
       days(entries, names),
       instead(last, texts.theHistory),
       last.data?.next && action(texts.older, () => this.setState({ count: count + 1 }))

@@ -11,6 +11,7 @@ import { texts } from '../texts/team.js';
 import { hasTeam, readTeam } from './competitions.js';
 
 /** @typedef {import('../../route.js').Competition} Competition */
+/** @typedef {{pyramid: string, team?: string}} TeamId */
 
 /**
  * The league and the id by which a team is followed.
@@ -20,6 +21,12 @@ import { hasTeam, readTeam } from './competitions.js';
 export function stableId(where, team) {
   const pyramid = pyramidFor(where);
   return { pyramid, team: teamId(pyramid, where.league, team) };
+}
+
+/** @param {TeamId} id */
+export function isFollowed({ pyramid, team }) {
+  const followed = followedTeam();
+  return followed?.pyramid === pyramid && followed.team === team;
 }
 
 /**
@@ -58,30 +65,49 @@ function candidatesFor(entries, tenant, details) {
   return details?.season ? [{ league: details.league, season: details.season }, ...latest] : latest;
 }
 
-/** @param {{pyramid: string, team?: string}} properties `team` is the id in the address. */
+/** @param {TeamId} properties `team` is the id in the address. */
 export function TeamNotFound({ pyramid, team }) {
-  const followed = followedTeam();
-  const isFollowed = followed?.pyramid === pyramid && followed?.team === team;
   const steps = buttonRow(
     linkButton(texts.toLeague, to('league', pyramid)),
-    isFollowed && action(texts.unfollow, () => followTeam(null))
+    isFollowed({ pyramid, team }) && action(texts.unfollow, () => followTeam(null))
   );
   return div({}, heading(texts.title), empty(texts.notFound, texts.notFoundHelp, steps));
 }
 
+/**
+ * A team's id changes when its league joins another, and again when a rollover moves it there.
+ * @param {TeamId} before
+ * @param {TeamId} after
+ */
+function keepFollowing(before, after) {
+  if (isFollowed(before)) followTeam({ ...followedTeam(), ...after });
+}
+
 /** @param {{where: import('../../route.js').Where}} properties */
 export function TeamAddressPage({ where }) {
-  const id = where.rest.join('/');
+  const id = { pyramid: where.pyramid, team: where.rest.join('/') };
   // The id of a team from a league that has joined this one is "LEAGUE/TEAM".
-  const [key, tenant = where.pyramid] = id.split('/').reverse();
-  const notFound = el(TeamNotFound, { pyramid: where.pyramid, team: id });
+  const [key, tenant = where.pyramid] = id.team.split('/').reverse();
+  const notFound = el(TeamNotFound, id);
   if (!key) return notFound;
   const team = readTeam(tenant, key);
   const leagues = read('/v1/leagues');
   const isUnknown = [404, 422].includes(team.problem?.status);
   const missing = (!isUnknown && instead(team, texts.theTeam)) || instead(leagues, texts.theTeam);
   if (missing) return div({}, heading(texts.title), missing);
+  if (team.data?.moved_to_team) {
+    const moved = { pyramid: pyramidOf(team.data.moved_to_league), team: team.data.moved_to_team };
+    queueMicrotask(() => {
+      replace(to('team', moved.pyramid, moved.team));
+      keepFollowing(id, moved);
+    });
+    return loadingPage();
+  }
   const found = firstWithTeam(candidatesFor(leagues.data.leagues, tenant, team.data), key);
-  if (found) queueMicrotask(() => replace(toLeague(found, 'team', key)));
+  if (found)
+    queueMicrotask(() => {
+      replace(toLeague(found, 'team', key));
+      keepFollowing(id, stableId(found, key));
+    });
   return found === null ? notFound : loadingPage();
 }

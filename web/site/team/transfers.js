@@ -2,7 +2,7 @@
 import { a, classes, div, li, p, span, strong, ul } from '../../components/elements.js';
 import { read } from '../../components/data.js';
 import { texts as common } from '../../components/language.js';
-import { empty, instead } from '../../components/pieces.js';
+import { empty, instead, linkButton } from '../../components/pieces.js';
 import { loadedOffice } from '../../lazy.js';
 import { toLeague } from '../../route.js';
 import { day, money } from '../../words.js';
@@ -75,6 +75,7 @@ export function Transfers({ where, team, names }) {
   const missing = instead(readTransfers(where), texts.theTransfers, 5);
   if (missing) return missing;
   const all = transfersOf(where, team.team);
-  if (!all.length) return empty(texts.noTransfers, texts.noTransfersHelp);
+  const toSquad = linkButton(texts.toSquad, toLeague(where, 'team', team.team, 'squad'));
+  if (!all.length) return empty(texts.noTransfers, texts.noTransfersHelp, toSquad);
   return ul({ class: 'transfers' }, ...all.map(x => transferCard(where, names, team.team, x)));
 }

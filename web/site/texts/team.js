@@ -42,6 +42,7 @@ export const texts = section('team', {
   whoLeft: 'Former players',
   how: { transfer: 'transferred', deleted: 'released' },
   theTransfers: 'the transfers',
+  toSquad: 'View squad',
   noTransfers: 'No transfers',
   noTransfersHelp: 'This team has no recent transfers.',
   outside: 'a team outside the league',

@@ -41,6 +41,7 @@ export const team = {
   whoLeft: 'Ehemalige Spieler',
   how: { transfer: 'gewechselt', deleted: 'abgemeldet' },
   theTransfers: 'die Transfers',
+  toSquad: 'Kader ansehen',
   noTransfers: 'Keine Transfers',
   noTransfersHelp: 'Bei dieser Mannschaft gab es zuletzt keine Transfers.',
   outside: 'einem Verein außerhalb der Liga',
