@@ -77,10 +77,11 @@ export function TeamNotFound({ pyramid, team }) {
 /**
  * A team's id changes when its league joins another, and again when a rollover moves it there.
  * @param {TeamId} before
- * @param {TeamId} after
+ * @param {Required<TeamId>} after
  */
 function keepFollowing(before, after) {
-  if (isFollowed(before)) followTeam({ ...followedTeam(), ...after });
+  const followed = followedTeam();
+  if (followed && isFollowed(before)) followTeam({ ...followed, ...after });
 }
 
 /** @param {{where: import('../../route.js').Where}} properties */
