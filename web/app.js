@@ -43,11 +43,16 @@ function titleOf(where) {
   return [...new Set(parts.filter(Boolean))].join(' · ') || 'Touchline';
 }
 
+const focusHeading = () => document.getElementById('heading')?.focus({ preventScroll: true });
+
 function show() {
   startReading();
   const scope = currentScope();
   const { where } = scope;
+  const wasOnHeading = document.activeElement?.id === 'heading';
   render(el(Layout, { scope, isFirstDraw: lastPlace === '' }), root);
+  // A page that has loaded replaces its placeholder's heading, which would drop the focus.
+  if (wasOnHeading && document.activeElement === document.body) focusHeading();
   // A crawler that may not use the API keeps the server's HTML too.
   if (!isServedUseful() || !root.querySelector('.loading, .notice.bad')) takeOver();
   if (served) return;
@@ -66,7 +71,7 @@ function moved() {
   // As after loading a page, go to the top and let a screen reader say the heading. Someone who has
   // chosen from a list may want to go on choosing.
   if (lastPlace && document.activeElement?.tagName !== 'SELECT') {
-    document.getElementById('heading')?.focus({ preventScroll: true });
+    focusHeading();
     scrollTo(0, 0);
   }
   lastPlace = place;

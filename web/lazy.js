@@ -79,14 +79,7 @@ export function later(load, isPart = false) {
         loadPage(load).then(
           found => {
             page = found;
-            const wasRead = document.activeElement?.id === 'heading';
             redraw();
-            // Whoever was told that the page comes is told what it is, unless he has gone on.
-            const tell = () => {
-              if (document.activeElement === document.body)
-                document.getElementById('heading')?.focus();
-            };
-            if (wasRead) setTimeout(tell, 50);
           },
           () => retryLater(asked)
         );

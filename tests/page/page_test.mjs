@@ -211,8 +211,13 @@ test('every page can be reached and used by keyboard alone', async () => {
   await page.reload();
   await page.waitForSelector('.league-table tbody tr');
   await tabTo(x => x.tag === 'A' && x.words === 'Fixtures');
+  await page.evaluate(() => {
+    const note = () => (window.hasLostFocus ||= document.activeElement === document.body);
+    new MutationObserver(note).observe(document.body, { childList: true, subtree: true });
+  });
   await page.keyboard.press('Enter');
   await page.waitForSelector('.match');
+  assert.equal(await page.evaluate(() => window.hasLostFocus), false, 'no draw loses the focus');
   assert.equal((await focused()).id, 'heading', 'the heading of the new page has the focus');
   await tabTo(x => x.tag === 'SELECT' && /Matchday 1/.test(x.words));
   await page.keyboard.press('End');
