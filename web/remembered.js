@@ -39,6 +39,12 @@ export function rememberLeague(pyramid) {
 /** @returns {FollowedTeam | null} */
 export const followedTeam = () => load('team') ?? null;
 
+/** @param {{pyramid?: string, team?: string}} id */
+export function isFollowed({ pyramid, team }) {
+  const followed = followedTeam();
+  return followed !== null && followed.pyramid === pyramid && followed.team === team;
+}
+
 /** @param {FollowedTeam | null} team Null to stop following. */
 export function followTeam(team) {
   save('team', team);

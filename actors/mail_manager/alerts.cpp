@@ -102,15 +102,24 @@ void queue_item(const MailManagerState& state, const std::string& pyramid, MailI
   }
 }
 
+/// Passes items on to their `further_queues`, in one message for each.
+void forward_items(const MailManagerState& state, const MailAlert& alert, decision<event>& result) {
+  std::map<std::string, MailAlert> forwarded;
+  for (const auto& item : alert.items())
+    for (const auto& queue : further_queues(state, alert.pyramid(), item))
+      *forwarded[queue].add_items() = item;
+  for (auto& [queue, items] : forwarded) {
+    items.set_pyramid(queue);
+    result.send(std::move(items));
+  }
+}
+
 decision<event> take_items(const MailManagerState& state, const MailAlert& alert,
                            const header& head) {
   decision<event> result;
   letter_maker letters{state, head, result};
-  std::map<std::string, MailAlert> forwarded;
   auto scheduled = state.scheduled_size();
   for (const auto& item : alert.items()) {
-    for (const auto& queue : further_queues(state, alert.pyramid(), item))
-      *forwarded[queue].add_items() = item;
     if (std::ranges::none_of(state.subscribers(), [&](const Subscriber& who) {
           return is_recipient(state, alert.pyramid(), who, item);
         }))
@@ -124,10 +133,7 @@ decision<event> take_items(const MailManagerState& state, const MailAlert& alert
     else
       result.events.emplace_back().set_dropped(true);
   }
-  for (auto& [queue, items] : forwarded) {
-    items.set_pyramid(queue);
-    result.send(std::move(items));
-  }
+  forward_items(state, alert, result);
   return result;
 }
 
@@ -224,8 +230,8 @@ decided<event> mail_manager::decide(const state& now, const MailRemind& message,
   decision<event> result;
   letter_maker letters{now, head, result};
   Reminders reply;
-  MailAlert forwarded;
-  forwarded.set_pyramid(now.joined_to());
+  MailAlert sent;
+  sent.set_pyramid(pyramid);
   for (const auto& team : message.teams()) {
     MailItem item;
     item.set_topic(MailItem::RESULT_REMINDER);
@@ -239,14 +245,12 @@ decided<event> mail_manager::decide(const state& now, const MailRemind& message,
     if (reminder.outcome() != Reminder::QUEUED && reminder.outcome() != Reminder::FORWARDED)
       continue;
     queue_item(now, pyramid, item, letters);
-    if (!now.joined_to().empty())
-      *forwarded.add_items() = item;
+    *sent.add_items() = item;
     auto& reminded = *result.events.emplace_back().mutable_reminded();
     *reminded.mutable_item() = std::move(item);
     reminded.set_time_ms(head.time_ms);
   }
-  if (!forwarded.items().empty())
-    result.send(std::move(forwarded));
+  forward_items(now, sent, result);
   return std::move(result.answer_with(reply));
 }
 

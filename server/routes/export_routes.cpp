@@ -1,5 +1,4 @@
 // Routes that serve tables and fixtures in other forms than JSON messages.
-#include "server/routes/moved_teams.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include "messages/cup_links.hpp"
@@ -11,6 +10,7 @@
 #include "nodes/front/http/percent_encoding.hpp"
 #include "server/exports/renderings.hpp"
 #include "server/routes/calendar_parts.hpp"
+#include "server/routes/moved_teams.hpp"
 
 namespace touchline::front {
 

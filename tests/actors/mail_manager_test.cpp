@@ -281,12 +281,20 @@ BOOST_AUTO_TEST_CASE(a_team_is_reminded_of_a_match_once_an_hour) {
   BOOST_TEST(x.mail().waiting() == 3u);
 }
 
-BOOST_AUTO_TEST_CASE(a_reminder_reaches_officials_with_an_account_in_the_league_that_was_joined) {
+/// The queues of two leagues, and the message with which "en" joins "big".
+struct two_leagues {
+  two_leagues() {
+    join.set_pyramid("big");
+    join.set_joining("en");
+  }
+
   MailJoin join;
-  join.set_pyramid("big");
-  join.set_joining("en");
   post old;
   post big{"big"};
+};
+
+BOOST_FIXTURE_TEST_CASE(a_reminder_reaches_officials_with_an_account_in_the_league_that_was_joined,
+                        two_leagues) {
   big.subscribe("big/club", {"en/ash"});
   big.subscribe("big/other", {"ash", "birch"});
   old.subscribe("en/birch", {"birch"});
@@ -300,12 +308,7 @@ BOOST_AUTO_TEST_CASE(a_reminder_reaches_officials_with_an_account_in_the_league_
   BOOST_TEST(old.mail().waiting() == 1U);
 }
 
-BOOST_AUTO_TEST_CASE(joined_leagues_pass_on_what_concerns_the_other) {
-  MailJoin join;
-  join.set_pyramid("big");
-  join.set_joining("en");
-  post old;
-  post big{"big"};
+BOOST_FIXTURE_TEST_CASE(joined_leagues_pass_on_what_concerns_the_other, two_leagues) {
   big.subscribe("big/club", {"en/ash"});
   big.subscribe("big/ash", {"ash"});
   old.subscribe("en/ash", {"ash"});

@@ -4,7 +4,7 @@ import { classes, nav, span } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { icon } from '../components/pieces.js';
 import { isCup, readCup } from '../league_data.js';
-import { followedTeam } from '../remembered.js';
+import { followedTeam, isFollowed } from '../remembered.js';
 import { to, toLeague } from '../route.js';
 
 /**
@@ -112,10 +112,7 @@ function entriesOf(scope) {
 function currentPage({ where, office, isAdmin, pyramid }, entries, isBar) {
   if (where.area !== 'league') return where.area === 'notices' ? 'home' : where.area;
   if (isAdmin) return office.adminEntryOf(where.page, entries, isBar);
-  const followed = followedTeam();
-  const isFollowed =
-    where.page === 'team' && followed?.team === where.rest[0] && followed?.pyramid === pyramid;
-  const own = isFollowed ? 'myTeam' : where.page;
+  const own = where.page === 'team' && isFollowed({ pyramid, team: where.rest[0] }) ? 'myTeam' : where.page;
   return entries.some(x => x.page === own) ? own : parents[where.page];
 }
 

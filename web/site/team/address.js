@@ -5,7 +5,7 @@ import { read } from '../../components/data.js';
 import { empty, heading, instead, linkButton } from '../../components/pieces.js';
 import { loadingPage } from '../../lazy.js';
 import { pyramidFor, pyramidOf, teamId } from '../../league_data.js';
-import { followedTeam, followTeam } from '../../remembered.js';
+import { followedTeam, followTeam, isFollowed } from '../../remembered.js';
 import { leaguePath, replace, to, toLeague } from '../../route.js';
 import { texts } from '../texts/team.js';
 import { hasTeam, readTeam } from './competitions.js';
@@ -21,12 +21,6 @@ import { hasTeam, readTeam } from './competitions.js';
 export function stableId(where, team) {
   const pyramid = pyramidFor(where);
   return { pyramid, team: teamId(pyramid, where.league, team) };
-}
-
-/** @param {TeamId} id */
-export function isFollowed({ pyramid, team }) {
-  const followed = followedTeam();
-  return followed?.pyramid === pyramid && followed.team === team;
 }
 
 /**

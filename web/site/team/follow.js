@@ -2,9 +2,9 @@
 import { span } from '../../components/elements.js';
 import { action } from '../../components/controls.js';
 import { icon } from '../../components/pieces.js';
-import { followTeam } from '../../remembered.js';
+import { followTeam, isFollowed } from '../../remembered.js';
 import { texts } from '../texts/team.js';
-import { isFollowed, stableId } from './address.js';
+import { stableId } from './address.js';
 
 const star = 'M12 3.5l2.6 5.4 5.9.8-4.3 4.1 1 5.9-5.2-2.8-5.2 2.8 1-5.9L3.5 9.7l5.9-.8z';
 
