@@ -4,7 +4,15 @@
 
 namespace touchline::league {
 
+import_error row_fault(import_code code, const file_place& place, std::size_t number,
+                       phrase reason) {
+  return {code, {}, number, place.row + place.line, place_phrase(place), std::move(reason), place};
+}
+
 phrase place_phrase(const file_place& place) {
+  if (!place.sheet.empty())
+    return phrase("file.place-sheet", "row {row} of sheet {sheet}",
+                  {{"row", place.row}, {"sheet", in_quotes(place.sheet)}});
   if (place.match > 0)
     return phrase("file.place-match", "match {match} (line {line})",
                   {{"match", place.match}, {"line", place.line}});

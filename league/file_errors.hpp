@@ -12,6 +12,11 @@ namespace touchline::league {
 /// "row 12", "line 3", "match 3 (line 40)".
 phrase place_phrase(const file_place& place);
 
+/// A fault that keeps one row or match out. The reader adds the file's name to its message.
+/// @param number of the match in the file, from 1
+import_error row_fault(import_code code, const file_place& place, std::size_t number,
+                       phrase reason);
+
 /// "results.csv: The file is empty."
 phrase in_file(std::string_view file, const phrase& problem);
 

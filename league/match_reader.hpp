@@ -4,6 +4,7 @@
 // importer goes on with it.
 
 #include "league/file_text.hpp"
+#include "league/files/season_source.hpp"
 #include "league/located_json.hpp"
 #include "league/season_match.hpp"
 
@@ -15,22 +16,6 @@
 #include <tl/expected.hpp>
 
 namespace touchline::league {
-
-/// A match whose teams are still names.
-struct named_match {
-  season_match match; ///< without `home` and `away`
-  std::string home;
-  std::string away;
-  file_place place;     ///< where it stands, as the file counts
-  std::string home_key; ///< the teams' keys, where the file has them
-  std::string away_key;
-  std::string league; ///< where each match of a file says this by itself; so the next one
-  std::string season;
-  std::string group; ///< where the file has a field for it; `match.stage` may repeat it
-  /// In Touchline's export of a cup, the match's round, from 1. Else 0.
-  std::size_t cup_round = 0;
-  std::string pitch;
-};
 
 /// Reads the matches of one file. Layouts: the score as `{"ft":[1,0],"ht":[0,0]}`, as `[1,0]`, or
 /// as `score1` and `score2`; the team as a text or as `{"name":"…"}`; scorers in `goals1` and

@@ -6,8 +6,8 @@
 #include "league/files/football_json.hpp"
 #include "league/files/misspelling.hpp"
 #include "league/files/season_parts.hpp"
+#include "league/files/season_source.hpp"
 #include "league/files/written_score.hpp"
-#include "league/match_reader.hpp"
 #include "league/season_label.hpp"
 
 #include <algorithm>
@@ -106,7 +106,7 @@ private:
   }
 
   void leave_out(import_code code, const phrase& what, const named_match& at) {
-    const auto place = place_phrase(at.place);
+    const auto place = place_phrase(at.match.place);
     season_.left_out.push_back(
       {code, in_file(file_.base, place, what), at.match.number, 0, place, what});
   }
@@ -210,7 +210,6 @@ private:
     for (auto& named : league_) {
       named.match.home = team_of_name_.at(named.home);
       named.match.away = team_of_name_.at(named.away);
-      named.match.place = named.place;
       hosted_.emplace(named.match.home, named.match.away);
     }
     std::map<std::pair<team_index, team_index>, std::vector<std::size_t>> met;
@@ -539,7 +538,7 @@ private:
       if (!x.home_key.empty() || (!is_no_team(x.home) && !is_no_team(x.away)))
         return false;
       unpaired_.push_back(x);
-      places[is_no_team(x.home) ? x.home : x.away].push_back(place_phrase(x.place));
+      places[is_no_team(x.home) ? x.home : x.away].push_back(place_phrase(x.match.place));
       return true;
     });
     for (const auto& [name, list] : places)
@@ -556,7 +555,7 @@ private:
         = phrase("file.team-against-itself",
                  "{team} is both the home team and the away team. Correct one of the names.",
                  {{"team", in_quotes(match.home)}});
-      const auto place = place_phrase(match.place);
+      const auto place = place_phrase(match.match.place);
       source_.left_out.push_back({import_code::team_against_itself,
                                   in_file(file_.base, place, what), match.match.number, 0, place,
                                   what});
@@ -816,7 +815,8 @@ std::optional<import_error> refuse_size(std::uintmax_t bytes, std::string_view f
 }
 
 tl::expected<std::vector<season_file>, import_error> conclude_seasons(season_source source,
-                                                                      std::string_view file_name) {
+                                                                      std::string_view file_name,
+                                                                      interpretation& /*how*/) {
   return source_reader{std::move(source), file_name}.read();
 }
 
@@ -834,7 +834,8 @@ tl::expected<season_file, import_error> parse_season(std::string_view json,
   source->meetings = choice.meetings;
   if (!source->left_out.empty())
     return tl::unexpected{std::move(source->left_out.front())};
-  auto seasons = conclude_seasons(std::move(*source), file_name);
+  interpretation how{choice};
+  auto seasons = conclude_seasons(std::move(*source), file_name, how);
   if (!seasons)
     return tl::unexpected{std::move(seasons.error())};
   if (seasons->size() > 1)

@@ -43,8 +43,13 @@ struct cup_layout;
 struct season_file {
   std::string league;     ///< without the season: `English Premier League`
   std::string league_key; ///< slug of it: `english-premier-league`
+  /// The key that releases up to 0.2.0 gave this name, if that was another one. Else empty.
+  std::string former_key;
   std::string season;     ///< `2022-23`, or `2023` for a season within one calendar year
   int start_year = 0;     ///< 2022
+  /// Where `season` comes from, and the subject of that choice in the interpretation.
+  basis season_basis = basis::guessed;
+  std::string season_subject;
   /// `en` of `en.1.json`; empty if neither the file's name nor the league's tells.
   std::string country;
   int tier = 1; ///< 1 of `en.1.json`
@@ -97,7 +102,8 @@ struct rule_choice {
 /// @param file_name the file's name, with or without folders: `2022-23/en.1.json` tells the country
 ///        and the tier, and the season if the league's name has none
 tl::expected<std::vector<season_file>, import_error> conclude_seasons(season_source source,
-                                                                      std::string_view file_name);
+                                                                      std::string_view file_name,
+                                                                      interpretation& how);
 
 /// Reads a season in football.json format, and refuses it when anything of it is wrong. Never
 /// throws for bad input; memory is bounded by the constants above.

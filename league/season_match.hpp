@@ -57,18 +57,15 @@ enum class import_code : std::uint8_t {
 /// The stable text form of a code, such as `duplicate_fixture`.
 std::string_view to_string(import_code code) noexcept;
 
-/// What the caller must say before a file can be read.
-enum class import_question : std::uint8_t {
-  none,
-  day_order, ///< whether the day or the month comes first
-  columns,   ///< which columns hold the teams
-};
-
 /// Where a match is in a file, counted from 1. What the format does not count is 0.
 struct file_place {
   std::size_t row = 0;
   std::size_t line = 0;
   std::size_t match = 0;
+  /// Set only if several sheets of the file are read.
+  std::string sheet{};
+
+  friend auto operator<=>(const file_place&, const file_place&) = default;
 };
 
 /// Why a file was refused.
@@ -80,8 +77,7 @@ struct import_error {
   std::size_t line = 0; ///< the line in the file, from 1; 0 if unknown
   phrase place{};       ///< of a match: "match 3 (line 40)", "row 12"; empty if it is about none
   phrase reason{};      ///< the message without the place
-  import_question question = import_question::none;
-  std::vector<std::string> headings{}; ///< to choose from, for a question about columns
+  file_place where{};   ///< the same place as numbers
 };
 
 /// Goals of the two teams.
@@ -139,6 +135,8 @@ struct season_match {
   std::string time;   ///< HH:MM, or empty
   /// Minutes east of UTC of `date` and `time`, where the file says it.
   std::optional<int> utc_offset;
+  /// The IANA time zone of `date` and `time`, if the file or the caller names one.
+  std::string time_zone;
   /// After a league was divided: the part that plays it, from 1, in no order. Else 0.
   std::size_t split_part = 0;
   team_index home = 0;

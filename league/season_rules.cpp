@@ -1,7 +1,7 @@
 // The rules for one season: a country's rule set and what the file and the user add to it. Declared
 // in season_file.hpp.
 
-#include "league/match_reader.hpp"
+#include "league/files/season_source.hpp"
 #include "league/season_file.hpp"
 
 #include <algorithm>

@@ -476,7 +476,6 @@ tl::expected<season_file, import_error> read_exported_cup(std::span<const named_
     auto& match = cup.matches.emplace_back(x.match);
     match.home = number_of(x.home, x.home_key);
     match.away = number_of(x.away, x.away_key);
-    match.place = x.place;
     include_extra_time(match);
     layout.places.push_back({.round = x.cup_round - 1, .pitch = x.pitch});
   }

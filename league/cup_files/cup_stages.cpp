@@ -168,7 +168,6 @@ private:
     for (const auto* x : matches) {
       const auto home = number_of(x->home, x->home_key, *x);
       out.push_back({x->match, home, number_of(x->away, x->away_key, *x), label_of(*x)});
-      out.back().match.place = x->place;
     }
     return out;
   }

@@ -1,7 +1,7 @@
 // What the round, stage and group of a match say about its place in a cup.
 #pragma once
 
-#include "league/match_reader.hpp"
+#include "league/files/season_source.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -37,6 +37,9 @@ enum class column : std::uint8_t {
   cup_round,  ///< of Touchline's own lists; so is the next one
   pitch,
   season_rules, ///< of Touchline's own lists, in one of the rows
+  category,     ///< an age group or gender
+  time_zone,    ///< of the row's date and time, as an IANA name
+  finished,     ///< yes or no; a score counts only if it is not no
 };
 
 } // namespace touchline::league

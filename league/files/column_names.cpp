@@ -189,10 +189,11 @@ std::optional<column> column_called(std::string_view name) {
   return known == said_names.end() ? std::nullopt : std::optional{known->second};
 }
 
-std::string list_of_columns() {
-  std::string list;
+std::vector<std::string> column_fields() {
+  std::vector<std::string> list;
+  list.reserve(said_names.size());
   for (const auto& [name, what] : said_names)
-    list += (list.empty() ? "" : ", ") + std::string{name};
+    list.emplace_back(name);
   return list;
 }
 

@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace touchline::league {
 
@@ -24,7 +25,7 @@ column_places find_columns(const table_row& headings);
 /// word.
 std::optional<column> column_called(std::string_view name);
 
-/// The names that column_called() takes, as a sentence lists them.
-std::string list_of_columns();
+/// The names that column_called() takes.
+std::vector<std::string> column_fields();
 
 } // namespace touchline::league

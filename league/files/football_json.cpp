@@ -2,8 +2,10 @@
 
 #include "league/file_errors.hpp"
 #include "league/files/match_table.hpp"
+#include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
 #include "league/located_json.hpp"
+#include "league/match_reader.hpp"
 #include "league/season_label.hpp"
 
 #include <algorithm>
@@ -127,7 +129,7 @@ private:
     for (const auto& item : matches.items) {
       auto match = reader.read(item, ++read_, round);
       if (match) {
-        match->place = place_of(item);
+        match->match.place = place_of(item);
         read_free_texts(item, *match);
         source_.matches.push_back(std::move(*match));
       } else {
@@ -154,7 +156,7 @@ private:
       source_.notes.push_back(
         phrase("file.provisional-score",
                "The score of {place} is not imported, because its status is {status}.",
-               {{"place", place_phrase(into.place)}, {"status", in_quotes(text)}}));
+               {{"place", place_phrase(into.match.place)}, {"status", in_quotes(text)}}));
     }
   }
 
@@ -263,7 +265,7 @@ private:
   void read_own_fixture(const located_json& item, const std::map<std::string, std::string>& names) {
     ++read_;
     named_match read;
-    read.place = place_of(item);
+    read.match.place = place_of(item);
     read.home_key = text_of(item, "home");
     read.away_key = text_of(item, "away");
     const auto name_of = [&names](const std::string& key) {
@@ -296,7 +298,7 @@ private:
       read_own_score(*score, match);
     if (!is_valid_name(read.home) || !is_valid_name(read.away)) {
       source_.left_out.push_back(
-        {import_code::missing_field, "", read_, 0, place_phrase(read.place),
+        {import_code::missing_field, "", read_, 0, place_phrase(read.match.place),
          phrase("file.team-key-missing",
                 "'home' or 'away' is missing or not valid. Each must be a team's key.")});
       return;

@@ -2,6 +2,7 @@
 
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
+#include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
 #include "league/listed_words.hpp"
 #include "league/season_label.hpp"
@@ -337,7 +338,7 @@ private:
     match.round_number = number_in(round_);
     match.stage = stage_;
     match.number = source_.matches.size() + source_.left_out.size() + 1;
-    read.place = {.line = line_};
+    read.match.place = {.line = line_};
     source_.matches.push_back(std::move(read));
     return true;
   }

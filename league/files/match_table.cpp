@@ -41,12 +41,10 @@ public:
     if (!table_.unread.empty())
       noted_[phrase("file.unread-lines", "This text was not recognised as a match and is skipped.")]
         = table_.unread;
-    if (auto told = choice_.columns.contains("date")
-                      ? std::nullopt
-                      : guess_day_column(headings_, body(), first_year_, columns_))
+    if (auto told = guess_day_column(headings_, body(), first_year_, columns_))
       source_.notes.push_back(std::move(*told));
     if (auto wrong = find_day_order())
-      return tl::unexpected{doubt(std::move(*wrong), import_question::day_order)};
+      return tl::unexpected{doubt(std::move(*wrong))};
     find_score_column();
     if (auto told = guess_score_columns(headings_, body(), columns_))
       source_.notes.push_back(std::move(*told));
@@ -58,9 +56,7 @@ public:
   }
 
 private:
-  static import_error doubt(phrase text, import_question question = import_question::none) {
-    return {import_code::in_doubt, std::move(text), 0, 0, {}, {}, question};
-  }
+  static import_error doubt(phrase text) { return {import_code::in_doubt, std::move(text), 0, 0}; }
 
   // ---- Headings ----
 
@@ -100,8 +96,7 @@ private:
   import_error ask_for_columns() const {
     auto out = doubt(phrase("file.no-team-columns",
                             "The home and away team columns were not found. Give them the headings "
-                            "'home' and 'away', or specify which columns to use."),
-                     import_question::columns);
+                            "'home' and 'away', or specify which columns to use."));
     const table_row* widest = nullptr;
     for (std::size_t i = 0; i < std::min(table_.rows.size(), max_heading_rows); ++i)
       if (widest == nullptr || table_.rows[i].cells.size() > widest->cells.size())
@@ -113,7 +108,6 @@ private:
     for (std::size_t i = 0; i < std::min(widest->cells.size(), most); ++i)
       if (!widest->at(i).empty()) {
         list.push_back(in_quotes(widest->at(i)));
-        out.headings.emplace_back(widest->at(i));
       }
     out.message = phrase("file.headings-found", "{problem} Row {row} contains {headings}.",
                          {{"problem", out.message}, {"row", widest->number}, {"headings", list}});
@@ -122,12 +116,14 @@ private:
 
   // Columns that the caller has named.
   std::optional<phrase> add_chosen(const table_row& row, column_places& columns) const {
-    for (const auto& [what, name] : choice_.columns) {
+    for (const auto& [about, name, what, is_remembered] : choice_.statements) {
+      if (about != topic::column)
+        continue;
       const auto meant = column_called(what);
       if (!meant)
         return phrase("file.unknown-column",
                       "{column} is not a column that can be imported. Choose from: {columns}.",
-                      {{"column", in_quotes(what)}, {"columns", list_of_columns()}});
+                      {{"column", in_quotes(what)}, {"columns", column_fields()}});
       const auto words = name_words(name);
       const auto is_called = [&](const std::string& cell) { return name_words(cell) == words; };
       const auto at = std::find_if(row.cells.begin(), row.cells.end(), is_called);
@@ -254,7 +250,10 @@ private:
     }
     order_ = day_first > month_first   ? day_order::day_first
              : month_first > day_first ? day_order::month_first
-                                       : choice_.order;
+                                       : day_order::unknown;
+    for (const auto& x : choice_.statements)
+      if (x.about == topic::dates)
+        order_ = x.value == "day" ? day_order::day_first : day_order::month_first;
     if (in_doubt == nullptr || order_ != day_order::unknown)
       return std::nullopt;
     const auto text = lone_text(*in_doubt).value_or(cell(*in_doubt, column::date));
@@ -395,7 +394,7 @@ private:
     read_words(row, read);
     is_day_used_ = true;
     read.match.number = source_.matches.size() + source_.left_out.size() + 1;
-    read.place = place_of(row);
+    read.match.place = place_of(row);
     source_.matches.push_back(std::move(read));
   }
 

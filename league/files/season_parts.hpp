@@ -3,7 +3,7 @@
 // Which matches of a file count for a table: told by who plays whom, when and how often, and by
 // the names of rounds only where they agree with that.
 
-#include "league/match_reader.hpp"
+#include "league/files/season_source.hpp"
 
 #include <cstddef>
 #include <map>

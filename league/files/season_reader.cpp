@@ -75,11 +75,12 @@ std::string name_of_export(std::string_view json) {
 
 class file_reader {
 public:
-  file_reader(std::string_view file_name, const reading_choice& choice)
+  file_reader(std::string_view file_name, interpretation& how)
     : file_name_{file_name},
       file_{split_file_name(file_name)},
-      choice_{choice},
-      is_named_{!choice.name.empty()} {
+      how_{how},
+      choice_{how.given()},
+      is_named_{!choice_.name.empty()} {
     if (choice_.name.empty())
       choice_.name = name_of_file();
     if (parse_season_label(choice_.season) && !split_league_name(choice_.name).second)
@@ -107,7 +108,7 @@ public:
         fault.message = in_file(file_.base, fault.place, fault.reason);
     file_contents out;
     out.format = source->format;
-    auto seasons = conclude_seasons(std::move(*source), file_name_);
+    auto seasons = conclude_seasons(std::move(*source), file_name_, how_);
     if (!seasons)
       return tl::unexpected{std::move(seasons.error())};
     out.seasons = std::move(*seasons);
@@ -211,7 +212,7 @@ private:
     std::optional<season_source> best;
     import_error why{import_code::in_doubt, empty_file()};
     for (const auto& sheet : sheets) {
-      const auto rows = choice_.columns.empty() ? as_match_rows(sheet) : std::nullopt;
+      const auto rows = how_.find(topic::column) == nullptr ? as_match_rows(sheet) : std::nullopt;
       auto source = read_match_table(rows ? *rows : sheet, choice_);
       if (!source) {
         if (!sheet.rows.empty())
@@ -231,6 +232,7 @@ private:
   std::string_view file_name_;
   file_name_parts file_;
   std::vector<point_decision> points_;
+  interpretation& how_;
   reading_choice choice_;
   bool is_named_;
 };
@@ -239,8 +241,8 @@ private:
 
 tl::expected<file_contents, import_error> read_seasons(std::string_view bytes,
                                                        std::string_view file_name,
-                                                       const reading_choice& choice) {
-  return file_reader{file_name, choice}.read(bytes);
+                                                       interpretation& how) {
+  return file_reader{file_name, how}.read(bytes);
 }
 
 } // namespace touchline::league

@@ -25,8 +25,17 @@ struct file_contents {
 /// was copied from somewhere, or what Touchline itself writes.
 /// @param bytes at most max_season_file_bytes
 /// @param file_name with or without folders; it tells what the file does not
+/// @param how what the caller says; receives the choices, questions and rows, also after an error
 tl::expected<file_contents, import_error> read_seasons(std::string_view bytes,
                                                        std::string_view file_name,
-                                                       const reading_choice& choice);
+                                                       interpretation& how);
+
+/// The same for a caller that does not show the interpretation.
+inline tl::expected<file_contents, import_error> read_seasons(std::string_view bytes,
+                                                              std::string_view file_name,
+                                                              const reading_choice& choice) {
+  interpretation how{choice};
+  return read_seasons(bytes, file_name, how);
+}
 
 } // namespace touchline::league

@@ -3,20 +3,38 @@
 // The matches that a file holds, before anything is concluded from them: what every format comes
 // to.
 
-#include "league/files/written_day.hpp"
-#include "league/match_reader.hpp"
+#include "league/file_text.hpp"
+#include "league/files/interpretation.hpp"
+#include "league/season_match.hpp"
 
 #include <cstddef>
-#include <map>
 #include <string>
 #include <vector>
 
 namespace touchline::league {
 
+/// A match whose teams are still names.
+struct named_match {
+  season_match match; ///< without `home` and `away`
+  std::string home;
+  std::string away;
+  std::string home_key; ///< the teams' keys, where the file has them
+  std::string away_key;
+  std::string league; ///< where each match of a file says this by itself; so the next one
+  std::string season;
+  /// An age group or gender that divides the league into competitions: "U10", "Women".
+  std::string category;
+  std::string group; ///< where the file has a field for it; `match.stage` may repeat it
+  /// In Touchline's export of a cup, the match's round, from 1. Else 0.
+  std::size_t cup_round = 0;
+  std::string pitch;
+};
+
 /// A file's matches, in its order.
 struct season_source {
   std::string format; ///< as a sentence names it: "football.json", "CSV"
-  std::string name;   ///< the league, with or without the season; empty if the file does not say it
+  /// The competition as the file's content gives it, with or without the season. Else empty.
+  std::string name;
   std::vector<named_match> matches;
   /// What is not taken, with its place and the reason; the rest does not wait for it.
   std::vector<import_error> left_out;
@@ -25,20 +43,6 @@ struct season_source {
   /// Of Touchline's own exports: a fixture list as JSON, with teams and rules. Else empty.
   std::string exported;
   bool is_exported_cup = false;
-};
-
-/// What a person says of a file that does not say it itself.
-struct reading_choice {
-  /// The league and the season: "Sunday League 2026/27".
-  std::string name;
-  /// Which of day and month stands first, where no row tells.
-  day_order order = day_order::unknown;
-  /// Columns by what they hold, a word of list_of_columns(), and how the file calls them.
-  std::map<std::string, std::string> columns;
-  /// How often every two teams meet, 1 to 4; 0 for what the matches tell.
-  std::size_t meetings = 0;
-  /// The season that the file goes into. Days without a year are in it, unless `name` has one.
-  std::string season;
 };
 
 } // namespace touchline::league

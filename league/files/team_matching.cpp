@@ -1,7 +1,7 @@
 #include "league/files/team_matching.hpp"
 
 #include "league/files/misspelling.hpp"
-#include "league/match_reader.hpp"
+#include "league/files/season_source.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "league/files/text_table.hpp"
 
 #include "league/file_errors.hpp"
+#include "league/files/season_source.hpp"
 #include "league/listed_words.hpp"
-#include "league/match_reader.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,9 +3,12 @@
 // Rows and cells, however a table was written: CSV with any separator, columns pasted from a web
 // page or a chat, or a spreadsheet.
 
+#include "league/files/column.hpp"
+#include "league/season_match.hpp"
 #include "touchline/phrase.hpp"
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +30,8 @@ inline constexpr std::size_t max_heading_rows = 40;
 struct table_row {
   std::size_t number = 0; ///< as a spreadsheet counts it, from 1
   std::vector<std::string> cells;
+  /// In JSON, where `number` counts the matches, the line on which the match begins.
+  std::size_t line = 0;
 
   /// The cell in that column, from 0, without the spaces around it; empty beyond the last one.
   std::string_view at(std::size_t column) const noexcept;
@@ -36,10 +41,31 @@ struct table_row {
 struct text_table {
   std::string sheet{}; ///< of a spreadsheet; empty for a text
   std::vector<table_row> rows{};
-  std::string_view unit = "row"; ///< what the numbers of the rows count
+  std::string_view unit = "row"; ///< what the rows' numbers count: row, line or match
   phrase note{};                 ///< how it was read, where that is a guess; one sentence
   /// Of a text that is no table: lines that were perhaps meant for matches, and are none.
   std::vector<std::size_t> unread{};
+  bool is_hidden = false;
+  /// The competition, with or without the season, if the format has a place for it.
+  std::string title{};
+  /// For a fixture list that Touchline has exported as JSON, the whole document.
+  std::string exported{};
+  /// Set if the format defines what the columns hold. The first row then has their headings, every
+  /// other row is one match, and the layout is not guessed.
+  std::map<column, std::size_t> columns{};
+  /// Lines that are not in `rows` and have nothing wrong with them, each with the reason.
+  std::vector<std::pair<file_place, phrase>> skipped{};
+  /// Lines or matches that are not in `rows` because they are faulty. See row_fault().
+  std::vector<import_error> faults{};
+  /// The scorers of the home and away teams, by the number of their row.
+  std::map<std::size_t, std::pair<std::vector<goal>, std::vector<goal>>> scorers{};
+
+  /// Where a row is, without the sheet.
+  file_place place_of(const table_row& row) const {
+    return unit == "row"    ? file_place{.row = row.number}
+           : unit == "line" ? file_place{.line = row.number}
+                            : file_place{.line = row.line, .match = row.number};
+  }
 };
 
 /// Reads a text as a table. The separator is the one that gives rows of the same width: a comma, a

@@ -1,10 +1,10 @@
 #include "league/files/workbook.hpp"
 
 #include "league/file_errors.hpp"
+#include "league/files/season_source.hpp"
 #include "league/files/text_table.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/xml_archive.hpp"
-#include "league/match_reader.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #include "league/files/written_score.hpp"
 
 #include "league/file_text.hpp"
-#include "league/match_reader.hpp"
+#include "league/files/season_source.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>

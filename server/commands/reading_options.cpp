@@ -119,11 +119,14 @@ bool parse_rules(league_arguments& args) {
 }
 
 bool parse_reading(league_arguments& args) {
+  auto& said = args.choice.reading.statements;
   if (!args.dates.empty())
-    args.choice.reading.order
-      = args.dates == "day" ? league::day_order::day_first : league::day_order::month_first;
-  return parse_pairs(args.columns, "--column", args.choice.reading.columns)
-         && parse_pairs(args.teams, "--team", args.choice.teams);
+    said.push_back({league::topic::dates, "", args.dates});
+  std::map<std::string, std::string> columns;
+  const auto is_valid = parse_pairs(args.columns, "--column", columns);
+  for (const auto& [field, heading] : columns)
+    said.push_back({league::topic::column, heading, field});
+  return is_valid && parse_pairs(args.teams, "--team", args.choice.teams);
 }
 
 } // namespace touchline::nodes

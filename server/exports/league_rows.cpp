@@ -2,7 +2,7 @@
 
 #include "actors/cups/cup_model.hpp"
 #include "league/files/point_decisions.hpp"
-#include "league/match_reader.hpp"
+#include "league/files/season_source.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/values.hpp"
 

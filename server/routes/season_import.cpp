@@ -78,8 +78,7 @@ tl::expected<void, import_problem> read_choice(const std::string& name, const st
       return wrong_import("The parameter dates must be day or month, whichever comes first in a "
                           "date such as 05/09/2026.",
                           name);
-    choice.reading.order
-      = value == "day" ? league::day_order::day_first : league::day_order::month_first;
+    choice.reading.statements.push_back({league::topic::dates, "", value});
   }
   if (name == "meetings") {
     if (value.size() != 1 || value[0] < '1' || value[0] > '4')
@@ -92,7 +91,10 @@ tl::expected<void, import_problem> read_choice(const std::string& name, const st
     auto pair = read_pair(name, value);
     if (!pair)
       return tl::unexpected{pair.error()};
-    (name == "team" ? choice.teams : choice.reading.columns)[pair->first] = pair->second;
+    if (name == "team")
+      choice.teams[pair->first] = pair->second;
+    else
+      choice.reading.statements.push_back({league::topic::column, pair->second, pair->first});
   }
   return {};
 }
@@ -169,15 +171,7 @@ json json_of(const nodes::season_update& update, const league::season_file& seas
 } // namespace
 
 http_response response_of(const import_problem& what) {
-  auto out = response_of(static_cast<const problem&>(what));
-  if (what.question == league::import_question::none)
-    return out;
-  auto body = json::parse(out.body);
-  body["question"]
-    = {{"parameter", what.question == league::import_question::day_order ? "dates" : "column"},
-       {"headings", what.headings}};
-  out.body = body.dump(-1, ' ', false, json::error_handler_t::replace);
-  return out;
+  return response_of(static_cast<const problem&>(what));
 }
 
 tl::expected<posted_file, import_problem> read_import(const http_request& request) {
@@ -202,8 +196,6 @@ tl::expected<posted_file, import_problem> read_import(const http_request& reques
     auto refused
       = wrong_import(why.message, why.match > 0 ? "matches[" + std::to_string(why.match - 1) + ']'
                                                 : std::string{});
-    refused.value().question = why.question;
-    refused.value().headings = why.headings;
     return refused;
   }
   file->contents = std::move(*contents);

@@ -27,10 +27,7 @@ struct posted_file {
 };
 
 /// Why a file cannot be read, and what the caller can say so that it can.
-struct import_problem : problem {
-  league::import_question question = league::import_question::none;
-  std::vector<std::string> headings = {};
-};
+struct import_problem : problem {};
 
 /// The problem as a response. `question.parameter` names the parameter that answers its question.
 http_response response_of(const import_problem& what);

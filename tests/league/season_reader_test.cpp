@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(other_rows_tell_day_from_month_else_the_caller_does) {
              == "x.csv: The date '05/09/2026' in row 2 could be 2026-09-05 or 2026-05-09. Specify "
                 "whether the day or the month comes first.");
   reading_choice choice;
-  choice.order = day_order::month_first;
+  choice.statements = {{topic::dates, "", "month"}};
   BOOST_TEST(matches(read(doubtful, "x.csv", choice).seasons.front()).starts_with("2026-05-09"));
 }
 
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(columns_that_nobody_knows_are_asked_for) {
     == "x.csv: The home and away team columns were not found. Give them the headings 'home' and "
        "'away', or specify which columns to use. Row 1 contains 'Tag', 'Rot', 'Blau'.");
   reading_choice choice;
-  choice.columns = {{"home", "Rot"}, {"away", "blau"}};
+  choice.statements = {{topic::column, "Rot", "home"}, {topic::column, "blau", "away"}};
   BOOST_TEST(matches(read(text, "x.csv", choice).seasons.front()) == "2026-09-05 Ash v Bay\n");
 }
 

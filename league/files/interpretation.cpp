@@ -1,0 +1,143 @@
+#include "league/files/interpretation.hpp"
+
+#include "league/file_errors.hpp"
+#include "league/file_text.hpp"
+#include "league/team_names.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace touchline::league {
+
+namespace {
+
+constexpr auto topic_names = std::to_array<std::string_view>(
+  {"sheet", "headings", "column", "dates", "times", "time_zone", "competition", "kind", "season",
+   "stage", "meetings", "into", "accept"});
+
+/// Subjects are typed, so case and punctuation do not count. `#3` is not the heading "3".
+std::string folded_subject(std::string_view subject) {
+  std::string out{subject.find('#') == std::string_view::npos ? "" : "#"};
+  for (const auto& word : name_words(subject))
+    out.append(word).append(" ");
+  return out.empty() ? std::string{subject} : out;
+}
+
+bool applies_to_all(topic about) {
+  return about == topic::headings || about == topic::kind || about == topic::meetings;
+}
+
+std::vector<phrase> quoted_list(const std::vector<std::string>& texts) {
+  constexpr std::size_t most = 40;
+  std::vector<phrase> out;
+  for (std::size_t i = 0; i < std::min(texts.size(), most); ++i)
+    out.emplace_back(in_quotes(texts[i]));
+  if (texts.size() > most)
+    out.push_back(more_items(texts.size() - most));
+  return out;
+}
+
+} // namespace
+
+std::string_view to_string(topic about) noexcept {
+  return topic_names[static_cast<std::size_t>(about)];
+}
+
+std::string_view to_string(basis why) noexcept {
+  constexpr auto names
+    = std::to_array<std::string_view>({"stated", "remembered", "certain", "guessed"});
+  return names[static_cast<std::size_t>(why)];
+}
+
+std::optional<topic> topic_called(std::string_view name) noexcept {
+  const auto* const found = std::ranges::find(topic_names, name);
+  if (found == topic_names.end())
+    return std::nullopt;
+  return static_cast<topic>(found - topic_names.begin());
+}
+
+const statement* interpretation::find(topic about, std::string_view subject) const {
+  const statement* best = nullptr;
+  const auto rank = [](const statement& x) {
+    return std::pair{!x.is_remembered, !x.subject.empty()};
+  };
+  for (const auto& x : given_.statements)
+    if (x.about == about && (best == nullptr || rank(x) >= rank(*best))
+        && (x.subject == subject || (x.subject.empty() && applies_to_all(about))
+            || folded_subject(x.subject) == folded_subject(subject)))
+      best = &x;
+  return best;
+}
+
+std::string interpretation::decide(decision proposal, std::string_view alias) {
+  const auto* said = find(proposal.about, proposal.subject);
+  if (const auto* other = alias.empty() ? nullptr : find(proposal.about, alias);
+      other != nullptr && (said == nullptr || (said->is_remembered && !other->is_remembered)))
+    said = other;
+  // `only` picks a sheet without saying what it holds.
+  if (said != nullptr && said->about == topic::sheet && said->value == "only") {
+    proposal.why = basis::stated;
+  } else if (said != nullptr) {
+    const auto& allowed = proposal.alternatives;
+    if (allowed.empty() || std::ranges::count(allowed, said->value) > 0) {
+      proposal.value = said->value;
+      proposal.why = said->is_remembered ? basis::remembered : basis::stated;
+      proposal.reason = {};
+    } else if (!said->is_remembered && !invalid_) {
+      invalid_ = phrase("file.invalid-choice",
+                        "{value} is not a valid value for the option {option}. Use one of: "
+                        "{values}.",
+                        {{"value", in_quotes(said->value)},
+                         {"option", to_string(said->about)},
+                         {"values", quoted_list(allowed)}});
+    }
+  }
+  const auto [at, is_new]
+    = decided_.try_emplace({proposal.about, folded_subject(proposal.subject)}, decisions_.size());
+  if (!alias.empty())
+    decided_.try_emplace({proposal.about, folded_subject(alias)}, at->second);
+  if (is_new)
+    decisions_.emplace_back();
+  decisions_[at->second] = std::move(proposal);
+  return decisions_[at->second].value;
+}
+
+void interpretation::ask(open_question question) {
+  const auto is_same = [&question](const open_question& x) {
+    return x.about == question.about && x.subject == question.subject && x.text == question.text;
+  };
+  if (std::ranges::none_of(questions_, is_same))
+    questions_.push_back(std::move(question));
+}
+
+void interpretation::count_row(const file_place& row) {
+  rows_.push_back(row);
+}
+
+void interpretation::skip_row(const file_place& row, phrase reason) {
+  skipped_.try_emplace(row, std::move(reason));
+}
+
+std::optional<phrase> interpretation::mistake() const {
+  if (invalid_)
+    return invalid_;
+  for (const auto& x : given_.statements) {
+    if (x.is_remembered || x.subject.empty() || x.about == topic::accept
+        || decided_.contains({x.about, folded_subject(x.subject)}))
+      continue;
+    std::vector<std::string> known;
+    for (const auto& made : decisions_)
+      if (made.about == x.about && !made.subject.empty())
+        known.push_back(made.subject);
+    return phrase("file.unknown-subject",
+                  "The option {option} names {subject}, which is not in the file.{count, plural, "
+                  "=0 {} other { Use one of: {known}.}}",
+                  {{"option", to_string(x.about)},
+                   {"subject", in_quotes(x.subject)},
+                   {"count", known.size()},
+                   {"known", quoted_list(known)}});
+  }
+  return std::nullopt;
+}
+
+} // namespace touchline::league

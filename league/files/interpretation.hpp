@@ -1,0 +1,160 @@
+// How a file was read: every choice that the readers made, and what became of each row.
+#pragma once
+
+#include "league/season_match.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace touchline::league {
+
+/// What a choice is about. Each topic is also an option and an HTTP parameter. The comments give
+/// the subject of a choice, then its values.
+enum class topic : std::uint8_t {
+  /// A sheet's name: `matches`, `round` or `competition` (which the name then gives), or `skip`.
+  /// A caller can also state `only`, which skips the sheets that are not mentioned.
+  sheet,
+  /// A sheet's name, or empty for all: the number of the row with the headings, or `none`.
+  headings,
+  /// A heading, `#3` or `Sheet!#3`: one of column_fields(), or `ignore`.
+  column,
+  /// Empty: `day`, `month` or `year`, whichever comes first in a date.
+  dates,
+  /// Empty: `written`, or `afternoon` if 3:00 means 15:00.
+  times,
+  /// Empty: the time zone of kick-offs that name none, or `local` for the league's own.
+  time_zone,
+  /// The competition as the file calls it, or empty for the only one: its name, or `skip`.
+  competition,
+  /// A competition's name, or empty for all: `division` or `cup`.
+  kind,
+  /// The season as the file gives it, or empty for the only one: a season such as `2026-27`.
+  season,
+  /// A stage, group or round as the file calls it: `table`, `group`, `play-off` or `skip`.
+  stage,
+  /// A competition's name, or empty for all: how often two teams meet, from 1 to 4.
+  meetings,
+  /// A competition's name, or empty for the only one: the key of the division or cup.
+  into,
+  /// The code of a check: `yes` to import the file although the check objects.
+  accept,
+};
+
+/// Why a choice has its value.
+enum class basis : std::uint8_t {
+  stated,     ///< by the caller
+  remembered, ///< from the league's previous import
+  certain,    ///< the file allows nothing else
+  guessed,
+};
+
+/// `time_zone` for topic::time_zone.
+std::string_view to_string(topic about) noexcept;
+std::string_view to_string(basis why) noexcept;
+std::optional<topic> topic_called(std::string_view name) noexcept;
+
+/// Something that the caller says about a file, or said about the previous one.
+struct statement {
+  topic about = topic::sheet;
+  std::string subject{};
+  std::string value{};
+  bool is_remembered = false;
+
+  friend bool operator==(const statement&, const statement&) = default;
+};
+
+/// Everything that the caller says about a file.
+struct reading_choice {
+  /// The competition, with or without the season: "Sunday League 2026/27".
+  std::string name{};
+  /// How often every two teams meet, from 1 to 4, or 0 to go by the matches.
+  std::size_t meetings = 0;
+  /// The key of the season that the file goes into. It need not be a year.
+  std::string season{};
+  /// Of two statements about the same subject, the later one holds.
+  std::vector<statement> statements{};
+};
+
+/// One choice in reading a file.
+struct decision {
+  topic about = topic::sheet;
+  std::string subject{};
+  std::string value{};
+  basis why = basis::guessed;
+  /// The values that are allowed. Empty if it is free text.
+  std::vector<std::string> alternatives{};
+  /// One sentence on what a guess rests on, or on why a sheet is skipped.
+  phrase reason{};
+  /// For a column: its sheet if the file has several, its heading, and its first few values.
+  std::string sheet{};
+  std::string heading{};
+  std::vector<std::string> samples{};
+};
+
+/// A choice that is too doubtful to guess. Nothing is stored while one is open.
+struct open_question {
+  topic about = topic::accept;
+  std::string subject{};
+  /// Does not name the option that answers it, because that depends on the caller.
+  phrase text{};
+  /// The possible answers. For topic::column, the subjects of the columns to choose from.
+  std::vector<std::string> alternatives{};
+};
+
+/// Collects the choices of one reading. Readers make every choice through decide(), so that it is
+/// shown to the caller and can be overruled. Copy it to try a reading that may be dropped.
+class interpretation {
+public:
+  interpretation() = default;
+  explicit interpretation(reading_choice given) : given_{std::move(given)} {}
+
+  const reading_choice& given() const noexcept { return given_; }
+
+  /// What the caller states about the subject, or else what is remembered, or else null. For
+  /// `headings`, `kind` and `meetings`, a statement without a subject is about every subject.
+  const statement* find(topic about, std::string_view subject = {}) const;
+
+  /// Records a choice and returns the value that holds: the stated one, or else the remembered one
+  /// if it is among the alternatives, or else the proposal's. Replaces an earlier choice about the
+  /// same subject. `alias` is another subject by which a statement may refer to it.
+  std::string decide(decision proposal, std::string_view alias = {});
+
+  /// Records a question, unless it is already open.
+  void ask(open_question question);
+
+  /// Records a row that is not empty, in a sheet that is read.
+  void count_row(const file_place& row);
+
+  /// Records why a row gives no match although nothing is wrong with it: a heading, a bye, a
+  /// repeated match. The first reason holds. Rows are listed by reason, so it should not quote the
+  /// row. A faulty row goes into the `left_out` list instead.
+  void skip_row(const file_place& row, phrase reason);
+
+  /// The first statement that has an invalid value or is about something that the file lacks, as an
+  /// error message. Call it after the last choice.
+  std::optional<phrase> mistake() const;
+
+  const std::vector<decision>& decisions() const noexcept { return decisions_; }
+  const std::vector<open_question>& questions() const noexcept { return questions_; }
+  const std::vector<file_place>& rows() const noexcept { return rows_; }
+  const std::map<file_place, phrase>& skipped_rows() const noexcept { return skipped_; }
+
+private:
+  using subject_key = std::pair<topic, std::string>;
+
+  reading_choice given_;
+  std::vector<decision> decisions_;
+  /// Positions in `decisions_`, by subject and by alias.
+  std::map<subject_key, std::size_t> decided_;
+  std::vector<open_question> questions_;
+  std::vector<file_place> rows_;
+  std::map<file_place, phrase> skipped_;
+  std::optional<phrase> invalid_;
+};
+
+} // namespace touchline::league
