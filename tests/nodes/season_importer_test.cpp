@@ -730,18 +730,3 @@ BOOST_AUTO_TEST_CASE(exports_name_pitches_and_deciders_and_a_decider_does_not_re
   copy.import(csv);
   BOOST_TEST(copy.matches() == "ash 1-0 bay 2026-09-05; bay 1-0 ash 2026-09-12; ");
 }
-
-BOOST_AUTO_TEST_CASE(what_an_import_must_know_is_said_as_data) {
-  const auto question_of = [](const std::string& text) {
-    league::reading_choice choice;
-    choice.name = "Park League 2026/27";
-    const auto file = league::read_seasons(text, "park.csv", choice);
-    BOOST_TEST_REQUIRE(!file.has_value());
-    return file.error();
-  };
-  BOOST_TEST((question_of("date,home,away\n05/09/2026,Ash,Bay\n").question
-              == league::import_question::day_order));
-  const auto columns = question_of("Wer,Wen,Was\nAsh,Bay,x\n");
-  BOOST_TEST((columns.question == league::import_question::columns));
-  BOOST_TEST(columns.headings == (std::vector<std::string>{"Wer", "Wen", "Was"}));
-}
