@@ -71,6 +71,8 @@ struct update_report {
   /// Results and days that stay as the league has them, though the file has others.
   std::vector<match_change> kept;
   std::vector<league::import_error> left_out;
+  /// Matches that are not stored although nothing is wrong with their rows, with the reason.
+  std::vector<std::pair<league::file_place, phrase>> skipped;
   std::vector<phrase> notes;
   /// What only the caller can say. Nothing is done as long as there is a question.
   std::vector<phrase> questions;
