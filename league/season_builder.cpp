@@ -3,9 +3,10 @@
 #include "league/cup_files/cup_layout.hpp"
 #include "league/cup_files/cup_reader.hpp"
 #include "league/file_errors.hpp"
+#include "league/files/competition_stages.hpp"
 #include "league/files/football_json.hpp"
 #include "league/files/misspelling.hpp"
-#include "league/files/season_parts.hpp"
+#include "league/files/season_naming.hpp"
 #include "league/files/season_source.hpp"
 #include "league/files/written_score.hpp"
 #include "league/season_label.hpp"
@@ -473,8 +474,9 @@ private:
 // Tells the leagues and seasons of a file apart, and builds each.
 class source_reader {
 public:
-  source_reader(season_source source, std::string_view file_name)
-    : source_{std::move(source)},
+  source_reader(season_source source, std::string_view file_name, interpretation& how)
+    : how_{how},
+      source_{std::move(source)},
       file_name_{file_name},
       file_{split_file_name(file_name)} {}
 
@@ -658,15 +660,15 @@ private:
                                     const std::vector<named_match>& unpaired) {
     if (source_.is_exported_cup)
       return take_cup(read_exported_cup(matches, named_cup(name, matches)));
-    auto parts = source_.exported.empty() ? find_parts(matches, name) : own_parts(matches);
-    if (source_.exported.empty())
-      if (auto stages = find_cup_stages(matches, unpaired);
-          is_cup(stages, name) || (parts.is_knock_out && !stages.main.empty())) {
-        // Without one of its matches, the rest of a cup would be misread.
-        if (is_only_competition_ && !source_.left_out.empty())
-          return source_.left_out.front();
-        return take_cup(read_cup(std::move(stages), named_cup(name, matches)));
-      }
+    auto [cup, parts] = source_.exported.empty()
+                          ? find_stages(matches, unpaired, split_league_name(name).first, how_)
+                          : competition_stages{std::nullopt, own_parts(matches)};
+    if (cup) {
+      // Without one of its matches, the rest of a cup would be misread.
+      if (is_only_competition_ && !source_.left_out.empty())
+        return source_.left_out.front();
+      return take_cup(read_cup(std::move(*cup), named_cup(name, matches)));
+    }
     for (const auto& [place, part] : parts.split)
       matches[place].match.split_part = part;
     if (parts.leagues.empty())
@@ -702,6 +704,7 @@ private:
     return std::nullopt;
   }
 
+  interpretation& how_;
   season_source source_;
   std::string_view file_name_;
   file_name_parts file_;
@@ -816,8 +819,9 @@ std::optional<import_error> refuse_size(std::uintmax_t bytes, std::string_view f
 
 tl::expected<std::vector<season_file>, import_error> conclude_seasons(season_source source,
                                                                       std::string_view file_name,
-                                                                      interpretation& /*how*/) {
-  return source_reader{std::move(source), file_name}.read();
+                                                                      interpretation& how) {
+  name_source(source, file_name, how);
+  return source_reader{std::move(source), file_name, how}.read();
 }
 
 tl::expected<season_file, import_error> parse_season(std::string_view json,
@@ -829,9 +833,6 @@ tl::expected<season_file, import_error> parse_season(std::string_view json,
   auto source = read_football_json(json, file, choice);
   if (!source)
     return tl::unexpected{std::move(source.error())};
-  if (source->name.empty())
-    source->name = choice.name;
-  source->meetings = choice.meetings;
   if (!source->left_out.empty())
     return tl::unexpected{std::move(source->left_out.front())};
   interpretation how{choice};

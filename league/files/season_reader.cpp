@@ -7,71 +7,19 @@
 #include "league/files/match_lines.hpp"
 #include "league/files/match_table.hpp"
 #include "league/files/open_document.hpp"
+#include "league/files/season_naming.hpp"
 #include "league/files/table_layouts.hpp"
 #include "league/files/web_page.hpp"
 #include "league/files/workbook.hpp"
-#include "league/located_json.hpp"
 #include "league/season_label.hpp"
 #include "text/text_encoding.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 
 namespace touchline::league {
 
 namespace {
-
-struct known_league {
-  std::string_view code; ///< of football-data.co.uk and its like; empty for none
-  std::string_view country;
-  int tier;
-  std::string_view name;
-};
-
-// Names that files give by a code alone, as openfootball has them.
-constexpr std::array leagues
-  = std::to_array<known_league>({{"E0", "en", 1, "English Premier League"},
-                                 {"E1", "en", 2, "English Championship"},
-                                 {"E2", "en", 3, "English League One"},
-                                 {"E3", "en", 4, "English League Two"},
-                                 {"EC", "en", 5, "English National League"},
-                                 {"D1", "de", 1, "Deutsche Bundesliga"},
-                                 {"D2", "de", 2, "Deutsche 2. Bundesliga"},
-                                 {"I1", "it", 1, "Italian Serie A"},
-                                 {"I2", "it", 2, "Italian Serie B"},
-                                 {"SP1", "es", 1, "Spanish Primera División"},
-                                 {"SP2", "es", 2, "Spanish Segunda División"},
-                                 {"F1", "fr", 1, "French Ligue 1"},
-                                 {"F2", "fr", 2, "French Ligue 2"},
-                                 {"N1", "nl", 1, "Dutch Eredivisie"},
-                                 {"B1", "be", 1, "Belgian First Division A"},
-                                 {"P1", "pt", 1, "Portuguese Primeira Liga"},
-                                 {"T1", "tr", 1, "Turkish Süper Lig"},
-                                 {"G1", "gr", 1, "Greek Super League"},
-                                 {"SC0", "sco", 1, "Scottish Premiership"},
-                                 {"SC1", "sco", 2, "Scottish Championship"},
-                                 {"SC2", "sco", 3, "Scottish League One"},
-                                 {"SC3", "sco", 4, "Scottish League Two"}});
-
-template <class Test>
-std::string name_of_league(const Test& test) {
-  const auto known = std::find_if(leagues.begin(), leagues.end(), test);
-  return known == leagues.end() ? std::string{} : std::string{known->name};
-}
-
-std::string_view without_extension(std::string_view base) {
-  const auto point = base.rfind('.');
-  return point == std::string_view::npos || point == 0 ? base : base.substr(0, point);
-}
-
-// The name and season in the rules of an exported cup.
-std::string name_of_export(std::string_view json) {
-  const auto document = parse_located_json(json);
-  const auto* name = document ? document->find("league_name") : nullptr;
-  const auto* season = document ? document->find("season") : nullptr;
-  return name == nullptr || season == nullptr ? std::string{} : name->text + ' ' + season->text;
-}
 
 class file_reader {
 public:
@@ -79,12 +27,9 @@ public:
     : file_name_{file_name},
       file_{split_file_name(file_name)},
       how_{how},
-      choice_{how.given()},
-      is_named_{!choice_.name.empty()} {
-    if (choice_.name.empty())
-      choice_.name = name_of_file();
-    if (parse_season_label(choice_.season) && !split_league_name(choice_.name).second)
-      choice_.name += ' ' + choice_.season;
+      choice_{how.given()} {
+    if (const auto label = known_season(how, {}, file_name))
+      choice_.name += ' ' + label->text;
   }
 
   tl::expected<file_contents, import_error> read(std::string_view bytes) {
@@ -93,16 +38,6 @@ public:
     auto source = read_source(bytes);
     if (!source)
       return tl::unexpected{std::move(source.error())};
-    if (source->name.empty() && source->is_exported_cup && !is_named_)
-      source->name = name_of_export(source->exported);
-    if (source->name.empty())
-      source->name = choice_.name;
-    source->meetings = choice_.meetings;
-    for (auto& match : source->matches)
-      if (const auto name
-          = name_of_league([&match](const auto& x) { return x.code == match.league; });
-          !match.league.empty() && !name.empty())
-        match.league = name;
     for (auto& fault : source->left_out)
       if (fault.message.empty())
         fault.message = in_file(file_.base, fault.place, fault.reason);
@@ -118,21 +53,6 @@ public:
   }
 
 private:
-  // What the name of a file says of a league: a code of openfootball, or the name itself.
-  std::string name_of_file() const {
-    std::string name;
-    if (file_.tier) {
-      const auto country = file_.country == "eng" ? std::string{"en"} : file_.country;
-      name = name_of_league(
-        [&](const auto& x) { return x.country == country && x.tier == *file_.tier; });
-    }
-    if (name.empty() && !file_name_.empty())
-      name = without_extension(file_.base);
-    if (file_.season && !split_league_name(name).second)
-      name += ' ' + file_.season->text;
-    return name;
-  }
-
   tl::unexpected<import_error> fail(import_code code, const phrase& what) const {
     return tl::unexpected{import_error{code, in_file(file_.base, what), 0, 0}};
   }
@@ -234,7 +154,6 @@ private:
   std::vector<point_decision> points_;
   interpretation& how_;
   reading_choice choice_;
-  bool is_named_;
 };
 
 } // namespace
