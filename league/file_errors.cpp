@@ -44,6 +44,11 @@ phrase name_problem(std::string_view what, std::string_view name) {
       return phrase("file.name-hidden-characters",
                     "{field} contains control or invisible characters. Retype the name.",
                     {{"field", what}});
+    case name_fault::error_value:
+      return phrase("file.error-value",
+                    "{field} contains the spreadsheet error {error}. Correct the formula, or type "
+                    "the value instead.",
+                    {{"field", what}, {"error", in_quotes(name)}});
     default:
       return phrase("file.name-without-letters",
                     "{field} has no letters or digits. A name needs at least one.",

@@ -1,10 +1,14 @@
 #include "league/file_text.hpp"
 
+#include "league/listed_words.hpp"
 #include "league/season_match.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
 #include <charconv>
+
+#include <unicode/uchar.h>
+#include <unicode/utf8.h>
 
 namespace touchline::league {
 
@@ -16,27 +20,28 @@ bool is_continuation(char c) noexcept {
   return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
 }
 
-// C0 and C1 controls, and the characters of U+2000 to U+206F and U+FEFF that print nothing or turn
-// the direction of writing, so that a name cannot disguise itself or the line that it is printed
-// in.
-bool is_hidden(std::string_view rest) noexcept {
-  const auto byte
-    = [&](std::size_t i) { return i < rest.size() ? static_cast<unsigned char>(rest[i]) : 0U; };
-  if (byte(0) < 0x20 || byte(0) == 0x7F)
-    return true;
-  if (byte(0) == 0xC2)
-    return byte(1) < 0xA0;
-  if (byte(0) == 0xE2 && byte(1) == 0x80)
-    return (byte(2) >= 0x8B && byte(2) <= 0x8F) || (byte(2) >= 0xA8 && byte(2) <= 0xAE);
-  if (byte(0) == 0xE2 && byte(1) == 0x81)
-    return byte(2) >= 0xA0 && byte(2) <= 0xAF;
-  return byte(0) == 0xEF && byte(1) == 0xBB && byte(2) == 0xBF;
+// Takes the first character off a text that is not empty. Invalid UTF-8 gives U+FFFD.
+UChar32 take_character(std::string_view& text) noexcept {
+  const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
+  std::size_t length = 0;
+  UChar32 character = 0;
+  U8_NEXT_OR_FFFD(bytes, length, text.size(), character);
+  text.remove_prefix(length);
+  return character;
 }
 
+// Control characters, and those that print nothing or turn the direction of writing, so that a name
+// cannot disguise itself or the line that it is printed in. The joiners U+200C and U+200D are
+// part of the spelling.
 bool has_hidden_characters(std::string_view text) noexcept {
-  for (std::size_t i = 0; i < text.size(); ++i)
-    if (is_hidden(text.substr(i)))
+  while (!text.empty()) {
+    const auto c = take_character(text);
+    if (u_iscntrl(c) && u_charType(c) != U_FORMAT_CHAR)
       return true;
+    if (c == u'\u200b' || c == u'\ufeff' || (c >= u'\u2060' && c <= u'\u206f')
+        || u_hasBinaryProperty(c, UCHAR_BIDI_CONTROL))
+      return true;
+  }
   return false;
 }
 
@@ -83,6 +88,57 @@ std::size_t code_points(std::string_view text) noexcept {
     std::count_if(text.begin(), text.end(), [](char c) { return !is_continuation(c); }));
 }
 
+bool is_error_value(std::string_view cell) {
+  // LibreOffice numbers some errors.
+  for (const std::string_view word : {"Err:", "Fehler:"})
+    if (cell.starts_with(word))
+      return whole_number(cell.substr(word.size())).has_value();
+  if (cell.size() < 3 || !cell.starts_with('#'))
+    return false;
+  // A column that is too narrow shows only number signs.
+  if (cell.find_first_not_of('#') == std::string_view::npos)
+    return true;
+  if (cell.ends_with('!') || cell.ends_with('?'))
+    return cell.find_first_of(" abcdefghijklmnopqrstuvwxyz") == std::string_view::npos;
+  return has_entry(" N/A NV N/D N/B N/V N/E I/T Н/Д Δ/Υ YOK HIÁNYZIK NEDOSTUPNÝ SAKNAS "
+                   "NENÍ_K_DISPOZICI GETTING_DATA ",
+                   cell.substr(1));
+}
+
+std::string_view bare_text(std::string_view text) noexcept {
+  const auto is_mark = [](std::string_view end) {
+    return static_cast<unsigned char>(end.front()) == 0xE2U
+           && u_hasBinaryProperty(take_character(end), UCHAR_BIDI_CONTROL);
+  };
+  constexpr std::size_t mark = 3; // bytes
+  text = trimmed(text);
+  while (text.size() >= mark && is_mark(text))
+    text = trimmed(text.substr(mark));
+  while (text.size() >= mark && is_mark(text.substr(text.size() - mark)))
+    text = trimmed(text.substr(0, text.size() - mark));
+  return text;
+}
+
+std::string with_ascii_signs(std::string_view text) {
+  constexpr UChar32 first_wide = u'\uff01';
+  std::string out;
+  while (!text.empty()) {
+    const auto before = text;
+    const auto c = take_character(text);
+    if (u_isdigit(c))
+      out += static_cast<char>('0' + u_charDigitValue(c));
+    else if (u_hasBinaryProperty(c, UCHAR_DASH))
+      out += '-';
+    else if (u_isUWhiteSpace(c))
+      out += ' ';
+    else if (c >= first_wide && c <= u'\uff5e')
+      out += static_cast<char>('!' + (c - first_wide));
+    else
+      out += before.substr(0, before.size() - text.size());
+  }
+  return out;
+}
+
 name_fault fault_of_name(std::string_view name) {
   if (trimmed(name).empty())
     return name_fault::empty;
@@ -90,6 +146,8 @@ name_fault fault_of_name(std::string_view name) {
     return name_fault::too_long;
   if (has_hidden_characters(name))
     return name_fault::hidden_characters;
+  if (is_error_value(name))
+    return name_fault::error_value;
   return name_words(name).empty() ? name_fault::no_letter_or_digit : name_fault::none;
 }
 

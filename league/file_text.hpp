@@ -17,16 +17,28 @@ enum class name_fault : std::uint8_t {
   empty,
   too_long,
   hidden_characters,
+  error_value,
   no_letter_or_digit
 };
 
 /// A name is 1 to max_name_length code points of valid UTF-8 without control or invisible
-/// characters. name_problem() of file_errors.hpp puts a fault into words.
+/// characters, other than the joiners that Persian, Indian scripts and emoji need. It is never a
+/// spreadsheet's error value. name_problem() of file_errors.hpp puts a fault into words.
 name_fault fault_of_name(std::string_view name);
 
 inline bool is_valid_name(std::string_view name) {
   return fault_of_name(name) == name_fault::none;
 }
+
+/// Whether a cell shows a formula's error, in any language: `#N/A`, `#REF!`, `#WERT!`, `Err:502`.
+/// In a column that is used, it is a fault of its row, which name_problem() puts into words.
+bool is_error_value(std::string_view cell);
+
+/// The text without the spaces and direction marks around it.
+std::string_view bare_text(std::string_view text) noexcept;
+
+/// The text with the digits of every script, full-width forms and dashes as ASCII.
+std::string with_ascii_signs(std::string_view text);
 
 /// The length of a UTF-8 text in code points.
 std::size_t code_points(std::string_view text) noexcept;

@@ -329,7 +329,9 @@ std::vector<std::string> name_words(std::string_view name) {
   while (!name.empty()) {
     const auto point = take_code_point(name);
     // An apostrophe or a full stop within a word does not split it: Nott'm, L.R.
-    if (point == "'" || point == "." || point == "\u2019")
+    // Neither do joiners and variation selectors, which only shape the letters around them.
+    if (point == "'" || point == "." || point == "\u2019" || point == "\u200c" || point == "\u200d"
+        || point == "\ufe0e" || point == "\ufe0f")
       continue;
     const auto letters = fold(point);
     if (!letters.empty())

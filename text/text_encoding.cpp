@@ -156,8 +156,10 @@ std::optional<guess> guessed(std::string_view bytes) {
 // the direction of writing, come unseen with what is copied from a page or a chat.
 void unify_spaces(utf16& text) {
   std::erase_if(text, [](UChar unit) {
-    return std::u16string_view{u"\u00ad\u200b\u200e\u200f\u2060"}.find(unit)
-           != std::u16string_view::npos;
+    constexpr std::u16string_view unseen = u"\u00ad\u061c\u200b\u200e\u200f\u2060\ufeff";
+    const auto is_embedding = unit >= 0x202a && unit <= 0x202c;
+    const auto is_isolate = unit >= 0x2066 && unit <= 0x2069;
+    return is_embedding || is_isolate || unseen.find(unit) != std::u16string_view::npos;
   });
   std::replace_if(
     text.begin(), text.end(),

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <utility>
 
 namespace touchline::league {
 
@@ -106,6 +107,23 @@ void add_event(calendar_event& from, text_table& to) {
 
 bool is_calendar(std::string_view text) noexcept {
   return trimmed(text).starts_with("BEGIN:VCALENDAR");
+}
+
+std::string unfold_calendar(std::string_view bytes) {
+  constexpr std::size_t beginning = 64;
+  if (bytes.substr(0, beginning).find("BEGIN:VCALENDAR") == std::string_view::npos)
+    return std::string{bytes};
+  std::string out;
+  for (std::size_t lines = 0; !bytes.empty(); ++lines) {
+    auto line = take_line(bytes);
+    line = line.substr(0, line.find_last_not_of('\r') + 1);
+    if (lines > 0 && (line.starts_with(' ') || line.starts_with('\t')))
+      line.remove_prefix(1);
+    else
+      out.append(std::exchange(lines, 0), '\n');
+    out += line;
+  }
+  return out;
 }
 
 text_table read_calendar(std::string_view text) {

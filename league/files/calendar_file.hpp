@@ -16,6 +16,11 @@ inline constexpr const char* calendar_void_property = "X-TOUCHLINE-VOID";
 
 bool is_calendar(std::string_view text) noexcept;
 
+/// Joins the folded lines of a calendar. This comes before read_text(), because a fold may split a
+/// character. Empty lines make up for the folds, so that line numbers stay the same. Other files
+/// are returned as they are.
+std::string unfold_calendar(std::string_view bytes);
+
 /// A row for each event whose title is two teams, with or without a score. An event that is
 /// cancelled is a match that was called off.
 /// @param text as read_text() gives it

@@ -64,7 +64,8 @@ private:
       return read_sheets(read_open_document(bytes), "ODS");
     if (is_workbook(bytes))
       return read_sheets(read_workbook(bytes), "XLSX");
-    const auto text = read_text(bytes, phrase("file.formats", "CSV, XLSX or football.json"));
+    const auto text
+      = read_text(unfold_calendar(bytes), phrase("file.formats", "CSV, XLSX or football.json"));
     if (!text)
       return fail(import_code::not_json, text.error());
     const auto content = without_fence(text->text);

@@ -159,7 +159,7 @@ bool is_wrapping(const table_row& row) {
 } // namespace
 
 std::string_view table_row::at(std::size_t column) const noexcept {
-  return column < cells.size() ? trimmed(cells[column]) : std::string_view{};
+  return column < cells.size() ? bare_text(cells[column]) : std::string_view{};
 }
 
 tl::expected<text_table, phrase> read_text_table(std::string_view text) {

@@ -33,7 +33,7 @@ struct table_row {
   /// In JSON, where `number` counts the matches, the line on which the match begins.
   std::size_t line = 0;
 
-  /// The cell in that column, from 0, without the spaces around it; empty beyond the last one.
+  /// The cell in that column, from 0, as bare_text() leaves it; empty beyond the last one.
   std::string_view at(std::size_t column) const noexcept;
 };
 

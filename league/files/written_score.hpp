@@ -26,6 +26,10 @@ struct written_score {
   match_status status = match_status::none;
   award awarded = award::by_goals;
   match_progress progress = match_progress::unsaid;
+
+  /// `5:4 n.E.` does not give the score before the penalties, so there is no result to record. The
+  /// row needs a note that asks for that score.
+  bool lacks_score_before_shoot_out() const noexcept { return shoot_out && !full_time; }
 };
 
 /// Reads `2-1`, `2 : 1 (1:0)`, `3-4 pen. 1-1 a.e.t. (1-1, 0-0)`, `postponed`, `w.o.`, `P-P`, or
