@@ -3,6 +3,7 @@
 #include "actors/club_manager/club_manager.hpp"
 #include "actors/fixture_manager/stored_fixture_manager.hpp"
 #include "actors/ground_manager/ground_manager.hpp"
+#include "actors/import_settings/import_settings.hpp"
 #include "actors/league_accounts/league_accounts.hpp"
 #include "actors/line_ups/line_ups.hpp"
 #include "actors/mail_manager/mail_manager.hpp"
@@ -50,6 +51,7 @@ application league_application() {
   app.entity<actors::ground_manager>();
   app.entity<actors::season_calendar>();
   app.entity<actors::referee_manager>();
+  app.entity<actors::import_settings>();
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());

@@ -67,6 +67,8 @@ const rights = rowsOf(`
   ground.update        pyramid  -        -         -        all
   import.list          pyramid  -        -         -        all
   import.record        pyramid  -        -         -        all
+  interpretation.get   pyramid  -        -         -        all
+  interpretation.save  pyramid  -        -         -        all
   league.configure     pyramid  -        -         -        all
   league.get           all      all      all       all      all
   league.reserve       pyramid  -        -         -        all
@@ -418,6 +420,7 @@ function bodyOf(name, scope, n) {
     },
     'sponsor.update': { name: `Name ${n}` },
     'import.record': { import: `import-${n}` },
+    'interpretation.save': { statements: [{ parameter: 'column', subject: `#${n}`, value: 'home' }] },
     'site.update': { colour: `#0000${10 + (n % 90)}` },
     'table.adjust': { team: scope.team, points: -1 },
     'team.alias': { add: [`Name ${n}`] },

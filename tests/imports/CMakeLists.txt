@@ -1,1 +1,2 @@
 touchline_node_test(import_inputs_test imports/inputs_test.mjs LABELS league)
+touchline_node_test(saved_interpretation_test imports/saved_interpretation_test.mjs LABELS api)

@@ -131,6 +131,8 @@ const std::vector<expected_row> table{
   {"alias.list", {any, any, any, any}},
   {"import.record", {league, nobody, nobody, nobody}},
   {"import.list", {league, nobody, nobody, nobody}},
+  {"interpretation.save", {league, nobody, nobody, nobody}},
+  {"interpretation.get", {league, nobody, nobody, nobody}},
   {"stats.get", {any, any, any, any}},
   {"forecast.get", {any, any, any, any}},
   {"forecast.quality", {any, any, any, any}},
