@@ -1,6 +1,7 @@
 #include "league/timetable/draft_text.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "league/timetable/match_grid.hpp"
@@ -164,12 +165,19 @@ std::string report_text(const season_wishes& wishes, const season_draft& draft) 
 }
 
 std::string list_csv(const season_wishes& wishes, const season_draft& draft) {
-  std::string out = "date,time,round,home_name,away_name,ground\r\n";
+  // An import assumes that teams meet twice.
+  const auto has_rules = wishes.meetings != 2;
+  std::string out = "date,time,round,home_name,away_name,ground";
+  out.append(has_rules ? ",season_rules\r\n" : "\r\n");
+  auto rules = csv_cell(R"({"rules":{"meetings":)" + std::to_string(wishes.meetings) + "}}");
   for (const auto& match : draft.matches) {
     for (const auto& cell : {date_text(match.day), time_text(match.kick_off), match.round_name(),
                              wishes.teams[match.home], wishes.teams[match.away]})
       out.append(csv_cell(cell)).append(",");
-    out.append(csv_cell(match.ground)).append("\r\n");
+    out.append(csv_cell(match.ground));
+    if (has_rules)
+      out.append(",").append(std::exchange(rules, {}));
+    out.append("\r\n");
   }
   return out;
 }

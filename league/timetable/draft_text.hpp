@@ -17,7 +17,8 @@ std::string calendar_text(const season_wishes& wishes, const season_draft& draft
 /// is as it was wished.
 std::string report_text(const season_wishes& wishes, const season_draft& draft);
 
-/// The matches as CSV with the columns that POST /v1/imports reads, and `ground`.
+/// The matches as CSV with the columns that POST /v1/imports reads. Unless teams meet twice, the
+/// first row says in `season_rules` how often they do.
 std::string list_csv(const season_wishes& wishes, const season_draft& draft);
 
 } // namespace touchline::timetable

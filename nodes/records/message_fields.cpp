@@ -175,6 +175,56 @@ bool merge_quoted(Message& message, const FieldDescriptor& field, const std::str
   return merge_json(message, field, field.is_repeated() ? '[' + value + ']' : value);
 }
 
+/// Nesting that `find_json_fault` follows.
+constexpr int max_json_depth = 16;
+
+checked find_json_fault(const Message& owner, const FieldDescriptor& field, const std::string& path,
+                        const nlohmann::json& value, int depth);
+
+checked find_member_fault(const Descriptor& type, const std::string& path,
+                          const nlohmann::json& object, int depth) {
+  const auto& owner = *google::protobuf::MessageFactory::generated_factory()->GetPrototype(&type);
+  for (const auto& [name, value] : object.items()) {
+    const auto* field = type.FindFieldByName(name);
+    if (field == nullptr)
+      field = type.FindFieldByCamelcaseName(name);
+    if (field == nullptr && path.empty())
+      continue;
+    if (field == nullptr)
+      return tl::unexpected{fmt::format("{} has no field \"{}\". It has {}.", path, excerpt(name),
+                                        names_of_fields(type))};
+    const auto inner = path.empty() ? name : fmt::format("{}.{}", path, name);
+    if (auto fits = find_json_fault(owner, *field, inner, value, depth + 1); !fits)
+      return fits;
+  }
+  return {};
+}
+
+/// Names the innermost field or value that does not fit, which Protobuf's parser does not.
+checked find_json_fault(const Message& owner, const FieldDescriptor& field, const std::string& path,
+                        const nlohmann::json& value, int depth) {
+  if (depth > max_json_depth)
+    return {};
+  const auto* type = field.message_type();
+  const auto has_parts = type != nullptr && !field.is_map() && !is_json_scalar(*type);
+  const auto check = [&](const nlohmann::json& x, bool is_element) -> checked {
+    if (has_parts && x.is_object())
+      return find_member_fault(*type, path, x, depth);
+    if (x.is_structured())
+      return field.is_map() ? checked{} : wrong_value(path, field, x.is_array() ? "[…]" : "{…}");
+    const std::unique_ptr<Message> trial{owner.New()};
+    if (merge_json(*trial, field, is_element ? '[' + x.dump() + ']' : x.dump()))
+      return {};
+    return wrong_value(path, field, x.is_string() ? x.get<std::string>() : x.dump());
+  };
+  if (!field.is_repeated() || !value.is_array())
+    return check(value, false);
+  for (const auto& x : value)
+    if (auto fits = check(x, true); !fits)
+      return fits;
+  return {};
+}
+
 checked put_value(Message& message, const FieldDescriptor& field, const std::string& path,
                   const std::string& value) {
   const auto* type = field.message_type();
@@ -184,7 +234,12 @@ checked put_value(Message& message, const FieldDescriptor& field, const std::str
   if (type || is_list || is_quoted) {
     const auto done
       = is_quoted ? merge_quoted(message, field, value) : merge_json(message, field, value);
-    return done ? checked{} : wrong_value(path, field, value);
+    if (done)
+      return {};
+    if (const auto json = nlohmann::json::parse(value, nullptr, false); json.is_structured())
+      if (auto fits = find_json_fault(message, field, path, json, 0); !fits)
+        return fits;
+    return wrong_value(path, field, value);
   }
   if (!field.is_repeated())
     return put_scalar(message, field, value) ? checked{} : wrong_value(path, field, value);
@@ -256,6 +311,12 @@ checked check_receiver(const message_info& info, const Message& message) {
 }
 
 } // namespace
+
+std::optional<std::string> json_fault(const Descriptor& type, const std::string& text) {
+  const auto json = nlohmann::json::parse(text, nullptr, false);
+  const auto fits = json.is_object() ? find_member_fault(type, "", json, 0) : checked{};
+  return fits ? std::nullopt : std::optional{fits.error()};
+}
 
 std::string unknown_message(const std::string& name, const std::string& list_command) {
   std::set<std::string> names;

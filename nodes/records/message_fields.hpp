@@ -6,6 +6,7 @@
 #include <tl/expected.hpp>
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,6 +33,10 @@ std::string unknown_message(const std::string& name, const std::string& list_com
 tl::expected<std::unique_ptr<google::protobuf::Message>, std::string> make_message(
   const message_info& info, const std::vector<std::string>& fields,
   std::vector<std::string>* warnings = nullptr);
+
+/// The first fault within the values of a JSON object's known fields, with what is allowed there.
+std::optional<std::string> json_fault(const google::protobuf::Descriptor& type,
+                                      const std::string& text);
 
 /// What a value of a field is, for people: "a whole number from 0", "GK, DF or MF", "text".
 std::string describe_value(const google::protobuf::FieldDescriptor& field);

@@ -4,7 +4,10 @@
 #include "league/cup_files/group_order.hpp"
 #include "server/imports/cup_description.hpp"
 #include "server/imports/cup_matches.hpp"
+#include "server/imports/import_rules.hpp"
+#include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
+#include "server/imports/planned_rows.hpp"
 #include "server/imports/report_phrases.hpp"
 
 #include <algorithm>
@@ -63,6 +66,7 @@ public:
                "The file's rounds are not the same as the cup's, so no draw is imported. Only the "
                "matches that the cup already has get their dates and results."));
     take_matches();
+    describe_plan();
     return std::move(out_);
   }
 
@@ -100,10 +104,7 @@ private:
   }
 
   std::vector<league::league_team> known_teams() const {
-    std::vector<league::league_team> teams;
-    if (out_.known.teams)
-      for (const auto& x : out_.known.teams->teams())
-        teams.push_back({x.team(), x.name(), {x.aliases().begin(), x.aliases().end()}});
+    auto teams = league_teams(out_.known.teams);
     if (list_)
       for (const auto& x : list_->teams())
         if (std::ranges::count(teams, x.team(), &league::league_team::key) == 0)
@@ -128,34 +129,26 @@ private:
       if (const auto at = found.teams[i]) {
         team.set_team(known[*at].key);
         team.set_name(known[*at].name);
-        add_aliases(own, known[*at]);
+        add_aliases(own, known[*at], out_.update);
         continue;
       }
-      team.set_team(own.key);
+      team.set_team(take_free_key(own.key, keys));
       team.set_name(own.name);
-      for (auto copy = 2; !keys.insert(team.team()).second; ++copy)
-        team.set_team(own.key + '-' + std::to_string(copy));
       new_teams_.push_back(own.name);
-      add_aliases(own, {team.team(), team.name(), {}});
+      add_aliases(own, {team.team(), team.name(), {}}, out_.update);
     }
   }
 
-  void add_aliases(const league::season_team& own, const league::league_team& known) {
-    TeamAlias message;
-    message.set_team(known.key);
-    auto names = own.aliases;
-    names.push_back(own.name);
-    for (const auto& name : names)
-      if (name != known.name && std::ranges::count(known.aliases, name) == 0) {
-        message.add_add(name);
-        out_.update.report.other_names.push_back(reported_other_name(name, known.name));
-      }
-    if (!message.add().empty())
-      out_.update.aliases.push_back(std::move(message));
-  }
-
-  SeasonRules new_rules() const {
-    return exported_ ? exported_->rules() : rules_of_new_cup(file_, target_, choice_, out_.teams);
+  SeasonRules new_rules() {
+    if (exported_)
+      return exported_->rules();
+    auto choice = choice_;
+    if (auto& written = choice.written_rules) {
+      *written = with_team_keys(*written, file_, out_.teams, out_.update.report.notes);
+      out_.adjustments.assign(written->adjustments().begin(), written->adjustments().end());
+      report_unused_rules(*written, true, out_.update.report.notes);
+    }
+    return rules_of_new_cup(file_, target_, choice, out_.teams);
   }
 
   /// A tournament's file gives the time at each ground, which needs no conversion.
@@ -185,7 +178,25 @@ private:
         if (match.extra_time)
           match.full_time = match.extra_time;
         out_.matches.push_back({std::move(match)});
+      } else {
+        out_.update.report.skipped.emplace_back(
+          match.place,
+          phrase("cup-file.skipped-unknown-team",
+                 "One of the teams has no other match in the file. Import the whole cup."));
       }
+  }
+
+  void describe_plan() {
+    auto season = list_.value_or(FixtureList{});
+    const auto found = find_cup_fixtures(out_.matches, out_.teams, season);
+    season.mutable_teams()->MergeFrom(out_.teams);
+    season.mutable_rules()->set_cup(true);
+    row_planner rows{target_.season, out_.known, season};
+    for (size_t i = 0; i < found.size(); ++i) {
+      const auto& x = out_.matches[i].match;
+      rows.add(x, {out_.teams[x.home].team(), out_.teams[x.away].team()}, found[i]);
+    }
+    out_.update.planned = std::move(rows).take();
   }
 
   void create(const CupFormat& format, const std::set<std::string>& absent = {}) {

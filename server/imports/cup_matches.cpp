@@ -3,8 +3,8 @@
 #include "actors/cups/cup_model.hpp"
 #include "actors/season_phrases.hpp"
 #include "league/cup_files/cup_layout.hpp"
-#include "league/file_errors.hpp"
 #include "messages/match_rules.hpp"
+#include "server/imports/planned_rows.hpp"
 #include "server/imports/report_phrases.hpp"
 #include "server/seasons/season_messages.hpp"
 
@@ -243,6 +243,7 @@ std::vector<const Fixture*> find_cup_fixtures(
       return std::tuple{is_loose || known->stage() == x.stage,
                         is_loose && x.match.date && known->date() == x.match.date.to_string(),
                         is_told_by_ground && known->home() == home,
+                        is_loose && !x.match.time.empty() && known->time() == x.match.time,
                         is_loose && (has_result_of(*known, x, teams) || is_open(*known))};
     };
     const auto best = std::ranges::max_element(candidates, {}, fit);
@@ -270,10 +271,7 @@ void report_missing_match(const file_match& match, cup_import_plan& plan) {
     "cup-file.no-such-match",
     "The cup does not have {home} v {away} yet. Enter the earlier results and the draw first.",
     {{"home", plan.teams[match.match.home].name()}, {"away", plan.teams[match.match.away].name()}});
-  const auto where = league::place_phrase(match.match.place);
-  plan.update.report.left_out.push_back({league::import_code::unknown_team,
-                                         league::in_file(plan.update.record.file(), where, why),
-                                         match.match.number, 0, where, why});
+  leave_out_row(match.match, league::import_code::unknown_team, why, plan.update);
 }
 
 season_update preview_cup(cup_import_plan plan) {

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <limits>
 #include <map>
+#include <utility>
 
 namespace touchline::nodes {
 
@@ -51,6 +52,10 @@ public:
   /// The surest signs first.
   std::vector<std::optional<size_t>> match(const SeasonRules& rules) {
     const auto is_divided = rules.has_split() && !rules.groups().empty();
+    meetings_ = usual_meetings(rules);
+    take(hosts::same, [](auto& match, auto& x) {
+      return !match.time.empty() && match.time == x.time() && days_apart(match, x) == 0;
+    });
     take(hosts::same, [](auto& match, auto& x) {
       return match.date ? days_apart(match, x) == 0 : x.date().empty();
     });
@@ -74,15 +79,27 @@ public:
     });
     take(hosts::other, [](auto&, auto& x) { return x.reversed() && !x.has_score(); });
     // While the two have meetings left, a match on another day is one of those.
-    const auto meetings = usual_meetings(rules);
-    take(hosts::same, [&](auto&, auto& x) {
-      return meetings <= 2 || met_[std::minmax(x.home(), x.away())] >= meetings;
-    });
+    take(hosts::same, [&](auto&, auto& x) { return meetings_ <= 2 || !has_meetings_left(x); });
     return std::move(found_);
   }
 
 private:
   enum class hosts : uint8_t { same, other };
+
+  bool has_meetings_left(const Fixture& x) {
+    return met_[std::minmax(x.home(), x.away())] < meetings_;
+  }
+
+  /// Whether the teams played twice on one day. A correction changes the kick-off or the score, but
+  /// hardly both.
+  bool is_second_of_day(const season_match& match, const Fixture& x) {
+    if (meetings_ <= 2 || !match.full_time || !x.has_score() || match.time.empty()
+        || x.time().empty() || match.time == x.time() || match.date.to_string() != x.date())
+      return false;
+    return has_meetings_left(x)
+           && (std::cmp_not_equal(match.full_time->home, x.score().home())
+               || std::cmp_not_equal(match.full_time->away, x.score().away()));
+  }
 
   /// Gives each match that has none the nearest free fixture that fits.
   template <class Test>
@@ -97,7 +114,7 @@ private:
       auto& places = free_[teams];
       auto& best = found_[i];
       for (const auto place : places)
-        if (fits(match, fixtures_[place])
+        if (fits(match, fixtures_[place]) && !is_second_of_day(match, fixtures_[place])
             && (!best || days_apart(match, fixtures_[place]) < days_apart(match, fixtures_[*best])))
           best = place;
       if (best)
@@ -110,6 +127,7 @@ private:
   std::vector<std::optional<size_t>> found_;
   std::map<team_pair, std::vector<size_t>> free_;
   std::map<team_pair, uint32_t> met_;
+  uint32_t meetings_ = 2;
   std::string first_day_;
   std::string last_day_;
 };

@@ -1,5 +1,6 @@
 #include "server/imports/import_clashes.hpp"
 
+#include "league/files/plan_check.hpp"
 #include "messages/pyramid.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_season.hpp"
@@ -97,8 +98,7 @@ changed_matches division_of(const season_update& update) {
 
 void add_notes(const std::vector<Clash>& warnings, update_report& report) {
   for (const auto& x : warnings)
-    report.notes.push_back(phrase("import.warning", "Warning: {warning}",
-                                  {{"warning", phrase::restored(x.text(), x.phrase())}}));
+    report.notes.push_back(league::warning_phrase(phrase::restored(x.text(), x.phrase())));
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 // What an import is given, what it says to the actors, and what it reports.
 #pragma once
 
+#include "league/files/planned_season.hpp"
 #include "league/files/season_reader.hpp"
 #include "league/files/team_matching.hpp"
 #include "messages/cups.hpp"
@@ -111,6 +112,10 @@ struct season_update {
   /// The file has matches that the league draws by itself once all this is done: those after a
   /// split, which the report has with the number 0, or play-offs. Another plan takes them.
   bool goes_on = false;
+  /// Those matches, with the reason for skipping each if the league does not draw it.
+  std::vector<std::pair<league::file_place, phrase>> waiting;
+  /// What the check of the plan needs. Empty while a team is in question.
+  league::planned_season planned;
   /// Matches that the league has numbered, before the plan and after it.
   uint32_t fixtures_before = 0;
   uint32_t fixtures_after = 0;

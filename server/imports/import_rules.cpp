@@ -2,27 +2,45 @@
 
 #include "actors/old_records.hpp"
 #include "actors/season_rules.hpp"
+#include "league/file_errors.hpp"
+#include "league/file_text.hpp"
+#include "league/files/plan_check.hpp"
 #include "server/history/kick_off.hpp"
 
 #include <google/protobuf/util/json_util.h>
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace touchline::nodes {
 
 namespace {
 
 /// Gives the teams that a list names other keys, and drops what is about a team without one.
-template <class List, class Field>
-void rekey(const std::map<std::string, std::string>& keys, List& list, Field field) {
+template <class KeyOf, class List, class Field>
+void rekey(const KeyOf& key_of, List& list, Field field) {
   List kept;
   for (auto& x : list)
-    if (const auto key = keys.find(*field(x)); key != keys.end()) {
-      *field(x) = key->second;
+    if (auto key = key_of(*field(x)); !key.empty()) {
+      *field(x) = std::move(key);
       *kept.Add() = x;
     }
   list.Swap(&kept);
+}
+
+template <class KeyOf>
+void rekey_rules(const KeyOf& key_of, SeasonRules& rules) {
+  const auto team = [](auto& x) { return x.mutable_team(); };
+  const auto itself = [](std::string& x) { return &x; };
+  rekey(key_of, *rules.mutable_deductions(), team);
+  rekey(key_of, *rules.mutable_adjustments(), team);
+  rekey(key_of, *rules.mutable_withdrawn(), team);
+  rekey(key_of, *rules.mutable_expelled(), itself);
+  rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_winner(); });
+  rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_loser(); });
+  for (auto& group : *rules.mutable_groups())
+    rekey(key_of, *group.mutable_teams(), itself);
 }
 
 void take_keys(const league::season_file& file, FixtureList& list) {
@@ -31,18 +49,20 @@ void take_keys(const league::season_file& file, FixtureList& list) {
     auto own = std::ranges::find(list.teams(), team.name, &TeamRef::name);
     keys[own == list.teams().end() ? team.key : own->team()] = team.key;
   }
-  const auto team = [](auto& x) { return x.mutable_team(); };
-  const auto itself = [](std::string& x) { return &x; };
-  auto& rules = *list.mutable_rules();
-  rekey(keys, *list.mutable_teams(), team);
-  rekey(keys, *rules.mutable_deductions(), team);
-  rekey(keys, *rules.mutable_adjustments(), team);
-  rekey(keys, *rules.mutable_withdrawn(), team);
-  rekey(keys, *rules.mutable_expelled(), itself);
-  rekey(keys, *rules.mutable_deciders(), [](auto& x) { return x.mutable_winner(); });
-  rekey(keys, *rules.mutable_deciders(), [](auto& x) { return x.mutable_loser(); });
-  for (auto& group : *rules.mutable_groups())
-    rekey(keys, *group.mutable_teams(), itself);
+  const auto key_of = [&keys](const std::string& key) { return keys[key]; };
+  rekey(key_of, *list.mutable_teams(), [](auto& x) { return x.mutable_team(); });
+  rekey_rules(key_of, *list.mutable_rules());
+}
+
+/// Adds the season's entries about the teams that the written ones are not about.
+template <class List, class Subject>
+void add_other_entries(List& written, const List& season, Subject subject) {
+  std::set<decltype(subject(season[0]))> subjects;
+  for (const auto& x : written)
+    subjects.insert(subject(x));
+  for (const auto& x : season)
+    if (!subjects.contains(subject(x)))
+      *written.Add() = x;
 }
 
 } // namespace
@@ -60,8 +80,6 @@ SeasonRules with_season(SeasonRules written, const SeasonRules& season) {
     written.set_seed(season.seed());
   if (written.time_zone().empty())
     written.set_time_zone(season.time_zone());
-  if (written.deductions().empty())
-    *written.mutable_deductions() = season.deductions();
   if (written.groups().empty())
     *written.mutable_groups() = season.groups();
   if (written.split().sizes().empty())
@@ -69,14 +87,69 @@ SeasonRules with_season(SeasonRules written, const SeasonRules& season) {
   if (!written.has_split() && season.has_split())
     *written.mutable_split() = season.split();
   written.set_points_per_game(written.points_per_game() || season.points_per_game());
-  *written.mutable_expelled() = season.expelled();
-  *written.mutable_deciders() = season.deciders();
-  *written.mutable_adjustments() = season.adjustments();
-  *written.mutable_withdrawn() = season.withdrawn();
-  *written.mutable_mergers() = season.mergers();
-  written.set_ending(season.ending());
-  written.set_ending_reason(season.ending_reason());
+  add_other_entries(*written.mutable_deductions(), season.deductions(),
+                    [](const Deduction& x) { return x.team(); });
+  add_other_entries(*written.mutable_expelled(), season.expelled(),
+                    [](const std::string& x) { return x; });
+  add_other_entries(*written.mutable_deciders(), season.deciders(), [](const Decider& x) {
+    return std::set{x.winner(), x.loser()};
+  });
+  return with_decisions_from(season, std::move(written));
+}
+
+SeasonRules with_team_keys(SeasonRules written, const league::season_file& file,
+                           const google::protobuf::RepeatedPtrField<TeamRef>& teams,
+                           std::vector<phrase>& notes) {
+  league::season_file season;
+  for (const auto& x : teams)
+    season.teams.push_back({x.name(), x.team(), {x.team()}});
+  // The file may spell a name differently from the league.
+  for (const auto& x : file.teams)
+    if (const auto at = actors::index_of_team(teams, x.key))
+      season.teams[*at].aliases.push_back(x.name);
+  std::map<std::string, std::string> keys;
+  std::vector<phrase> unknown;
+  size_t unnamed = 0;
+  rekey_rules(
+    [&](const std::string& name) {
+      const auto [at, is_new] = keys.try_emplace(name);
+      if (!is_new)
+        return at->second;
+      if (const auto team = season.find_team(name))
+        at->second = season.teams[*team].key;
+      else if (unknown.size() < league::max_named_in_finding)
+        unknown.emplace_back(league::in_quotes(name));
+      else
+        ++unnamed;
+      return at->second;
+    },
+    written);
+  if (unnamed > 0)
+    unknown.push_back(league::more_items(unnamed));
+  if (!unknown.empty())
+    notes.push_back(phrase("import.rules-unknown-teams",
+                           "The rules about {teams, list} are ignored, because {name} has no such "
+                           "team. Use a team's name or key.",
+                           {{"teams", unknown}, {"name", file.league}}));
   return written;
+}
+
+void report_unused_rules(const SeasonRules& written, bool is_cup, std::vector<phrase>& notes) {
+  std::vector<std::string> fields;
+  for (const auto& [name, is_unused] :
+       {std::pair{"mergers", !written.mergers().empty()},
+        std::pair{"moved", !written.moved().empty()},
+        std::pair{"fair_play", !written.fair_play().empty()},
+        std::pair{"cup", written.cup() && !is_cup},
+        std::pair{"withdrawn", is_cup && !written.withdrawn().empty()},
+        std::pair{"ending", is_cup && written.ending() != PLAYED_OUT}})
+    if (is_unused)
+      fields.emplace_back(name);
+  if (!fields.empty())
+    notes.push_back(phrase("import.rules-unused",
+                           "An import cannot set {fields, list}, so that part of the rules is "
+                           "ignored. Make the change after the import.",
+                           {{"fields", fields}}));
 }
 
 tl::expected<FixtureList, phrase> read_exported(const league::season_file& file) {

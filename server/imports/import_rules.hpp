@@ -15,6 +15,15 @@ namespace touchline::nodes {
 /// Rules that are written out, with what only the season itself can say.
 SeasonRules with_season(SeasonRules written, const SeasonRules& season);
 
+/// Written rules may name a team by its key or its name. Entries about other teams are dropped with
+/// a note, as they may be meant for another division of the file.
+SeasonRules with_team_keys(SeasonRules written, const league::season_file& file,
+                           const google::protobuf::RepeatedPtrField<TeamRef>& teams,
+                           std::vector<phrase>& notes);
+
+/// Adds a note if written rules have fields that only other commands can set.
+void report_unused_rules(const SeasonRules& written, bool is_cup, std::vector<phrase>& notes);
+
 /// The rules and the order of teams that an export has, with the keys of `file.teams`; or what is
 /// wrong with them, as a sentence.
 tl::expected<FixtureList, phrase> read_exported(const league::season_file& file);

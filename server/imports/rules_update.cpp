@@ -26,22 +26,28 @@ public:
 
   void plan() {
     take_export();
+    if (choice_.written_rules) {
+      written_ = with_team_keys(*choice_.written_rules, file_, season_.teams(), out_.report.notes);
+      report_unused_rules(*written_, false, out_.report.notes);
+    }
     parts_ = split_parts(file_);
     read_points();
     if (known_.list) {
       tell_other_rules();
       plan_meetings();
       readmit_teams();
-    } else if (choice_.written_rules) {
-      rules_ = with_season(*choice_.written_rules, rules_);
+    } else if (written_) {
+      rules_ = with_season(*written_, rules_);
     }
     if (!parts_.empty())
       plan_split();
     if (known_.list && rules_.SerializeAsString() != known_.list->rules().SerializeAsString())
       send_rules(rules_);
     plan_points();
+    if (written_)
+      plan_decisions(*written_);
     if (exported_)
-      plan_decisions();
+      plan_decisions(*exported_);
   }
 
 private:
@@ -94,7 +100,7 @@ private:
 
   void tell_other_rules() {
     const auto& chosen = choice_.rules.rule_set;
-    auto written = choice_.written_rules;
+    auto written = written_;
     if (!written && !chosen.empty() && chosen != rules_.rule_set())
       return note(phrase("import.rule-set-kept",
                          "The season keeps the rule set '{name}'. An import does not change an "
@@ -157,9 +163,7 @@ private:
   }
 
   void plan_split() {
-    const auto is_halved
-      = choice_.points_halved
-        || (choice_.written_rules && choice_.written_rules->split().points_halved());
+    const auto is_halved = choice_.points_halved || (written_ && written_->split().points_halved());
     auto at_split = season_;
     for (auto& x : points_)
       if (!has_points(x))
@@ -229,7 +233,10 @@ private:
       longer.set_meetings(league::max_meetings);
       send_rules(longer);
     }
-    *rules_.mutable_split() = *split;
+    // The written rules may give the rounding and the dates, and leave the sections to the file.
+    *rules_.mutable_split() = written_ ? written_->split() : Split{};
+    rules_.mutable_split()->clear_sizes();
+    rules_.mutable_split()->MergeFrom(*split);
     rules_.mutable_split()->set_points_halved(is_halved);
     std::vector<std::string> sizes;
     for (auto size : split->sizes())
@@ -246,6 +253,8 @@ private:
     std::vector<Adjustment> all;
     if (exported_)
       all.assign(exported_->adjustments().begin(), exported_->adjustments().end());
+    if (written_)
+      all.insert(all.end(), written_->adjustments().begin(), written_->adjustments().end());
     for (auto& x : choice_.points)
       if (const auto team = file_.find_team(x.team)) {
         auto& entry = all.emplace_back();
@@ -308,9 +317,10 @@ private:
     }
   }
 
-  void plan_decisions() {
-    for (auto& x : exported_->withdrawn()) {
+  void plan_decisions(const SeasonRules& decided) {
+    for (auto& x : decided.withdrawn()) {
       if (std::ranges::count(rules_.withdrawn(), x.team(), &Withdrawal::team) > 0
+          || std::ranges::count(out_.leaving, x.team(), &TeamWithdraw::team) > 0
           || (waits_for_split() && parts_.contains(x.team())))
         continue;
       auto& message = out_.leaving.emplace_back();
@@ -321,10 +331,10 @@ private:
       note(phrase("import.withdrawal", "The file records that {team} withdrew.",
                   {{"team", name_of(x.team())}}));
     }
-    if (exported_->ending() == PLAYED_OUT || season_.complete() || waits_for_split())
+    if (decided.ending() == PLAYED_OUT || out_.end || season_.complete() || waits_for_split())
       return;
-    out_.end.emplace().set_how(exported_->ending());
-    out_.end->set_reason(exported_->ending_reason());
+    out_.end.emplace().set_how(decided.ending());
+    out_.end->set_reason(decided.ending_reason());
     note(phrase("import.ended-early", "The file records that the season ended early."));
   }
 
@@ -335,6 +345,7 @@ private:
   SeasonRules& rules_;
   season_update& out_;
   std::optional<SeasonRules> exported_;
+  std::optional<SeasonRules> written_;
   std::map<std::string, size_t> parts_;
   std::vector<Adjustment> points_;
   std::vector<Adjustment> later_points_; // the halving at a split, and what follows it

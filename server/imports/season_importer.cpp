@@ -9,7 +9,9 @@
 #include "server/seasons/league_season.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
+#include <utility>
 
 #include <xxhash.h>
 
@@ -372,6 +374,7 @@ tl::expected<season_update, refusal> season_importer::carry_out(season_update pl
         next->record.add_added(number);
       if (auto done = send_plan(*next); !done)
         return tl::unexpected{done.error()};
+      plan.waiting = std::move(next->waiting);
     } else {
       *next = {};
     }
@@ -380,6 +383,7 @@ tl::expected<season_update, refusal> season_importer::carry_out(season_update pl
     plan.fixtures_after = next->fixtures_after;
     plan.goes_on = next->goes_on;
   }
+  std::ranges::move(std::exchange(plan.waiting, {}), std::back_inserter(plan.report.skipped));
   return plan;
 }
 

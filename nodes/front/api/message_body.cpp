@@ -5,6 +5,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/records/input_rules.hpp"
+#include "nodes/records/message_fields.hpp"
 #include "nodes/records/needed_fields.hpp"
 #include "nodes/security/password.hpp"
 #include "text/trimmed.hpp"
@@ -159,6 +160,9 @@ tl::expected<void, problem> parse_body(const std::string& body, Message& out) {
     return wrong(bad_request, "The request body is not valid JSON.");
   auto words = done.ToString();
   auto field = field_in(words);
+  if (const auto fault = nodes::json_fault(*out.GetDescriptor(), body); fault && !field.empty())
+    return wrong(0, "The field " + excerpt(field) + " is unknown or has the wrong type. " + *fault,
+                 excerpt(field));
   return wrong(0,
                field.empty() ? "The request body is not a valid " + out.GetDescriptor()->name()
                                  + ": " + excerpt(words)

@@ -1,0 +1,51 @@
+// The check of a whole import before anything is stored. It judges a file's matches together with
+// those that the season has, and says nothing about what an earlier import stored.
+#pragma once
+
+#include "league/files/interpretation.hpp"
+#include "league/files/planned_season.hpp"
+#include "league/season_file.hpp"
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace touchline::league {
+
+/// Rows or teams that one finding names. It counts the others.
+inline constexpr std::size_t max_named_in_finding = 5;
+
+/// Something doubtful in a plan. There is at most one of each code for a season.
+struct finding {
+  /// `dates-outside-season`: what `--accept` takes.
+  std::string code{};
+  phrase text{};
+  /// Set if the stored data would almost surely be wrong.
+  std::optional<open_question> question{};
+};
+
+/// What the check needs to know beside the plan.
+struct check_context {
+  /// The competition's other seasons.
+  std::span<const stored_season> other_seasons{};
+  bool is_season_stated = false;
+  bool are_meetings_stated = false;
+  /// False if the caller reports a team's double bookings itself.
+  bool finds_clashes = true;
+};
+
+/// Checks the plan for one season of a file.
+std::vector<finding> check_plan(const season_file& file, const planned_season& plan,
+                                const check_context& context);
+
+/// Checks that most rows of a file, with all of its seasons, are imported.
+std::vector<finding> check_row_counts(std::size_t imported, std::size_t faulty);
+
+/// Asks the questions that the caller has not accepted, and returns the rest as warnings.
+std::vector<phrase> ask_or_warn(std::vector<finding> findings, interpretation& how);
+
+/// "Warning: …"
+phrase warning_phrase(const phrase& text);
+
+} // namespace touchline::league

@@ -1,0 +1,105 @@
+#include "server/imports/planned_rows.hpp"
+
+#include "actors/calendar.hpp"
+#include "actors/season_rules.hpp"
+#include "league/file_errors.hpp"
+#include "server/imports/cup_matches.hpp"
+
+namespace touchline::nodes {
+
+namespace {
+
+league::calendar_date to_calendar_date(const std::string& text) {
+  const auto day = actors::parse_date(text);
+  if (!day)
+    return {};
+  const std::chrono::year_month_day date{*day};
+  return {static_cast<int>(date.year()), static_cast<int>(static_cast<unsigned>(date.month())),
+          static_cast<int>(static_cast<unsigned>(date.day()))};
+}
+
+/// Leaves out a division's play-offs and deciders.
+bool is_checked(const Fixture& x, const SeasonRules& rules) {
+  return is_in_bracket(x) && (rules.cup() || is_league_match(x));
+}
+
+/// Whether a stored or imported slot has everything that a row says about its date and time.
+template <class Slot>
+bool has_slot_of(const Slot& slot, const league::plain_match& x) {
+  return (!x.date || x.date.to_string() == slot.date())
+         && (x.time.empty() || x.time == slot.time());
+}
+
+} // namespace
+
+league::plain_match to_plain_match(const league::season_match& match, team_keys teams) {
+  return {.home = std::move(teams.first),
+          .away = std::move(teams.second),
+          .date = match.date,
+          .time = match.time,
+          .result = match.counts() ? match.full_time : std::nullopt,
+          .is_off = !match.counts() && match.status != league::match_status::none};
+}
+
+league::stored_season to_stored_season(const FixtureList& list) {
+  const auto& rules = list.rules();
+  league::stored_season out{.key = list.season(),
+                            .meetings
+                            = rules.cup() || rules.has_split() ? 0 : usual_meetings(rules),
+                            .is_complete = list.complete()};
+  for (const auto& x : list.fixtures()) {
+    if (!is_checked(x, rules))
+      continue;
+    auto& match = out.matches.emplace_back(league::plain_match{
+      x.home(), x.away(), to_calendar_date(x.date().empty() ? x.postponed_from() : x.date()),
+      x.time()});
+    if (x.has_score())
+      match.result = {static_cast<int>(x.score().home()), static_cast<int>(x.score().away())};
+    match.is_off = !x.has_score() && x.state() != SCHEDULED;
+  }
+  return out;
+}
+
+row_planner::row_planner(const std::string& key, const known_season& known,
+                         const FixtureList& season)
+  : rewards_shoot_outs_{season.rules().cup() || actors::has_league_shoot_outs(season.rules())},
+    out_{
+      .season = to_stored_season(season), .is_new = !known.list, .is_cup = season.rules().cup()} {
+  out_.season.key = key;
+  for (const auto& x : season.teams())
+    out_.names.try_emplace(x.team(), x.name());
+  for (const auto& x : season.fixtures())
+    if (is_checked(x, season.rules()))
+      positions_.emplace(x.number(), positions_.size());
+  if (known.imports)
+    for (const auto& x : known.imports->said())
+      said_[x.number()] = &x;
+}
+
+void row_planner::add(const league::season_match& match, team_keys teams, const Fixture* stored) {
+  using league::match_status;
+  auto& row = out_.rows.emplace_back(
+    league::planned_row{to_plain_match(match, std::move(teams)), match.place});
+  row.drops_shoot_out = match.shoot_out && match.counts() && !rewards_shoot_outs_;
+  // Nobody expects a void match's score to count, and 0-0 is a common placeholder.
+  row.drops_score = match.full_time && !match.counts() && match.status != match_status::annulled
+                    && match.full_time != league::score{};
+  const auto at = stored == nullptr ? positions_.end() : positions_.find(stored->number());
+  if (stored == nullptr || at == positions_.end())
+    return;
+  row.stored = at->second;
+  const auto* said = said_[stored->number()];
+  const auto was_postponed = match.date && match.date.to_string() == stored->postponed_from();
+  row.has_new_slot = !was_postponed && !has_slot_of(*stored, row.match)
+                     && !has_slot_of(stored->listed_slot(), row.match)
+                     && (said == nullptr || !has_slot_of(*said, row.match));
+}
+
+void leave_out_row(const league::season_match& match, league::import_code code, const phrase& why,
+                   season_update& plan) {
+  auto& fault
+    = plan.report.left_out.emplace_back(league::row_fault(code, match.place, match.number, why));
+  fault.message = league::in_file(plan.record.file(), fault.place, why);
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,79 @@
+#include "server/imports/stored_seasons.hpp"
+
+#include "actors/season_rules.hpp"
+#include "league/season_label.hpp"
+#include "nodes/front/client/written_records.hpp"
+#include "server/history/known_seasons.hpp"
+#include "server/imports/import_teams.hpp"
+#include "server/imports/local_times.hpp"
+#include "server/imports/planned_rows.hpp"
+#include "server/seasons/schedule_phrases.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// Years have four digits.
+constexpr size_t max_listed_seasons = 10'000;
+
+} // namespace
+
+stored_seasons::stored_seasons(league_access& access, std::string league)
+  : league_{std::move(league)},
+    reads_{access} {
+  front::wait_for_records_of_kind(access, "fixture-manager/" + league_);
+  if (auto keys = seasons_of(access.store(), league_, max_listed_seasons))
+    keys_ = std::move(*keys);
+  else
+    failure_ = refusal{UNAVAILABLE, league_unreadable()};
+}
+
+bool stored_seasons::is_called(const std::string& name) {
+  return !keys_.empty()
+         && league::name_words(
+              reads_.of_season<FixtureList, FixtureListGet>(league_, keys_.back()).league_name())
+              == league::name_words(name);
+}
+
+std::vector<league::stored_season> stored_seasons::around(int year) {
+  // A key that is not a year says nothing, so it follows the neighbouring years.
+  const auto distance = [year](const std::string& key) {
+    const auto label = league::parse_season_label(key.substr(0, 4));
+    return label ? 2 * std::abs(label->start_year - year) : 3;
+  };
+  std::vector<std::string> keys{keys_.rbegin(), keys_.rend()};
+  std::ranges::stable_sort(keys, {}, distance);
+  keys.resize(std::min(keys.size(), max_compared_seasons));
+  std::vector<league::stored_season> out;
+  for (const auto& key : keys) {
+    const auto list = reads_.of_season<FixtureList, FixtureListGet>(league_, key);
+    if (out.empty())
+      time_zone_ = actors::time_zone_of(list.rules());
+    out.emplace_back(to_stored_season(list)).key = key;
+  }
+  return out;
+}
+
+std::vector<league::plain_match> stored_seasons::matches_of(const league::season_file& file,
+                                                            const import_choice& choice) {
+  AliasList question;
+  question.set_league(league_);
+  const auto teams = league_teams(reads_.read<Aliases>(std::move(question)));
+  const auto found = league::match_teams(file.teams, teams, choice.teams).teams;
+  const auto key_of = [&](league::team_index team) {
+    const auto& at = found[team];
+    return at ? teams[*at].key : file.teams[team].key;
+  };
+  auto matches = file.matches;
+  to_local_times(matches, time_zone_);
+  std::vector<league::plain_match> out;
+  out.reserve(matches.size());
+  for (const auto& x : matches)
+    out.push_back(to_plain_match(x, {key_of(x.home), key_of(x.away)}));
+  return out;
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,44 @@
+// What a division or cup already has, as far as it decides where a file goes.
+#pragma once
+
+#include "server/imports/import_plan.hpp"
+#include "server/seasons/optional_reads.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Seasons that a file is compared with: those nearest to it in time.
+inline constexpr size_t max_compared_seasons = 6;
+
+/// Reads one division or cup, and no other. After a failure, it appears to have no seasons.
+class stored_seasons {
+public:
+  stored_seasons(league_access& access, std::string league);
+
+  const std::optional<refusal>& failure() const { return failure_ ? failure_ : reads_.failure(); }
+
+  bool is_empty() const { return keys_.empty(); }
+
+  /// Whether its newest season has this name.
+  bool is_called(const std::string& name);
+
+  /// At most max_compared_seasons, the nearest first.
+  std::vector<league::stored_season> around(int year);
+
+  /// The file's matches between the keys that its teams have in the league. Call it after
+  /// `around`, which finds the time zone.
+  std::vector<league::plain_match> matches_of(const league::season_file& file,
+                                              const import_choice& choice);
+
+private:
+  std::string league_;
+  optional_reads reads_;
+  std::vector<std::string> keys_;
+  std::string time_zone_;
+  std::optional<refusal> failure_;
+};
+
+} // namespace touchline::nodes
