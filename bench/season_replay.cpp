@@ -2,6 +2,7 @@
 //
 //   bench_season_replay [SEASONS]
 #include "bench/bench_node.hpp"
+#include "server/imports/season_files.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/seasons/season_messages.hpp"
 

@@ -119,10 +119,18 @@ void interpretation::skip_row(const file_place& row, phrase reason) {
 }
 
 std::optional<phrase> interpretation::mistake() const {
+  return first_mistake(topic::into);
+}
+
+std::optional<phrase> interpretation::mistake_in_layout() const {
+  return decisions_.empty() ? std::nullopt : first_mistake(topic::column);
+}
+
+std::optional<phrase> interpretation::first_mistake(topic last) const {
   if (invalid_)
     return invalid_;
   for (const auto& x : given_.statements) {
-    if (x.is_remembered || x.subject.empty() || x.about == topic::accept
+    if (x.is_remembered || x.subject.empty() || x.about > last
         || decided_.contains({x.about, folded_subject(x.subject)}))
       continue;
     std::vector<std::string> known;

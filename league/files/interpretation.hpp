@@ -139,6 +139,9 @@ public:
   /// error message. Call it after the last choice.
   std::optional<phrase> mistake() const;
 
+  /// The same for only the sheets and columns, after a reading that has ended early.
+  std::optional<phrase> mistake_in_layout() const;
+
   const std::vector<decision>& decisions() const noexcept { return decisions_; }
   const std::vector<open_question>& questions() const noexcept { return questions_; }
   const std::vector<file_place>& rows() const noexcept { return rows_; }
@@ -146,6 +149,8 @@ public:
 
 private:
   using subject_key = std::pair<topic, std::string>;
+
+  std::optional<phrase> first_mistake(topic last) const;
 
   reading_choice given_;
   std::vector<decision> decisions_;

@@ -17,7 +17,7 @@ struct known_league {
 };
 
 // Names that files give by a code alone, as openfootball has them.
-constexpr std::array leagues
+constexpr std::array known_leagues
   = std::to_array<known_league>({{"E0", "en", 1, "English Premier League"},
                                  {"E1", "en", 2, "English Championship"},
                                  {"E2", "en", 3, "English League One"},
@@ -43,8 +43,8 @@ constexpr std::array leagues
 
 template <class Test>
 std::string name_of_league(const Test& test) {
-  const auto known = std::find_if(leagues.begin(), leagues.end(), test);
-  return known == leagues.end() ? std::string{} : std::string{known->name};
+  const auto known = std::find_if(known_leagues.begin(), known_leagues.end(), test);
+  return known == known_leagues.end() ? std::string{} : std::string{known->name};
 }
 
 std::string_view without_extension(std::string_view base) {

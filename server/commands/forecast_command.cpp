@@ -1,3 +1,4 @@
+#include "server/imports/season_files.hpp"
 #include "server/commands/forecast_command.hpp"
 
 #include "league/forecast/evaluation.hpp"
@@ -29,7 +30,7 @@ tl::expected<std::vector<league::season_file>, std::string> read_all(
     choice.name = std::string{league::split_league_name(choice.name).first};
   std::vector<league::season_file> seasons;
   for (auto& file : files) {
-    auto contents = read_import_file(file, choice);
+    auto contents = read_season_file(file, choice);
     if (!contents)
       return tl::unexpected{contents.error()};
     for (auto& season : contents->seasons) {
@@ -167,7 +168,7 @@ int run_outlook(const outlook_request& request, league_arguments& args) {
     fail("Give a season file, or the keys of a division and a season.");
     return wrong_usage;
   }
-  return parse_reading(args) && parse_deductions(args) ? print_outlook(request, args) : 1;
+  return parse_deductions(args) ? print_outlook(request, args) : 1;
 }
 
 void add_matches(CLI::App& forecast, league_arguments& args, chosen_command& chosen) {
@@ -214,7 +215,7 @@ void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& ch
   add_reading(*evaluate, args);
   add_report_output(*evaluate, args);
   evaluate->callback([files, &args, &chosen] {
-    chosen = [files, &args] { return parse_reading(args) ? evaluate_files(*files, args) : 1; };
+    chosen = [files, &args] { return evaluate_files(*files, args); };
   });
 }
 

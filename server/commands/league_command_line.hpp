@@ -16,10 +16,8 @@ struct league_arguments : arguments {
   std::string file;
   std::vector<std::string> deductions;
   import_choice choice;
-  std::string dates;
-  std::vector<std::string> columns;
-  std::vector<std::string> teams;
   bool preview = false;
+  bool forget = false;
   simulation simulated;
   std::string pyramid_file;
   bool with_cup = false;

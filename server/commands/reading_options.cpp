@@ -3,6 +3,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/seasons.hpp"
 #include "nodes/records/message_fields.hpp"
+#include "server/imports/import_options.hpp"
 
 #include <charconv>
 #include <filesystem>
@@ -16,18 +17,32 @@ namespace {
 /// The largest file of rules, in bytes.
 constexpr std::uintmax_t max_rules_bytes = 1 << 20;
 
-/// NAME=VALUE; the last equals sign counts, as a name may have one.
-bool parse_pairs(const std::vector<std::string>& texts, const char* option,
-                 std::map<std::string, std::string>& into) {
-  for (auto& text : texts) {
-    const auto equals = text.rfind('=');
-    if (equals == 0 || equals == std::string::npos) {
-      fail(std::string{option} + " needs two names separated by =, not \"" + text + "\".");
-      return false;
-    }
-    into[text.substr(0, equals)] = text.substr(equals + 1);
-  }
-  return true;
+using option_reader = std::function<std::optional<std::string>(const std::string&)>;
+
+void add_repeatable(CLI::App& command, const std::string& name, const std::string& help,
+                    option_reader read) {
+  command.add_option(name, help)
+    ->type_name("TEXT")
+    ->take_all()
+    ->expected(1)
+    ->allow_extra_args(false)
+    ->each([read = std::move(read)](const std::string& text) {
+      if (const auto wrong = read(text))
+        throw CLI::ValidationError{"\"" + text + "\" is not valid. It " + *wrong + '.'};
+    });
+}
+
+void add_topic(CLI::App& command, const import_option& option, import_choice& choice) {
+  add_repeatable(command, option_name(option.about), option.help,
+                 [about = option.about, &choice](const std::string& text) {
+                   return add_option_value(about, text, choice);
+                 });
+}
+
+/// Whether the topic matters only when a file is stored.
+bool is_about_storing(league::topic about) {
+  return about == league::topic::season || about == league::topic::into
+         || about == league::topic::accept;
 }
 
 } // namespace
@@ -39,22 +54,19 @@ void add_reading(CLI::App& command, league_arguments& args) {
   command.add_option("--rules", args.choice.rules.rule_set,
                      "Rule set: england, spain, italy, germany, france or standard (default: the "
                      "country in the file name, as in en.1.json, otherwise standard)");
-  command
-    .add_option("--meetings", args.choice.reading.meetings,
-                "Number of times that each pair of teams meets (default: worked out from the "
-                "matches, but at least 2)")
-    ->check(CLI::Range(1, 4));
-  command
-    .add_option("--dates", args.dates,
-                "Whether the day or the month comes first in dates such as 05/09/2026")
-    ->check(CLI::IsMember({"day", "month"}));
-  command
-    .add_option(
-      "--column", args.columns,
-      "Identify a column by its heading, as FIELD=HEADING, such as home=\"Club A\" (repeatable)")
-    ->take_all()
-    ->expected(1)
-    ->allow_extra_args(false);
+  for (const auto& option : import_options())
+    if (!is_about_storing(option.about))
+      add_topic(command, option, args.choice);
+}
+
+void add_storing(CLI::App& command, league_arguments& args) {
+  for (const auto& option : import_options())
+    if (is_about_storing(option.about))
+      add_topic(command, option, args.choice);
+  add_repeatable(
+    command, "--team",
+    "Match a name in the file to a team, as NAME=TEAM, or NAME= for a new team (repeatable)",
+    [&args](const std::string& text) { return add_team_answer(text, args.choice); });
 }
 
 void add_deductions(CLI::App& command, league_arguments& args) {
@@ -116,17 +128,6 @@ bool parse_rules(league_arguments& args) {
   if (args.choice.reading.meetings == 0)
     args.choice.reading.meetings = args.choice.written_rules->meetings();
   return true;
-}
-
-bool parse_reading(league_arguments& args) {
-  auto& said = args.choice.reading.statements;
-  if (!args.dates.empty())
-    said.push_back({league::topic::dates, "", args.dates});
-  std::map<std::string, std::string> columns;
-  const auto is_valid = parse_pairs(args.columns, "--column", columns);
-  for (const auto& [field, heading] : columns)
-    said.push_back({league::topic::column, heading, field});
-  return is_valid && parse_pairs(args.teams, "--team", args.choice.teams);
 }
 
 } // namespace touchline::nodes

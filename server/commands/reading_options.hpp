@@ -5,12 +5,11 @@
 
 namespace touchline::nodes {
 
-/// `--name`, `--rules`, `--dates`, `--column`.
+/// `--name`, `--rules` and the options that say how to read a file. They go into `args.choice`.
 void add_reading(CLI::App& command, league_arguments& args);
 
-/// Takes them, and the names of teams of `--team`, into `args.choice`; false after a sentence on
-/// standard error.
-bool parse_reading(league_arguments& args);
+/// `--into`, `--season`, `--accept` and `--team`, for commands that store the file.
+void add_storing(CLI::App& command, league_arguments& args);
 
 /// `--rules` may name a file in the place of a rule set. `parse_rules` reads it; false after a
 /// sentence on standard error.

@@ -11,7 +11,7 @@ namespace {
 
 constexpr const char* default_config_file = "config/default.conf";
 
-constexpr const char* season_file_help = "Season file: football.json, CSV, XLSX or Football.TXT";
+constexpr const char* season_file_help = "Season file: CSV, XLSX, ODS, JSON, iCalendar or text";
 
 void add_pace(CLI::App& command, league_arguments& args) {
   command
@@ -80,6 +80,7 @@ void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen
     "Several seasons are printed as {\"seasons\": [...]}.");
   replay->add_option("FILE", args.file, season_file_help)->required();
   add_reading(*replay, args);
+  add_storing(*replay, args);
   allow_rules_file(*replay);
   add_deductions(*replay, args);
   replay->add_flag("--points-per-game", args.choice.rules.points_per_game,
@@ -90,7 +91,7 @@ void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen
   replay->callback([&args, &chosen] {
     chosen = [&args] {
       auto options = resolve(args);
-      return options && parse_deductions(args) && parse_rules(args) && parse_reading(args)
+      return options && parse_deductions(args) && parse_rules(args)
                ? replay_season({*options, args.pace}, args.file, args.choice)
                : 1;
     };
@@ -100,32 +101,28 @@ void add_replay(CLI::App& season, league_arguments& args, chosen_command& chosen
 void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen) {
   // clang-format takes a variable "import" for a keyword.
   auto* command = season.add_subcommand("import", "Create or update a season from a file");
-  command->footer("Prints what changed. You can import a file again whenever it is updated. An "
-                  "existing season keeps its rules. The exit status is 1 if the import has "
-                  "questions for you, such as which team a name refers to.");
+  command->footer(
+    "Prints how the file was read and what changed. You can import a file again whenever it is "
+    "updated. An existing season keeps its rules. In a terminal, the import asks about anything "
+    "that it cannot tell. Otherwise it changes nothing, names the option that answers the "
+    "question, and exits with status 1. Options that take SUBJECT=VALUE can be repeated.");
   command->add_option("FILE", args.file, season_file_help)->required();
   command->add_flag("--preview", args.preview, "Show the changes without making them");
   command->add_flag("--corrections", args.choice.corrections,
                     "Replace recorded results that differ from those in the file");
-  command->add_option("--into", args.choice.league,
-                      "Key of the division or cup to import into (default: derived from its name)");
-  command->add_option("--season", args.choice.season, "Key of the season (default: from the file)");
-  command
-    ->add_option(
-      "--team", args.teams,
-      "Match a name in the file to a team, as NAME=TEAM, or NAME= for a new team (repeatable)")
-    ->take_all()
-    ->expected(1)
-    ->allow_extra_args(false);
+  command->add_flag("--forget", args.forget,
+                    "Ignore and replace what is remembered about the league's previous file");
   add_reading(*command, args);
+  add_storing(*command, args);
   allow_rules_file(*command);
   add_common(*command, args);
   add_report_output(*command, args);
   command->callback([&args, &chosen] {
     chosen = [&args] {
       auto options = resolve(args);
-      return options && parse_rules(args) && parse_reading(args)
-               ? import_season({*options, args.pace}, args.file, args.choice, args.preview)
+      return options && parse_rules(args)
+               ? import_season({*options, args.pace}, args.file, args.choice, args.preview,
+ args.forget)
                : 1;
     };
   });

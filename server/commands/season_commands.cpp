@@ -7,11 +7,12 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
-#include "server/imports/import_clashes.hpp"
+#include "server/commands/import_questions.hpp"
+#include "server/commands/terminal_page.hpp"
+#include "server/imports/interpretation_report.hpp"
 #include "server/imports/played_output.hpp"
-#include "server/imports/season_importer.hpp"
+#include "server/imports/season_files.hpp"
 #include "server/imports/season_player.hpp"
-#include "server/imports/single_target.hpp"
 #include "server/imports/update_text.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_guest.hpp"
@@ -72,29 +73,66 @@ tl::expected<void, std::string> forget(const std::filesystem::path& directory) {
   return {};
 }
 
+tl::expected<import_job, std::string> read_job(const std::filesystem::path& file,
+                                               import_request request) {
+  auto bytes = read_season_bytes(file);
+  if (!bytes)
+    return tl::unexpected{bytes.error()};
+  request.bytes = std::move(*bytes);
+  request.file_name = file.string();
+  return import_job{std::move(request)};
+}
+
+/// Whether the file is refused whatever the league has, so that no data directory is made for it.
+bool is_hopeless(const import_job& job, const season_options& options) {
+  std::error_code none;
+  const auto& refused = job.refused();
+  return refused && !(refused->is_question && front::is_on_terminal()) && !options.connect
+         && !std::filesystem::exists(options.config.data_directory / "data.mdb", none);
+}
+
+/// Reviews the job and, in a terminal, asks its questions.
+void review_and_ask(import_job& job, league_access& access, season_importer& importer) {
+  job.review(access, importer);
+  while (job.has_questions() && front::is_on_terminal()) {
+    auto answered = ask_first_question(job);
+    if (!answered)
+      break;
+    job.answer(std::move(*answered));
+    job.review(access, importer);
+  }
+}
+
 /// Plays the seasons of a file, one after the other.
-tl::expected<std::vector<played_season>, refusal> play_file(
-  league_access& access, const season_options& options, const league::file_contents& file,
-  const import_choice& choice, const std::string& name, std::function<bool()> stop = {}) {
+tl::expected<std::vector<played_season>, refusal> play_file(league_access& access,
+                                                            const season_options& options,
+                                                            import_job& job,
+                                                            std::function<bool()> stop = {}) {
   progress display{stderr};
   season_importer importer{access, options.pace, display, std::move(stop)};
-  // None is played when a later one would be refused.
-  if (file.seasons.size() > 1 && !choice.keep_recorded)
-    for (auto& season : file.seasons) {
-      auto plan = importer.preview(season, choice, name);
-      if (!plan || plan->other_result)
-        return tl::unexpected{plan ? *plan->other_result : plan.error()};
-    }
+  review_and_ask(job, access, importer);
+  if (job.refused() || job.has_questions())
+    return tl::unexpected{refusal{INVALID_ARGUMENT, obstacle_text(job)}};
   const auto& settings = league_settings_of(options.config);
-  std::vector<played_season> seasons;
-  for (auto& season : file.seasons) {
-    auto played
-      = importer.replay(season, choice, name, sponsor_messages(settings.sponsors), settings.rules);
-    if (!played)
-      return tl::unexpected{played.error()};
-    seasons.push_back(std::move(*played));
-  }
-  return seasons;
+  return job.replay(importer, sponsor_messages(settings.sponsors), settings.rules);
+}
+
+std::string import_text(const import_job& job, bool is_preview) {
+  std::vector<std::string> questions;
+  for (const auto& x : questions_of(job, false))
+    questions.push_back(x.text + (x.hint.empty() ? "" : ' ' + x.hint));
+  std::string out;
+  for (const auto& x : job.seasons())
+    out.append(update_text(x.plan, is_preview, std::exchange(questions, {}))).append("\n");
+  return out + interpretation_text(job);
+}
+
+std::string import_json(const import_job& job) {
+  auto reports = nlohmann::json::array();
+  for (const auto& x : job.seasons())
+    reports.push_back(update_json(x.plan));
+  add_interpretation(job, reports.front());
+  return reports.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
 }
 
 /// What was odd in a file, or stays as the league has it.
@@ -117,9 +155,12 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
   const auto& path = league_settings_of(options.config).season;
   if (path.empty())
     return fail("The configuration does not name a season file. Set touchline.season.");
-  auto file = read_season_file(path, {});
-  if (!file)
-    return fail(file.error());
+  // What was corrected since stays.
+  import_choice choice;
+  choice.keep_recorded = true;
+  auto job = read_job(path, {.choice = choice, .is_replay = true});
+  if (!job || job->refused())
+    return fail(job ? obstacle_text(*job) : job.error());
   if (fresh)
     if (auto done = forget(options.config.data_directory); !done)
       return fail(done.error());
@@ -127,11 +168,7 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
   if (!access)
     return fail(access.error().text);
   auto guest = let_in ? let_in(**access) : nullptr;
-  // What was corrected since stays.
-  import_choice choice;
-  choice.keep_recorded = true;
-  auto season = play_file(**access, options, *file, choice, path,
-                          [&guest] { return guest && guest->wants_end(); });
+  auto season = play_file(**access, options, *job, [&guest] { return guest && guest->wants_end(); });
   if (!season && guest && guest->wants_end()) {
     constexpr int interrupted = 130;
     fail(season.error().text);
@@ -154,16 +191,13 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
 
 int replay_season(const season_options& options, const std::filesystem::path& file,
                   const import_choice& choice) {
-  auto contents = read_season_file(file, choice.reading);
-  if (!contents)
-    return fail(contents.error());
-  for (auto& season : contents->seasons)
-    if (auto target = target_of(season, choice); !target)
-      return fail(target.error());
+  auto job = read_job(file, {.choice = choice, .is_replay = true});
+  if (!job || is_hopeless(*job, options))
+    return fail(job ? obstacle_text(*job) : job.error());
   auto access = open_access(options);
   if (!access)
     return fail(access.error().text);
-  auto played = play_file(**access, options, *contents, choice, file.filename().string());
+  auto played = play_file(**access, options, *job);
   if (!played)
     return fail(played.error().text);
   for (auto& season : *played) {
@@ -175,40 +209,28 @@ int replay_season(const season_options& options, const std::filesystem::path& fi
 }
 
 int import_season(const season_options& options, const std::filesystem::path& file,
-                  const import_choice& choice, bool is_preview) {
-  auto reading = choice.reading;
-  reading.season = choice.season;
-  auto contents = read_import_file(file, reading);
-  if (!contents)
-    return fail(contents.error());
+                  const import_choice& choice, bool is_preview, bool forget) {
+  auto job = read_job(file, {.choice = choice, .forget = forget});
+  if (!job || is_hopeless(*job, options))
+    return fail(job ? obstacle_text(*job) : job.error());
   auto access = open_access(options);
   if (!access)
     return fail(access.error().text);
-  auto taken = choice;
-  taken.points = contents->points;
   progress display{is_preview ? nullptr : stderr};
   season_importer importer{**access, options.pace, display};
-  if (auto why
-      = check_single_target(*contents, choice.league, importer.goes_into_cup(*contents, choice)))
-    return fail(*why);
-  auto reports = nlohmann::json::array();
-  std::string text;
-  auto has_questions = false;
-  for (auto& season : contents->seasons) {
-    const auto name = file.filename().string();
-    auto update
-      = is_preview ? importer.preview(season, taken, name) : importer.import(season, taken, name);
-    if (!update)
-      return fail(update.error().text);
-    add_clash_notes(**access, *update, is_preview);
-    has_questions = has_questions || !update->report.questions.empty();
-    text += (text.empty() ? "" : "\n") + update_text(*update, is_preview);
-    reports.push_back(update_json(*update));
-  }
-  constexpr int indent = 2;
+  review_and_ask(*job, **access, importer);
+  if (job->refused())
+    return fail(obstacle_text(*job));
+  const auto is_open = job->has_questions();
+  if (is_preview)
+    job->add_preview_clashes(**access);
+  else if (!is_open)
+    if (auto done = job->import(**access, importer); !done)
+      return fail(done.error().text);
   const auto status
-    = print_result(options.format == output_format::json ? reports.dump(indent) + '\n' : text);
-  return has_questions && !is_preview ? 1 : status;
+    = print_result(options.format == output_format::json ? import_json(*job)
+                                                         : import_text(*job, is_preview || is_open));
+  return is_open && !is_preview ? fail(obstacle_text(*job)) : status;
 }
 
 int undo_import(const common_options& options, const std::string& league, const std::string& season,

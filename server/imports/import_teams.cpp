@@ -77,8 +77,7 @@ void plan_teams(league::season_file& file, const known_season& known, const impo
   // A replay asks nobody: in a new season, a club that may be another one is a club of its own.
   if (choice.own_league && !known.list && choice.teams.empty()) {
     for (const auto& x : matches.questions)
-      plan.report.notes.push_back(phrase(
-        "import.assumed-new-team", "{question} It is treated as a new team.", {{"question", x}}));
+      plan.report.notes.push_back(reported_new_team(x));
   } else {
     plan.report.questions = std::move(matches.questions);
     plan.report.team_questions = std::move(matches.choices);

@@ -26,6 +26,11 @@ phrase reported_other_name(const std::string& name, const std::string& team) {
                 {{"name", name}, {"team", team}});
 }
 
+phrase reported_new_team(const phrase& question) {
+  return phrase("import.assumed-new-team", "{question} It is treated as a new team.",
+                {{"question", question}});
+}
+
 phrase reported_no_time_zone() {
   return phrase(
     "import.no-time-zone",

@@ -18,6 +18,9 @@ phrase reported_place(const std::string& date, const std::string& time, const st
 /// A name in the file is read as a team that the league knows under another.
 phrase reported_other_name(const std::string& name, const std::string& team);
 
+/// A question about a team's name was not asked.
+phrase reported_new_team(const phrase& question);
+
 /// Times with an offset could not be converted.
 phrase reported_no_time_zone();
 

@@ -237,15 +237,6 @@ tl::expected<known_season, refusal> season_importer::read_known(const std::strin
   return out;
 }
 
-bool season_importer::goes_into_cup(const league::file_contents& file,
-                                    const import_choice& choice) {
-  if (choice.league.empty() || file.seasons.empty())
-    return false;
-  const auto known = read_known(choice.league, choice.season.empty() ? file.seasons.front().season
-                                                                     : choice.season);
-  return known && known->list && known->list->has_cup();
-}
-
 tl::expected<void, refusal> season_importer::place_in_league(const league::season_file& file,
                                                              destination& to) {
   auto& target = to.target;

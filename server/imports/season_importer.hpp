@@ -55,9 +55,6 @@ public:
   tl::expected<update_report, refusal> undo(const std::string& league, const std::string& season,
                                             const std::string& import);
 
-  /// Whether the choice names a cup that exists.
-  bool goes_into_cup(const league::file_contents& file, const import_choice& choice);
-
 private:
   /// A season of a file, where it goes, and what is there already.
   struct destination {

@@ -51,13 +51,6 @@ nlohmann::json texts_of(const std::vector<phrase>& list) {
   return std::vector<std::string>(list.begin(), list.end());
 }
 
-/// Sets the field `name`, and `name_phrase` if the text can be translated.
-void put_phrase(nlohmann::json& into, const std::string& name, const phrase& text) {
-  into[name] = text.text();
-  if (!text.json().empty())
-    into[name + "_phrase"] = text.json();
-}
-
 nlohmann::json json_of(const std::vector<match_change>& list) {
   auto out = nlohmann::json::array();
   for (auto& x : list) {
@@ -70,11 +63,18 @@ nlohmann::json json_of(const std::vector<match_change>& list) {
 
 } // namespace
 
-std::string update_text(const season_update& update, bool is_preview) {
+void put_phrase(nlohmann::json& into, const std::string& name, const phrase& text) {
+  into[name] = text.text();
+  if (!text.json().empty())
+    into[name + "_phrase"] = text.json();
+}
+
+std::string update_text(const season_update& update, bool is_preview,
+                        const std::vector<std::string>& questions) {
   const auto& x = update.report;
   auto out = update.league_name + ' ' + update.season + " (" + update.league + '/' + update.season
              + ")" + (is_preview ? ": preview, nothing has been changed" : "") + '\n';
-  add_list(out, x.questions, "Answer before importing");
+  add_list(out, questions, "Answer before importing");
   add_list(out, x.new_teams, counted(x.new_teams.size(), "new team", "new teams"));
   add_list(out, x.other_names, "Other spellings");
   add_list(out, x.new_matches, counted(x.new_matches.size(), "new match", "new matches"));
@@ -91,7 +91,7 @@ std::string update_text(const season_update& update, bool is_preview) {
   add_list(out, x.notes, "Notes");
   if (update.cup && !update.cup->winner().empty())
     out += winner_line(*update.cup);
-  if (x.questions.empty() && update.is_empty())
+  if (questions.empty() && x.questions.empty() && update.is_empty())
     out += "The season already matches the file.\n";
   return out;
 }

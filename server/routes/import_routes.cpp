@@ -4,6 +4,7 @@
 #include "messages/fixtures.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "nodes/front/api/json_schema.hpp"
+#include "server/imports/import_options.hpp"
 #include "server/routes/fixture_draft.hpp"
 #include "server/routes/season_import.hpp"
 
@@ -28,9 +29,54 @@ json season_schema() {
                     {"matches", list_of(std::move(match))}});
 }
 
+json translatable_text() {
+  return text("The text as a translatable phrase: JSON with `code`, `pattern` and `parameters`.");
+}
+
+json interpretation_schema() {
+  const auto choice = object_of(
+    {{"parameter", text("The parameter that changes this choice.")},
+     {"subject", text("The sheet, column, competition or stage that it is about, or empty.")},
+     {"value", text("What was chosen.")},
+     {"basis", text("stated, remembered, certain or guessed.")},
+     {"alternatives", list_of(text("A value that is allowed. There are none for free text."))},
+     {"reason", text("What a guess rests on, or empty.")},
+     {"reason_phrase", translatable_text()},
+     {"sheet", text("A column's sheet, if the file has several.")},
+     {"heading", text("A column's heading.")},
+     {"samples", list_of(text("One of a column's first values."))}},
+    {"reason_phrase"});
+  const auto with_rows = [](json fields) {
+    fields.update({{"count", number("The number of rows.")},
+                   {"rows", text("The rows, such as rows 2 to 10.")},
+                   {"rows_phrase", translatable_text()}});
+    return list_of(object_of(std::move(fields), {"reason_phrase"}));
+  };
+  return object_of(
+    {{"choices", list_of(choice)},
+     {"parts", with_rows({{"league", text()},
+                          {"competition", text("The name of the division or cup.")},
+                          {"season", text()},
+                          {"stage", text("The stage, or empty for a division's ordinary matches.")},
+                          {"counts", flag("False for play-offs beside a table.")}})},
+     {"rows",
+      object_of({{"read", number("The number of rows that are not empty.")},
+                 {"imported", number("The number of rows that give a match.")},
+                 {"left_out",
+                  with_rows({{"reason", text()}, {"reason_phrase", translatable_text()}})}})}});
+}
+
+json open_question_schema() {
+  return object_of({{"parameter", text("The parameter that answers the question.")},
+                    {"subject", text("What the question is about, or empty.")},
+                    {"question", text("One of `questions`.")},
+                    {"question_phrase", translatable_text()},
+                    {"alternatives", list_of(text("A possible answer."))}},
+                   {"question_phrase"});
+}
+
 json import_schema() {
-  const auto translatable
-    = text("The text as a translatable phrase: JSON with `code`, `pattern` and `parameters`.");
+  const auto translatable = translatable_text();
   auto phrases = list_of(translatable);
   phrases["description"] = "The phrase for each text in the corresponding list, in the same order.";
   auto change = object_of({{"number", number()},
@@ -74,6 +120,8 @@ json import_schema() {
       list_of(object_of({{"question", text("One of `questions`.")},
                          {"name", text("The team's name in the file.")},
                          {"similar", list_of(text("A team in the division."))}}))},
+     {"interpretation", interpretation_schema()},
+     {"open_questions", list_of(open_question_schema())},
      {"seasons",
       {{"type", "array"},
        {"items", {{"type", "object"}}},
@@ -88,7 +136,7 @@ json import_schema() {
       {{"type", "array"},
        {"items", {{"type", "object"}}},
        {"description", "Each round's group tables or ties. Empty in a preview."}}}},
-    {"cup", "winner", "winner_key", "runner_up", "third", "plate_winner", "rounds"});
+    {"interpretation", "open_questions", "cup", "winner", "winner_key", "runner_up", "third", "plate_winner", "rounds"});
 }
 
 json wishes_schema() {
@@ -125,30 +173,24 @@ json draft_schema() {
 namespace {
 
 /// Importing and drafting need the permission to generate the season's fixture list.
-std::optional<problem> check_may_generate(const Grant& who, const std::string& league,
+std::optional<refusal> check_may_generate(const Grant& who, const std::string& league,
                                           const std::string& season) {
   FixtureListGenerate list;
   list.set_league(league);
   list.set_season(season);
-  auto why = check_permission(who, *catalogue_data::find(number_of<FixtureListGenerate>), list);
-  return why ? std::optional{problem_of(*why)} : std::nullopt;
+  return check_permission(who, *catalogue_data::find(number_of<FixtureListGenerate>), list);
 }
 
 http_response serve_import(league_services& services, const exchange& x) {
-  auto file = read_import(x.request);
-  if (!file)
-    return response_of(file.error());
-  for (auto& target : file->targets)
-    if (auto why = check_may_generate(*x.holder, target.league, target.season))
-      return response_of(*why);
-  return run_import(services.base.access, *file, x.sender());
+  return run_import(services.base.access, x.request, x.sender(),
+                    std::bind_front(check_may_generate, std::cref(*x.holder)));
 }
 
 void serve_draft(league_services& services, const shared_exchange& x) {
   const auto league = x->path.field("league");
   const auto season = x->path.field("season");
   if (auto why = check_may_generate(*x->holder, league, season))
-    return x->refuse(*why);
+    return x->refuse(problem_of(*why));
   run_on(services.planner, x, [&services, league, season](const exchange& y) {
     auto asked = read_draft_request(y.request);
     return asked ? run_draft(services.base.access, league, season, *asked)
@@ -156,25 +198,23 @@ void serve_draft(league_services& services, const shared_exchange& x) {
   });
 }
 
-std::vector<route_parameter> import_parameters() {
-  return {
+std::vector<route_parameter> import_route_parameters() {
+  std::vector<route_parameter> out{
     {"file", "query", "The name of the file, such as 2022-23/en.1.json"},
-    {"name", "query", "The name of the division and season, if the file does not give them"},
+    {"name", "query", "The name of the division and season. By default they come from the file."},
     {"rules", "query",
      "The rule set, such as standard. By default it is chosen from the file name."},
-    {"into", "query",
-     "The key of the division or cup to import into. By default it is derived from the name."},
-    {"season", "query", "The key of the season. By default it is taken from the file."},
     {"preview", "query", "Set to true to see what would change, without saving anything"},
+    {"forget", "query", "Set to true to ignore what is remembered of the league's previous file"},
     {"corrections", "query", "Set to true to overwrite recorded results that differ from the file"},
     {"points_per_game", "query", "Set to true to decide an unfinished season on points per game"},
-    {"meetings", "query",
-     "How many times each pair of teams meets, if this is not clear from the matches"},
     {"points_halved", "query", "Set to true if points are halved when the division splits"},
     {"undo", "query", "The ID of an import to undo, or `newest`. Requires `into` and `season`."},
-    {"dates", "query", "Which comes first in a date such as 05/09/2026: day or month"},
-    {"team", "query", "Maps a team name in the file to a team's key, such as Ash FC=ash"},
-    {"column", "query", "Maps a field to a column heading in the file, such as home=Club A"}};
+    {"team", "query", "Maps a team name in the file to a team's key, such as Ash FC=ash"}};
+  // The names of the topics are string literals.
+  for (const auto& x : nodes::import_options())
+    out.push_back({to_string(x.about).data(), "query", x.help});
+  return out;
 }
 
 } // namespace
@@ -185,7 +225,7 @@ void add_import_routes(route_list& routes, league_services& services) {
      on_worker(services.importer, std::bind_front(serve_import, std::ref(services))),
      route_description{
        .summary = "Import or update a season from a football.json, CSV, XLSX or Football.TXT file",
-       .parameters = import_parameters(),
+       .parameters = import_route_parameters(),
        .request = {"Season", json_schema::season_schema()},
        .other_request_type = "text/csv",
        .response = {"Import", json_schema::import_schema()}}});

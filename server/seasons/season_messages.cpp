@@ -2,8 +2,6 @@
 
 #include "messages/runtime/text.hpp"
 
-#include <fstream>
-#include <iterator>
 #include <map>
 
 #include <xxhash.h>
@@ -21,24 +19,6 @@ void add_goals(const std::vector<league::goal>& goals, const std::string& team, 
     goal.set_penalty(x.penalty);
     goal.set_own_goal(x.own_goal);
   }
-}
-
-tl::expected<std::string, std::string> read_text(const std::filesystem::path& file) {
-  auto name = file.string();
-  std::error_code failed;
-  auto status = std::filesystem::status(file, failed);
-  if (!std::filesystem::exists(status))
-    return tl::unexpected{"The file " + name + " does not exist."};
-  if (!std::filesystem::is_regular_file(status))
-    return tl::unexpected{name + " is not a regular file. Specify a file that contains a season."};
-  auto bytes = std::filesystem::file_size(file, failed);
-  if (auto refused = league::refuse_size(failed ? 0 : bytes, name))
-    return tl::unexpected{refused->message};
-  std::ifstream in{file, std::ios::binary};
-  std::string text{std::istreambuf_iterator<char>{in}, {}};
-  if (!in.good() && !in.eof())
-    return tl::unexpected{name + " cannot be read. Check its permissions."};
-  return text;
 }
 
 } // namespace
@@ -117,43 +97,6 @@ ResultCreate to_result(const std::string& home, const std::string& away,
   add_goals(match.home_goals, result.home(), result);
   add_goals(match.away_goals, result.away(), result);
   return result;
-}
-
-tl::expected<league::file_contents, std::string> read_season_file(
-  const std::filesystem::path& file, const league::reading_choice& choice) {
-  const auto read_whole = [&]() -> tl::expected<league::file_contents, std::string> {
-    auto contents = read_import_file(file, choice);
-    if (contents)
-      for (auto& season : contents->seasons)
-        if (!season.left_out.empty())
-          return tl::unexpected{season.left_out.front().message};
-    return contents;
-  };
-  if (file.extension() != ".json")
-    return read_whole();
-  auto text = read_text(file);
-  if (!text)
-    return tl::unexpected{text.error()};
-  auto season = league::parse_season(*text, file.string(), choice);
-  // Groups and half seasons are leagues of their own.
-  if (!season && season.error().code == league::import_code::too_many)
-    return read_whole();
-  if (!season)
-    return tl::unexpected{season.error().message};
-  league::file_contents contents{"football.json", {}};
-  contents.seasons.push_back(std::move(*season));
-  return contents;
-}
-
-tl::expected<league::file_contents, std::string> read_import_file(
-  const std::filesystem::path& file, const league::reading_choice& choice) {
-  auto text = read_text(file);
-  if (!text)
-    return tl::unexpected{text.error()};
-  auto contents = league::read_seasons(*text, file.string(), choice);
-  if (!contents)
-    return tl::unexpected{contents.error().message};
-  return std::move(*contents);
 }
 
 } // namespace touchline::nodes

@@ -1,4 +1,4 @@
-// The seasons of files, and what they are in the catalogue's messages.
+// What the seasons of files are in the catalogue's messages.
 #pragma once
 
 #include "league/files/season_reader.hpp"
@@ -7,21 +7,9 @@
 
 #include <tl/expected.hpp>
 
-#include <filesystem>
 #include <string>
 
 namespace touchline::nodes {
-
-/// Reads the seasons of a file that is to be played as it is, or says in one sentence what is
-/// wrong: no such file, not a file, too large, or the first fault in it. A file that is called
-/// .json is football.json and has one season.
-tl::expected<league::file_contents, std::string> read_season_file(
-  const std::filesystem::path& file, const league::reading_choice& choice);
-
-/// Reads the seasons of a file that is to be imported: matches with a fault are left out, and
-/// named.
-tl::expected<league::file_contents, std::string> read_import_file(
-  const std::filesystem::path& file, const league::reading_choice& choice);
 
 /// A league's key with the choices that differ from what the file says by itself: another choice,
 /// another league.

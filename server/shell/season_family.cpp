@@ -5,7 +5,8 @@
 #include "messages/tables.hpp"
 #include "nodes/records/message_json.hpp"
 #include "server/imports/played_output.hpp"
-#include "server/imports/season_importer.hpp"
+#include "server/imports/interpretation_report.hpp"
+#include "server/imports/season_files.hpp"
 #include "server/imports/season_player.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_grounds.hpp"
@@ -137,23 +138,28 @@ result replay(session& with, const invocation& how) {
   auto pace = pace_of(how);
   if (!pace)
     return tl::unexpected{pace.error()};
-  auto file = nodes::read_season_file(how.argument(0), {});
-  if (!file)
-    return tl::unexpected{file.error()};
+  auto bytes = nodes::read_season_bytes(how.argument(0));
+  if (!bytes)
+    return tl::unexpected{bytes.error()};
   nodes::import_choice choice;
   choice.rules.rule_set = how.value("--rules");
-  std::vector<nodes::played_season> seasons;
-  for (auto& season : file->seasons) {
-    auto played = play_noted(with, "season replay " + how.argument(0), [&](auto& display) {
-      return nodes::season_importer{with.access(), *pace, display}.replay(
-        season, choice, how.argument(0),
-        nodes::sponsor_messages(nodes::league_settings_of(with.config()).sponsors),
-        nodes::league_settings_of(with.config()).rules);
-    });
-    if (!played)
-      return stopped_season(with, played.error());
-    seasons.push_back(std::move(*played));
-  }
+  nodes::import_job job{{std::move(*bytes), how.argument(0), std::move(choice), true}};
+  nodes::progress silent{nullptr};
+  nodes::season_importer planner{with.access(), 0, silent};
+  job.review(with.access(), planner);
+  if (job.has_questions())
+    return tl::unexpected{nodes::obstacle_text(job)
+                          + " To answer, run `touchline season replay` outside the shell."};
+  if (const auto& refused = job.refused())
+    return tl::unexpected{with.explain(refused->why)};
+  const auto played = play_noted(with, "season replay " + how.argument(0), [&](auto& display) {
+    nodes::season_importer importer{with.access(), *pace, display};
+    const auto& settings = nodes::league_settings_of(with.config());
+    return job.replay(importer, nodes::sponsor_messages(settings.sponsors), settings.rules);
+  });
+  if (!played)
+    return stopped_season(with, played.error());
+  const auto& seasons = *played;
   report out{json::parse(nodes::format_played(seasons, nodes::output_format::json))};
   out.before = nodes::format_played(seasons, nodes::output_format::text);
   out.csv = nodes::format_played(seasons, nodes::output_format::csv);

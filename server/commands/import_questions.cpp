@@ -1,0 +1,74 @@
+#include "server/commands/import_questions.hpp"
+
+#include "league/file_text.hpp"
+#include "server/imports/import_options.hpp"
+
+#include <algorithm>
+#include <iostream>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// The position of the alternative that the user types, by number or name. Nothing after an empty
+/// line or the end of the input.
+std::optional<size_t> choose_one(const std::string& prompt,
+                                 const std::vector<std::string>& alternatives) {
+  std::cerr << prompt << '\n';
+  for (size_t i = 0; i < alternatives.size(); ++i)
+    std::cerr << "  " << i + 1 << ") " << league::in_quotes(alternatives[i]) << '\n';
+  for (std::string line; !alternatives.empty();) {
+    std::cerr << "Type a number, or press Enter to cancel: " << std::flush;
+    if (!std::getline(std::cin, line) || trimmed(line).empty())
+      break;
+    const auto number = static_cast<size_t>(league::whole_number(trimmed(line)).value_or(0));
+    if (number >= 1 && number <= alternatives.size())
+      return number - 1;
+    if (const auto named = std::ranges::find(alternatives, trimmed(line));
+        named != alternatives.end())
+      return static_cast<size_t>(named - alternatives.begin());
+  }
+  return std::nullopt;
+}
+
+bool ask_about_file(const league::open_question& question, import_choice& into) {
+  const auto& alternatives = question.alternatives;
+  const auto add = [&](const std::string& subject, const std::string& value) {
+    return !add_option_value(question.about, option_value(question.about, subject, value), into);
+  };
+  if (question.about != league::topic::column) {
+    const auto* const more = question.about == league::topic::accept ? " Import it anyway?" : "";
+    const auto chosen = choose_one(question.text + more, alternatives);
+    return chosen && add(question.subject, alternatives[*chosen]);
+  }
+  std::cerr << question.text << '\n';
+  return std::ranges::all_of(std::array{"home", "away"}, [&](const std::string& field) {
+    const auto chosen = choose_one("Which column has the " + field + " team?", alternatives);
+    return chosen && add(alternatives[*chosen], field);
+  });
+}
+
+bool ask_about_team(const league::team_choice& question, import_choice& into) {
+  auto alternatives = question.similar;
+  alternatives.emplace_back("a new team");
+  const auto chosen = choose_one(question.question, alternatives);
+  if (chosen)
+    into.teams[question.name] = *chosen < question.similar.size() ? alternatives[*chosen] : "";
+  return chosen.has_value();
+}
+
+} // namespace
+
+std::optional<import_choice> ask_first_question(const import_job& job) {
+  auto choice = job.choice();
+  if (job.refused() && !job.refused()->is_question)
+    return std::nullopt;
+  if (const auto& open = job.interpretation().questions(); !open.empty())
+    return ask_about_file(open.front(), choice) ? std::optional{choice} : std::nullopt;
+  for (const auto& x : job.seasons())
+    if (const auto& open = x.plan.report.team_questions; !open.empty())
+      return ask_about_team(open.front(), choice) ? std::optional{choice} : std::nullopt;
+  return std::nullopt;
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,190 @@
+#include "server/imports/import_job.hpp"
+
+#include "messages/field_names.hpp"
+#include "messages/runtime/text.hpp"
+#include "server/imports/import_clashes.hpp"
+#include "server/imports/report_phrases.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// An error if two competitions would go into one season of one division. Cups beside a division
+/// get keys of their own, and an existing cup takes the matches of all of a file's groups.
+std::optional<phrase> check_distinct_targets(const std::vector<imported_season>& seasons) {
+  const auto has_cup = seasons.back().file.cup != nullptr;
+  std::map<std::pair<std::string, std::string>, const std::string*> taken;
+  for (const auto& x : seasons) {
+    const auto* first
+      = taken.try_emplace({x.plan.league, x.plan.season}, &x.file.league).first->second;
+    const auto is_new_cup = x.file.cup && x.plan.league != x.choice.league;
+    if (*first != x.file.league && !is_new_cup && !(x.plan.cup && !has_cup))
+      return phrase("import.several-divisions",
+                    "The file contains several divisions, including \"{first}\" and \"{second}\", "
+                    "so it cannot be imported into {division, division}. Choose where each one "
+                    "goes, or skip all but one.",
+                    {{"first", *first}, {"second", x.file.league}, {"division", x.plan.league}});
+  }
+  return std::nullopt;
+}
+
+} // namespace
+
+void imported_season::add_note(const phrase& note) {
+  file.notes.push_back(note);
+  plan.report.notes.push_back(note);
+}
+
+import_job::import_job(import_request request) : request_{std::move(request)} {
+  request_.choice.own_league = request_.is_replay;
+  read({});
+}
+
+void import_job::answer(import_choice choice) {
+  request_.choice = std::move(choice);
+  read({});
+}
+
+void import_job::refuse(refusal why, std::string field) {
+  if (!refused_)
+    refused_ = import_refusal{std::move(why), std::move(field)};
+}
+
+std::string import_job::stored_name() const {
+  const auto& name = request_.file_name;
+  return name.substr(name.rfind('/') + 1);
+}
+
+void import_job::read(std::vector<league::statement> remembered) {
+  auto given = request_.choice.reading;
+  given.statements.insert(given.statements.begin(), remembered.begin(), remembered.end());
+  how_ = league::interpretation{std::move(given)};
+  seasons_.clear();
+  refused_.reset();
+  const auto refuse_file = [this](const league::import_error& why) {
+    refuse({INVALID_ARGUMENT, why.message},
+           why.match > 0 ? "matches[" + std::to_string(why.match - 1) + ']' : std::string{});
+  };
+  const auto& name = request_.file_name;
+  auto contents = league::read_seasons(request_.bytes, name.empty() ? "The body" : name, how_);
+  if (!contents) {
+    // A mistyped option is the likelier cause.
+    if (auto wrong = how_.mistake_in_layout())
+      return refuse({INVALID_ARGUMENT, std::move(*wrong)});
+    if (how_.questions().empty())
+      return refuse_file(contents.error());
+    refused_ = import_refusal{{INVALID_ARGUMENT, contents.error().message}, {}, true};
+    return;
+  }
+  format_ = contents->format;
+  for (auto& file : contents->seasons) {
+    if (request_.is_replay && !file.left_out.empty())
+      refuse_file(file.left_out.front());
+    seasons_.push_back({std::move(file), request_.choice});
+    seasons_.back().choice.points = contents->points;
+  }
+  choose_targets();
+  if (auto wrong = how_.mistake())
+    refuse({INVALID_ARGUMENT, std::move(*wrong)});
+}
+
+void import_job::choose_targets() {
+  const auto is_one_competition = std::ranges::all_of(
+    seasons_, [this](const auto& x) { return x.file.league == seasons_.front().file.league; });
+  for (auto& x : seasons_) {
+    const auto derived = target_of(x.file, x.choice);
+    if (!derived)
+      return refuse({INVALID_ARGUMENT, derived.error()});
+    const auto key = how_.decide(
+      {.about = league::topic::into,
+       .subject = is_one_competition ? std::string{} : x.file.league,
+       .value = derived->league,
+       .why = x.choice.league.empty() ? league::basis::certain : league::basis::stated},
+      x.file.league);
+    if (key != derived->league)
+      x.choice.league = key;
+    if (auto wrong = check_key(field_names::division_key, key))
+      refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
+    if (auto wrong = check_key(field_names::season_key, derived->season))
+      refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
+  }
+}
+
+bool import_job::is_permitted(const import_target& target) {
+  if (request_.check_permission)
+    if (auto why = request_.check_permission(target.league, target.season))
+      refuse(std::move(*why));
+  return !refused_;
+}
+
+void import_job::plan(league_access& access, season_importer& importer, imported_season& season) {
+  const auto target = target_of(season.file, season.choice);
+  if (!target || !is_permitted(*target))
+    return;
+  auto planned = importer.preview(season.file, season.choice, stored_name());
+  if (!planned)
+    return refuse(planned.error());
+  season.plan = std::move(*planned);
+  if (request_.is_replay && season.plan.other_result && !season.choice.keep_recorded)
+    return refuse(*season.plan.other_result);
+  (void) access;
+}
+
+void import_job::review(league_access& access, season_importer& importer) {
+  for (auto& x : seasons_)
+    if (!refused_)
+      plan(access, importer, x);
+  if (!refused_)
+    if (auto wrong = check_distinct_targets(seasons_))
+      refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
+}
+
+bool import_job::has_questions() const {
+  return !how_.questions().empty() || std::ranges::any_of(seasons_, [](const auto& x) {
+    return !x.plan.report.questions.empty();
+  });
+}
+
+void import_job::add_preview_clashes(league_access& access) {
+  for (auto& x : seasons_)
+    add_clash_notes(access, x.plan, true);
+}
+
+tl::expected<void, refusal> import_job::import(league_access& access, season_importer& importer) {
+  for (auto& x : seasons_) {
+    auto done = importer.import(x.file, x.choice, stored_name());
+    // Names that resemble those in an earlier season of the same file are spelt so on purpose.
+    if (done && !done->report.team_questions.empty()) {
+      for (const auto& asked : done->report.team_questions) {
+        x.choice.teams[asked.name] = "";
+        x.file.notes.push_back(reported_new_team(asked.question));
+      }
+      done = importer.import(x.file, x.choice, stored_name());
+    }
+    if (!done)
+      return tl::unexpected{done.error()};
+    if (!done->report.questions.empty())
+      return tl::unexpected{refusal{CONFLICT, done->report.questions.front()}};
+    x.plan = std::move(*done);
+    add_clash_notes(access, x.plan, false);
+  }
+  return {};
+}
+
+tl::expected<std::vector<played_season>, refusal> import_job::replay(
+  season_importer& importer, const std::vector<SponsorCreate>& sponsors, const LeagueRules& rules) {
+  std::vector<played_season> out;
+  for (const auto& x : seasons_) {
+    auto played = importer.replay(x.file, x.choice, stored_name(), sponsors, rules);
+    if (!played)
+      return tl::unexpected{played.error()};
+    out.push_back(std::move(*played));
+  }
+  return out;
+}
+
+} // namespace touchline::nodes

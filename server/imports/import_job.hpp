@@ -1,0 +1,100 @@
+// The import of one file, for commands and the HTTP route alike: read it, plan and check all of its
+// seasons, and store them only if no question is open.
+#pragma once
+
+#include "server/imports/season_importer.hpp"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Why the caller may not import into a division and season, if so.
+using import_permission
+  = std::function<std::optional<refusal>(const std::string& league, const std::string& season)>;
+
+struct import_request {
+  std::string bytes{};
+  /// With or without folders. It can give the competition and the season.
+  std::string file_name{};
+  import_choice choice{};
+  /// Refuses a file with a faulty row, and neither uses nor changes what the league remembers.
+  bool is_replay = false;
+  /// Ignores what is remembered of the league's previous file.
+  bool forget = false;
+  /// Empty allows everything.
+  import_permission check_permission{};
+};
+
+/// One season of the file.
+struct imported_season {
+  league::season_file file;
+  /// The caller's choice, with the keys that hold for this season.
+  import_choice choice;
+  /// What the import would do, or has done.
+  season_update plan{};
+
+  /// Adds a note to this plan and to those that are made from the file later.
+  void add_note(const phrase& note);
+};
+
+/// Why a file cannot be imported as it is.
+struct import_refusal {
+  refusal why;
+  /// The parameter or the match that causes it, or empty.
+  std::string field{};
+  /// Reading stopped at the interpretation's first question.
+  bool is_question = false;
+};
+
+class import_job {
+public:
+  /// Reads the file, which needs no league.
+  explicit import_job(import_request request);
+
+  /// Reads the file again if the league remembers something, then plans and checks every season.
+  /// Changes nothing. Call it again after `answer`.
+  void review(league_access& access, season_importer& importer);
+
+  /// Changes the caller's choice and reads the file again.
+  void answer(import_choice choice);
+
+  /// Adds notes on double bookings to the plans of a preview. `import` adds its own.
+  void add_preview_clashes(league_access& access);
+
+  /// Imports every season, and has the league remember the interpretation.
+  /// @pre review() was called, !refused() and !has_questions()
+  tl::expected<void, refusal> import(league_access& access, season_importer& importer);
+
+  /// The same for a replay.
+  tl::expected<std::vector<played_season>, refusal> replay(
+    season_importer& importer, const std::vector<SponsorCreate>& sponsors,
+    const LeagueRules& rules);
+
+  const std::optional<import_refusal>& refused() const noexcept { return refused_; }
+  bool has_questions() const;
+
+  const import_choice& choice() const noexcept { return request_.choice; }
+  const std::string& format() const noexcept { return format_; }
+  const league::interpretation& interpretation() const noexcept { return how_; }
+  std::vector<imported_season>& seasons() noexcept { return seasons_; }
+  const std::vector<imported_season>& seasons() const noexcept { return seasons_; }
+
+private:
+  void read(std::vector<league::statement> remembered);
+  void choose_targets();
+  void plan(league_access& access, season_importer& importer, imported_season& season);
+  bool is_permitted(const import_target& target);
+  void refuse(refusal why, std::string field = {});
+  std::string stored_name() const;
+
+  import_request request_;
+  league::interpretation how_;
+  std::string format_;
+  std::vector<imported_season> seasons_;
+  std::optional<import_refusal> refused_;
+};
+
+} // namespace touchline::nodes

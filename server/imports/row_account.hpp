@@ -1,0 +1,44 @@
+// What became of each row of an imported file.
+#pragma once
+
+#include "server/imports/import_job.hpp"
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Rows in the order of the file.
+using row_list = std::vector<league::file_place>;
+
+/// The rows of one stage of one season.
+struct imported_part {
+  const imported_season* season = nullptr;
+  /// Empty for a division's ordinary matches.
+  std::string stage{};
+  /// False for play-offs beside a table.
+  bool counts = true;
+  row_list rows{};
+};
+
+struct rows_left_out {
+  phrase reason;
+  row_list rows{};
+};
+
+/// Every row that was read is either imported or in one entry of `left_out`. A row with several
+/// matches, as in a results grid, is imported if any of them is.
+struct row_account {
+  size_t read = 0;
+  size_t imported = 0;
+  std::vector<rows_left_out> left_out;
+  std::vector<imported_part> parts;
+};
+
+row_account account_for_rows(const import_job& job);
+
+/// "rows 2–10, 14", with the sheets if there are several.
+phrase rows_phrase(const row_list& rows);
+
+} // namespace touchline::nodes
