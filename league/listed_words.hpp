@@ -23,7 +23,15 @@ inline bool has_entry(std::string_view list, std::string_view word) {
   return list.find(' ' + std::string{word} + ' ') != std::string_view::npos;
 }
 
-/// The same of a text as slug() writes it.
+/// The words of a name or phrase without the spaces between them: "w/o" gives "wo".
+inline std::string joined_name(std::string_view text) {
+  std::string joined;
+  for (const auto& word : name_words(text))
+    joined += word;
+  return joined;
+}
+
+/// Like has_entry(), for a text as slug() writes it.
 inline bool is_listed(std::string_view list, std::string_view text) {
   const auto key = slug(text, "");
   return !key.empty() && has_entry(list, key);

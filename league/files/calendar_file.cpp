@@ -1,7 +1,10 @@
 #include "league/files/calendar_file.hpp"
 
+#include "league/file_errors.hpp"
 #include "league/file_text.hpp"
+#include "league/files/column_guess.hpp"
 #include "league/files/match_lines.hpp"
+#include "league/files/time_zones.hpp"
 #include "league/listed_words.hpp"
 
 #include <algorithm>
@@ -13,46 +16,68 @@ namespace touchline::league {
 
 namespace {
 
-// A line that begins with a space goes on the one before.
-std::string take_unfolded(std::string_view& text, std::size_t& lines) {
-  std::string out;
-  for (auto is_first = true; !text.empty(); is_first = false, ++lines) {
-    if (!is_first && text.front() != ' ' && text.front() != '\t')
-      break;
-    out += take_line(text).substr(is_first ? 0 : 1);
-  }
-  return out;
+// The first of the signs that is not within quotes.
+std::size_t find_unquoted(std::string_view line, std::string_view signs) {
+  std::size_t at = 0;
+  for (auto is_quoted = false;
+       at < line.size() && (is_quoted || signs.find(line[at]) == std::string_view::npos); ++at)
+    is_quoted = is_quoted != (line[at] == '"');
+  return at;
 }
 
-// What follows the first colon outside of quotes, without its escapes.
+// Outlook does not always quote the colon of "TZID=(UTC+01:00) Berlin", but a start has none.
+std::size_t value_begin(std::string_view line) {
+  return line.starts_with("DTSTART") ? line.rfind(':') : find_unquoted(line, ":");
+}
+
 std::string property_value(std::string_view line) {
-  std::size_t at = 0;
-  for (auto is_quoted = false; at < line.size() && (is_quoted || line[at] != ':'); ++at)
-    is_quoted = is_quoted != (line[at] == '"');
   std::string out;
-  for (++at; at < line.size(); ++at) {
+  for (auto at = value_begin(line) + 1; at < line.size(); ++at) {
     const auto is_escaped = line[at] == '\\' && at + 1 < line.size();
     const auto c = line[is_escaped ? ++at : at];
     out += is_escaped && (c == 'n' || c == 'N') ? ' ' : c;
   }
-  return out;
+  return std::string{trimmed(out)};
 }
 
-// 20260905T140000Z as 20260905 14:00Z. A time with a zone's name is that of the ground.
-std::string day_of_start(const std::string& start) {
-  constexpr std::size_t hour = 9;
-  constexpr std::size_t minute = 11;
-  if (start.size() < minute + 2)
-    return start;
-  return start.substr(0, hour - 1) + ' ' + start.substr(hour, 2) + ':' + start.substr(minute, 2)
-         + (start.ends_with('Z') ? "Z" : "");
+std::string zone_parameter(std::string_view line) {
+  constexpr std::string_view name = ";TZID=";
+  line = line.substr(0, value_begin(line));
+  const auto at = line.find(name);
+  line = at == std::string_view::npos ? std::string_view{} : line.substr(at + name.size());
+  std::string zone{line.substr(0, find_unquoted(line, ";"))};
+  std::erase(zone, '"');
+  return zone;
 }
 
-struct calendar_event {
+// The calendar itself, or one of its events.
+struct calendar_entry {
   std::size_t line = 0;
-  std::map<std::string, std::string> properties;
-  std::optional<typed_match> match;
+  std::map<std::string, std::string> properties{};
+  std::optional<typed_match> match{};
 };
+
+// The first entry is the calendar.
+std::vector<calendar_entry> entries_of(std::string_view text) {
+  std::vector<calendar_entry> entries(1);
+  std::size_t depth = 0; // within an event; its alarms have titles too
+  for (std::size_t number = 1; !text.empty(); ++number) {
+    const auto line = take_line(text);
+    const std::string name{line.substr(0, line.find_first_of(";:"))};
+    if (line.starts_with("BEGIN:VEVENT")) {
+      entries.push_back({number});
+      depth = 1;
+    } else if (depth > 0 && (name == "BEGIN" || name == "END")) {
+      depth = name == "END" ? depth - 1 : depth + 1;
+    } else if (depth <= 1) {
+      auto& properties = (depth == 0 ? entries.front() : entries.back()).properties;
+      properties[name] = property_value(line);
+      if (name == "DTSTART")
+        properties["TZID"] = zone_parameter(line);
+    }
+  }
+  return entries;
+}
 
 std::optional<typed_match> match_of_title(std::string_view title) {
   constexpr std::string_view not_played = " (not played)";
@@ -62,45 +87,66 @@ std::optional<typed_match> match_of_title(std::string_view title) {
   return match;
 }
 
-std::vector<calendar_event> events_of(std::string_view text) {
-  std::vector<calendar_event> events;
-  std::size_t depth = 0; // within an event; its alarms have titles too
-  for (std::size_t lines = 0; !text.empty();) {
-    const auto line = take_unfolded(text, lines);
-    const auto name = line.substr(0, line.find_first_of(";:"));
-    if (depth == 0 && line.starts_with("BEGIN:VEVENT")) {
-      events.emplace_back().line = lines;
-      depth = 1;
-    } else if (depth > 0 && name == "BEGIN") {
-      ++depth;
-    } else if (depth > 0 && name == "END") {
-      if (--depth == 0)
-        events.back().match = match_of_title(events.back().properties["SUMMARY"]);
-    } else if (depth == 1) {
-      events.back().properties[name] = property_value(line);
-    }
-  }
-  return events;
+bool is_recurring(calendar_entry& event) {
+  const auto& rule = event.properties["RRULE"];
+  return event.properties.contains("RDATE")
+         || (!rule.empty() && std::ranges::count(pieces_of(rule, ";"), "COUNT=1") == 0);
 }
 
-std::string cup_of_calendar(std::string_view text) {
-  for (std::size_t lines = 0; !text.empty();)
-    if (const auto line = take_unfolded(text, lines); line.starts_with(calendar_cup_property))
-      return property_value(line);
-  return {};
+// The cells of an event's date and time zone. `calendar_zone` is the zone in which the calendar
+// shows times that it stores in UTC.
+std::pair<std::string, std::string> start_of(calendar_entry& event,
+                                             const std::string& calendar_zone, text_table& table) {
+  constexpr std::size_t hour = 9;
+  constexpr std::size_t minute = 11;
+  const auto& start = event.properties["DTSTART"];
+  if (start.size() < minute + 2)
+    return {start, {}};
+  auto time
+    = start.substr(0, hour - 1) + ' ' + start.substr(hour, 2) + ':' + start.substr(minute, 2);
+  const auto& written = event.properties["TZID"];
+  auto zone = start.ends_with('Z') ? "UTC" : iana_time_zone(written);
+  if (zone == "UTC")
+    return {time + 'Z', calendar_zone == "UTC" ? "" : calendar_zone};
+  if (zone.empty() && !written.empty())
+    table
+      .notes[phrase("file.unknown-time-zone",
+                    "The time zone {zone} is unknown, so the time is imported as it is written.",
+                    {{"zone", in_quotes(written)}})]
+      .push_back(event.line);
+  return {std::move(time), std::move(zone)};
 }
 
-void add_event(calendar_event& from, text_table& to) {
-  auto& [line, event, match] = from;
-  match->day = day_of_start(event["DTSTART"]);
-  match->time.clear();
-  if (event["STATUS"] == "CANCELLED" && match->score.empty())
+void add_event(calendar_entry& event, const std::string& calendar_zone, text_table& to) {
+  auto& [line, properties, match] = event;
+  if (properties["STATUS"] == "CANCELLED" && match->score.empty())
     match->score = "postponed";
-  if (event.contains(calendar_void_property))
+  if (properties.contains(calendar_void_property))
     match->score = "void";
-  to.rows.push_back(row_of(line, *match, event["LOCATION"]));
-  if (to.rows.front().cells.size() > to.rows.back().cells.size())
-    to.rows.back().cells.push_back(event[calendar_round_property]);
+  auto [date, zone] = start_of(event, calendar_zone, to);
+  to.rows.push_back({line,
+                     {std::move(date), match->home, match->away, match->score,
+                      properties["LOCATION"], std::move(zone)}});
+  if (to.columns.contains(column::cup_round))
+    to.rows.back().cells.push_back(properties[calendar_round_property]);
+}
+
+text_table calendar_headings(bool is_cup) {
+  text_table table{.rows = {{}}, .unit = "line"};
+  for (const auto& [what, heading] : {std::pair{column::date, "date"},
+                                      {column::home, "home"},
+                                      {column::away, "away"},
+                                      {column::score, "score"},
+                                      {column::ground, "ground"},
+                                      {column::time_zone, "tzid"},
+                                      {column::cup_round, "cup_round"},
+                                      {column::season_rules, "season_rules"}}) {
+    if (what == column::cup_round && !is_cup)
+      break;
+    table.columns.emplace(what, table.columns.size());
+    table.rows.front().cells.emplace_back(heading);
+  }
+  return table;
 }
 
 } // namespace
@@ -127,22 +173,34 @@ std::string unfold_calendar(std::string_view bytes) {
 }
 
 text_table read_calendar(std::string_view text) {
-  text_table table{.rows = {typed_headings()}, .unit = "line"};
-  if (auto cup = cup_of_calendar(text); !cup.empty()) {
-    auto& headings = table.rows.front().cells;
-    headings.insert(headings.end(), {"cup_round", "season_rules"});
-    table_row rules{0, std::vector<std::string>(headings.size())};
-    rules.cells.back() = std::move(cup);
-    table.rows.push_back(std::move(rules));
-  }
-  auto events = events_of(text);
+  // A calendar in UTF-16 can only be unfolded once it is decoded.
+  auto entries = entries_of(unfold_calendar(text));
+  auto& calendar = entries.front().properties;
+  const auto events = std::span{entries}.subspan(1);
+  const auto zone = iana_time_zone(calendar["X-WR-TIMEZONE"]);
+  const auto& cup = calendar[calendar_cup_property];
+  auto table = calendar_headings(!cup.empty());
+  for (auto& event : events)
+    event.match = match_of_title(event.properties["SUMMARY"]);
   const auto has_only_dashes
     = std::ranges::all_of(events, [](auto& x) { return !x.match || x.match->has_dash; });
-  for (auto& event : events)
-    if (event.match && (has_only_dashes || !event.match->is_plain()))
-      add_event(event, table);
-    else
+  for (auto& event : events) {
+    const file_place place{.line = event.line};
+    const auto& title = event.properties["SUMMARY"];
+    if (!event.match && !split_pairing(title) && std::ranges::none_of(title, is_digit))
+      table.skipped.emplace_back(place, phrase("file.other-event", "The event is not a match."));
+    else if (!event.match || (event.match->is_plain() && (!has_only_dashes || is_recurring(event))))
       table.unread.push_back(event.line);
+    else if (is_recurring(event))
+      table.faults.push_back(
+        row_fault(import_code::bad_date, place, 0,
+                  phrase("file.recurring-event",
+                         "The event repeats. Enter each match as a separate event.")));
+    else
+      add_event(event, zone, table);
+  }
+  if (!cup.empty() && table.rows.size() > 1)
+    table.rows[1].cells.push_back(cup);
   return table;
 }
 

@@ -86,8 +86,8 @@ void take_day_and_time(line_words& words, typed_match& into) {
 // Goals, "P-P", "(postponed)"; not "Athletic", "AA" or "2".
 bool is_typed_score(std::string_view text) {
   const auto read = read_written_score(text);
-  if (!read || read->full_time)
-    return read.has_value();
+  if (!read || read->full_time || read->shoot_out)
+    return read && !ends_with_name(text);
   constexpr std::size_t shortest_word = 5;
   const auto has_state = read->status != match_status::none;
   return has_state

@@ -1,11 +1,12 @@
 #include "league/files/open_document.hpp"
 
-#include "league/file_errors.hpp"
 #include "league/file_text.hpp"
-#include "league/files/text_table.hpp"
+#include "league/files/sheet_cells.hpp"
 #include "league/files/xml_archive.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <set>
 
 namespace touchline::league {
 
@@ -26,75 +27,84 @@ void add_paragraphs(const pugi::xml_node& node, int depth, std::string& to) {
   }
 }
 
+// The number with as many decimals as its cell shows, whatever the language: "10,20 Uhr".
+std::string number_as_shown(double number, std::string_view text) {
+  std::string digits{text.substr(0, text.find_first_not_of("0123456789.,"))};
+  std::ranges::replace(digits, ',', '.');
+  const auto point = digits.find('.');
+  const auto decimals = static_cast<int>(point == std::string::npos ? 0 : digits.size() - point - 1);
+  const auto rounded = shown_number(number, decimals);
+  return rounded == digits ? rounded : shown_number(number, std::nullopt);
+}
+
+// "PT14H59M59.999S". With a date, the hours count from the year 1900.
+std::string time_as_shown(std::string_view value) {
+  constexpr double longest_duration = 100; // days
+  double days = 0;
+  double unit = 24;
+  for (const auto part : pieces_of(value, "PTHMS")) {
+    days += stored_number(part).value_or(0) / unit;
+    unit *= 60;
+  }
+  return shown_duration(std::abs(days) < longest_duration ? days : std::fmod(days, 1));
+}
+
 // Days and times by their values, not as the language of the sheet shows them.
 std::string value_of_cell(const pugi::xml_node& cell) {
+  std::string text;
+  add_paragraphs(cell, 0, text);
+  text = as_cell(std::string{trimmed(text)});
   const std::string_view type = cell.attribute("office:value-type").value();
+  if (is_error_value(text) && !text.starts_with("##"))
+    return text;
   if (type == "date") {
     const std::string day = cell.attribute("office:date-value").value();
     return day.ends_with("T00:00:00") ? day.substr(0, day.find('T')) : day;
   }
-  if (type == "time") {
-    const auto parts = pieces_of(cell.attribute("office:time-value").value(), "PTHMS");
-    return parts.size() < 2 ? std::string{} : std::string{parts[0]}.append(":").append(parts[1]);
-  }
+  if (type == "time")
+    return time_as_shown(cell.attribute("office:time-value").value());
   if (type == "float")
-    return cell.attribute("office:value").value();
-  if (type == "boolean")
-    return cell.attribute("office:boolean-value").value();
-  std::string text;
-  add_paragraphs(cell, 0, text);
-  return as_cell(std::string{trimmed(text)});
+    return number_as_shown(stored_number(cell.attribute("office:value").value()).value_or(0), text);
+  return type == "boolean" ? cell.attribute("office:boolean-value").value() : text;
 }
 
-class document_reader {
-public:
-  bool is_too_large() const noexcept { return cells_ > max_table_cells; }
-
-  text_table read(const pugi::xml_node& sheet) {
-    text_table table;
-    table.sheet = sheet.attribute("table:name").value();
-    number_ = 0;
-    add_rows(sheet, 0, table);
-    return table;
+void add_cells(const pugi::xml_node& row, std::size_t number, sheet_cells& to) {
+  std::size_t column = 0;
+  for (const auto& cell : row.children()) {
+    if (!plain_name(cell).ends_with("table-cell"))
+      continue;
+    const auto first = column;
+    column += cell.attribute("table:number-columns-repeated").as_uint(1);
+    // A covered cell lies under a merged one.
+    const auto value = plain_name(cell) == "table-cell" ? value_of_cell(cell) : std::string{};
+    for (auto at = first; !value.empty() && at < std::min(column, max_sheet_columns); ++at)
+      to.set(at, column == first + 1 ? value : repeated_cell(value));
+    constexpr std::string_view reference = "of:=[";
+    if (const std::string_view formula = cell.attribute("table:formula").value();
+        formula.starts_with(reference) && formula.ends_with(']') && column == first + 1
+        && (stored_number(value) == 0 || value == "00:00" || value == "1899-12-30"))
+      to.add_zero_formula(formula.substr(reference.size(), formula.size() - reference.size() - 1),
+                          '.');
+    if (const auto rows = cell.attribute("table:number-rows-spanned"); !rows.empty())
+      to.merge({number, first},
+               {number + rows.as_uint() - 1,
+                first + cell.attribute("table:number-columns-spanned").as_uint(1) - 1});
   }
+}
 
-private:
-  void add_rows(const pugi::xml_node& parent, int depth, text_table& to) {
-    for (const auto& row : parent.children()) {
-      if (plain_name(row) != "table-row") {
-        if (depth < deepest_nesting)
-          add_rows(row, depth + 1, to);
-        continue;
-      }
+void add_rows(const pugi::xml_node& parent, int depth, std::size_t& number, sheet_cells& to) {
+  for (const auto& row : parent.children()) {
+    if (plain_name(row) == "table-row" && !to.is_full()) {
       // A sheet ends with a million empty rows in one element; full ones that repeat say no more.
-      if (auto cells = cells_of(row); !cells.empty() && !is_too_large())
-        to.rows.push_back({number_ + 1, std::move(cells)});
-      number_ += row.attribute("table:number-rows-repeated").as_uint(1);
+      to.begin_row(number,
+                   row.attribute("table:visibility").as_string("visible") != std::string{"visible"});
+      add_cells(row, number, to);
+      number += std::max(row.attribute("table:number-rows-repeated").as_uint(), 1U);
+    } else if (depth < deepest_nesting) {
+      add_rows(row, depth + 1, number, to);
     }
   }
-
-  std::vector<std::string> cells_of(const pugi::xml_node& row) {
-    constexpr std::size_t most_columns = 1000;
-    std::vector<std::string> cells;
-    std::size_t column = 0;
-    for (const auto& cell : row.children()) {
-      if (!plain_name(cell).ends_with("table-cell"))
-        continue;
-      const auto end = std::min(column + cell.attribute("table:number-columns-repeated").as_uint(1),
-                                most_columns);
-      if (const auto value = value_of_cell(cell); !value.empty()) {
-        cells.resize(column);
-        cells.resize(end, end == column + 1 ? value : repeated_cell(value));
-      }
-      column = end;
-    }
-    cells_ += cells.size();
-    return cells;
-  }
-
-  std::size_t number_ = 0;
-  std::size_t cells_ = 0;
-};
+}
 
 } // namespace
 
@@ -105,20 +115,26 @@ bool is_open_document(std::string_view bytes) noexcept {
 }
 
 tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_view bytes) {
-  const auto archive = xml_archive::open(bytes);
+  auto archive = xml_archive::open(bytes);
   const auto content = archive ? archive->part("content.xml") : std::nullopt;
   if (!content)
     return tl::unexpected{phrase(
       "file.ods-unreadable",
       "The spreadsheet is damaged or protected by a password. Save it again without a password.")};
-  document_reader reader;
-  std::vector<text_table> sheets;
-  for (const auto& sheet : child(child(content->document_element(), "body"), "spreadsheet"))
-    if (plain_name(sheet) == "table")
-      sheets.push_back(reader.read(sheet));
-  if (reader.is_too_large())
-    return tl::unexpected{too_many_cells()};
-  return sheets;
+  const auto root = content->document_element();
+  std::set<std::string_view> hidden_styles;
+  for (const auto& style : child(root, "automatic-styles"))
+    if (!child(style, "table-properties").attribute("table:display").as_bool(true))
+      hidden_styles.insert(style.attribute("style:name").value());
+  sheet_cells cells;
+  for (const auto& sheet : child(child(root, "body"), "spreadsheet"))
+    if (plain_name(sheet) == "table" && !cells.is_full()) {
+      cells.begin_sheet(as_cell(sheet.attribute("table:name").value()),
+                        hidden_styles.contains(sheet.attribute("table:style-name").value()));
+      std::size_t number = 1;
+      add_rows(sheet, 0, number, cells);
+    }
+  return cells.finish();
 }
 
 } // namespace touchline::league

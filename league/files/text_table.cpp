@@ -182,6 +182,10 @@ tl::expected<text_table, phrase> read_text_table(std::string_view text) {
     if (separator == '|')
       strip_bars(table.rows);
   }
+  for (const auto& row : table.rows)
+    if (is_wrapping(row))
+      table.skipped.emplace_back(table.place_of(row),
+                                 phrase("file.comment-line", "The line is a comment."));
   std::erase_if(table.rows, is_wrapping);
   return table;
 }

@@ -57,6 +57,8 @@ struct text_table {
   std::vector<std::pair<file_place, phrase>> skipped{};
   /// Lines or matches that are not in `rows` because they are faulty. See row_fault().
   std::vector<import_error> faults{};
+  /// What the caller should know about some of the rows, with their numbers.
+  std::map<phrase, std::vector<std::size_t>> notes{};
   /// The scorers of the home and away teams, by the number of their row.
   std::map<std::size_t, std::pair<std::vector<goal>, std::vector<goal>>> scorers{};
 

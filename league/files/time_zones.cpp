@@ -53,6 +53,11 @@ std::string iana_time_zone(std::string_view written) {
     return "UTC";
   if (auto zone = zone_of_windows(written); !zone.empty())
     return zone;
+  if (written.starts_with("Etc/GMT")
+      && *std::unique_ptr<icu::TimeZone>{icu::TimeZone::createTimeZone(
+           icu::UnicodeString::fromUTF8(written))}
+           != icu::TimeZone::getUnknown())
+    return std::string{written};
   // Outlook lists cities after the offset.
   std::vector<std::string_view> names;
   if (written.starts_with('('))

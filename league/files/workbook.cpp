@@ -1,23 +1,42 @@
 #include "league/files/workbook.hpp"
 
-#include "league/file_errors.hpp"
-#include "league/files/season_source.hpp"
-#include "league/files/text_table.hpp"
+#include "league/file_text.hpp"
+#include "league/files/sheet_cells.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/xml_archive.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <cmath>
 #include <map>
 #include <optional>
 
+#include <unicode/unistr.h>
+
 namespace touchline::league {
 
 namespace {
 
-constexpr std::size_t most_sheets = 64;
+// `_x000D_` stands for a unit of UTF-16 (ST_Xstring in ECMA-376).
+std::string unescaped_cell(const std::string& text) {
+  constexpr std::size_t length = 7;
+  constexpr int hexadecimal = 16;
+  const std::string_view all = text;
+  icu::UnicodeString out;
+  std::size_t done = 0;
+  for (auto at = all.find("_x"); at != std::string_view::npos && at + length <= all.size();
+       at = all.find("_x", std::max(done, at + 1))) {
+    std::uint16_t unit = 0;
+    const auto* end = &all[at + length - 1];
+    if (*end != '_' || std::from_chars(&all[at + 2], end, unit, hexadecimal).ptr != end)
+      continue;
+    out.append(icu::UnicodeString::fromUTF8(all.substr(done, at - done)));
+    out.append(unit < ' ' ? u' ' : static_cast<char16_t>(unit));
+    done = at + length;
+  }
+  std::string begun;
+  return as_cell(out.toUTF8String(begun).append(all.substr(done)));
+}
 
 // All text of a cell or a shared text, without the readings of Asian names.
 std::string text_of(const pugi::xml_node& node) {
@@ -26,43 +45,61 @@ std::string text_of(const pugi::xml_node& node) {
     if (plain_name(part) == "t")
       text += part.text().get();
     else if (plain_name(part) == "r")
-      text += text_of(part);
-  return text;
+      text += child(part, "t").text().get();
+  return unescaped_cell(text);
 }
 
-enum class shown : std::uint8_t { as_number, as_day, as_time };
+struct number_format {
+  enum : std::uint8_t { number, day, time, duration } kind = number;
+  std::optional<int> decimals{};
+};
 
-// What a number's format makes of it. Letters in quotes and brackets are text, colours and the
-// like.
-shown shown_by(std::string_view format) {
-  auto in_quotes = false;
-  auto in_brackets = false;
-  auto has_day = false;
-  auto has_time = false;
-  for (const char c : format) {
-    if (c == '"')
-      in_quotes = !in_quotes;
-    in_brackets = (in_brackets || c == '[') && c != ']';
-    if (in_quotes || in_brackets)
-      continue;
-    has_day = has_day || c == 'd' || c == 'y' || c == 'D' || c == 'Y';
-    has_time = has_time || c == 'h' || c == 'H' || c == 's';
+// Only a format's first section is for positive numbers.
+number_format format_of_code(std::string_view code) {
+  std::string signs; // without text, colours and conditions
+  for (std::size_t at = 0; at < code.size() && code[at] != ';'; ++at) {
+    const auto c = code[at];
+    if (c == '[' && (code.substr(at).starts_with("[h") || code.substr(at).starts_with("[H")))
+      return {number_format::duration};
+    if (c == '"' || c == '[')
+      at = std::min(code.find(c == '"' ? '"' : ']', at + 1), code.size());
+    else if (c == '\\' || c == '_' || c == '*')
+      ++at;
+    else
+      signs += c;
   }
-  return has_day ? shown::as_day : has_time ? shown::as_time : shown::as_number;
+  const auto has = [&signs](const char* any) { return signs.find_first_of(any) != signs.npos; };
+  if (has("dDyY"))
+    return {number_format::day};
+  if (has("hHs"))
+    return {number_format::time};
+  if (!has("0#") || has("%/E"))
+    return {};
+  const auto fraction = std::string_view{signs}.substr(std::min(signs.find('.'), signs.size()));
+  if (fraction.find_first_of("#?") != std::string_view::npos)
+    return {};
+  return {number_format::number, static_cast<int>(std::ranges::count(fraction, '0'))};
 }
 
-shown shown_by(unsigned built_in) {
-  if ((built_in >= 14 && built_in <= 17) || built_in == 22 || (built_in >= 27 && built_in <= 36)
-      || (built_in >= 50 && built_in <= 58))
-    return shown::as_day;
-  return (built_in >= 18 && built_in <= 21) || (built_in >= 45 && built_in <= 47)
-           ? shown::as_time
-           : shown::as_number;
+// The built-in formats of ECMA-376, part 1, 18.8.30.
+number_format format_of_id(unsigned id) {
+  const auto is_in = [id](unsigned first, unsigned last) { return id >= first && id <= last; };
+  if (is_in(14, 17) || id == 22 || is_in(27, 36) || is_in(50, 58))
+    return {number_format::day};
+  if (is_in(18, 21) || is_in(45, 47))
+    return {id == 46 ? number_format::duration : number_format::time};
+  if (is_in(1, 4) || is_in(37, 40))
+    return {number_format::number, id == 2 || id == 4 || id >= 39 ? 2 : 0};
+  return {};
+}
+
+phrase damaged_workbook() {
+  return phrase("file.workbook-damaged", "The spreadsheet is damaged. Save it again as XLSX.");
 }
 
 class workbook_reader {
 public:
-  explicit workbook_reader(const xml_archive& from) : from_{from} {}
+  explicit workbook_reader(xml_archive& from) : from_{from} {}
 
   tl::expected<std::vector<text_table>, phrase> read() {
     const auto book = from_.part("xl/workbook.xml");
@@ -72,137 +109,127 @@ public:
         phrase("file.not-a-workbook",
                "The file is a ZIP archive, not a spreadsheet. Save the table as XLSX or CSV.")};
     const auto root = book->document_element();
-    const auto settings = child(root, "workbookPr");
-    is_1904_ = settings.attribute("date1904").as_bool();
-    read_texts();
+    is_1904_ = child(root, "workbookPr").attribute("date1904").as_bool();
+    if (const auto part = from_.part("xl/sharedStrings.xml"))
+      for (const auto& text : part->document_element().children())
+        if (plain_name(text) == "si")
+          texts_.push_back(text_of(text));
     read_formats();
-    std::map<std::string, std::string> targets;
-    for (const auto& link : links->document_element().children())
-      targets[link.attribute("Id").value()] = link.attribute("Target").value();
-    std::vector<text_table> sheets;
-    for (const auto& sheet : child(root, "sheets").children()) {
-      if (sheets.size() == most_sheets)
-        break;
-      std::string id;
-      for (const auto& attribute : sheet.attributes())
-        if (std::string_view{attribute.name()}.ends_with(":id"))
-          id = attribute.value();
-      auto path = targets[id];
-      if (path.starts_with('/'))
-        path.erase(0, 1);
-      else
-        path.insert(0, "xl/");
-      if (auto read = read_sheet(path)) {
-        read->sheet = sheet.attribute("name").value();
-        sheets.push_back(std::move(*read));
-      }
-      if (cells_ > max_table_cells)
-        return tl::unexpected{too_many_cells()};
+    std::map<std::string, std::string> paths;
+    for (const auto& link : links->document_element().children()) {
+      const std::string path = link.attribute("Target").value();
+      if (!path.empty())
+        paths[link.attribute("Id").value()] = path.starts_with('/') ? path.substr(1) : "xl/" + path;
     }
-    if (sheets.empty())
+    for (const auto& sheet : child(root, "sheets").children()) {
+      const auto id = sheet.find_attribute(
+        [](const auto& x) { return std::string_view{x.name()}.ends_with(":id"); });
+      const auto path = paths.find(id.value());
+      if (path == paths.end() || cells_.is_full())
+        continue;
+      const std::string_view state = sheet.attribute("state").value();
+      const auto is_hidden = state == "hidden" || state == "veryHidden";
+      cells_.begin_sheet(unescaped_cell(sheet.attribute("name").value()), is_hidden);
+      if (const auto part = from_.part(path->second))
+        read_sheet(part->document_element());
+      else if (!is_hidden)
+        return tl::unexpected{damaged_workbook()};
+    }
+    auto sheets = cells_.finish();
+    if (sheets && sheets->empty())
       return tl::unexpected{phrase(
         "file.no-sheet", "The spreadsheet has no readable sheet. Save it again as XLSX or CSV.")};
     return sheets;
   }
 
 private:
-  void read_texts() {
-    if (const auto part = from_.part("xl/sharedStrings.xml"))
-      for (const auto& text : part->document_element().children())
-        texts_.push_back(as_cell(text_of(text)));
-  }
-
   void read_formats() {
     const auto part = from_.part("xl/styles.xml");
     if (!part)
       return;
-    std::map<unsigned, shown> own;
+    std::map<unsigned, number_format> own;
     for (const auto& format : child(part->document_element(), "numFmts").children())
       own[format.attribute("numFmtId").as_uint()]
-        = shown_by(std::string_view{format.attribute("formatCode").value()});
+        = format_of_code(format.attribute("formatCode").value());
     for (const auto& style : child(part->document_element(), "cellXfs").children()) {
       const auto id = style.attribute("numFmtId").as_uint();
-      const auto known = own.find(id);
-      formats_.push_back(known == own.end() ? shown_by(id) : known->second);
+      if (plain_name(style) == "xf")
+        formats_.push_back(own.contains(id) ? own[id] : format_of_id(id));
     }
   }
 
-  std::optional<text_table> read_sheet(const std::string& path) {
-    const auto part = from_.part(path);
-    if (!part)
-      return std::nullopt;
-    text_table table;
+  void read_sheet(const pugi::xml_node& sheet) {
     std::size_t number = 0;
-    for (const auto& row : child(part->document_element(), "sheetData").children()) {
+    for (const auto& row : child(sheet, "sheetData").children()) {
+      if (plain_name(row) != "row")
+        continue;
       number = std::max<std::size_t>(number + 1, row.attribute("r").as_uint());
-      table_row read{number, {}};
+      cells_.begin_row(number, row.attribute("hidden").as_bool());
+      std::size_t column = 0;
       for (const auto& cell : row.children()) {
-        const auto column = column_of(cell.attribute("r").value(), read.cells.size());
-        constexpr std::size_t most_columns = 1000;
-        if (column >= most_columns)
-          break;
-        if (read.cells.size() <= column)
-          read.cells.resize(column + 1);
-        read.cells[column] = value_of(cell);
-        ++cells_;
+        if (plain_name(cell) != "c" || cells_.is_full())
+          continue;
+        if (const auto at = read_cell_address(cell.attribute("r").value()))
+          column = at->column;
+        read_cell(cell, column++);
       }
-      const auto is_filled = [](const std::string& x) { return !trimmed(x).empty(); };
-      if (std::any_of(read.cells.begin(), read.cells.end(), is_filled))
-        table.rows.push_back(std::move(read));
     }
-    return table;
+    for (const auto& merged : child(sheet, "mergeCells").children()) {
+      const std::string_view range = merged.attribute("ref").value();
+      const auto first = read_cell_address(range.substr(0, range.find(':')));
+      const auto last = read_cell_address(range.substr(range.find(':') + 1));
+      if (first && last)
+        cells_.merge(*first, *last);
+    }
   }
 
-  // The column of "AB12", from 0.
-  static std::size_t column_of(std::string_view reference, std::size_t next) {
-    std::size_t column = 0;
-    for (const char c : reference) {
-      if (c < 'A' || c > 'Z' || column > 100'000)
-        break;
-      column = column * 26 + static_cast<std::size_t>(c - 'A') + 1;
+  void read_cell(const pugi::xml_node& cell, std::size_t column) {
+    const std::string_view type = cell.attribute("t").as_string("n");
+    const std::string value = child(cell, "v").text().get();
+    const auto formula = child(cell, "f");
+    if (type == "inlineStr") {
+      cells_.set(column, text_of(child(cell, "is")));
+    } else if (type == "s") {
+      if (const auto at = whole_number(value); at && std::cmp_less(*at, texts_.size()))
+        cells_.set(column, texts_[static_cast<std::size_t>(*at)]);
+    } else if (type == "b") {
+      cells_.set(column, value == "1" ? "true" : "false");
+    } else if (const auto number = type == "n" ? stored_number(value) : std::nullopt) {
+      const auto style = cell.attribute("s").as_uint();
+      cells_.set(column, shown(*number, style < formats_.size() ? formats_[style] : number_format{}));
+      if (formula && *number == 0)
+        cells_.add_zero_formula(formula.text().get(), '!');
+    } else if (formula && type == "n" && value.empty()) {
+      cells_.note(phrase("file.uncalculated",
+                         "A formula was saved without its value and is read as empty. Open the "
+                         "file in a spreadsheet program and save it again."));
+    } else {
+      cells_.set(column, unescaped_cell(value));
     }
-    return column == 0 ? next : column - 1;
   }
 
-  std::string value_of(const pugi::xml_node& cell) const {
-    const std::string_view type = cell.attribute("t").value();
-    if (type == "inlineStr")
-      return as_cell(text_of(child(cell, "is")));
-    std::string value = child(cell, "v").text().get();
-    if (type == "s") {
-      std::size_t place = 0;
-      std::from_chars(value.data(), value.data() + value.size(), place);
-      return place < texts_.size() ? texts_[place] : std::string{};
-    }
-    if (type == "b")
-      return value == "1" ? "true" : "false";
-    if (!type.empty() && type != "n")
-      return value;
-    const auto style = cell.attribute("s").as_uint();
-    return style < formats_.size() && !value.empty() ? shown_as(value, formats_[style]) : value;
-  }
-
-  std::string shown_as(const std::string& value, shown how) const {
-    double number = 0;
-    const auto [end, failed] = std::from_chars(value.data(), value.data() + value.size(), number);
+  std::string shown(double number, const number_format& format) const {
     constexpr double last_day = 120'000;
-    if (how == shown::as_number || failed != std::errc{} || number < 0 || number > last_day)
-      return value;
+    if (format.kind == number_format::number || number < 0 || number > last_day)
+      return shown_number(number, format.decimals);
+    if (format.kind == number_format::duration)
+      return shown_duration(number);
     constexpr int days_1900_to_1904 = 1462;
-    const auto days = std::floor(number);
-    auto time = time_of_part(number - days).to_string();
-    if (how == shown::as_time || days == 0)
+    constexpr double half_a_minute = 0.5 / 24 / 60;
+    const auto days = std::floor(number + half_a_minute);
+    auto time = shown_duration(std::max(number - days, 0.0));
+    if (format.kind == number_format::time || days == 0)
       return time;
     const auto day
       = day_of_serial(static_cast<int>(days) + (is_1904_ ? days_1900_to_1904 : 0)).to_string();
-    return number == days ? day : day + ' ' + time;
+    return time == "00:00" ? day : day + ' ' + time;
   }
 
-  const xml_archive& from_;
+  xml_archive& from_;
   bool is_1904_ = false;
-  std::size_t cells_ = 0;
+  sheet_cells cells_;
   std::vector<std::string> texts_;
-  std::vector<shown> formats_;
+  std::vector<number_format> formats_;
 };
 
 } // namespace
@@ -212,10 +239,9 @@ bool is_workbook(std::string_view bytes) noexcept {
 }
 
 tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes) {
-  const auto opened = xml_archive::open(bytes);
+  auto opened = xml_archive::open(bytes);
   if (!opened)
-    return tl::unexpected{
-      phrase("file.workbook-damaged", "The spreadsheet is damaged. Save it again as XLSX.")};
+    return tl::unexpected{damaged_workbook()};
   return workbook_reader{*opened}.read();
 }
 

@@ -18,7 +18,7 @@ namespace touchline::league {
 bool is_workbook(std::string_view bytes) noexcept;
 
 /// Reads the sheets of a workbook. Days become YYYY-MM-DD and times HH:MM, whatever format the
-/// cells have.
+/// cells have. Other numbers are rounded as their format shows them.
 /// @returns the sheets in their order, or what is wrong, as one sentence without the file's name
 tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes);
 

@@ -1,8 +1,7 @@
 #include "league/files/written_score.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/season_source.hpp"
-#include "league/team_names.hpp"
+#include "league/listed_words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -13,327 +12,237 @@ namespace touchline::league {
 
 namespace {
 
-struct state_word {
-  std::string_view word;
-  match_status status;
-  award awarded = award::by_goals;
+// What a word says about the goals beside it.
+enum class score_role : std::uint8_t {
+  unsaid,
+  half_time,
+  extra_time,
+  shoot_out,
+  with_shoot_out, // the goals of the match and of its shoot-out together
+  aggregate,
 };
 
-using enum match_status;
+constexpr auto score_roles = std::to_array<std::pair<score_role, std::string_view>>(
+  {{score_role::unsaid, " ft full fulltime time on after nach apres "},
+   {score_role::half_time, " ht half halftime hz halbzeit mt mitemps "},
+   {score_role::extra_time,
+    " aet et extra extratime ot nv verlangerung nverl ap aprol prol prolongation prolongations dts "
+    "ts supplementari pro pror prorr prorroga prorrogacao naverlenging dogr pd efl eeo hu uzt дв "
+    "двр 延長 加时 연장 "},
+   {score_role::shoot_out,
+    " p pen pens penalty penalties penaltys penales penaltis penal pk pks pso shootout ie elfm "
+    "elfmeter elfmeterschiessen tab tirsaubut rig rigori airigori gp strafschoppen k karne str "
+    "straffar пен пенальти попенальти πεν pk戦 点球 승부차기 "},
+   {score_role::with_shoot_out, " ne nachelfmeterschiessen dcr dr "},
+   {score_role::aggregate, " agg aggregate global gesamt "}});
 
-// As name_words() leaves them, joined. That a match was played says nothing here.
-constexpr std::array state_words
-  = std::to_array<state_word>({{"postponed", postponed},
-                               {"ppd", postponed},
-                               {"off", postponed},
-                               {"pst", postponed},
-                               {"pp", postponed},
-                               {"suspended", postponed},
-                               {"rescheduled", postponed},
-                               {"verlegt", postponed},
-                               {"verschoben", postponed},
-                               {"abgesagt", postponed},
-                               {"reporte", postponed},
-                               {"aplazado", postponed},
-                               {"rinviata", postponed},
-                               {"rinviato", postponed},
-                               {"ausfall", postponed},
-                               {"spielausfall", postponed},
-                               {"ausgefallen", postponed},
-                               {"uitgesteld", postponed},
-                               {"afgelast", postponed},
-                               {"adiado", postponed},
-                               {"przelozony", postponed},
-                               {"odlozeno", postponed},
-                               {"uppskjuten", postponed},
-                               {"udsat", postponed},
-                               {"ertelendi", postponed},
-                               {"cancelled", cancelled},
-                               {"canceled", cancelled},
-                               {"canc", cancelled},
-                               {"cc", cancelled},
-                               {"annule", cancelled},
-                               {"cancelado", cancelled},
-                               {"annullata", cancelled},
-                               {"abgesetzt", cancelled},
-                               {"absetzung", cancelled},
-                               {"abandoned", abandoned},
-                               {"abd", abandoned},
-                               {"aa", abandoned},
-                               {"abgebrochen", abandoned},
-                               {"abbruch", abandoned},
-                               {"interrompu", abandoned},
-                               {"arrete", abandoned},
-                               {"suspendido", abandoned},
-                               {"sospesa", abandoned},
-                               {"gestaakt", abandoned},
-                               {"annulled", annulled},
-                               {"void", annulled},
-                               {"voided", annulled},
-                               {"vv", annulled},
-                               {"annulliert", annulled},
-                               {"awarded", match_status::awarded},
-                               {"awd", match_status::awarded},
-                               {"wo", match_status::awarded},
-                               {"walkover", match_status::awarded},
-                               {"forfeit", match_status::awarded},
-                               {"forfait", match_status::awarded},
-                               {"wertung", match_status::awarded},
-                               {"kampflos", match_status::awarded},
-                               {"hw", match_status::awarded, award::home},
-                               {"homewalkover", match_status::awarded, award::home},
-                               {"aw", match_status::awarded, award::away},
-                               {"awaywalkover", match_status::awarded, award::away},
-                               {"nichtantrittgast", match_status::awarded, award::home},
-                               {"nichtantrittheim", match_status::awarded, award::away},
-                               {"awardedtothehosts", match_status::awarded, award::home},
-                               {"awardedtothevisitors", match_status::awarded, award::away},
-                               {"lostbyboth", match_status::awarded, award::nobody},
-                               {"played", none},
-                               {"uitgespeeld", none},
-                               {"finished", none},
-                               {"final", none},
-                               {"result", none},
-                               {"fulltime", none},
-                               {"ft", none},
-                               {"aet", none},
-                               {"beendet", none},
-                               {"gespielt", none},
-                               {"complete", none},
-                               {"completed", none}});
-
-// Lists of joined words, each between spaces.
-constexpr auto progress_words = std::to_array<std::pair<match_progress, std::string_view>>(
-  {{match_progress::to_come,
-    " scheduled fixture timed notstarted ns notplayed unplayed upcoming pending incomplete tbc tbd "
-    "tba geplant angesetzt offen avenir programado pendiente dagiocare tespelen gepland agendado "},
-   {match_progress::under_way,
-    " live inplay inprogress playing paused halftime ht firsthalf secondhalf 1sthalf 2ndhalf 1h 2h "
-    "lauft halbzeit encours enjuego envivo incorso "},
-   {match_progress::decided, " homewin awaywin draw heimsieg auswartssieg unentschieden "}});
-
-bool is_among(std::string_view list, std::string_view text) {
-  std::string joined = " ";
-  for (const auto& word : name_words(text))
-    joined += word;
-  return list.find(joined + ' ') != std::string_view::npos;
+std::optional<score_role> role_of_word(std::string_view word) {
+  const auto joined = joined_name(word);
+  for (const auto& [role, words] : score_roles)
+    if (has_entry(words, joined))
+      return role;
+  return std::nullopt;
 }
 
-// Two numbers with a sign between them, and the word that follows.
-struct pair_of_goals {
-  score goals;
+// A pair of goals, a word about one, or else a bracket or comma.
+struct score_part {
+  std::optional<score> goals{};
+  score_role role = score_role::unsaid;
   bool is_in_brackets = false;
-  bool is_extra_time = false;
-  bool is_shoot_out = false;
+
+  bool is_word() const noexcept { return !goals && role != score_role::unsaid; }
 };
 
-// Takes goals, a dash, a colon or their like, and goals.
-std::optional<score> take_pair(std::string_view& text) {
-  constexpr std::array<std::string_view, 7> signs{"-",      ":",      "\u2013", "\u2014",
-                                                  "\u2212", "\u2010", "\uff1a"};
+bool is_level_score(const score& goals) {
+  return goals.home == goals.away;
+}
+
+// In a form, 0 and 1 stand for the teams' goals, 2 and 3 for those in brackets, and the hyphen for
+// any sign between goals.
+bool take_form(std::string_view& text, std::string_view form, std::vector<score_part>& into) {
+  constexpr auto signs = std::to_array<std::string_view>(
+    {"-", ":", "x", "X", "_", "\u00d7", "a ", "\u00e0 ", "zu ", "\u30fc", "対", "比", "PK"});
+  std::array<int, 4> goals{};
+  auto role = score_role::unsaid;
   auto rest = text;
-  const auto take = [&rest]() -> std::optional<int> {
-    std::size_t digits = 0;
-    int number = 0;
-    while (digits < rest.size() && digits < 3 && is_digit(rest[digits]))
-      number = number * 10 + (rest[digits++] - '0');
-    rest.remove_prefix(digits);
-    return digits == 0 || digits == 3 ? std::nullopt : std::optional{number};
-  };
-  const auto home = take();
-  rest = trimmed(rest);
-  const auto sign
-    = std::find_if(signs.begin(), signs.end(), [&rest](auto x) { return rest.starts_with(x); });
-  if (!home || sign == signs.end())
-    return std::nullopt;
-  rest = trimmed(rest.substr(sign->size()));
-  const auto away = take();
-  if (!away)
-    return std::nullopt;
-  text = rest;
-  return score{*home, *away};
-}
-
-bool begins_with_any(std::string_view text, std::initializer_list<std::string_view> words) {
-  return std::any_of(words.begin(), words.end(), [&](auto word) {
-    return text.size() >= word.size()
-           && std::equal(word.begin(), word.end(), text.begin(),
-                         [](char a, char b) { return a == (b >= 'A' && b <= 'Z' ? b + 32 : b); });
-  });
-}
-
-// Everything but the scores: words, brackets, commas. Nothing when a word is unknown. One that says
-// what became of the match, as in "3-0 w/o", goes to `state`.
-std::optional<std::vector<pair_of_goals>> read_pairs(std::string_view text, written_score& state) {
-  std::vector<pair_of_goals> pairs;
-  auto in_brackets = false;
-  while (!text.empty()) {
-    if (const auto goals = take_pair(text)) {
-      pairs.push_back({*goals, in_brackets, false, false});
-      continue;
+  for (const char wanted : form) {
+    rest = trimmed(rest);
+    auto taken = rest.substr(0, is_digit(wanted) ? rest.find_first_not_of("0123456789") : 1);
+    if (is_digit(wanted)) {
+      if (taken.empty() || taken.size() > 2)
+        return false;
+      goals.at(static_cast<std::size_t>(wanted - '0')) = whole_number(taken).value_or(0);
+    } else if (wanted == '-') {
+      const auto sign = std::ranges::find_if(signs, [rest](auto x) { return rest.starts_with(x); });
+      if (sign == signs.end())
+        return false;
+      taken = *sign;
+      role = taken == "PK" ? score_role::shoot_out : role;
+    } else if (!taken.starts_with(wanted)) {
+      return false;
     }
-    const auto c = text.front();
-    if (c == '(' || c == '[')
-      in_brackets = true;
-    else if (c == ')' || c == ']')
-      in_brackets = false;
-    else if (std::string_view{" ,;.*"}.find(c) == std::string_view::npos) {
-      const auto end = std::min(text.find_first_of(" ,;()[]"), text.size());
-      const auto word = text.substr(0, end);
-      if (pairs.empty())
-        return std::nullopt;
-      if (const auto phrase = read_match_state(text); phrase && phrase->status != none) {
-        state = *phrase;
-        break;
-      }
-      // "(home walkover) (a.e.t.)"
-      if (const auto bracket = text.substr(0, text.find(')')); in_brackets && bracket != text)
-        if (const auto said = read_match_state(bracket); said && said->status != none) {
-          state = *said;
-          text.remove_prefix(bracket.size());
-          continue;
-        }
-      if (word == "p" || word == "p."
-          || begins_with_any(word, {"pen", "i.e.", "n.e.", "elfm", "tab", "t.a.b", "pso"}))
-        pairs.back().is_shoot_out = true;
-      else if (begins_with_any(word, {"a.e.t", "aet", "n.v.", "nv", "a.p", "d.t.s", "dts", "et"}))
-        pairs.back().is_extra_time = true;
-      else if (word != "on" && !begins_with_any(word, {"ft", "ht", "full", "half", "hz"})) {
-        const auto said = read_match_state(word);
-        if (!said)
-          return std::nullopt;
-        state = *said;
-      }
-      text.remove_prefix(end);
-      continue;
-    }
-    text.remove_prefix(1);
+    rest.remove_prefix(taken.size());
   }
-  return pairs;
+  text = rest;
+  into.push_back({score{goals[0], goals[1]}});
+  if (form.find('2') != std::string_view::npos) {
+    into.push_back({score{goals[2], goals[3]}, score_role::unsaid, true});
+    // "3 (3) - 3 (2)" could be a half-time score, but hardly is.
+    constexpr int usual_shoot_out = 3;
+    if (goals[0] == goals[1] && std::max(goals[2], goals[3]) >= usual_shoot_out)
+      role = score_role::shoot_out;
+  }
+  into.back().role = role;
+  return true;
 }
 
-std::optional<written_score> score_of(const std::vector<pair_of_goals>& pairs) {
-  written_score out;
-  std::vector<score> rest;
-  for (const auto& x : pairs) {
-    if (x.is_shoot_out && !out.shoot_out)
-      out.shoot_out = x.goals;
-    else if (x.is_extra_time && !out.extra_time)
-      out.extra_time = x.goals;
+// Words up to the next number, bracket or comma. False if one is unknown.
+bool take_words(std::string_view& text, std::vector<score_part>& into, written_score& state) {
+  const auto words
+    = text.substr(0, text.find_first_of("0123456789,;()[]", text.find_first_not_of("0123456789+")));
+  text.remove_prefix(words.size());
+  const auto take = [&](std::string_view word) {
+    if (const auto role = role_of_word(word)) {
+      if (*role != score_role::unsaid)
+        into.push_back({.role = *role});
+    } else if (const auto said = read_match_state(word)) {
+      if (state.status == match_status::none)
+        state = *said;
+    } else if (is_digit(word.front()) && (word.ends_with('\'') || word.ends_with("\u2019"))) {
+      state.progress = match_progress::under_way;
+    } else {
+      return word.find_first_not_of(" .*") == std::string_view::npos;
+    }
+    return true;
+  };
+  return take(words) || std::ranges::all_of(pieces_of(words, " "), take);
+}
+
+// Empty if the text does not begin with goals, or has an unknown word.
+std::vector<score_part> parts_of_score(std::string_view text, written_score& state) {
+  constexpr auto forms = std::to_array<std::string_view>(
+    {"(2)0-1(3)", "(2)0-(3)1", "0(2)-1(3)", "0(2)-(3)1", "0(2-3)1", "0-1"});
+  std::vector<score_part> parts;
+  auto is_in_brackets = false;
+  for (; !text.empty(); text = trimmed(text)) {
+    if (std::ranges::any_of(forms, [&](auto form) { return take_form(text, form, parts); })) {
+      parts.back().is_in_brackets = parts.back().is_in_brackets || is_in_brackets;
+    } else if (const auto c = text.front();
+               std::string_view{"([)],;"}.find(c) != std::string_view::npos) {
+      is_in_brackets = c == '(' || c == '[' || (is_in_brackets && c != ')' && c != ']');
+      text.remove_prefix(1);
+      if (!parts.empty())
+        parts.emplace_back();
+    } else if (parts.empty() || !take_words(text, parts, state)) {
+      return {};
+    }
+  }
+  return parts;
+}
+
+// A word is about the goals before it, as in "4-3 pen. 1-1", or after it, as in "1-1 (pen. 4-3)".
+void assign_roles(std::vector<score_part>& parts) {
+  std::size_t before = 0;
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    before = parts[i].goals ? i : before;
+    if (!parts[i].is_word())
+      continue;
+    const auto role = parts[i].role;
+    const auto is_shoot_out = role == score_role::shoot_out || role == score_role::with_shoot_out;
+    const auto leads = i + 1 < parts.size() && parts[i + 1].goals
+                       && (i + 2 == parts.size() || !parts[i + 2].is_word())
+                       && (is_shoot_out ? !is_level_score(*parts[i + 1].goals)
+                                        : role != score_role::extra_time || before + 1 != i);
+    auto& meant = parts[leads ? i + 1 : before];
+    // "1-1 pen." is the score that led to a shoot-out.
+    if (!is_shoot_out || !is_level_score(*meant.goals))
+      meant.role = role;
+  }
+}
+
+bool add_goals(const std::vector<score_part>& parts, written_score& out) {
+  std::vector<score_part> rest;
+  auto includes_shoot_out = false;
+  for (const auto& x : parts) {
+    if (!x.goals || x.role == score_role::aggregate)
+      continue;
+    includes_shoot_out = includes_shoot_out || x.role == score_role::with_shoot_out;
+    auto& field = x.role == score_role::half_time    ? out.half_time
+                  : x.role == score_role::extra_time ? out.extra_time
+                                                     : out.shoot_out;
+    if (x.role == score_role::unsaid || field)
+      rest.push_back(x);
     else
-      rest.push_back(x.goals);
+      field = x.goals;
+  }
+  // In "1-1 (4-3)" the brackets cannot hold the half-time score.
+  if (!rest.empty() && !out.shoot_out && out.status == match_status::none) {
+    const auto end = out.extra_time.value_or(*rest.front().goals);
+    const auto last = *rest.back().goals;
+    if (end.home > 0 && is_level_score(end) && !is_level_score(last)
+        && std::max(last.home, last.away) > end.home
+        && (rest.back().is_in_brackets || out.extra_time)) {
+      out.shoot_out = last;
+      rest.pop_back();
+    }
+  }
+  // In "5:4 n.E. (1:0)" they hold nothing else.
+  if (includes_shoot_out && !out.extra_time && rest.size() == 1 && rest[0].is_in_brackets
+      && !is_level_score(*rest[0].goals))
+    return true;
+  // After "1-1 a.e.t." the score after 90 minutes is unknown.
+  out.full_time = rest.empty() ? out.extra_time : rest[0].goals;
+  if (rest.size() > 1 && !out.half_time)
+    out.half_time = rest[1].goals;
+  if (!out.full_time && out.half_time && !out.shoot_out) {
+    out.full_time = out.half_time;
+    out.progress = match_progress::under_way;
   }
   constexpr std::size_t most = 3;
-  if (pairs.empty() || rest.size() > most)
-    return std::nullopt;
-  if (!rest.empty())
-    out.full_time = rest[0];
-  if (rest.size() > 1)
-    out.half_time = rest[1];
-  // "1-1 a.e.t.", "5-4 pen." without what the 90 minutes ended with: it was level, as far as is
-  // known.
-  if (!out.full_time && out.extra_time)
-    out.full_time = out.extra_time;
-  return out;
+  return rest.size() <= most && (out.full_time || out.shoot_out);
 }
 
 } // namespace
 
-std::optional<written_score> read_match_state(std::string_view word) {
-  for (const auto& [progress, words] : progress_words)
-    if (is_among(words, word)) {
-      written_score said;
-      said.progress = progress;
-      return said;
-    }
-  std::string joined;
-  for (const auto& x : name_words(word))
-    joined += x;
-  const auto known = std::find_if(state_words.begin(), state_words.end(),
-                                  [&](const auto& x) { return x.word == joined; });
-  if (known == state_words.end())
-    return std::nullopt;
-  written_score out;
-  out.status = known->status;
-  out.awarded = known->awarded;
-  return out;
-}
-
-std::optional<written_score> read_written_score(std::string_view text) {
-  text = trimmed(text);
+std::optional<written_score> read_written_score(std::string_view written) {
+  const auto plain = with_ascii_signs(written);
+  auto text = trimmed(plain);
   // What spreadsheets leave: the apostrophe that made it a text, or the seconds of a time.
   if (text.starts_with('\''))
     text.remove_prefix(1);
   if (std::ranges::count(text, ':') == 2 && text.ends_with(":00") && text.size() <= 8)
     text.remove_suffix(3);
-  const auto has_sign = std::any_of(text.begin(), text.end(), [](char c) {
-    return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
-           || static_cast<unsigned char>(c) >= 0xC3;
-  });
-  const auto words = name_words(text);
-  constexpr std::array<std::string_view, 6> against{"v", "vs", "x", "xx", "na", "null"};
-  std::string joined;
-  for (const auto& word : words)
-    joined += word;
-  if (!has_sign || words.empty()
-      || std::find(against.begin(), against.end(), joined) != against.end())
+  const auto joined = joined_name(text);
+  // "+:-" is a home walkover.
+  if (joined.empty() && text.size() > 2 && text.front() + text.back() == '+' + '-')
+    return read_match_state(text.front() == '+' ? "home walkover" : "away walkover");
+  if (joined.empty() || has_entry(" v vs x xx na null ", joined))
     return written_score{};
   if (auto state = read_match_state(text))
     return state;
   if (std::ranges::none_of(text, is_digit))
     return read_state_phrase(text);
-  written_score state;
-  const auto pairs = read_pairs(text, state);
-  auto out = pairs ? score_of(*pairs) : std::nullopt;
-  if (out) {
-    out->status = state.status;
-    out->awarded = state.awarded;
-    out->progress = state.progress;
-  }
-  return out;
+  written_score out;
+  auto parts = parts_of_score(text, out);
+  assign_roles(parts);
+  return add_goals(parts, out) ? std::optional{out} : std::nullopt;
 }
 
-std::optional<written_score> read_state_phrase(std::string_view text) {
-  if (auto state = read_match_state(text))
-    return state;
-  auto words = name_words(text.substr(0, text.find_first_of("([,;", 1)));
-  std::erase_if(words, [](const std::string& word) {
-    return whole_number(word) || is_among(" match game fixture status was spiel partido ", word);
-  });
-  std::string rest;
-  for (const auto& word : words)
-    rest += word;
-  if (auto state = read_match_state(rest))
-    return state;
-  // "Postponed from May" and "Live on TV" are remarks on a match that may have been played.
-  constexpr std::size_t shortest = 4;
-  if (words.size() < 2 || words[0].size() < shortest || is_among(" from vom von du del ", words[1]))
-    return std::nullopt;
-  const auto state = read_match_state(words[0]);
-  return state && state->status != none ? state : std::nullopt;
+bool ends_with_name(std::string_view score_text) {
+  const auto space = score_text.rfind(' ');
+  const auto word = score_text.substr(space + 1);
+  if (space == std::string_view::npos || word.empty() || word[0] < 'A' || word[0] > 'Z'
+      || word.find_first_of("-/)") != std::string_view::npos)
+    return false;
+  return (role_of_word(word) || word.size() <= 2)
+         && !is_listed(" aet et ft ht pen pens penalties pso wo ", word);
 }
 
 bool is_provisional(const written_score& state, const score& goals) {
   return state.progress == match_progress::under_way
          || (goals == score{}
-             && (state.progress == match_progress::to_come || state.status == postponed));
-}
-
-bool is_unsettled(std::string_view text) {
-  return text.find_first_not_of("?- ") == std::string_view::npos
-         || is_among(" tbc tba tbd nn tobeconfirmed tobearranged tobeannounced tobedecided "
-                     "tobedetermined offen nochoffen adefinir pordefinir dadefinire ",
-                     text);
-}
-
-bool is_no_team(std::string_view name) {
-  const auto words = name_words(name);
-  return is_unsettled(name)
-         || is_among(" bye byeweek freeweek nogame nomatch spielfrei freilos exempt descansa "
-                     "descanso riposa riposo vrij folga pauza ",
-                     name)
-         || (words.size() > 1 && is_among(" winner loser sieger verlierer ", words[0])
-             && (words[1] == "of" || number_in(name)));
+             && (state.progress == match_progress::to_come
+                 || state.status == match_status::postponed));
 }
 
 } // namespace touchline::league

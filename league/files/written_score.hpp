@@ -19,10 +19,10 @@ enum class match_progress : std::uint8_t {
 
 /// What a cell says of the end of a match.
 struct written_score {
-  std::optional<score> full_time;
-  std::optional<score> half_time;
-  std::optional<score> extra_time;
-  std::optional<score> shoot_out;
+  std::optional<score> full_time{};
+  std::optional<score> half_time{};
+  std::optional<score> extra_time{};
+  std::optional<score> shoot_out{};
   match_status status = match_status::none;
   award awarded = award::by_goals;
   match_progress progress = match_progress::unsaid;
@@ -32,10 +32,14 @@ struct written_score {
   bool lacks_score_before_shoot_out() const noexcept { return shoot_out && !full_time; }
 };
 
-/// Reads `2-1`, `2 : 1 (1:0)`, `3-4 pen. 1-1 a.e.t. (1-1, 0-0)`, `postponed`, `w.o.`, `P-P`, or
+/// Reads `2-1`, `2 : 1 (1:0)`, `3-4 pen. 1-1 a.e.t. (1-1, 0-0)`, `(4) 1-1 (3)`, `postponed`, `w.o.`, `P-P`, or
 /// nothing but a dash or an empty cell, which is a match without a score.
 /// @returns nothing when the text says something else
-std::optional<written_score> read_written_score(std::string_view text);
+std::optional<written_score> read_written_score(std::string_view written);
+
+/// Whether the last word of a score in a line of text is more likely the start of a team's name:
+/// "2-1 DR" before "Congo", "3-0 FF" before "Jaro".
+bool ends_with_name(std::string_view score_text);
 
 /// A word for what became of a match, in the usual languages: "postponed", "abgebrochen". Nothing
 /// if it is none.

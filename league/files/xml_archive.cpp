@@ -23,12 +23,13 @@ std::optional<xml_archive> xml_archive::open(std::string_view bytes) {
   return opened == nullptr ? std::nullopt : std::optional{xml_archive{opened}};
 }
 
-std::optional<pugi::xml_document> xml_archive::part(const std::string& name) const {
+std::optional<pugi::xml_document> xml_archive::part(const std::string& name) {
   constexpr std::size_t largest = std::size_t{256} << 20U;
   zip_stat_t about;
   if (zip_stat(archive_.get(), name.c_str(), 0, &about) != 0 || (about.valid & ZIP_STAT_SIZE) == 0
-      || about.size > largest)
+      || about.size > largest || unpacked_ + about.size > 4 * largest)
     return std::nullopt;
+  unpacked_ += about.size;
   const std::unique_ptr<zip_file_t, decltype(&zip_fclose)> file{
     zip_fopen(archive_.get(), name.c_str(), 0), &zip_fclose};
   std::string text(about.size, '\0');

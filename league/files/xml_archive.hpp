@@ -18,13 +18,15 @@ public:
   /// Nothing if the bytes are no archive. They have to outlive it.
   static std::optional<xml_archive> open(std::string_view bytes);
 
-  /// Nothing if there is no such part, if it is no XML, or if it unfolds to more than 256 MiB.
-  std::optional<pugi::xml_document> part(const std::string& name) const;
+  /// Nothing if there is no such part, if it is no XML, or if it unpacks to more than 256 MiB, or
+  /// to more than 1 GiB together with the parts that were read before.
+  std::optional<pugi::xml_document> part(const std::string& name);
 
 private:
   explicit xml_archive(zip* opened);
 
   std::unique_ptr<zip, void (*)(zip*)> archive_;
+  std::size_t unpacked_ = 0;
 };
 
 /// The name of an element without its namespace's prefix.

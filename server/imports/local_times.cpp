@@ -5,23 +5,45 @@
 #include <date/tz.h>
 
 #include <chrono>
+#include <set>
 #include <stdexcept>
 
 namespace touchline::nodes {
 
+namespace {
+
+const date::time_zone* zone_called(std::string_view name) {
+  try {
+    return name.empty() ? nullptr : date::locate_zone(name);
+  } catch (const std::runtime_error&) {
+    return nullptr;
+  }
+}
+
+} // namespace
+
 bool to_local_times(std::span<league::season_match> matches, std::string_view time_zone) {
   using namespace std::chrono;
+  const auto* season_zone = zone_called(time_zone);
+  std::set<const date::time_zone*> zones; // of the results
+  auto is_complete = true;
   for (auto& x : matches) {
     const auto time = league::read_written_time(x.time);
-    if (!x.utc_offset || !x.date || !time)
+    if ((!x.utc_offset && x.time_zone.empty()) || !x.date || !time)
       continue;
-    sys_seconds at = sys_days{year{x.date.year} / x.date.month / x.date.day} + hours{time->hour}
-                     + minutes{time->minute - *x.utc_offset};
-    try {
-      at += date::locate_zone(time_zone)->get_info(at).offset;
-    } catch (const std::runtime_error&) {
-      return false;
+    const auto* from = zone_called(x.time_zone);
+    const auto* to = season_zone != nullptr ? season_zone : from;
+    if (to == nullptr || (!x.utc_offset && from == nullptr)) {
+      is_complete = false;
+      continue;
     }
+    zones.insert(to);
+    sys_seconds at = sys_days{year{x.date.year} / x.date.month / x.date.day} + hours{time->hour}
+                     + minutes{time->minute};
+    // When the clocks change, the earlier offset holds (RFC 5545, 3.3.5).
+    at -= x.utc_offset ? minutes{*x.utc_offset}
+                       : from->get_info(date::local_seconds{at.time_since_epoch()}).first.offset;
+    at += to->get_info(at).offset;
     const year_month_day local{floor<days>(at)};
     const hh_mm_ss clock{at - floor<days>(at)};
     x.date
@@ -31,8 +53,9 @@ bool to_local_times(std::span<league::season_match> matches, std::string_view ti
                                   static_cast<int>(clock.minutes().count()), std::nullopt}
                .to_string();
     x.utc_offset.reset();
+    x.time_zone.clear();
   }
-  return true;
+  return is_complete && zones.size() <= 1;
 }
 
 } // namespace touchline::nodes

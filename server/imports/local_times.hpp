@@ -1,4 +1,4 @@
-// Times that a file gives with their distance from UTC, as the clocks of the league show them.
+// Converts a file's kick-off times to the season's time zone.
 #pragma once
 
 #include "league/season_match.hpp"
@@ -8,8 +8,10 @@
 
 namespace touchline::nodes {
 
-/// Turns the days and times that have an offset into those of a time zone. False when there are
-/// such and the zone is empty or unknown; they stay as they are then.
+/// Converts the dates and times that have an offset or a time zone to the season's `time_zone`.
+/// If the season has none, times that are all in one zone stay as they are, and a time with both an
+/// offset and a zone is converted to that zone.
+/// @returns false if any time needed converting but could not be converted
 bool to_local_times(std::span<league::season_match> matches, std::string_view time_zone);
 
 } // namespace touchline::nodes

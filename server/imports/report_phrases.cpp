@@ -34,8 +34,9 @@ phrase reported_new_team(const phrase& question) {
 phrase reported_no_time_zone() {
   return phrase(
     "import.no-time-zone",
-    "The file gives times in UTC or with an offset, but the season has no time zone, so "
-    "they are not converted. Set the season's time zone, then import the file again.");
+    "The file gives times in UTC, with an offset or in several time zones, but the season has no "
+    "time zone, so they are not converted. Set the season's time zone, then import the file "
+    "again.");
 }
 
 } // namespace touchline::nodes
