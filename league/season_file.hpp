@@ -25,7 +25,7 @@ namespace touchline::league {
 /// size before you read it.
 inline constexpr std::size_t max_season_file_bytes = std::size_t{32} << 20U;
 
-/// The most matches of a file: every pairing of max_teams home and away, and as many again for
+/// The most matches of a season: every pairing of max_teams home and away, and as many again for
 /// play-offs and replays.
 inline constexpr std::size_t max_season_matches = 2 * max_teams * (max_teams - 1);
 
@@ -42,11 +42,11 @@ struct cup_layout;
 /// them.
 struct season_file {
   std::string league;     ///< without the season: `English Premier League`
-  std::string league_key; ///< slug of it: `english-premier-league`
+  std::string league_key; ///< distinct in a file: `english-premier-league`
   /// The key that releases up to 0.2.0 gave this name, if that was another one. Else empty.
   std::string former_key;
-  std::string season;     ///< `2022-23`, or `2023` for a season within one calendar year
-  int start_year = 0;     ///< 2022
+  std::string season; ///< `2022-23`, or `2023` for a season within one calendar year
+  int start_year = 0; ///< 2022
   /// Where `season` comes from, and the subject of that choice in the interpretation.
   basis season_basis = basis::guessed;
   std::string season_subject;

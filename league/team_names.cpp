@@ -357,21 +357,25 @@ bool is_same_club(std::string_view a, std::string_view b) {
   return says_the_same(a, b) || says_the_same(respelt(a), respelt(b));
 }
 
-std::string team_key(std::string_view name) {
-  constexpr std::size_t longest = 60;
+std::string hashed_key(std::string_view key, std::string_view name, std::size_t longest) {
   constexpr std::size_t digits = 8;
-  auto key = slug(name, "");
-  if (!key.empty() && key.size() <= longest)
-    return key;
   // FNV-1a: the same digits on every machine.
   std::uint64_t hash = 14'695'981'039'346'656'037U;
   for (const char c : name)
     hash = (hash ^ static_cast<unsigned char>(c)) * 1'099'511'628'211U;
-  key = key.empty() ? "team" : key.substr(0, longest - digits - 1);
-  key += '-';
+  std::string out{key.substr(0, longest - digits - 1)};
+  out += '-';
   for (std::size_t i = 0; i < digits; ++i)
-    key += "0123456789abcdef"[hash >> (4 * i) & 0xfU];
-  return key;
+    out += "0123456789abcdef"[hash >> (4 * i) & 0xfU];
+  return out;
+}
+
+std::string team_key(std::string_view name) {
+  constexpr std::size_t longest = 60;
+  auto key = slug(name, "");
+  return !key.empty() && key.size() <= longest
+           ? key
+           : hashed_key(key.empty() ? "team" : key, name, longest);
 }
 
 std::string slug(std::string_view name, std::string_view fallback) {

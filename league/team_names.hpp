@@ -26,6 +26,9 @@ std::vector<std::string> telling_words(std::string_view name);
 /// A name as a key: its words joined by hyphens, ASCII only; `fallback` if nothing is left.
 std::string slug(std::string_view name, std::string_view fallback);
 
+/// `key`, cut if necessary, then a hyphen and eight digits of a hash of `name`.
+std::string hashed_key(std::string_view key, std::string_view name, std::size_t longest);
+
 /// The key of a team of that name, at most 60 bytes: its slug; with eight digits of a hash where
 /// nothing, or too much, is left of the name.
 std::string team_key(std::string_view name);

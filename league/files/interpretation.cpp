@@ -74,6 +74,8 @@ std::string interpretation::decide(decision proposal, std::string_view alias) {
   if (const auto* other = alias.empty() ? nullptr : find(proposal.about, alias);
       other != nullptr && (said == nullptr || (said->is_remembered && !other->is_remembered)))
     said = other;
+  if (said != nullptr && said->is_remembered && proposal.why == basis::stated)
+    said = nullptr;
   // `only` picks a sheet without saying what it holds.
   if (said != nullptr && said->about == topic::sheet && said->value == "only") {
     proposal.why = basis::stated;

@@ -39,7 +39,6 @@ struct season_source {
   /// What is not taken, with its place and the reason; the rest does not wait for it.
   std::vector<import_error> left_out;
   std::vector<phrase> notes;
-  std::size_t meetings = 0; ///< as in reading_choice
   /// Of Touchline's own exports: a fixture list as JSON, with teams and rules. Else empty.
   std::string exported;
   bool is_exported_cup = false;

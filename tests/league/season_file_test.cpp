@@ -283,9 +283,10 @@ BOOST_AUTO_TEST_CASE(the_key_of_a_long_name_is_short_and_its_own) {
 }
 
 BOOST_AUTO_TEST_CASE(spellings_that_differ_in_case_or_accents_alone_cannot_hide_a_fixture) {
-  refused({match("Köln", "Ulm"), match("KOLN", "Ulm", "[3, 0]")}, import_code::duplicate_fixture,
-          "en.1.json, match 2 (line 4): KOLN v Ulm is already listed as match 1. List a fixture "
-          "again only if it was not played the first time.");
+  refused(
+    {match("Köln", "Ulm"), match("KOLN", "Ulm", "[3, 0]")}, import_code::duplicate_fixture,
+    "en.1.json, match 2 (line 4): KOLN v Ulm is already listed in match 1 (line 3). List a fixture "
+    "again only if it was not played the first time, or specify how often the teams meet.");
 }
 
 BOOST_AUTO_TEST_CASE(a_team_is_found_by_name_alias_and_by_what_tells_it_from_others) {
@@ -437,14 +438,16 @@ BOOST_AUTO_TEST_CASE(a_moved_match_that_stands_on_both_days_with_one_score_count
                 R"({"date": "2022-11-05", "team1": "A", "team2": "B", "score": [1, 0]})"});
   BOOST_TEST(season.matches.size() == 2U);
   BOOST_TEST(season.matches[1].date.to_string() == "2022-11-05");
-  BOOST_TEST(
-    season.notes.at(0)
-    == "Match 3 (A v B) repeats match 1, with the same score on a different date. It counts once.");
+  BOOST_TEST(season.notes.at(0)
+             == "A v B has the same score in match 1 (line 3) and match 3 (line 5), on different "
+                "dates. It counts once.");
 }
 
 BOOST_AUTO_TEST_CASE(the_same_fixture_twice_is_refused) {
-  const std::string sentence = "en.1.json, match 3 (line 5): A v B is already listed as match 1. "
-                               "List a fixture again only if it was not played the first time.";
+  const std::string sentence
+    = "en.1.json, match 3 (line 5): A v B is already listed in match 1 (line 3). "
+      "List a fixture again only if it was not played the first time, or specify how often the "
+      "teams meet.";
   refused({match("A", "B"), match("B", "A"), match("A", "B", "[5, 0]")},
           import_code::duplicate_fixture, sentence);
   refused({match("A", "B", "{}"), match("B", "A"),
@@ -542,7 +545,8 @@ BOOST_AUTO_TEST_CASE(more_teams_or_matches_than_a_league_has_are_refused) {
   refused(std::vector<std::string>(max_season_matches + 1,
                                    match("A", "B", "[1, 0]", R"(, "stage": "Playoffs")")),
           import_code::too_many,
-          "en.1.json: The file has more than 8064 matches, the limit for a division of 64 teams "
+          "en.1.json: The file has more than 8064 matches in one season, the limit for a division "
+          "of 64 teams "
           "with play-offs. Split it into smaller files.");
 }
 
