@@ -29,7 +29,6 @@ enum class column : std::uint8_t {
   reason,
   season,
   league,
-  tier,
   stage,
   group,
   extra_time, ///< the score after it, or a word for yes
@@ -40,6 +39,15 @@ enum class column : std::uint8_t {
   category,     ///< an age group or gender
   time_zone,    ///< of the row's date and time, as an IANA name
   finished,     ///< yes or no; a score counts only if it is not no
+  gender,       ///< beside `category`
+  year,         ///< of a date that is written without it; so are the next two
+  month,
+  weekday,
+  team, ///< a row is written from this team's side; the next four belong to it
+  opponent,
+  side, ///< home or away
+  goals_for,
+  goals_against,
 };
 
 } // namespace touchline::league

@@ -1,220 +1,332 @@
 #include "league/files/column_guess.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/written_score.hpp"
 #include "league/listed_words.hpp"
-#include "league/team_names.hpp"
+#include "league/season_label.hpp"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 
 namespace touchline::league {
 
 namespace {
 
-// So many columns, and filled cells of each, are looked at.
-constexpr std::size_t sampled_columns = 64;
-constexpr std::size_t sampled_cells = 40;
+// Columns further right are found only by their headings.
+constexpr std::size_t guessed_columns = 64;
 
-enum class content : std::uint8_t { nothing, score, number, time, day, pairing, name };
+using column_list = std::vector<std::size_t>;
 
-content content_of(std::string_view text, int first_year) {
-  if (read_goals(text))
-    return content::number;
-  if (read_kick_off(text) && !read_written_day(text, 0))
-    return content::time;
-  if (const auto read = read_written_score(text))
-    return read->full_time ? content::score : content::nothing;
-  if (read_written_day(text, first_year))
-    return content::day;
-  return split_pairing(text)  ? content::pairing
-         : whole_number(text) ? content::nothing
-                              : content::name;
+bool is_any_cell(const column_profile& profile, bool (*test)(std::string_view)) {
+  return std::ranges::any_of(profile.cells, test);
 }
 
-// What most cells of each column hold. Times among scores are those of matches to come.
-std::vector<content> contents_of(std::span<const table_row> rows, int first_year) {
-  std::vector<content> out;
-  for (std::size_t i = 0; i < sampled_columns; ++i) {
-    std::map<content, std::size_t> counts{{content::nothing, 0}};
-    std::size_t seen = 0;
-    for (auto row = rows.begin(); row != rows.end() && seen < sampled_cells; ++row) {
-      if (row->cells.size() < 2 || row->at(i).empty())
-        continue;
-      ++seen;
-      if (const auto kind = content_of(row->at(i), first_year); kind != content::nothing)
-        ++counts[kind];
-    }
-    const auto most = std::ranges::max_element(counts, {}, [](auto& x) { return x.second; })->first;
-    out.push_back(most == content::time && counts.contains(content::score) ? content::score : most);
+bool is_whole_number(std::string_view text) {
+  return whole_number(text).has_value();
+}
+
+// Whether the cells allow what the heading says. A column of faulty values keeps its field, so
+// that its rows are reported.
+bool allows_field(const column_choice& choice, column what, std::size_t place) {
+  const auto& profile = choice.profiles[place];
+  const auto kind = profile.kind;
+  const auto heading = heading_key(choice.headings.at(place));
+  switch (what) {
+    case column::date:
+      return kind != value_kind::time && kind != value_kind::weekday
+             && (kind != value_kind::number
+                 || find_columns(choice.headings).contains(column::month));
+    case column::time:
+      return kind != value_kind::day
+             || is_any_cell(profile, [](auto x) { return read_written_time(x).has_value(); });
+    case column::round:
+      return kind != value_kind::day || heading != "fecha";
+    case column::pairing:
+      return kind != value_kind::number && kind != value_kind::day;
+    case column::score:
+      return profile.cells.empty() || !is_listed(" h d a w l ", profile.cells.front());
+    case column::ground:
+      return profile.cells.empty() || !std::ranges::all_of(profile.cells, [](auto x) {
+               return x.size() > 1 && read_is_away(x).has_value();
+             });
+    case column::category:
+      return !has_entry(" category age categoria categorie kategorie kategoria kategori ", heading)
+             || is_any_cell(profile, names_category);
+    case column::finished:
+      return std::ranges::all_of(profile.cells,
+                                 [](auto x) { return read_yes_or_no(x).has_value(); });
+    case column::year:
+      return is_any_cell(profile, [](auto x) { return parse_season_label(x).has_value(); });
+    case column::weekday:
+      return kind == value_kind::weekday;
+    default:
+      return true;
   }
+}
+
+bool is_stated(const column_choice& choice, column what) {
+  const auto found = choice.places.find(what);
+  return found != choice.places.end() && choice.said.contains(found->second);
+}
+
+void drop_guesses(column_choice& choice, std::initializer_list<column> fields) {
+  for (const auto what : fields)
+    if (!is_stated(choice, what))
+      choice.places.erase(what);
+}
+
+// The columns of that kind that have no field yet.
+column_list unused_columns(const column_choice& choice, value_kind kind) {
+  column_list out;
+  for (std::size_t i = 0; i < std::min(choice.profiles.size(), guessed_columns); ++i)
+    if (choice.profiles[i].kind == kind && !choice.said.contains(i)
+        && std::ranges::none_of(choice.places, [i](const auto& x) { return x.second == i; }))
+      out.push_back(i);
   return out;
+}
+
+std::vector<phrase> names_of_columns(const column_choice& choice, const column_list& places) {
+  std::vector<phrase> out;
+  for (const auto place : places)
+    if (choice.headings.at(place).empty())
+      out.push_back(phrase("file.column", "column {number}", {{"number", place + 1}}));
+    else
+      out.push_back(
+        phrase("file.column-with-heading", "column {number} ({heading})",
+               {{"number", place + 1}, {"heading", in_quotes(choice.headings.at(place))}}));
+  return out;
+}
+
+void take_by_cells(column_choice& choice, column what, std::size_t place) {
+  if (choice.places.emplace(what, place).second)
+    choice.reasons[place]
+      = phrase("file.column-by-values", "The column was recognised by its values.");
+}
+
+// A list from one team's side has an opponent, and a column that says who is at home.
+void settle_sides(column_choice& choice) {
+  auto& places = choice.places;
+  if (is_stated(choice, column::opponent))
+    drop_guesses(choice, {column::home, column::away, column::pairing});
+  if (places.contains(column::opponent)
+      && !(places.contains(column::home) && places.contains(column::away)))
+    for (std::size_t i = 0; i < choice.profiles.size(); ++i)
+      if (const auto& cells = choice.profiles[i].cells;
+          !cells.empty() && !choice.said.contains(i) && !places.contains(column::side)
+          && std::ranges::all_of(cells, [](auto x) { return read_is_away(x).has_value(); })) {
+        std::erase_if(places, [i](const auto& x) { return x.second == i; });
+        take_by_cells(choice, column::side, i);
+      }
+  if (places.contains(column::opponent) && places.contains(column::side))
+    drop_guesses(choice, {column::home, column::away, column::pairing, column::half_time});
+  else if (has_team_columns(places) || !places.contains(column::opponent))
+    drop_guesses(choice,
+                 {column::team, column::opponent, column::goals_for, column::goals_against});
+}
+
+bool share_values(const column_profile& a, const column_profile& b) {
+  const std::set first(a.cells.begin(), a.cells.end());
+  const std::set second(b.cells.begin(), b.cells.end());
+  const auto shared = static_cast<std::size_t>(
+    std::ranges::count_if(first, [&second](auto x) { return second.contains(x); }));
+  return shared > 1 && 2 * shared >= std::min(first.size(), second.size()) && a.cells != b.cells;
+}
+
+// The two columns that share their values. Without headings, also the only two that stand side by
+// side or on either side of the score.
+column_list team_columns(const column_choice& choice) {
+  auto names = unused_columns(choice, value_kind::name);
+  std::erase_if(names, [&choice](std::size_t i) {
+    return is_listed(" winner loser sieger verlierer ganador ", choice.headings.at(i));
+  });
+  for (const auto what : {column::home, column::away})
+    if (const auto known = choice.places.find(what); known != choice.places.end()) {
+      std::erase_if(names, [&](std::size_t i) {
+        return !share_values(choice.profiles[i], choice.profiles[known->second]);
+      });
+      names.resize(std::min<std::size_t>(names.size(), 1));
+      names.insert(what == column::home ? names.begin() : names.end(), known->second);
+      return names;
+    }
+  std::vector<column_list> neighbours;
+  std::vector<column_list> around_score;
+  for (auto a = names.begin(); a != names.end(); ++a)
+    for (auto b = a + 1; b != names.end(); ++b) {
+      if (share_values(choice.profiles[*a], choice.profiles[*b]))
+        return {*a, *b};
+      const auto between = choice.profiles[*a + 1].kind;
+      if (*b == *a + 1)
+        neighbours.push_back({*a, *b});
+      else if (b == a + 1 && between != value_kind::day && between != value_kind::time)
+        around_score.push_back({*a, *b});
+    }
+  if (!choice.headings.cells.empty() || unused_columns(choice, value_kind::day).size() != 1)
+    return {};
+  // Two teams, the score and then the ground, or the score between the teams and then the ground.
+  if (!around_score.empty() && (neighbours.empty() || around_score.front() < neighbours.front()))
+    return around_score.front();
+  return neighbours.size() == 1 ? neighbours.front() : names;
+}
+
+void guess_teams(column_choice& choice) {
+  const auto has_headings = !choice.headings.cells.empty();
+  if (has_team_columns(choice.places) || choice.places.contains(column::opponent)
+      || choice.is_prose)
+    return;
+  if (const auto teams = team_columns(choice); teams.size() == 2) {
+    take_by_cells(choice, column::home, teams[0]);
+    take_by_cells(choice, column::away, teams[1]);
+    if (has_headings)
+      choice.notes.push_back(phrase(
+        "file.team-columns", "The home team is taken from {home}, and the away team from {away}.",
+        {{"home", names_of_columns(choice, {teams[0]})},
+         {"away", names_of_columns(choice, {teams[1]})}}));
+  } else if (const auto pairings = unused_columns(choice, value_kind::pairing);
+             !has_headings && pairings.size() == 1
+             && unused_columns(choice, value_kind::day).size() == 1) {
+    take_by_cells(choice, column::pairing, pairings[0]);
+  } else {
+    return;
+  }
+  choice.has_guessed_teams = true;
+  if (!has_headings)
+    choice.notes.push_back(phrase("file.no-headings",
+                                  "The file has no column headings. The first team in each row is "
+                                  "treated as the home team."));
+}
+
+void guess_dates(column_choice& choice) {
+  auto& places = choice.places;
+  const auto has_headings = !choice.headings.cells.empty();
+  const auto kind_of = [&](column what) {
+    return places.contains(what) ? choice.profiles[places[what]].kind : value_kind::other;
+  };
+  if (!places.contains(column::date) && kind_of(column::time) == value_kind::day
+      && !is_stated(choice, column::time)) {
+    places[column::date] = places[column::time];
+    places.erase(column::time);
+  }
+  if (kind_of(column::date) != value_kind::number)
+    drop_guesses(choice, {column::month});
+  if (const auto times = unused_columns(choice, value_kind::time);
+      !has_headings && times.size() == 1)
+    take_by_cells(choice, column::time, times[0]);
+  if (kind_of(column::date) == value_kind::day || is_stated(choice, column::date)
+      || places.contains(column::month))
+    return;
+  auto days = unused_columns(choice, value_kind::day);
+  // A number of spectators is a date too, as spreadsheets count them.
+  std::erase_if(days, [&choice](std::size_t i) {
+    return (is_any_cell(choice.profiles[i], is_whole_number) && !choice.headings.cells.empty())
+           || std::ranges::any_of(name_words(choice.headings.at(i)), [](auto& word) {
+                return has_entry(" updated modified changed created entered submitted reported "
+                                 "timestamp geandert stand zeitstempel ",
+                                 word);
+              });
+  });
+  if (days.size() != 1)
+    return;
+  places.erase(column::date);
+  take_by_cells(choice, column::date, days[0]);
+  if (has_headings)
+    choice.notes.push_back(phrase("file.date-column", "The dates are taken from {columns, list}.",
+                                  {{"columns", names_of_columns(choice, days)}}));
 }
 
 bool may_head_goals(std::string_view heading) {
-  constexpr auto words = std::to_array<std::string_view>(
-    {"goals", "for", "against", "f", "a", "h", "gf", "ga", "buts", "goles", "gol", "gols", "res"});
-  return name_words(heading).empty() || std::ranges::count(words, slug(heading, "")) > 0
-         || find_columns({0, {std::string{heading}}}).contains(column::score);
+  const auto known = find_columns({0, {std::string{heading}}});
+  return name_words(heading).empty() || known.contains(column::score)
+         || known.contains(column::goals_for) || known.contains(column::goals_against)
+         || has_entry(" goals h buts goles gol gols res 得点 득점 ", heading_key(heading));
 }
 
-std::vector<phrase> names_of(const table_row& headings, const std::vector<std::size_t>& places) {
-  std::vector<phrase> out;
-  for (const auto place : places)
-    if (headings.at(place).empty())
-      out.push_back(phrase("file.column", "column {number}", {{"number", place + 1}}));
-    else
-      out.push_back(phrase("file.column-with-heading", "column {number} ({heading})",
-                           {{"number", place + 1}, {"heading", in_quotes(headings.at(place))}}));
-  return out;
+void guess_scores(column_choice& choice) {
+  auto& places = choice.places;
+  if (is_stated(choice, column::score))
+    return drop_guesses(
+      choice, {column::home_goals, column::away_goals, column::goals_for, column::goals_against});
+  if ((places.contains(column::home_goals) && places.contains(column::away_goals))
+      || (places.contains(column::goals_for) && places.contains(column::goals_against)))
+    return drop_guesses(choice, {column::score});
+  if (places.contains(column::score)
+      && choice.profiles[places[column::score]].kind != value_kind::number)
+    return;
+  const auto named = places;
+  drop_guesses(choice, {column::score, column::home_goals, column::away_goals});
+  column_list doubtful;
+  for (const auto kind : {value_kind::score, value_kind::number}) {
+    const std::size_t needed = kind == value_kind::score ? 1 : 2;
+    auto found = unused_columns(choice, kind);
+    if (doubtful.empty() && found.size() >= needed)
+      doubtful = found;
+    // A first column without a heading numbers the rows.
+    std::erase_if(found, [&](std::size_t i) {
+      return i == 0 || !(choice.has_guessed_teams || may_head_goals(choice.headings.at(i)));
+    });
+    if (found.size() != needed)
+      continue;
+    choice.notes.push_back(phrase("file.score-columns",
+                                  "The scores are taken from {columns, list}.",
+                                  {{"columns", names_of_columns(choice, found)}}));
+    if (kind == value_kind::score)
+      return take_by_cells(choice, column::score, found[0]);
+    if (places.contains(column::home) && places.contains(column::away)
+        && places[column::away] < places[column::home])
+      std::swap(found[0], found[1]);
+    const auto is_sided = places.contains(column::side);
+    take_by_cells(choice, is_sided ? column::goals_for : column::home_goals, found[0]);
+    take_by_cells(choice, is_sided ? column::goals_against : column::away_goals, found[1]);
+    return;
+  }
+  places = named;
+  if (!doubtful.empty())
+    choice.notes.push_back(
+      phrase("file.no-score-columns",
+             "No results are imported, but {columns, list} may contain them. Give the column "
+             "the heading 'score', or use two columns headed 'home_goals' and 'away_goals'.",
+             {{"columns", names_of_columns(choice, doubtful)}}));
 }
 
 } // namespace
 
-std::optional<int> read_goals(std::string_view text) {
-  std::string plain;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    constexpr std::string_view wide = "\xef\xbc"; // U+FF10 to U+FF19, digits as wide as ideographs
-    if (text.substr(i, 2) == wide && i + 2 < text.size()) {
-      plain += static_cast<char>('0' + (static_cast<unsigned char>(text[i + 2]) - 0x90));
-      i += 2;
-    } else {
-      plain += text[i] == ',' ? '.' : text[i];
-    }
+void guess_columns(column_choice& choice) {
+  for (std::size_t i = 0; i < choice.profiles.size(); ++i)
+    if (i < guessed_columns || !find_columns({0, {std::string{choice.headings.at(i)}}}).empty())
+      classify(choice.profiles[i]);
+  choice.places
+    = find_columns(choice.headings, choice.places, [&choice](column what, std::size_t place) {
+        return !choice.said.contains(place) && allows_field(choice, what, place);
+      });
+  const auto& places = choice.places;
+  if (is_stated(choice, column::pairing))
+    drop_guesses(choice, {column::home, column::away});
+  else if (places.contains(column::pairing) && places.contains(column::home)
+           && places.contains(column::away)
+           && choice.profiles[places.at(column::pairing)].kind != value_kind::pairing)
+    drop_guesses(choice, {column::pairing});
+  settle_sides(choice);
+  guess_teams(choice);
+  guess_dates(choice);
+  guess_scores(choice);
+}
+
+bool confirms_field(const column_profile& profile, column what) {
+  switch (what) {
+    case column::date:
+      return profile.kind == value_kind::day || profile.kind == value_kind::number;
+    case column::time:
+      return profile.kind == value_kind::time || profile.kind == value_kind::day;
+    case column::pairing:
+      return profile.kind == value_kind::pairing;
+    case column::score:
+      return profile.kind == value_kind::score || profile.kind == value_kind::other;
+    case column::home_goals:
+    case column::away_goals:
+      return profile.kind == value_kind::number || profile.kind == value_kind::other;
+    case column::home:
+    case column::away:
+      return profile.kind != value_kind::number && profile.kind != value_kind::score;
+    default:
+      return true;
   }
-  double value = 0;
-  const auto [end, failed] = std::from_chars(plain.data(), plain.data() + plain.size(), value);
-  const auto goals = static_cast<int>(std::clamp(value, -1.0, 1000.0));
-  if (failed != std::errc{} || end != plain.data() + plain.size() || value != goals || goals < 0
-      || goals > max_goals)
-    return std::nullopt;
-  return goals;
-}
-
-std::optional<std::pair<std::string_view, std::string_view>> split_pairing(std::string_view text) {
-  constexpr auto signs = std::to_array<std::string_view>(
-    {" - ", " \u2013 ", " \u2014 ", " vs. ", " vs ", " v. ", " v ", " : ", " gegen ", " VS ",
-     " Vs ", " VS. ", " Vs. ", " V ", " x "});
-  for (const auto sign : signs)
-    if (const auto at = text.find(sign); at != std::string_view::npos)
-      return std::pair{trimmed(text.substr(0, at)), trimmed(text.substr(at + sign.size()))};
-  return std::nullopt;
-}
-
-std::optional<written_time> read_kick_off(std::string_view text) {
-  constexpr int earliest = 8;
-  constexpr int half_past = 30;
-  constexpr int step = 5;
-  if (text.find_first_of(":hHmM") == std::string_view::npos
-      || text.find_first_of("-(") != std::string_view::npos)
-    return std::nullopt;
-  const auto time = read_written_time(text);
-  const auto is_usual
-    = time && time->minute % step == 0 && (time->hour >= earliest || time->minute >= half_past);
-  return is_usual ? time : std::nullopt;
-}
-
-std::optional<phrase> guess_score_columns(const table_row& headings,
-                                          std::span<const table_row> rows, column_places& columns) {
-  if (columns.contains(column::home_goals) && columns.contains(column::away_goals))
-    return std::nullopt;
-  const auto contents = contents_of(rows, 0);
-  if (const auto known = columns.find(column::score);
-      known != columns.end()
-      && (known->second >= contents.size() || contents[known->second] != content::number))
-    return std::nullopt;
-  const auto is_free = [&columns](std::size_t place) {
-    return std::ranges::none_of(columns, [place](const auto& x) {
-      return x.second == place && x.first != column::score && x.first != column::home_goals
-             && x.first != column::away_goals;
-    });
-  };
-  std::vector<std::size_t> doubtful;
-  for (const auto kind : {content::score, content::number}) {
-    const std::size_t needed = kind == content::score ? 1 : 2;
-    std::vector<std::size_t> places;
-    for (std::size_t i = 0; i < contents.size(); ++i)
-      if (contents[i] == kind && is_free(i))
-        places.push_back(i);
-    if (doubtful.empty() && places.size() >= needed)
-      doubtful = places;
-    // A first column without a heading numbers the rows.
-    std::erase_if(places, [&](std::size_t i) { return i == 0 || !may_head_goals(headings.at(i)); });
-    if (places.size() != needed)
-      continue;
-    if (kind == content::score) {
-      columns[column::score] = places[0];
-    } else {
-      if (columns.contains(column::home) && columns.contains(column::away)
-          && columns[column::away] < columns[column::home])
-        std::swap(places[0], places[1]);
-      columns[column::home_goals] = places[0];
-      columns[column::away_goals] = places[1];
-    }
-    return phrase("file.score-columns", "The scores are taken from {columns, list}.",
-                  {{"columns", names_of(headings, places)}});
-  }
-  if (doubtful.empty())
-    return std::nullopt;
-  return phrase("file.no-score-columns",
-                "No results are imported, but {columns, list} may contain them. Give the column "
-                "the heading 'score', or use two columns headed 'home_goals' and 'away_goals'.",
-                {{"columns", names_of(headings, doubtful)}});
-}
-
-std::optional<phrase> guess_day_column(const table_row& headings, std::span<const table_row> rows,
-                                       int first_year, column_places& columns) {
-  const auto contents = contents_of(rows, first_year);
-  // "Day" may be the day of the week, and a kick-off stands in for a day that has no heading.
-  if (const auto known = columns.find(column::date);
-      known != columns.end()
-      && (known->second >= contents.size() || contents[known->second] == content::day))
-    return std::nullopt;
-  std::vector<std::size_t> places;
-  for (std::size_t i = 0; i < contents.size(); ++i) {
-    // A number of spectators is a day too, as spreadsheets count them.
-    const auto is_number
-      = [i](const table_row& row) { return whole_number(row.at(i)).has_value(); };
-    const auto is_of_entry = std::ranges::any_of(name_words(headings.at(i)), [](auto& word) {
-      return is_listed(" updated modified changed created entered submitted reported timestamp "
-                       "geandert stand zeitstempel ",
-                       word);
-    });
-    if (contents[i] == content::day && !is_of_entry && std::ranges::none_of(rows, is_number)
-        && std::ranges::none_of(columns, [i](const auto& x) { return x.second == i; }))
-      places.push_back(i);
-  }
-  if (places.size() != 1)
-    return std::nullopt;
-  columns[column::date] = places.front();
-  return phrase("file.date-column", "The dates are taken from {columns, list}.",
-                {{"columns", names_of(headings, places)}});
-}
-
-std::optional<table_row> guess_headings(std::span<const table_row> rows, int first_year) {
-  const auto contents = contents_of(rows, first_year);
-  std::map<content, std::vector<std::size_t>> places;
-  for (std::size_t i = 0; i < contents.size(); ++i)
-    places[contents[i]].push_back(i);
-  const auto& days = places[content::day];
-  const auto& names = places[content::name];
-  const auto& pairings = places[content::pairing];
-  if (days.size() != 1 || names.size() + 2 * pairings.size() != 2)
-    return std::nullopt;
-  // Headings that nobody knows may say that the visitors stand first.
-  const auto last = names.empty() ? pairings[0] : names[1];
-  const auto first = std::ranges::find_if(rows, [&](auto& x) { return !x.at(last).empty(); });
-  if (!read_written_day(first->at(days[0]), first_year))
-    return std::nullopt;
-  table_row headings{0, std::vector<std::string>(contents.size())};
-  headings.cells[days[0]] = "date";
-  headings.cells[last] = names.empty() ? "match" : "away";
-  if (!names.empty())
-    headings.cells[names[0]] = "home";
-  if (const auto& times = places[content::time]; times.size() == 1)
-    headings.cells[times[0]] = "time";
-  return headings;
 }
 
 } // namespace touchline::league

@@ -1,38 +1,37 @@
 #pragma once
 
-// What columns hold whose headings do not say it, told by their cells.
+// Which column holds which field: as the caller says, else by its heading, else by its cells.
 
 #include "league/files/column_names.hpp"
-#include "league/files/written_day.hpp"
+#include "league/files/column_profile.hpp"
+#include "league/files/interpretation.hpp"
 
-#include <span>
-#include <utility>
+#include <set>
 
 namespace touchline::league {
 
-/// A number of goals: "2", "2.0", "２", "2E+0".
-std::optional<int> read_goals(std::string_view text);
+/// The columns of a sheet, or of all sheets that have the same headings.
+struct column_choice {
+  /// The name of the first of those sheets.
+  std::string sheet;
+  /// Has no cells if the sheets have no headings.
+  table_row headings;
+  std::vector<column_profile> profiles;
+  column_places places;
+  /// What the caller says about a column, by its place.
+  std::map<std::size_t, statement> said;
+  /// Why a column was chosen by its cells, by its place.
+  std::map<std::size_t, phrase> reasons;
+  std::vector<phrase> notes;
+  bool has_guessed_teams = false;
+  /// Most rows have a single text, as in a chat in which one line happens to have a comma.
+  bool is_prose = false;
+};
 
-/// Two teams in one cell: "Ash v Bay", "Ash - Bay".
-std::optional<std::pair<std::string_view, std::string_view>> split_pairing(std::string_view text);
+/// Completes `places`, which has the columns that the caller has chosen.
+void guess_columns(column_choice& choice);
 
-/// The time that lists have in the place of a score until the match is played: "15:30", not "2:10".
-std::optional<written_time> read_kick_off(std::string_view text);
-
-/// Adds the columns of the score where no heading names them alone: two that are both called
-/// "Goals", or one without a heading.
-/// @returns a sentence when columns are taken for the score, or may hold it and are not read
-std::optional<phrase> guess_score_columns(const table_row& headings,
-                                          std::span<const table_row> rows, column_places& columns);
-
-/// Headings for a table that has none, if its rows have a day and two teams and leave no doubt
-/// which those are. The hosts stand first.
-/// @param first_year as in read_written_day()
-std::optional<table_row> guess_headings(std::span<const table_row> rows, int first_year);
-
-/// Where no heading names the days, takes the one column whose cells are days.
-/// @returns a sentence that says so, if it did
-std::optional<phrase> guess_day_column(const table_row& headings, std::span<const table_row> rows,
-                                       int first_year, column_places& columns);
+/// Whether a column's cells are of the kind that the field needs.
+bool confirms_field(const column_profile& profile, column what);
 
 } // namespace touchline::league

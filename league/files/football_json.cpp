@@ -220,7 +220,8 @@ private:
       }
       table.rows.push_back(std::move(row));
     }
-    auto source = read_match_table(table, choice_);
+    interpretation how{choice_};
+    auto source = read_match_tables({std::move(table)}, std::nullopt, how);
     if (!source) {
       source.error().message = in_file(file_, source.error().message);
       return source;

@@ -12,19 +12,33 @@ namespace touchline::league {
 
 namespace {
 
-enum class sense : std::uint8_t { home, away, team, goals, half, full, day, time, ground, filler };
+enum class sense : std::uint8_t {
+  home,
+  away,
+  team,
+  goals,
+  half,
+  full,
+  shoot_out,
+  day,
+  time,
+  ground,
+  filler
+};
 
 constexpr auto senses = std::to_array<std::pair<sense, std::string_view>>(
   {{sense::home, " home h host hosts heim thuis domicile recevant recevante mandante casa hjemme "
-                 "hemma koti "},
+                 "hemma koti local locale "},
    {sense::away, " away a visitor visitors visiting guest guests road gast auswarts uit exterieur "
                  "visiteur visiteuse visitante ospite trasferta borte borta ude vieras "},
    {sense::team, " team club title side mannschaft verein ploeg equipe equipo equipa squadra lag "
                  "hold joukkue "},
-   {sense::goals, " goal goals score scored tore buts goles gols gol golos reti placar doelpunten "
+   {sense::goals, " goal goals score scored result marcador punteggio skor tore buts goles gols "
+                  "gol golos reti placar doelpunten "
                   "mal maalit "},
    {sense::half, " half halftime ht halbzeit "},
    {sense::full, " full fulltime ft final "},
+   {sense::shoot_out, " pk pks pen pens penalty penalties shootout pso penales penaltis "},
    {sense::day, " date datetime datum dato data fecha "},
    {sense::time, " time heure hora ora orario tijd zeit uhrzeit aanvang anstoss tid "},
    {sense::ground, " ground venue stadium stadion arena field installation accommodatie sportpark "
@@ -75,6 +89,8 @@ std::optional<column> column_of_side(const std::set<sense>& said, bool is_home) 
   if (said.contains(sense::day) || said.contains(sense::ground)
       || (said.contains(sense::time) && !is_of_period))
     return std::nullopt;
+  if (said.contains(sense::shoot_out))
+    return is_home ? column::home_shoot_out : column::away_shoot_out;
   if (said.contains(sense::half))
     return is_home ? column::home_half_time : column::away_half_time;
   if (said.contains(sense::goals) || said.contains(sense::full))

@@ -15,14 +15,6 @@ constexpr auto topic_names = std::to_array<std::string_view>(
   {"sheet", "headings", "column", "dates", "times", "time_zone", "competition", "kind", "season",
    "stage", "meetings", "into", "accept"});
 
-/// Subjects are typed, so case and punctuation do not count. `#3` is not the heading "3".
-std::string folded_subject(std::string_view subject) {
-  std::string out{subject.find('#') == std::string_view::npos ? "" : "#"};
-  for (const auto& word : name_words(subject))
-    out.append(word).append(" ");
-  return out.empty() ? std::string{subject} : out;
-}
-
 bool applies_to_all(topic about) {
   return about == topic::headings || about == topic::kind || about == topic::meetings;
 }
@@ -38,6 +30,13 @@ std::vector<phrase> quoted_list(const std::vector<std::string>& texts) {
 }
 
 } // namespace
+
+std::string folded_subject(std::string_view subject) {
+  std::string out{subject.find('#') == std::string_view::npos ? "" : "#"};
+  for (const auto& word : name_words(subject))
+    out.append(word).append(" ");
+  return out.empty() ? std::string{subject} : out;
+}
 
 std::string_view to_string(topic about) noexcept {
   return topic_names[static_cast<std::size_t>(about)];
@@ -94,14 +93,18 @@ std::string interpretation::decide(decision proposal, std::string_view alias) {
                          {"values", quoted_list(allowed)}});
     }
   }
+  return record(std::move(proposal), alias).value;
+}
+
+const decision& interpretation::record(decision made, std::string_view alias) {
   const auto [at, is_new]
-    = decided_.try_emplace({proposal.about, folded_subject(proposal.subject)}, decisions_.size());
+    = decided_.try_emplace({made.about, folded_subject(made.subject)}, decisions_.size());
   if (!alias.empty())
-    decided_.try_emplace({proposal.about, folded_subject(alias)}, at->second);
+    decided_.try_emplace({made.about, folded_subject(alias)}, at->second);
   if (is_new)
     decisions_.emplace_back();
-  decisions_[at->second] = std::move(proposal);
-  return decisions_[at->second].value;
+  decisions_[at->second] = std::move(made);
+  return decisions_[at->second];
 }
 
 void interpretation::ask(open_question question) {

@@ -58,6 +58,9 @@ std::string_view to_string(topic about) noexcept;
 std::string_view to_string(basis why) noexcept;
 std::optional<topic> topic_called(std::string_view name) noexcept;
 
+/// Subjects are typed, so case and punctuation do not count. `#3` is not the heading "3".
+std::string folded_subject(std::string_view subject);
+
 /// Something that the caller says about a file, or said about the previous one.
 struct statement {
   topic about = topic::sheet;
@@ -123,6 +126,10 @@ public:
   /// if it is among the alternatives, or else the proposal's. Replaces an earlier choice about the
   /// same subject. `alias` is another subject by which a statement may refer to it.
   std::string decide(decision proposal, std::string_view alias = {});
+
+  /// Records a choice as it is, whatever is said about it: for a statement that another one has
+  /// replaced, or a remembered one that the file disproves.
+  const decision& record(decision made, std::string_view alias = {});
 
   /// Records a question, unless it is already open.
   void ask(open_question question);

@@ -1,7 +1,7 @@
 #include "league/files/match_lines.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/column_guess.hpp"
+#include "league/files/column_profile.hpp"
 #include "league/files/match_table.hpp"
 #include "league/files/section_heading.hpp"
 #include "league/files/written_score.hpp"

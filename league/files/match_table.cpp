@@ -1,673 +1,378 @@
 #include "league/files/match_table.hpp"
 
 #include "league/file_errors.hpp"
-#include "league/files/column_guess.hpp"
-#include "league/files/column_names.hpp"
-#include "league/files/section_heading.hpp"
-#include "league/files/written_score.hpp"
-#include "league/listed_words.hpp"
-#include "league/season_label.hpp"
-#include "league/team_names.hpp"
+#include "league/file_text.hpp"
+#include "league/files/sheet_repeats.hpp"
+#include "league/files/table_layouts.hpp"
 
 #include <algorithm>
-#include <array>
-#include <optional>
-#include <set>
-#include <tuple>
 
 namespace touchline::league {
 
 namespace {
 
-// So many rows are named in one note.
-constexpr std::size_t most_noted_rows = 10;
+// A workbook may list each match once in a full list and once for each of its teams.
+constexpr std::size_t most_listings = 3;
 
-class table_reader {
+tl::unexpected<import_error> in_doubt(phrase text) {
+  return tl::unexpected{import_error{import_code::in_doubt, std::move(text)}};
+}
+
+phrase too_many_rows() {
+  return phrase("file.too-many-rows",
+                "The file has more than {most} rows. Import one season at a time.",
+                {{"most", max_table_rows}});
+}
+
+std::size_t count_pairings(const sheet_layout& sheet) {
+  if (!sheet.has_teams())
+    return 0;
+  return static_cast<std::size_t>(
+    std::ranges::count_if(sheet.body(), [&sheet](const table_row& row) {
+      const auto [home, away] = teams_of_row(sheet, row, "team");
+      return !home.empty() && !away.empty();
+    }));
+}
+
+// Hidden tables are laid out apart, so that they do not affect the columns of the others.
+std::vector<sheet_layout> lay_out(std::vector<text_table>& tables, const interpretation& how) {
+  std::vector<const text_table*> shown;
+  std::vector<const text_table*> hidden;
+  for (auto& table : tables) {
+    const auto* headings = how.find(topic::headings, table.sheet);
+    const auto may_be_grid
+      = table.columns.empty() && (headings == nullptr || headings->is_remembered);
+    if (auto grid = may_be_grid ? read_grid(table) : std::nullopt)
+      table = std::move(*grid);
+    const auto* said = how.find(topic::sheet, table.sheet);
+    ((said == nullptr ? table.is_hidden : said->value == "skip") ? hidden : shown)
+      .push_back(&table);
+  }
+  auto layouts = find_layouts(shown, how);
+  std::ranges::move(find_layouts(hidden, how), std::back_inserter(layouts));
+  std::ranges::sort(layouts, {}, &sheet_layout::table);
+  return layouts;
+}
+
+// Records the sheets that are skipped, and notes those among them that have matches.
+class skipped_sheets {
 public:
-  table_reader(const text_table& table, const reading_choice& choice)
-    : table_{table},
-      choice_{choice} {}
-
-  tl::expected<season_source, import_error> read() {
-    if (table_.rows.size() > max_table_rows)
-      return tl::unexpected{doubt(phrase(
-        "file.too-many-rows", "The file has more than {most} rows. Import one season at a time.",
-        {{"most", max_table_rows}}))};
-    find_first_year();
-    if (auto wrong = find_headings())
-      return tl::unexpected{*wrong};
-    if (!table_.note.empty())
-      source_.notes.push_back(table_.note);
-    if (!table_.unread.empty())
-      noted_[phrase("file.unread-lines", "This text was not recognised as a match and is skipped.")]
-        = table_.unread;
-    if (auto told = guess_day_column(headings_, body(), first_year_, columns_))
-      source_.notes.push_back(std::move(*told));
-    if (auto wrong = find_day_order())
-      return tl::unexpected{doubt(std::move(*wrong))};
-    find_score_column();
-    if (auto told = guess_score_columns(headings_, body(), columns_))
-      source_.notes.push_back(std::move(*told));
-    find_layout();
-    for (auto row = first_; row < table_.rows.size(); ++row)
-      read_row(table_.rows[row]);
-    tell_noted_rows();
-    return std::move(source_);
+  void add(const std::string& sheet, phrase reason, bool has_matches, interpretation& how) {
+    const auto* said = how.find(topic::sheet, sheet);
+    if (has_matches && (said == nullptr || said->is_remembered))
+      by_reason_[reason].push_back(sheet);
+    auto made = sheet_decision(sheet, "skip", has_matches ? basis::guessed : basis::certain,
+                               std::move(reason));
+    if (said != nullptr && (said->value == "skip" || !said->is_remembered))
+      how.decide(std::move(made));
+    else
+      how.record(std::move(made));
   }
 
-private:
-  static import_error doubt(phrase text) { return {import_code::in_doubt, std::move(text), 0, 0}; }
-
-  // ---- Headings ----
-
-  static bool is_complete(const column_places& columns) {
-    return columns.contains(column::pairing)
-           || (columns.contains(column::home) && columns.contains(column::away));
-  }
-
-  std::optional<import_error> find_headings() {
-    std::size_t best = 0;
-    const auto last = std::min(table_.rows.size(), max_heading_rows);
-    for (std::size_t i = 0; i < last; ++i) {
-      auto columns = find_columns(table_.rows[i]);
-      if (auto wrong = add_chosen(table_.rows[i], columns); wrong && i + 1 == last && best == 0)
-        return doubt(std::move(*wrong));
-      if (is_complete(columns) && columns.size() > best) {
-        best = columns.size();
-        columns_ = std::move(columns);
-        first_ = i + 1;
-        headings_ = table_.rows[i];
-      }
-    }
-    if (best > 0)
-      return std::nullopt;
-    if (auto guessed = guess_headings(table_.rows, first_year_)) {
-      headings_ = std::move(*guessed);
-      columns_ = find_columns(headings_);
-      source_.notes.push_back(
-        phrase("file.no-headings", "The file has no column headings. The first team in each row is "
-                                   "treated as the home team."));
-      return std::nullopt;
-    }
-    return ask_for_columns();
-  }
-
-  // Offers the headings of the widest of the first rows.
-  import_error ask_for_columns() const {
-    auto out = doubt(phrase("file.no-team-columns",
-                            "The home and away team columns were not found. Give them the headings "
-                            "'home' and 'away', or specify which columns to use."));
-    const table_row* widest = nullptr;
-    for (std::size_t i = 0; i < std::min(table_.rows.size(), max_heading_rows); ++i)
-      if (widest == nullptr || table_.rows[i].cells.size() > widest->cells.size())
-        widest = &table_.rows[i];
-    if (widest == nullptr)
-      return out;
-    constexpr std::size_t most = 12;
-    std::vector<std::string> list;
-    for (std::size_t i = 0; i < std::min(widest->cells.size(), most); ++i)
-      if (!widest->at(i).empty()) {
-        list.push_back(in_quotes(widest->at(i)));
-      }
-    out.message = phrase("file.headings-found", "{problem} Row {row} contains {headings}.",
-                         {{"problem", out.message}, {"row", widest->number}, {"headings", list}});
+  std::vector<phrase> notes() const {
+    std::vector<phrase> out;
+    for (const auto& [reason, sheets] : by_reason_)
+      out.push_back(
+        phrase("file.sheets-skipped",
+               "The matches on {count, plural, one {the sheet} other {the sheets}} {sheets, list} "
+               "are not imported. {reason}",
+               {{"count", sheets.size()}, {"sheets", quoted_sheets(sheets)}, {"reason", reason}}));
     return out;
   }
 
-  // Columns that the caller has named.
-  std::optional<phrase> add_chosen(const table_row& row, column_places& columns) const {
-    for (const auto& [about, name, what, is_remembered] : choice_.statements) {
-      if (about != topic::column)
-        continue;
-      const auto meant = column_called(what);
-      if (!meant)
-        return phrase("file.unknown-column",
-                      "{column} is not a column that can be imported. Choose from: {columns}.",
-                      {{"column", in_quotes(what)}, {"columns", column_fields()}});
-      const auto words = name_words(name);
-      const auto is_called = [&](const std::string& cell) { return name_words(cell) == words; };
-      const auto at = std::find_if(row.cells.begin(), row.cells.end(), is_called);
-      if (at == row.cells.end())
-        return phrase("file.heading-not-found",
-                      "The file has no column with the heading {heading}.",
-                      {{"heading", in_quotes(name)}});
-      columns[*meant] = static_cast<std::size_t>(at - row.cells.begin());
-    }
-    return std::nullopt;
-  }
-
-  // ---- What the whole tells ----
-
-  std::string_view cell(const table_row& row, column what) const {
-    const auto at = columns_.find(what);
-    return at == columns_.end() ? std::string_view{} : row.at(at->second);
-  }
-
-  std::span<const table_row> body() const { return std::span{table_.rows}.subspan(first_); }
-
-  file_place place_of(const table_row& row) const {
-    return table_.unit == "row" ? file_place{.row = row.number} : file_place{.line = row.number};
-  }
-
-  // The text of a row that has no other.
-  static std::optional<std::string_view> lone_text(const table_row& row) {
-    const auto is_filled = [](const std::string& x) { return !trimmed(x).empty(); };
-    if (std::ranges::count_if(row.cells, is_filled) != 1)
-      return std::nullopt;
-    return trimmed(*std::ranges::find_if(row.cells, is_filled));
-  }
-
-  std::optional<written_day> day_in(const table_row& row) const {
-    const auto text = lone_text(row);
-    return text ? read_section_heading(*text, first_year_).day
-                : read_written_day(cell(row, column::date), first_year_);
-  }
-
-  void find_layout() {
-    std::map<std::string, std::set<std::string_view>> teams_of_league;
-    std::vector<const table_row*> matches;
-    section_heading above;
-    for (const auto& row : body())
-      if (const auto text = lone_text(row)) {
-        if (auto said = read_section_heading(*text, first_year_); !said.competition.empty())
-          above = std::move(said);
-      } else if (const auto [home, away] = teams_of(row);
-                 row.cells != headings_.cells && !home.empty()) {
-        matches.push_back(&row);
-        if (!above.is_cup)
-          teams_of_league[above.competition].insert({home, away});
-      }
-    has_divisions_ = are_divisions(teams_of_league);
-    if (columns_.contains(column::award) || matches.empty())
-      return;
-    has_counters_ = std::ranges::all_of(matches, [this](const table_row* row) {
-      const auto [home, away] = teams_of(*row);
-      return without_counter(home) != home && without_counter(away) != away;
-    });
-    has_days_once_ = has_days_once(matches);
-  }
-
-  // "League matches" and "League fixtures" have the same teams.
-  static bool are_divisions(const std::map<std::string, std::set<std::string_view>>& leagues) {
-    std::set<std::string_view> all;
-    for (const auto& [name, teams] : leagues)
-      for (const auto team : teams)
-        if (name.empty() || !all.insert(team).second)
-          return false;
-    return leagues.size() > 1;
-  }
-
-  // "Arsenal FC (12)": which match of the team it is, or its place in the table.
-  static std::string_view without_counter(std::string_view name) {
-    const auto open = name.rfind(" (");
-    const auto is_counter = open != std::string_view::npos && name.ends_with(')')
-                            && name.find_first_not_of("0123456789.", open + 2) + 1 == name.size();
-    return is_counter ? name.substr(0, open) : name;
-  }
-
-  // Whether a day is written for the first of its matches only, as in cells that are merged. The
-  // matches without a day at the end of a list look alike, but their teams meet others among them.
-  bool has_days_once(const std::vector<const table_row*>& matches) const {
-    std::set<std::string_view> days;
-    std::set<std::string_view> playing;
-    std::set<std::string_view> shared_days;
-    std::string_view day;
-    auto has_result = false;
-    for (const auto* row : matches) {
-      const auto text = cell(*row, column::date);
-      if (text.empty()) {
-        shared_days.insert(day);
-        has_result = has_result || has_score(*row);
-      } else {
-        day = text;
-        playing.clear();
-      }
-      const auto [home, away] = teams_of(*row);
-      if (day.empty() || (!text.empty() && !days.insert(text).second)
-          || !playing.insert(home).second || !playing.insert(away).second)
-        return false;
-    }
-    return has_result || (shared_days.size() > 1 && 2 * shared_days.size() > days.size());
-  }
-
-  void find_first_year() {
-    if (const auto label = split_league_name(choice_.name).second)
-      first_year_ = label->start_year;
-  }
-
-  std::optional<phrase> find_day_order() {
-    std::size_t day_first = 0;
-    std::size_t month_first = 0;
-    const table_row* in_doubt = nullptr;
-    for (auto i = first_; i < table_.rows.size(); ++i) {
-      const auto day = day_in(table_.rows[i]);
-      if (!day)
-        continue;
-      day_first += day->day_first && !day->month_first ? 1U : 0U;
-      month_first += day->month_first && !day->day_first ? 1U : 0U;
-      if (!day->certain() && in_doubt == nullptr)
-        in_doubt = &table_.rows[i];
-    }
-    order_ = day_first > month_first   ? day_order::day_first
-             : month_first > day_first ? day_order::month_first
-                                       : day_order::unknown;
-    for (const auto& x : choice_.statements)
-      if (x.about == topic::dates)
-        order_ = x.value == "day" ? day_order::day_first : day_order::month_first;
-    if (in_doubt == nullptr || order_ != day_order::unknown)
-      return std::nullopt;
-    const auto text = lone_text(*in_doubt).value_or(cell(*in_doubt, column::date));
-    const auto day = day_in(*in_doubt);
-    return phrase("file.ambiguous-date",
-                  "The date {text} in {place} could be {first, date} or {second, date}. Specify "
-                  "whether the day or the month comes first.",
-                  {{"text", in_quotes(text)},
-                   {"place", place_phrase(place_of(*in_doubt))},
-                   {"first", day->day_first->to_string()},
-                   {"second", day->month_first->to_string()}});
-  }
-
-  // Several columns can be called a result: the one whose cells are scores is meant.
-  void find_score_column() {
-    const auto known = columns_.find(column::score);
-    if (known == columns_.end())
-      return;
-    for (auto i = first_; i < table_.rows.size(); ++i) {
-      const auto text = table_.rows[i].at(known->second);
-      constexpr std::string_view letters = "HDAhda";
-      if (text.empty())
-        continue;
-      if (text.size() == 1 && letters.find(text.front()) != std::string_view::npos)
-        columns_.erase(known);
-      return;
-    }
-  }
-
-  // ---- Rows ----
-
-  void leave_out(const table_row& row, import_code code, phrase reason) {
-    const auto place = place_phrase(place_of(row));
-    source_.left_out.push_back({code, "", source_.matches.size() + source_.left_out.size() + 1,
-                                row.number, place, std::move(reason)});
-  }
-
-  void note(const table_row& row, const phrase& what) { noted_[what].push_back(row.number); }
-
-  void tell_noted_rows() {
-    for (const auto& [what, rows] : noted_) {
-      std::vector<phrase> numbers;
-      for (std::size_t i = 0; i < std::min(rows.size(), most_noted_rows); ++i)
-        numbers.emplace_back(std::to_string(rows[i]));
-      if (rows.size() > most_noted_rows)
-        numbers.push_back(more_items(rows.size() - most_noted_rows));
-      source_.notes.push_back(phrase(
-        "file.note-on-rows",
-        "{unit, select, row {{count, plural, one {Row} other {Rows}}} other {{count, plural, one "
-        "{Line} other {Lines}}}} {numbers, list}: {note}",
-        {{"unit", table_.unit}, {"count", rows.size()}, {"numbers", numbers}, {"note", what}}));
-    }
-  }
-
-  std::string heading(column what) const {
-    const auto at = columns_.find(what);
-    return at == columns_.end() ? std::string{} : in_quotes(headings_.at(at->second));
-  }
-
-  // A row with one text alone names a round, a day or nothing that matters.
-  bool take_section(const table_row& row) {
-    const auto text = lone_text(row);
-    if (!text)
-      return false;
-    const auto said = read_section_heading(*text, first_year_);
-    const auto is_apart = said.is_cup || has_divisions_;
-    if (!said.competition.empty())
-      competition_ = is_apart ? name_or_nothing(said.competition) : std::string{};
-    if (said.is_of_other_day && is_day_used_)
-      section_day_.reset();
-    if (said.day && said.day->in(order_)) {
-      section_day_ = said.day->in(order_);
-      is_day_used_ = false;
-      if (!said.round.empty())
-        section_ = said.round;
-    } else if (text->find(" v ") != std::string_view::npos
-               || std::ranges::count_if(*text, [](char c) { return c == ',' || c == ';'; }) > 2) {
-      note(
-        row,
-        phrase(
-          "file.one-cell",
-          "Everything is in one cell, so no match is imported. Put each value in its own column."));
-    } else if ((said.competition.empty() || !is_apart) && !columns_.contains(column::round)
-               && is_valid_name(*text) && (table_.unit == "row" || !said.round.empty())) {
-      section_ = *text;
-    }
-    return true;
-  }
-
-  bool has_score(const table_row& row) const {
-    const auto read = read_written_score(cell(row, column::score));
-    return (read && read->full_time) || read_goals(cell(row, column::home_goals));
-  }
-
-  std::pair<std::string_view, std::string_view> teams_of(const table_row& row) const {
-    const std::pair apart{cell(row, column::home), cell(row, column::away)};
-    if (!apart.first.empty() || !apart.second.empty())
-      return apart;
-    const auto text = cell(row, column::pairing);
-    if (const auto both = split_pairing(text))
-      return *both;
-    // Without a score "Saint-Étienne" may be one club that has no match.
-    if (std::ranges::count(text, '-') == 1 && has_score(row))
-      return {trimmed(text.substr(0, text.find('-'))), trimmed(text.substr(text.find('-') + 1))};
-    return {};
-  }
-
-  // Units and totals name no teams either, but have no day.
-  void tell_lack_of_teams(const table_row& row) {
-    const auto text = cell(row, column::pairing);
-    if (!text.empty() && !columns_.contains(column::home))
-      leave_out(
-        row, import_code::bad_name,
-        phrase("file.not-two-teams",
-               "{text} in the {column} column does not name two teams. Write it like Ash v Bay.",
-               {{"text", in_quotes(text)}, {"column", heading(column::pairing)}}));
-    else if (has_score(row) && read_written_day(cell(row, column::date), first_year_))
-      leave_out(row, import_code::missing_field,
-                phrase("file.score-without-teams",
-                       "There is a score but no teams. Add the home and away teams."));
-  }
-
-  void read_row(const table_row& row) {
-    // Page breaks repeat the headings. A cup that has not been drawn has only its rules.
-    if ((cell(row, column::season_rules).empty() && take_section(row))
-        || row.cells == headings_.cells)
-      return;
-    if (source_.exported.empty()) {
-      source_.exported = cell(row, column::season_rules);
-      source_.is_exported_cup = !source_.exported.empty() && columns_.contains(column::cup_round);
-    }
-    const auto [home, away] = teams_of(row);
-    if (home.empty() && away.empty())
-      return tell_lack_of_teams(row);
-    named_match read;
-    if (!read_teams(row, home, away, read) || !read_day(row, read) || !read_result(row, read))
-      return;
-    read_words(row, read);
-    is_day_used_ = true;
-    read.match.number = source_.matches.size() + source_.left_out.size() + 1;
-    read.match.place = place_of(row);
-    source_.matches.push_back(std::move(read));
-  }
-
-  bool read_teams(const table_row& row, std::string_view home, std::string_view away,
-                  named_match& into) {
-    for (const auto& [name, what, field] :
-         {std::tuple{home, column::home, &into.home}, std::tuple{away, column::away, &into.away}}) {
-      if (!is_valid_name(name)) {
-        leave_out(row, import_code::bad_name,
-                  name_problem(heading(columns_.contains(what) ? what : column::pairing), name));
-        return false;
-      }
-      if (std::count(name.begin(), name.end(), '"') % 2 != 0) {
-        leave_out(row, import_code::bad_name,
-                  phrase("file.unclosed-quote",
-                         "The team name {name} has an unmatched quotation mark. Remove it.",
-                         {{"name", in_quotes(name)}}));
-        return false;
-      }
-      *field = has_counters_ ? without_counter(name) : name;
-    }
-    into.home_key = cell(row, column::home_key);
-    into.away_key = cell(row, column::away_key);
-    return true;
-  }
-
-  void set_time(const written_time& time, column from, season_match& into) const {
-    into.time = time.to_string();
-    into.utc_offset = time.offset;
-    const auto name = slug(heading(from), "");
-    if (!time.offset && (name.find("utc") != std::string::npos || name.ends_with("gmt")))
-      into.utc_offset = 0;
-  }
-
-  bool read_day(const table_row& row, named_match& into) {
-    const auto text = cell(row, column::date);
-    if (text.empty()) {
-      if (section_day_)
-        into.match.date = *section_day_;
-      if (section_day_ && has_days_once_)
-        note(row, phrase("file.date-from-above", "The date is taken from the match above."));
-    } else {
-      const auto day = read_written_day(text, first_year_);
-      const auto date = day ? day->in(order_) : std::nullopt;
-      if (!date && !read_state_phrase(text) && !is_unsettled(text)) {
-        leave_out(
-          row, import_code::bad_date,
-          phrase("file.bad-date",
-                 "{text} in the {column} column is not a valid date. Write it like 2026-09-05.",
-                 {{"text", in_quotes(text)}, {"column", heading(column::date)}}));
-        return false;
-      }
-      if (date)
-        into.match.date = *date;
-      if (has_days_once_)
-        section_day_ = date;
-      if (date && day->time)
-        set_time(*day->time, column::date, into.match);
-    }
-    const auto time = cell(row, column::time);
-    if (time.empty() || time.find_first_of("0123456789") == std::string_view::npos)
-      return true;
-    const auto read = read_written_time(time);
-    if (!read) {
-      leave_out(row, import_code::bad_date,
-                phrase("file.bad-time",
-                       "{text} in the {column} column is not a valid time. Write it like 15:00.",
-                       {{"text", in_quotes(time)}, {"column", heading(column::time)}}));
-      return false;
-    }
-    set_time(*read, column::time, into.match);
-    return true;
-  }
-
-  // Goals in columns of their own. Nothing when the row has a fault, which is told then.
-  bool read_goal_columns(const table_row& row, column home, column away, std::optional<score>& into,
-                         season_match& match) {
-    std::array<std::optional<int>, 2> goals;
-    std::array<bool, 2> is_empty{};
-    for (std::size_t i = 0; i < 2; ++i) {
-      const auto what = i == 0 ? home : away;
-      const auto text = cell(row, what);
-      goals[i] = read_goals(text);
-      if (goals[i])
-        continue;
-      const auto state = read_written_score(text);
-      if (!state || state->full_time) {
-        leave_out(
-          row, import_code::bad_score,
-          phrase("file.bad-goals",
-                 "{text} in the {column} column is not a valid number of goals. Enter a whole "
-                 "number from 0 to {most}, or leave both goal columns empty.",
-                 {{"text", in_quotes(text)}, {"column", heading(what)}, {"most", max_goals}}));
-        return false;
-      }
-      is_empty[i] = true;
-      if (state->status != match_status::none)
-        match.status = state->status;
-      if (state->awarded != award::by_goals)
-        match.awarded_to = state->awarded;
-    }
-    if (is_empty[0] != is_empty[1]) {
-      leave_out(row, import_code::missing_field,
-                phrase("file.half-a-score",
-                       "The {column} column is empty. Enter the goals of both teams.",
-                       {{"column", heading(is_empty[0] ? home : away)}}));
-      return false;
-    }
-    if (!is_empty[0])
-      into = score{*goals[0], *goals[1]};
-    return true;
-  }
-
-  bool read_result(const table_row& row, named_match& into) {
-    auto& match = into.match;
-    if (columns_.contains(column::home_goals) && columns_.contains(column::away_goals)) {
-      if (!read_goal_columns(row, column::home_goals, column::away_goals, match.full_time, match))
-        return false;
-    } else if (const auto time = read_kick_off(cell(row, column::score))) {
-      if (match.time.empty())
-        set_time(*time, column::score, match);
-      note(row, phrase("file.time-as-score",
-                       "The value in the {column} column is treated as a kick-off time. If it is a "
-                       "score, write it like 2-1.",
-                       {{"column", heading(column::score)}}));
-    } else if (columns_.contains(column::score)) {
-      const auto text = cell(row, column::score);
-      const auto read = read_written_score(text);
-      if (!read) {
-        leave_out(row, import_code::bad_score, score_problem(text));
-        return false;
-      }
-      match.full_time = read->full_time;
-      match.half_time = read->half_time;
-      match.extra_time = read->extra_time;
-      match.shoot_out = read->shoot_out;
-      match.status = read->status;
-      match.awarded_to = read->awarded;
-      take_progress(row, *read, match);
-    }
-    if (const auto half = read_written_score(cell(row, column::half_time)); half && half->full_time)
-      match.half_time = half->full_time;
-    if (const auto home = read_goals(cell(row, column::home_half_time)),
-        away = read_goals(cell(row, column::away_half_time));
-        home && away)
-      match.half_time = score{*home, *away};
-    if (const auto home = read_goals(cell(row, column::home_shoot_out)),
-        away = read_goals(cell(row, column::away_shoot_out));
-        home && away)
-      match.shoot_out = score{*home, *away};
-    read_extra_time_and_penalties(row, match);
-    return true;
-  }
-
-  static bool is_yes(std::string_view text) {
-    const auto words = name_words(text);
-    return !words.empty() && has_entry(" true yes 1 wahr vrai ", words.front());
-  }
-
-  void read_extra_time_and_penalties(const table_row& row, season_match& match) const {
-    if (!match.full_time)
-      return;
-    const auto text = cell(row, column::extra_time);
-    if (const auto read = read_written_score(text); read && read->full_time)
-      match.extra_time = read->full_time;
-    else if (is_yes(text) || is_listed(" y x ja aet a-e-t ", text))
-      match.extra_time = match.full_time;
-    if (const auto read = read_written_score(cell(row, column::shoot_out)); read && read->full_time)
-      match.shoot_out = read->full_time;
-  }
-
-  phrase score_problem(std::string_view text) const {
-    constexpr int any_year = 2000;
-    if (read_written_day(text, any_year))
-      return phrase("file.score-as-date",
-                    "{text} in the {column} column looks like a score that a spreadsheet has "
-                    "turned into a date. Format the column as text and write the score like 2:1.",
-                    {{"text", in_quotes(text)}, {"column", heading(column::score)}});
-    return phrase("file.bad-score",
-                  "{text} in the {column} column is not a valid score. Write it like 2-1.",
-                  {{"text", in_quotes(text)}, {"column", heading(column::score)}});
-  }
-
-  static std::string name_or_nothing(std::string_view text) {
-    return is_valid_name(text) ? std::string{text} : std::string{};
-  }
-
-  void take_progress(const table_row& row, const written_score& state, season_match& match) {
-    if (!match.full_time && state.progress == match_progress::decided)
-      note(row, phrase("file.outcome-without-score",
-                       "The match has an outcome but no score, so no result is imported. Enter the "
-                       "score, or H-W or A-W for a home or away walkover."));
-    // Touchline's own lists have no goals for a match to come: somebody has filled them in.
-    if (!match.full_time || !is_provisional(state, *match.full_time)
-        || (columns_.contains(column::award) && state.progress != match_progress::under_way))
-      return;
-    match.full_time.reset();
-    note(row, phrase("file.unfinished-match",
-                     "The match has not finished, so its score is not imported."));
-  }
-
-  void read_state(const table_row& row, season_match& match) {
-    const auto text = cell(row, column::state);
-    if (text.empty())
-      return;
-    const auto state = read_state_phrase(text);
-    if (!state) {
-      if (match.counts())
-        note(row, phrase("file.unknown-status",
-                         "The text in the {column} column was not recognised. The score is "
-                         "imported as the result.",
-                         {{"column", heading(column::state)}}));
-      return;
-    }
-    if (state->status != match_status::none)
-      match.status = state->status;
-    if (state->awarded != award::by_goals)
-      match.awarded_to = state->awarded;
-    take_progress(row, *state, match);
-  }
-
-  void read_words(const table_row& row, named_match& into) {
-    auto& match = into.match;
-    match.round = name_or_nothing(cell(row, column::round));
-    if (match.round.empty())
-      match.round = section_;
-    match.round_number = number_in(match.round);
-    match.stage = name_or_nothing(cell(row, column::stage));
-    match.ground = name_or_nothing(cell(row, column::ground));
-    into.group = name_or_nothing(cell(row, column::group));
-    into.cup_round
-      = static_cast<std::size_t>(whole_number(cell(row, column::cup_round)).value_or(0));
-    into.pitch = name_or_nothing(cell(row, column::pitch));
-    match.reason = name_or_nothing(cell(row, column::reason));
-    into.league = columns_.contains(column::league) ? name_or_nothing(cell(row, column::league))
-                                                    : competition_;
-    into.season = cell(row, column::season);
-    match.is_play_off = is_yes(cell(row, column::play_off));
-    read_state(row, match);
-    // Touchline's own lists have goals for a match that was broken off only when they count.
-    match.stands = columns_.contains(column::award) && match.status == match_status::abandoned;
-    const auto awarded = cell(row, column::award);
-    for (const auto& [word, to] : {std::pair{"home", award::home}, std::pair{"away", award::away},
-                                   std::pair{"nobody", award::nobody}})
-      if (awarded == word) {
-        match.status = match_status::awarded;
-        match.awarded_to = to;
-      }
-  }
-
-  const text_table& table_;
-  const reading_choice& choice_;
-  table_row headings_;
-  std::map<phrase, std::vector<std::size_t>> noted_; // rows, by what is odd in them
-  column_places columns_;
-  std::size_t first_ = 0; // the row below the headings
-  int first_year_ = 0;
-  day_order order_ = day_order::unknown;
-  bool has_divisions_ = false; // named between the matches
-  bool has_counters_ = false;
-  bool has_days_once_ = false;
-  bool is_day_used_ = false; // a match has been read since the last day between them
-  std::string competition_;
-  std::string section_;
-  std::optional<calendar_date> section_day_;
-  season_source source_;
+private:
+  std::map<phrase, std::vector<std::string>> by_reason_;
 };
+
+bool is_wanted(const sheet_layout& sheet, const interpretation& how) {
+  const auto* said = how.find(topic::sheet, sheet.table->sheet);
+  return said != nullptr && said->value != "skip" && !said->is_remembered;
+}
+
+// Why each sheet is not read; empty for those that are.
+std::vector<phrase> reasons_to_skip(const std::vector<sheet_layout>& sheets,
+                                    const std::vector<std::size_t>& sizes,
+                                    const interpretation& how) {
+  const auto value_of = [&how](const sheet_layout& x) {
+    const auto* said = how.find(topic::sheet, x.table->sheet);
+    // A sheet may have been hidden since the previous import.
+    return said == nullptr || (said->is_remembered && x.table->is_hidden) ? std::string{}
+                                                                          : said->value;
+  };
+  const auto has_only = std::ranges::any_of(sheets, [&](auto& x) { return value_of(x) == "only"; });
+  std::vector<phrase> out(sheets.size());
+  std::vector<bool> is_doubtful(sheets.size());
+  std::size_t longest_clear = 0;
+  for (std::size_t i = 0; i < sheets.size(); ++i) {
+    const auto& sheet = sheets[i];
+    const auto value = value_of(sheet);
+    if (value == "skip" || (value.empty() && has_only))
+      out[i] = phrase("file.sheet-not-chosen", "Other sheets were chosen.");
+    else if (value.empty() && sheet.table->is_hidden)
+      out[i] = phrase("file.sheet-hidden", "Hidden sheets are skipped.");
+    else if (sizes[i] == 0 && !is_wanted(sheet, how))
+      out[i] = phrase("file.sheet-without-matches", "No list of matches was found on the sheet.");
+    is_doubtful[i] = value.empty()
+                     && (sheet.columns->has_guessed_teams || !sheet.table->note.empty()
+                         || read_sheet_name(sheet.table->sheet).is_spare);
+    if (out[i].empty() && !is_doubtful[i])
+      longest_clear = std::max(longest_clear, sizes[i]);
+  }
+  for (std::size_t i = 0; i < sheets.size() && longest_clear > 0; ++i) {
+    if (!out[i].empty() || !is_doubtful[i])
+      continue;
+    if (read_sheet_name(sheets[i].table->sheet).is_spare)
+      out[i] = phrase("file.sheet-spare", "The name suggests a copy or an earlier version.");
+    else if (sizes[i] <= longest_clear
+             || (sheets[i].columns->has_guessed_teams && sheets[i].heading_row))
+      out[i] = phrase("file.sheet-unclear",
+                      "Only other sheets have headings for the home and away teams.");
+  }
+  return out;
+}
+
+// If no sheet has matches, the likeliest one is kept, so that the caller learns what it lacks.
+std::vector<sheet_layout> choose_sheets(const std::vector<sheet_layout>& sheets,
+                                        skipped_sheets& skipped, std::vector<phrase>& notes,
+                                        interpretation& how) {
+  std::vector<std::size_t> sizes;
+  for (const auto& sheet : sheets)
+    sizes.push_back(sheets.size() == 1 && sheet.table->sheet.empty() ? 0 : count_pairings(sheet));
+  const auto promise = [&](const sheet_layout& x) {
+    const auto size = sizes[static_cast<std::size_t>(&x - sheets.data())];
+    return std::tuple{size > 0 && !x.columns->has_guessed_teams, size, x.has_teams(),
+                      x.table->rows.size()};
+  };
+  if (sheets.front().table->sheet.empty()) {
+    if (std::ranges::count_if(sizes, [](auto x) { return x > 0; }) > 1)
+      notes.push_back(
+        phrase("file.other-tables",
+               "The page has tables of matches with different columns. Only the longest is read."));
+    return {*std::ranges::max_element(sheets, {}, promise)};
+  }
+  auto reasons = reasons_to_skip(sheets, sizes, how);
+  if (std::ranges::all_of(sizes, [](auto x) { return x == 0; })
+      && std::ranges::none_of(reasons, &phrase::empty)) {
+    const auto* best = &*std::ranges::max_element(sheets, {}, [&](auto& x) {
+      return std::pair{!x.table->is_hidden, promise(x)};
+    });
+    if (how.find(topic::sheet, best->table->sheet) == nullptr)
+      reasons[static_cast<std::size_t>(best - sheets.data())] = {};
+  }
+  std::vector<sheet_layout> chosen;
+  for (std::size_t i = 0; i < sheets.size(); ++i)
+    if (reasons[i].empty()) {
+      // This keeps the decisions in the workbook's order. label_sheets() replaces it.
+      how.record(sheet_decision(sheets[i].table->sheet, "matches", basis::guessed));
+      chosen.push_back(sheets[i]);
+    } else {
+      skipped.add(sheets[i].table->sheet, std::move(reasons[i]), sizes[i] > 0, how);
+    }
+  return chosen;
+}
+
+tl::expected<std::vector<match_sheet>, phrase> read_sheet_rows(
+  const std::vector<sheet_layout>& layouts, const std::optional<season_label>& season,
+  interpretation& how, std::vector<phrase>& notes) {
+  std::vector<match_sheet> sheets;
+  std::vector<sheet_reader> readers;
+  std::vector<dated_cell> cells;
+  for (const auto& layout : layouts) {
+    const auto& name
+      = sheets.emplace_back(match_sheet{layout, read_sheet_name(layout.table->sheet)}).name;
+    const auto* said = how.find(topic::sheet, layout.table->sheet);
+    const auto is_round
+      = said == nullptr || said->value == "only" ? layouts.size() > 1 : said->value == "round";
+    const auto is_other_season
+      = name.season
+        && (!season || (layouts.size() > 1 && name.season->start_year != season->start_year));
+    const auto first = cells.size();
+    readers.emplace_back(layout, is_other_season ? name.season : season, is_round)
+      .list_dates(cells);
+    for (auto i = first; i < cells.size() && layouts.size() > 1; ++i)
+      cells[i].place.sheet = layout.table->sheet;
+  }
+  const auto dates = date_reader::decide(cells, how, notes);
+  if (!dates)
+    return tl::unexpected{dates.error()};
+  for (std::size_t i = 0; i < sheets.size(); ++i)
+    sheets[i].rows = readers[i].read(*dates);
+  return sheets;
+}
+
+// Leaves out the sheets that only repeat others, and labels and completes the matches of the rest.
+std::vector<match_sheet*> merge_sheets(std::vector<match_sheet>& sheets, skipped_sheets& skipped,
+                                       interpretation& how, std::vector<phrase>& notes) {
+  const auto repeats = find_repeats(sheets);
+  std::vector<match_sheet*> kept;
+  for (auto& sheet : sheets)
+    if (sheet.is_repeat.empty() || std::ranges::count(sheet.is_repeat, false) > 0
+        || is_wanted(sheet.layout, how))
+      kept.push_back(&sheet);
+    else
+      skipped.add(sheet.layout.table->sheet,
+                  phrase("file.sheet-repeats", "Other sheets have the same matches."), true, how);
+  if (!sheets.front().layout.table->sheet.empty())
+    label_sheets(kept, how, notes);
+  std::ranges::for_each(repeats, complete_match);
+  return kept;
+}
+
+phrase note_on_rows(const phrase& note, const std::vector<file_place>& places) {
+  constexpr std::size_t most = 10;
+  const auto& first = places.front();
+  const std::string_view unit = !first.sheet.empty() ? "sheet"
+                                : first.row > 0      ? "row"
+                                : first.match > 0    ? "match"
+                                                     : "line";
+  std::vector<phrase> numbers;
+  for (const auto& x : std::span{places}.first(std::min(places.size(), most)))
+    numbers.push_back(unit == "sheet"
+                        ? place_phrase(x)
+                        : phrase{std::to_string(unit == "match" ? x.match : x.row + x.line)});
+  if (places.size() > most)
+    numbers.push_back(more_items(places.size() - most));
+  return phrase(
+    "file.note-on-rows",
+    "{unit, select, sheet {In} row {{count, plural, one {Row} other {Rows}}} match {{count, "
+    "plural, one {Match} "
+    "other {Matches}}} other {{count, plural, one {Line} other {Lines}}}} {numbers, list}: {note}",
+    {{"unit", unit}, {"count", places.size()}, {"numbers", numbers}, {"note", note}});
+}
+
+// Moves a sheet's matches and faults into the source, and accounts for its other rows.
+void take_rows(match_sheet& sheet, bool is_one_of_many, season_source& source,
+               std::map<phrase, std::vector<file_place>>& noted, interpretation& how) {
+  auto& rows = sheet.rows;
+  const auto on_sheet = [&](file_place place) {
+    place.sheet = is_one_of_many ? sheet.layout.table->sheet : "";
+    return place;
+  };
+  // Matches and faults are numbered together, in the file's order.
+  std::multimap<file_place, std::size_t*> numbered;
+  const auto before = source.matches.size() + source.left_out.size();
+  for (std::size_t i = 0; i < rows.matches.size(); ++i) {
+    auto& x = rows.matches[i];
+    if (sheet.is_repeat[i]) {
+      rows.skipped.emplace_back(x.match.place,
+                                phrase("file.skip-repeat", "Another row has the same match."));
+      continue;
+    }
+    x.match.place = on_sheet(x.match.place);
+    numbered.emplace(x.match.place, &x.match.number);
+    for (const auto& note : x.notes)
+      noted[note].push_back(x.match.place);
+  }
+  for (auto& fault : rows.faults) {
+    if (is_one_of_many)
+      fault = row_fault(fault.code, on_sheet(fault.where), 0, std::move(fault.reason));
+    numbered.emplace(fault.where, &fault.match);
+  }
+  std::set<file_place> counted;
+  auto number = before;
+  for (const auto& [place, field] : numbered) {
+    *field = place.match > 0 ? place.match : ++number;
+    counted.insert(place);
+  }
+  // Row 0 has headings that the file lacks. A web page's title shares the number of its table.
+  for (auto& [place, reason] : rows.skipped)
+    if (place != file_place{} && counted.insert(on_sheet(place)).second)
+      how.skip_row(on_sheet(place), std::move(reason));
+  for (const auto& place : counted)
+    how.count_row(place);
+  for (const auto& [place, note] : rows.notes)
+    noted[note].push_back(on_sheet(place));
+  for (std::size_t i = 0; i < rows.matches.size(); ++i)
+    if (!sheet.is_repeat[i])
+      source.matches.push_back(std::move(static_cast<named_match&>(rows.matches[i])));
+  std::ranges::move(rows.faults, std::back_inserter(source.left_out));
+}
+
+void take_sheets(std::span<match_sheet* const> sheets, season_source& source, interpretation& how) {
+  std::map<phrase, std::vector<file_place>> noted;
+  std::set<phrase> told;
+  for (auto* sheet : sheets) {
+    const auto& table = *sheet->layout.table;
+    if (!table.note.empty() && told.insert(table.note).second)
+      source.notes.push_back(table.note);
+    if (std::ranges::count(sheet->is_repeat, true) > 0 && sheets.size() == 1
+        && sheet->layout.has(column::team))
+      source.notes.push_back(phrase("file.row-per-team",
+                                    "The table seems to have one row per team for each match. "
+                                    "A match that is listed for both teams counts once."));
+    if (source.name.empty())
+      source.name = table.title;
+    if (source.exported.empty()) {
+      source.exported = table.exported.empty() ? sheet->rows.exported : table.exported;
+      source.is_exported_cup = !source.exported.empty() && sheet->layout.has(column::cup_round);
+    }
+    take_rows(*sheet, sheets.size() > 1, source, noted, how);
+  }
+  for (const auto& [note, places] : noted)
+    source.notes.push_back(note_on_rows(note, places));
+}
+
+std::vector<written_kick_off> kick_offs_of(std::span<match_sheet* const> sheets) {
+  std::vector<written_kick_off> out;
+  for (auto* sheet : sheets)
+    for (auto& x : sheet->rows.matches)
+      if (x.time)
+        out.push_back({*x.time, &x.match, x.is_utc});
+  return out;
+}
 
 } // namespace
 
-tl::expected<season_source, import_error> read_match_table(const text_table& table,
-                                                           const reading_choice& choice) {
-  return table_reader{table, choice}.read();
+phrase empty_file() {
+  return phrase("file.empty", "The file is empty.");
+}
+
+tl::expected<season_source, import_error> read_match_tables(
+  std::vector<text_table> tables, const std::optional<season_label>& season, interpretation& how) {
+  if (std::ranges::all_of(tables, [](auto& x) { return x.rows.empty(); }))
+    return tl::unexpected{import_error{import_code::too_few, empty_file()}};
+  season_source source;
+  skipped_sheets skipped;
+  std::vector<phrase> notes;
+  const auto layouts = choose_sheets(lay_out(tables, how), skipped, notes, how);
+  if (layouts.empty()) {
+    std::vector<std::string> names;
+    for (const auto& table : tables)
+      names.push_back(table.sheet);
+    return in_doubt(
+      phrase("file.all-sheets-skipped",
+             "Every sheet with matches is hidden or skipped. Choose one of the sheets {sheets}.",
+             {{"sheets", quoted_sheets(names)}}));
+  }
+  std::size_t rows = 0;
+  for (const auto& layout : layouts) {
+    rows += layout.table->rows.size();
+    if (layout.table->rows.size() > max_table_rows || rows > most_listings * max_table_rows)
+      return in_doubt(too_many_rows());
+  }
+  if (!std::ranges::all_of(layouts, &sheet_layout::has_teams))
+    return in_doubt(decide_layouts(layouts, how).error());
+  auto sheets = read_sheet_rows(layouts, season, how, notes);
+  const auto kept
+    = sheets ? merge_sheets(*sheets, skipped, how, notes) : std::vector<match_sheet*>{};
+  // A sheet that repeats others may still add a date or a ground, so its columns are shown too.
+  source.notes = *decide_layouts(layouts, how);
+  if (!sheets)
+    return in_doubt(std::move(sheets.error()));
+  if (auto problem = set_kick_offs(kick_offs_of(kept), how, notes))
+    return in_doubt(std::move(*problem));
+  std::ranges::move(notes, std::back_inserter(source.notes));
+  std::ranges::move(skipped.notes(), std::back_inserter(source.notes));
+  take_sheets(kept, source, how);
+  if (source.matches.size() > max_table_rows)
+    return in_doubt(too_many_rows());
+  const auto& first = layouts.front();
+  if (source.matches.empty() && source.left_out.empty() && source.exported.empty()
+      && first.body().empty() && first.table->unit == "row")
+    return tl::unexpected{import_error{
+      import_code::too_few,
+      phrase("file.only-headings", "The file has column headings but no matches below them.")}};
+  return source;
 }
 
 } // namespace touchline::league

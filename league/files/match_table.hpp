@@ -1,9 +1,10 @@
 #pragma once
 
-// Matches in a table: a row for each, under headings in whatever language.
+// The step from tables to matches: which sheets are read, and what becomes of each of their rows.
 
 #include "league/files/season_source.hpp"
 #include "league/files/text_table.hpp"
+#include "league/season_label.hpp"
 
 #include <tl/expected.hpp>
 
@@ -12,11 +13,15 @@ namespace touchline::league {
 /// The most rows of a table of matches: some for each match of the largest season.
 inline constexpr std::size_t max_table_rows = 40'000;
 
-/// Reads the matches of a table. Rows that are none, such as a title, a total or a round's name
-/// between the matches, are understood as that; a row with a fault is left out and named.
-/// @returns the matches, or what is missing, as one sentence without the file's name: headings that
-///          nobody knows, or days whose month could be either number, each with its `question`
-tl::expected<season_source, import_error> read_match_table(const text_table& table,
-                                                           const reading_choice& choice);
+/// "The file is empty."
+phrase empty_file();
+
+/// Reads the matches of a file's tables. Of several tables without a name, only the longest with
+/// matches is read. A row with a fault is left out and named.
+/// @param season of dates that have no year
+/// @param how what the caller says; receives the choices, questions and rows
+/// @returns the matches, or what is wrong, without the file's name
+tl::expected<season_source, import_error> read_match_tables(
+  std::vector<text_table> tables, const std::optional<season_label>& season, interpretation& how);
 
 } // namespace touchline::league

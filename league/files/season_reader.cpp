@@ -8,7 +8,6 @@
 #include "league/files/match_table.hpp"
 #include "league/files/open_document.hpp"
 #include "league/files/season_naming.hpp"
-#include "league/files/table_layouts.hpp"
 #include "league/files/web_page.hpp"
 #include "league/files/workbook.hpp"
 #include "league/season_label.hpp"
@@ -57,8 +56,6 @@ private:
     return tl::unexpected{import_error{code, in_file(file_.base, what), 0, 0}};
   }
 
-  static phrase empty_file() { return phrase("file.empty", "The file is empty."); }
-
   tl::expected<season_source, import_error> read_source(std::string_view bytes) {
     if (is_open_document(bytes))
       return read_sheets(read_open_document(bytes), "ODS");
@@ -89,19 +86,23 @@ private:
 
   tl::expected<season_source, import_error> read_rows(std::string_view text) {
     if (is_calendar(text))
-      return read_tables({read_calendar(text)}, "iCalendar");
+      return read_table(read_calendar(text), "iCalendar");
     if (is_web_page(text))
       return read_sheets(read_web_page(text), "HTML");
     auto table = read_text_table(text);
     if (!table)
       return fail(import_code::too_large, table.error());
     points_ = read_points(*table);
-    auto source = read_tables({std::move(*table)}, "CSV");
+    auto untried = how_;
+    auto source = read_table(std::move(*table), "CSV");
     if (source && (!source->matches.empty() || source->is_exported_cup))
       return source;
-    const auto label = split_league_name(choice_.name).second;
-    const auto lines = read_match_lines(text, label ? label->start_year : 0);
-    return lines ? read_tables({*lines}, "text") : source;
+    const auto season = known_season(untried, {}, file_name_);
+    auto lines = read_match_lines(text, season ? season->start_year : 0);
+    if (!lines)
+      return source;
+    how_ = std::move(untried);
+    return read_table(std::move(*lines), "text");
   }
 
   tl::expected<season_source, import_error> read_sheets(
@@ -111,10 +112,10 @@ private:
     for (auto& sheet : *sheets) {
       for (auto& row : sheet.rows)
         std::ranges::for_each(row.cells, drop_formula_guard);
-      if (points_.empty())
+      if (points_.empty() && !sheet.is_hidden)
         points_ = read_points(sheet);
     }
-    return read_tables(*sheets, format);
+    return read_tables(std::move(*sheets), format);
   }
 
   // A text that was copied from a chat or a README stands between two lines of its own.
@@ -127,27 +128,20 @@ private:
     return text.substr(0, text.rfind(fence));
   }
 
-  // The sheet with the most matches; the others are notes, or other lists.
-  tl::expected<season_source, import_error> read_tables(const std::vector<text_table>& sheets,
-                                                        const char* format) const {
-    std::optional<season_source> best;
-    import_error why{import_code::in_doubt, empty_file()};
-    for (const auto& sheet : sheets) {
-      const auto rows = how_.find(topic::column) == nullptr ? as_match_rows(sheet) : std::nullopt;
-      auto source = read_match_table(rows ? *rows : sheet, choice_);
-      if (!source) {
-        if (!sheet.rows.empty())
-          why = source.error();
-      } else if (!best || source->matches.size() > best->matches.size()) {
-        best = std::move(*source);
-      }
-    }
-    if (!best) {
-      why.message = in_file(file_.base, why.message);
-      return tl::unexpected{std::move(why)};
-    }
-    best->format = format;
-    return std::move(*best);
+  tl::expected<season_source, import_error> read_tables(std::vector<text_table> tables,
+                                                        const char* format) {
+    const auto season = known_season(how_, tables.empty() ? "" : tables.front().title, file_name_);
+    auto source = read_match_tables(std::move(tables), season, how_);
+    if (!source)
+      return fail(source.error().code, source.error().message);
+    source->format = format;
+    return source;
+  }
+
+  tl::expected<season_source, import_error> read_table(text_table table, const char* format) {
+    std::vector<text_table> tables;
+    tables.push_back(std::move(table));
+    return read_tables(std::move(tables), format);
   }
 
   std::string_view file_name_;

@@ -15,7 +15,7 @@ using heading_words = std::span<const std::string_view>;
 
 constexpr std::string_view words_for_rounds
   = " round week matchday matchweek gameweek spieltag runde journee jornada giornata speelronde "
-    "ronde rodada kolejka kolo omgang ";
+    "ronde rodada kolejka kolo omgang md gw rd wk fecha hafta pekan ";
 constexpr std::string_view words_for_leagues
   = " division div league liga kreisliga klasse kreisklasse staffel divisie premiership "
     "championship ";
@@ -23,8 +23,6 @@ constexpr std::string_view words_for_cups = " cup pokal trophy shield vase frien
 constexpr std::string_view words_for_months
   = " jan january feb february mar march apr april may jun june jul july aug august sep sept "
     "september oct october nov november dec december ";
-constexpr std::string_view words_for_weekdays
-  = " mon monday tue tuesday wed wednesday thu thursday fri friday sat saturday sun sunday ";
 constexpr std::string_view words_around_names
   = " results fixtures matches games for from on ergebnisse spiele am vom ";
 
@@ -32,6 +30,11 @@ constexpr std::string_view words_around_names
 bool is_small_number(std::string_view word) {
   const auto digits = std::min(word.find_first_not_of("0123456789"), word.size());
   return digits > 0 && digits <= 2 && std::ranges::none_of(word.substr(digits), is_digit);
+}
+
+// Two letters, as in "so" and "we", are more often another word.
+bool is_weekday_word(std::string_view word) {
+  return word.size() > 2 && read_weekday(word) != 0 && !is_listed(" man son sam segunda ", word);
 }
 
 bool has_word_of(std::string_view list, heading_words words) {
@@ -69,7 +72,7 @@ heading_words competition_among(heading_words words) {
   if (end != words.end() && is_small_number(*end)
       && (end + 1 == words.end() || !is_listed(words_for_months, end[1])))
     ++end;
-  while (end != words.end() && is_of_name(*end) && !is_listed(words_for_weekdays, *end))
+  while (end != words.end() && is_of_name(*end) && !is_weekday_word(*end))
     ++end;
   return {first, end};
 }
@@ -92,7 +95,8 @@ bool is_written_as_day(std::string_view text) {
     if ((is_day(words[i]) && !words[i].ends_with(','))
         || (is_listed(words_for_months, words[i]) && is_day(words[i + 1])))
       return true;
-  return std::ranges::any_of(words, is_day_in_digits);
+  return std::ranges::any_of(words, is_day_in_digits) || text.find("月") != std::string_view::npos
+         || text.find("월") != std::string_view::npos;
 }
 
 } // namespace
@@ -122,7 +126,7 @@ section_heading read_section_heading(std::string_view text, int first_year) {
   out.is_of_other_day
     = !out.round.empty()
       || (others.size() <= most_words
-          && (has_word_of(words_for_weekdays, others)
+          && (std::ranges::any_of(others, is_weekday_word)
               || has_word_of(" next last tomorrow today yesterday midweek ", others)));
   return out;
 }

@@ -1,10 +1,9 @@
 #include "league/files/table_layouts.hpp"
 
 #include "league/file_text.hpp"
-#include "league/files/column_guess.hpp"
 #include "league/files/column_names.hpp"
+#include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
-#include "league/listed_words.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
@@ -15,8 +14,6 @@
 namespace touchline::league {
 
 namespace {
-
-// ---- A grid ----
 
 // "2-1[a]" has a footnote.
 std::string_view without_footnote(std::string_view cell) {
@@ -94,7 +91,7 @@ text_table matches_of_grid(std::span<const table_row> rows, std::size_t names, b
       // A match to come may have its day there.
       const auto is_result
         = read ? read->full_time || read->status != match_status::none
-               : std::ranges::any_of(cell, is_digit) && !read_written_day(cell, 2000);
+               : std::ranges::any_of(cell, is_digit) && !read_written_day(cell, placeholder_year);
       if (is_result && &host != &rows[guest])
         out.rows.push_back(
           {host.number,
@@ -103,94 +100,29 @@ text_table matches_of_grid(std::span<const table_row> rows, std::size_t names, b
   return out;
 }
 
-std::optional<text_table> read_grid(std::span<const table_row> rows) {
+} // namespace
+
+std::optional<text_table> read_grid(const text_table& table) {
+  const std::span rows{table.rows};
   for (std::size_t heading = 0; heading < std::min(rows.size(), max_heading_rows); ++heading)
     // The teams may be numbered.
     for (std::size_t names = 0; names < 2; ++names)
       if (const auto teams = grid_rows(rows.subspan(heading + 1), names);
           !teams.empty() && has_teams_in_order(rows[heading], teams, names)
-          && find_columns(rows[heading]).size() <= 1)
-        return matches_of_grid(teams, names, slug(rows[heading].at(names), "").starts_with("away"));
+          && find_columns(rows[heading]).size() <= 1) {
+        auto out
+          = matches_of_grid(teams, names, slug(rows[heading].at(names), "").starts_with("away"));
+        out.sheet = table.sheet;
+        out.is_hidden = table.is_hidden;
+        out.columns = {{column::home, 0}, {column::away, 1}, {column::score, 2}};
+        if (out.rows[0].cells[0] != "home")
+          std::swap(out.columns[column::home], out.columns[column::away]);
+        const auto reason = phrase("file.skip-grid-row", "The row has no result of the grid.");
+        for (const auto& row : rows)
+          out.skipped.emplace_back(table.place_of(row), reason);
+        return out;
+      }
   return std::nullopt;
-}
-
-// ---- A row for each team ----
-
-std::optional<std::size_t> place_called(const table_row& headings, std::string_view list) {
-  const auto found
-    = std::ranges::find_if(headings.cells, [&](auto& x) { return is_listed(list, x); });
-  return found == headings.cells.end()
-           ? std::nullopt
-           : std::optional{static_cast<std::size_t>(found - headings.cells.begin())};
-}
-
-bool says_away(std::string_view cell) {
-  return is_listed(" a away auswarts uit ", cell);
-}
-
-// The column that says in every row whether the team is at home.
-std::optional<std::size_t> place_of_side(const table_row& headings,
-                                         std::span<const table_row> rows) {
-  for (std::size_t at = 0; at < headings.cells.size(); ++at) {
-    const auto says_side = [at](const table_row& row) {
-      return says_away(row.at(at)) || is_listed(" h home heim thuis n neutral ", row.at(at));
-    };
-    if (!rows.empty() && std::ranges::all_of(rows, says_side))
-      return at;
-  }
-  return std::nullopt;
-}
-
-std::optional<text_table> read_team_rows(const table_row& headings,
-                                         std::span<const table_row> rows) {
-  const auto team = place_called(headings, " team club squad mannschaft verein ");
-  const auto opponent = place_called(headings, " opponent opponents opposition opp gegner ");
-  const auto scored = place_called(headings, " gf f for goals-for scored tore ");
-  const auto conceded = place_called(headings, " ga a against goals-against conceded gegentore ");
-  const auto side
-    = team && opponent && scored && conceded ? place_of_side(headings, rows) : std::nullopt;
-  if (!side)
-    return std::nullopt;
-  text_table out{.rows = {headings},
-                 .note = phrase("file.row-per-team",
-                                "The table seems to have one row per team for each match. "
-                                "A match that is listed for both teams counts once.")};
-  auto& names = out.rows.front().cells;
-  // Whatever else looks like a result is from the team's side too.
-  for (auto& name : names)
-    if (const auto known = find_columns({0, {name}});
-        known.contains(column::score) || known.contains(column::half_time))
-      name += " of the team";
-  names[*team] = "home";
-  names[*opponent] = "away";
-  names[*scored] = "home_goals";
-  names[*conceded] = "away_goals";
-  names[*side] = "side of the team";
-  const auto columns = find_columns(out.rows.front());
-  const auto day = columns.contains(column::date) ? columns.at(column::date) : *team;
-  std::set<std::vector<std::string>> seen;
-  for (auto row : rows) {
-    auto& cells = row.cells;
-    cells.resize(std::max(cells.size(), headings.cells.size()));
-    if (says_away(cells[*side])) {
-      std::swap(cells[*team], cells[*opponent]);
-      std::swap(cells[*scored], cells[*conceded]);
-    }
-    if (seen.insert({cells[day], cells[*team], cells[*opponent], cells[*scored], cells[*conceded]})
-          .second)
-      out.rows.push_back(std::move(row));
-  }
-  return out;
-}
-
-} // namespace
-
-std::optional<text_table> as_match_rows(const text_table& table) {
-  const std::span rows{table.rows};
-  for (std::size_t heading = 0; heading < std::min(rows.size(), max_heading_rows); ++heading)
-    if (auto found = read_team_rows(rows[heading], rows.subspan(heading + 1)))
-      return found;
-  return read_grid(rows);
 }
 
 } // namespace touchline::league

@@ -8,8 +8,8 @@
 
 namespace touchline::league {
 
-/// A table with a row for each match, made of a grid of hosts and visitors, or of a list with a row
-/// for each team and its opponent. Its note says how it was read. Nothing for another table.
-std::optional<text_table> as_match_rows(const text_table& table);
+/// A table with a row for each match, made from a results grid. Its note says how it was read, and
+/// `skipped` has all rows of the grid. Nothing for another table.
+std::optional<text_table> read_grid(const text_table& table);
 
 } // namespace touchline::league

@@ -1,6 +1,8 @@
 #include "league/files/written_day.hpp"
 
 #include "league/file_text.hpp"
+#include "league/listed_words.hpp"
+#include "league/season_label.hpp"
 #include "league/short_year.hpp"
 #include "league/team_names.hpp"
 
@@ -11,62 +13,76 @@
 #include <cmath>
 #include <cstdio>
 #include <iterator>
+#include <map>
 #include <vector>
 
 namespace touchline::league {
 
 namespace {
 
-constexpr int first_known_year = 1850;
-constexpr int last_known_year = 2200;
+constexpr int noon = 12;
 constexpr int minutes_of_day = 24 * 60;
-
-std::optional<calendar_date> day_of(int year, int month, int day) noexcept {
-  using namespace std::chrono;
-  const year_month_day date{std::chrono::year{year},
-                            std::chrono::month{static_cast<unsigned>(std::max(month, 0))},
-                            std::chrono::day{static_cast<unsigned>(std::max(day, 0))}};
-  if (!date.ok() || year < first_known_year || year > last_known_year)
-    return std::nullopt;
-  return calendar_date{year, month, day};
-}
 
 // -- months ---------------------------------------------------------------------------------------
 
-struct month_name {
-  std::string_view beginning;
-  int month;
-};
-
-// How the months begin in Europe's languages, without accents. The longest that fits a word counts:
-// "juillet" is no June, "marraskuu" no March.
-constexpr std::array month_names = std::to_array<month_name>(
-  {{"jan", 1},     {"ene", 1},   {"gen", 1},    {"ian", 1},  {"sty", 1},  {"led", 1},
-   {"tam", 1},     {"oca", 1},   {"янв", 1},    {"feb", 2},  {"fev", 2},  {"lut", 2},
-   {"uno", 2},     {"hel", 2},   {"sub", 2},    {"фев", 2},  {"mar", 3},  {"maa", 3},
-   {"mrz", 3},     {"maerz", 3}, {"bre", 3},    {"мар", 3},  {"apr", 4},  {"abr", 4},
-   {"avr", 4},     {"kwi", 4},   {"dub", 4},    {"huh", 4},  {"nis", 4},  {"апр", 4},
-   {"may", 5},     {"mai", 5},   {"mag", 5},    {"mei", 5},  {"maj", 5},  {"kve", 5},
-   {"tou", 5},     {"мая", 5},   {"май", 5},    {"jun", 6},  {"giu", 6},  {"juin", 6},
-   {"iun", 6},     {"cze", 6},   {"cerven", 6}, {"kes", 6},  {"haz", 6},  {"июн", 6},
-   {"jul", 7},     {"lug", 7},   {"juil", 7},   {"iul", 7},  {"lip", 7},  {"cervenec", 7},
-   {"hei", 7},     {"tem", 7},   {"июл", 7},    {"aug", 8},  {"ago", 8},  {"aou", 8},
-   {"sie", 8},     {"srp", 8},   {"elo", 8},    {"agu", 8},  {"авг", 8},  {"sep", 9},
-   {"set", 9},     {"wrz", 9},   {"zar", 9},    {"syy", 9},  {"eyl", 9},  {"сен", 9},
-   {"oct", 10},    {"okt", 10},  {"ott", 10},   {"out", 10}, {"paz", 10}, {"rij", 10},
-   {"lok", 10},    {"eki", 10},  {"окт", 10},   {"nov", 11}, {"noi", 11}, {"lis", 11},
-   {"marras", 11}, {"kas", 11},  {"ноя", 11},   {"dec", 12}, {"dez", 12}, {"dic", 12},
-   {"des", 12},    {"gru", 12},  {"pro", 12},   {"jou", 12}, {"ara", 12}, {"дек", 12}});
+// How the months begin, without accents. The longest that fits a word counts: "juillet" is not
+// June, and "marraskuu" is not March.
+constexpr auto month_names = std::to_array<std::string_view>(
+  {"jan ene gen ian sty led tam oca янв січ ιαν يناير",
+   "feb fev lut uno hel sub фев лют φεβ فبراير", "mar maa mrz mrt maerz bre мар бер μαρ μάρ مارس",
+   "apr abr avr kwi dub huh nis апр кві απρ أبريل ابريل",
+   "may mai mag mei maj kve tou мая май тра μαΐ μαϊ μαι μάι مايو",
+   "jun giu juin iun cze cerven kes haz июн чер ιουν ιούν يونيو",
+   "jul lug juil iul lip cervenec cervenc hei tem июл лип ιουλ ιούλ يوليو",
+   "aug ago aou sie srp elo agu agt авг сер αυγ αύγ أغسطس اغسطس",
+   "sep set wrz zar syy eyl сен вер σεπ سبتمبر",
+   "oct okt ott out paz rij lok eki окт жов οκτ أكتوبر اكتوبر",
+   "nov noi lis marras kas ноя лис νοε νοέ نوفمبر",
+   "dec dez dic des gru pro jou ara дек гру δεκ ديسمبر"});
 
 int month_of_word(std::string_view word) {
-  std::string_view best;
-  int month = 0;
-  for (const auto& name : month_names)
-    if (word.starts_with(name.beginning) && name.beginning.size() > best.size()) {
-      best = name.beginning;
-      month = name.month;
-    }
-  return month;
+  static const auto beginnings = [] {
+    std::map<std::string_view, int> all;
+    for (std::size_t i = 0; i < month_names.size(); ++i)
+      for (const auto name : pieces_of(month_names[i], " "))
+        all.emplace(name, static_cast<int>(i) + 1);
+    return all;
+  }();
+  constexpr std::size_t longest = 12;
+  for (word = word.substr(0, longest); !word.empty(); word.remove_suffix(1))
+    if (const auto found = beginnings.find(word); found != beginnings.end())
+      return found->second;
+  return 0;
+}
+
+// From Sunday on. "mar" is missing because it is also a month.
+constexpr auto weekday_names = std::to_array<std::string_view>(
+  {" sun sunday su so son sonntag dim di dimanche dom do domingo domenica zo zondag sondag "
+   "niedziela "
+   "pazar minggu вс воскресенье нд неділя κυριακή الأحد 日 日曜日 周日 星期日 일 일요일 ",
+   " mon monday mo montag lun lu lundi lunes lunedi ma maandag man mandag seg segunda poniedzialek "
+   "pazartesi senin пн понедельник понеділок δευτέρα الاثنين 月 月曜日 周一 星期一 월 월요일 ",
+   " tue tues tuesday tu di dienstag ma mardi martes martedi dinsdag tirsdag tisdag ter terca "
+   "wtorek "
+   "sali selasa вт вторник вівторок τρίτη الثلاثاء 火 火曜日 周二 星期二 화 화요일 ",
+   " wed weds wednesday we mi mittwoch mer me mercredi mie miercoles mercoledi wo woensdag onsdag "
+   "qua "
+   "quarta sroda carsamba rabu ср среда середа τετάρτη الأربعاء 水 水曜日 周三 星期三 수 수요일 ",
+   " thu thur thurs thursday do donnerstag jeu je jeudi jue ju jueves gio giovedi donderdag "
+   "torsdag "
+   "qui quinta czwartek persembe kamis чт четверг четвер πέμπτη الخميس 木 木曜日 周四 星期四 목 "
+   "목요일 ",
+   " fri friday fr freitag ven ve vendredi vie vi viernes venerdi vr vrijdag fredag sex sexta "
+   "piatek "
+   "cuma jumat пт пятница пятниця παρασκευή الجمعة 金 金曜日 周五 星期五 금 금요일 ",
+   " sat saturday sa so samstag sam samedi sab sabado sabato za zaterdag lordag sobota cumartesi "
+   "sabtu сб суббота субота σάββατο السبت 土 土曜日 周六 星期六 토 토요일 "});
+
+unsigned weekdays_of_word(std::string_view word) {
+  unsigned out = 0;
+  for (std::size_t i = 0; i < weekday_names.size(); ++i)
+    out |= has_entry(weekday_names[i], word) ? 1U << i : 0U;
+  return out;
 }
 
 // -- the parts of a text --------------------------------------------------------------------------
@@ -117,16 +133,17 @@ int year_in_season(int first_year, int month) {
   return month >= july ? first_year : first_year + 1;
 }
 
-written_day certain_day(std::optional<calendar_date> day) {
+written_day certain_day(std::optional<calendar_date> day, std::optional<day_order> written = {}) {
   written_day out;
-  out.day_first = out.month_first = day;
+  out.day_first = out.month_first = out.year_first = day;
+  out.usual = written;
   return out;
 }
 
 std::optional<written_day> day_with_month_name(const std::vector<date_part>& numbers, int month,
                                                int first_year) {
   if (numbers.size() == 1 && first_year > 0) {
-    auto out = certain_day(day_of(year_in_season(first_year, month), month, numbers[0].number));
+    auto out = certain_day(valid_date(year_in_season(first_year, month), month, numbers[0].number));
     out.has_year = false;
     return out;
   }
@@ -134,27 +151,38 @@ std::optional<written_day> day_with_month_name(const std::vector<date_part>& num
     return std::nullopt;
   const auto year_first = numbers[0].digits > 2;
   return certain_day(
-    day_of(full_year(numbers[year_first ? 0 : 1]), month, numbers[year_first ? 1 : 0].number));
+    valid_date(full_year(numbers[year_first ? 0 : 1]), month, numbers[year_first ? 1 : 0].number));
 }
 
-std::optional<written_day> day_of_numbers(const std::vector<date_part>& numbers, int first_year) {
+// `has_units` is for "3月7日", where the largest unit always comes first.
+std::optional<written_day> day_of_numbers(const std::vector<date_part>& numbers, int first_year,
+                                          bool has_units) {
   if (numbers.size() == 1 && numbers[0].digits == 8)
-    return certain_day(
-      day_of(numbers[0].number / 10'000, numbers[0].number / 100 % 100, numbers[0].number % 100));
-  if (numbers.size() == 3 && numbers[0].digits > 2)
-    return certain_day(day_of(numbers[0].number, numbers[1].number, numbers[2].number));
+    return certain_day(valid_date(numbers[0].number / 10'000, numbers[0].number / 100 % 100,
+                                  numbers[0].number % 100),
+                       day_order::year_first);
   const auto has_year = numbers.size() == 3;
   if (!has_year && (numbers.size() != 2 || first_year == 0))
     return std::nullopt;
-  const auto in_order = [&](int day, int month) {
-    return day_of(has_year ? full_year(numbers[2]) : year_in_season(first_year, month), month, day);
+  const auto reading = [&](std::size_t year, std::size_t month, std::size_t day) {
+    return valid_date(has_year ? full_year(numbers[year])
+                               : year_in_season(first_year, numbers[month].number),
+                      numbers[month].number, numbers[day].number);
   };
-  written_day out;
+  const auto descending = has_year ? reading(0, 1, 2) : reading(0, 0, 1);
+  auto out = certain_day(descending, day_order::year_first);
   out.has_year = has_year;
-  out.day_first = in_order(numbers[0].number, numbers[1].number);
-  // Whoever writes points writes the day first.
-  out.month_first
-    = numbers[0].after == '.' ? out.day_first : in_order(numbers[1].number, numbers[0].number);
+  if (has_units || (has_year && numbers[0].digits > 2))
+    return out;
+  const auto has_points = numbers[0].after == '.';
+  out.usual = has_points ? std::optional{day_order::day_first} : std::nullopt;
+  out.day_first = reading(2, 1, 0);
+  // "3.30" is a time.
+  out.month_first = has_points && !out.day_first && !has_year ? std::nullopt : reading(2, 0, 1);
+  if (!has_year)
+    out.year_first = out.month_first;
+  else if (numbers[0].digits != 2 || numbers[2].digits > 2)
+    out.year_first.reset();
   return out;
 }
 
@@ -229,22 +257,47 @@ std::optional<found_time> time_at(std::string_view text, std::size_t begin,
         take_number(text, ++at, 9);
     }
   }
-  found_time out{{*hour, *minute, std::nullopt}, begin, at};
-  return out;
+  return found_time{{*hour, *minute, std::nullopt, false, text[begin] == '0'}, begin, at};
+}
+
+// True after "pm", false after "am".
+std::optional<bool> take_half_of_day(std::string_view text, std::size_t& at) {
+  auto next = at;
+  skip_spaces(text, next);
+  const auto is_after = take_word(text, next, "pm") || take_word(text, next, "p.m");
+  if (!is_after && !take_word(text, next, "am") && !take_word(text, next, "a.m"))
+    return std::nullopt;
+  at = next;
+  return is_after;
+}
+
+// "2-4pm" and "11:30 to 1pm" name the half of the day only at their end.
+std::optional<bool> take_half_of_range(std::string_view text, std::size_t& at, int start) {
+  auto next = at;
+  skip_spaces(text, next);
+  if (!take_word(text, next, "-") && !take_word(text, next, "to"))
+    return std::nullopt;
+  skip_spaces(text, next);
+  const auto with_minutes = time_at(text, next, ":.");
+  const auto end = take_number(text, next, 2);
+  next = with_minutes ? with_minutes->end : next;
+  const auto is_after = take_half_of_day(text, next);
+  if (!end || !is_after || start > noon)
+    return std::nullopt;
+  at = next;
+  return *is_after == (start % noon <= *end % noon);
 }
 
 // Halves of the day, and the zone.
 void take_rest(std::string_view text, found_time& found) {
-  constexpr int noon = 12;
-  auto at = found.end;
-  skip_spaces(text, at);
-  const auto is_after = take_word(text, at, "pm") || take_word(text, at, "p.m.");
-  const auto is_before = !is_after && (take_word(text, at, "am") || take_word(text, at, "a.m."));
-  if (is_after || is_before) {
-    found.end = at;
-    found.time.hour = found.time.hour % noon + (is_after ? noon : 0);
+  auto is_after = take_half_of_day(text, found.end);
+  if (!is_after)
+    is_after = take_half_of_range(text, found.end, found.time.hour);
+  if (is_after) {
+    found.time.hour = found.time.hour % noon + (*is_after ? noon : 0);
+    found.time.has_am_or_pm = true;
   }
-  at = found.end;
+  auto at = found.end;
   if (const auto offset = take_offset(text, at)) {
     // "10:00-12:00" says how long a match takes. Programs write seconds, or a T before the hour.
     constexpr std::size_t with_seconds = 8;
@@ -264,10 +317,19 @@ std::optional<found_time> find_time(std::string_view text) {
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (!is_digit(text[i]) || (i > 0 && is_digit(text[i - 1])))
       continue;
-    if (auto found = time_at(text, i, ":")) {
-      take_rest(text, *found);
-      return is_time(found->time) ? found : std::nullopt;
+    auto found = time_at(text, i, ":h");
+    // Beside a date, "3" and "7.45" are times only before "pm" or "Uhr".
+    if (!found) {
+      auto at = i;
+      const auto hour = take_number(text, at, 2).value_or(0);
+      found = time_at(text, i, ".").value_or(found_time{{hour, 0, std::nullopt}, i, at});
+      at = found->end;
+      skip_spaces(text, at);
+      if (!take_half_of_day(text, at) && !take_word(text, at, "uhr"))
+        continue;
     }
+    take_rest(text, *found);
+    return is_time(found->time) ? found : std::nullopt;
   }
   return std::nullopt;
 }
@@ -287,6 +349,28 @@ std::optional<double> plain_number(std::string_view text) {
 
 } // namespace
 
+std::optional<calendar_date> valid_date(int year, int month, int day) noexcept {
+  using namespace std::chrono;
+  const year_month_day date{std::chrono::year{year},
+                            std::chrono::month{static_cast<unsigned>(std::max(month, 0))},
+                            std::chrono::day{static_cast<unsigned>(std::max(day, 0))}};
+  if (!date.ok() || year < earliest_year || year > latest_year)
+    return std::nullopt;
+  return calendar_date{year, month, day};
+}
+
+unsigned read_weekday(std::string_view word) {
+  const auto words = name_words(word);
+  const auto is_one = words.size() == 1 || (words.size() == 2 && words[1] == "feira");
+  return is_one ? weekdays_of_word(words.front()) : 0;
+}
+
+bool is_on_weekday(const calendar_date& date, unsigned weekdays) {
+  using namespace std::chrono;
+  const weekday actual{sys_days{year{date.year} / date.month / date.day}};
+  return (weekdays >> actual.c_encoding() & 1U) != 0;
+}
+
 std::string written_time::to_string() const {
   std::array<char, 40> text{};
   std::snprintf(text.data(), text.size(), "%02d:%02d", hour, minute);
@@ -294,15 +378,17 @@ std::string written_time::to_string() const {
 }
 
 std::optional<calendar_date> written_day::certain() const {
+  if (usual)
+    return in(*usual);
   if (day_first && month_first)
     return *day_first == *month_first ? day_first : std::nullopt;
   return day_first ? day_first : month_first;
 }
 
 std::optional<calendar_date> written_day::in(day_order order) const {
-  if (order == day_order::unknown)
-    return certain();
-  return order == day_order::day_first ? day_first : month_first;
+  return order == day_order::day_first     ? day_first
+         : order == day_order::month_first ? month_first
+                                           : year_first;
 }
 
 calendar_date day_of_serial(int days) {
@@ -318,7 +404,8 @@ written_time time_of_part(double part) {
 }
 
 std::optional<written_day> read_written_day(std::string_view text, int first_year) {
-  text = trimmed(text);
+  const auto plain = with_ascii_signs(text);
+  text = trimmed(plain);
   // Days since 1899, from 1920 to 2119, where nobody writes a year or a day.
   constexpr double first_serial = 7'306;
   constexpr double last_serial = 80'000;
@@ -336,6 +423,8 @@ std::optional<written_day> read_written_day(std::string_view text, int first_yea
   std::vector<date_part> numbers;
   int month = 0;
   auto is_numeric = false;
+  auto has_units = false;
+  unsigned weekdays = 0;
   for (std::size_t i = 0; i < parts.size(); ++i) {
     const auto& x = parts[i];
     // The week of the year: "(W33)", "KW 33".
@@ -347,21 +436,32 @@ std::optional<written_day> read_written_day(std::string_view text, int first_yea
                    || (i + 1 < parts.size() && parts[i + 1].digits > 0 && parts[i + 1].digits < 3
                        && std::string_view{"/.-"}.find(x.after) != std::string_view::npos);
       numbers.push_back(x);
+    } else if (!numbers.empty() && parts[i - 1].digits > 0 && numbers.size() <= 3
+               && has_entry(has_units ? " 月 월 日 일 " : " 年 년 月 월 ", x.word)) {
+      has_units = true;
+    } else if (const auto days = weekdays_of_word(x.word); days != 0) {
+      weekdays |= days;
     } else if (const auto named = month_of_word(x.word); named > 0) {
       month = named; // the last one: "mar 5 set" is a Tuesday in September
     }
   }
   auto out = month > 0 && !is_numeric ? day_with_month_name(numbers, month, first_year)
-                                      : day_of_numbers(numbers, first_year);
-  if (!out || (!out->day_first && !out->month_first))
+                                      : day_of_numbers(numbers, first_year, has_units);
+  if (!out || (!out->day_first && !out->month_first && !out->year_first))
     return std::nullopt;
+  out->weekdays = weekdays;
   if (time)
     out->time = time->time;
   return out;
 }
 
 std::optional<written_time> read_written_time(std::string_view text) {
-  text = trimmed(text);
+  auto plain = with_ascii_signs(text);
+  // "15時30分" and "15時".
+  for (const std::string_view unit : {"時", "时", "시"})
+    if (const auto at = plain.find(unit); at != std::string::npos)
+      plain.replace(at, unit.size(), "h");
+  text = trimmed(plain);
   // "0.30" is half past midnight, "0.625" and "0.75" are parts of a day.
   const auto is_clock = text.size() == 4 && text[2] < '6';
   if (const auto part = plain_number(text); part && *part > 0 && *part < 1 && !is_clock)
@@ -370,22 +470,21 @@ std::optional<written_time> read_written_time(std::string_view text) {
     take_rest(text, *found);
     return is_time(found->time) ? std::optional{found->time} : std::nullopt;
   }
-  if (const auto found = find_time(text))
-    return found->time;
-  // "3 pm", "15 Uhr", "15h", "1500".
+  // "3 pm", "2-4pm", "15 Uhr", "15h", "1500".
   std::size_t at = 0;
   const auto number = take_number(text, at, 4);
-  if (!number)
-    return std::nullopt;
-  found_time out{{*number, 0, std::nullopt}, 0, at};
+  found_time out{{number.value_or(0), 0, std::nullopt}, 0, at};
   if (at > 2)
-    out.time = {*number / 100, *number % 100, std::nullopt};
-  take_rest(text, out);
+    out.time = {*number / 100, *number % 100, std::nullopt, false, text.front() == '0'};
+  if (number)
+    take_rest(text, out);
+  if (const auto found = find_time(text); found && !out.time.has_am_or_pm)
+    return found->time;
   at = out.end;
   skip_spaces(text, at);
   const auto is_named = out.end > 2 || take_word(text, at, "uhr") || take_word(text, at, "h")
                         || take_word(text, at, "o'clock");
-  return is_named && is_time(out.time) ? std::optional{out.time} : std::nullopt;
+  return number && is_named && is_time(out.time) ? std::optional{out.time} : std::nullopt;
 }
 
 } // namespace touchline::league

@@ -1,0 +1,61 @@
+#pragma once
+
+// The dates and kick-offs of a file. How one is read depends on all the others.
+
+#include "league/files/interpretation.hpp"
+#include "league/files/written_day.hpp"
+#include "league/season_label.hpp"
+
+#include <span>
+
+#include <tl/expected.hpp>
+
+namespace touchline::league {
+
+/// A date as it is written, before its order and year are known.
+struct dated_cell {
+  written_day day;
+  std::string text;
+  file_place place;
+  /// The season of its row, its sheet or the file.
+  std::optional<season_label> season;
+};
+
+/// Turns the written dates of one file into dates.
+class date_reader {
+public:
+  /// Decides the order of day, month and year, and the years of dates that have none.
+  /// @returns the reader, or the question that it has asked
+  static tl::expected<date_reader, phrase> decide(std::span<const dated_cell> cells,
+                                                  interpretation& how, std::vector<phrase>& notes);
+
+  /// Nothing if the cell has no valid date in the file's order.
+  std::optional<calendar_date> date_of(const dated_cell& cell) const;
+
+private:
+  std::optional<phrase> decide_order(std::span<const dated_cell> cells, interpretation& how,
+                                     std::vector<phrase>& notes);
+  std::optional<phrase> decide_years(std::span<const dated_cell> cells, interpretation& how,
+                                     std::vector<phrase>& notes);
+
+  day_order order_ = day_order::day_first;
+  /// For dates without a year: the month in which each season starts, by its label.
+  std::map<std::string, int> first_months_;
+  /// The season of cells that have none, from the dates that have a year.
+  std::optional<season_label> season_;
+};
+
+/// A kick-off as it is written, and the match that gets it.
+struct written_kick_off {
+  written_time time;
+  season_match* match = nullptr;
+  /// The column's heading says that its times are in UTC.
+  bool is_utc = false;
+};
+
+/// Decides the time zone and whether 3:00 means 15:00, and gives the matches their kick-offs.
+/// @returns what is wrong with a stated time zone
+std::optional<phrase> set_kick_offs(std::span<const written_kick_off> kick_offs,
+                                    interpretation& how, std::vector<phrase>& notes);
+
+} // namespace touchline::league
