@@ -4,11 +4,11 @@
 #include "league/cup_files/cup_reader.hpp"
 #include "league/file_errors.hpp"
 #include "league/files/competition_keys.hpp"
-#include "league/files/competition_stages.hpp"
 #include "league/files/division_builder.hpp"
 #include "league/files/football_json.hpp"
 #include "league/files/season_breaks.hpp"
 #include "league/files/season_finder.hpp"
+#include "league/files/season_parts.hpp"
 #include "league/files/written_score.hpp"
 #include "league/located_json.hpp"
 #include "league/season_file.hpp"
@@ -66,14 +66,14 @@ void leave_out_lone_teams(season_source& source) {
 }
 
 // Touchline's own lists are one division, and say which matches are play-offs.
-competition_stages stages_of_export(const std::vector<named_match>& matches) {
-  competition_stages stages;
+season_parts parts_of_export(const std::vector<named_match>& matches) {
+  season_parts parts;
   league_part league;
   for (std::size_t i = 0; i < matches.size(); ++i)
-    (matches[i].match.is_play_off ? stages.parts.play_offs : league.matches).push_back(i);
+    (matches[i].match.is_play_off ? parts.play_offs : league.matches).push_back(i);
   if (!league.matches.empty())
-    stages.parts.leagues.push_back(std::move(league));
-  return stages;
+    parts.leagues.push_back(std::move(league));
+  return parts;
 }
 
 void limit_notes(std::vector<phrase>& notes) {
@@ -113,12 +113,13 @@ public:
     auto competitions = find_competitions(source_, file_name_, how_);
     if (!competitions)
       return tl::unexpected{problem(import_code::too_many, competitions.error())};
+    is_only_competition_ = competitions->size() == 1;
     season_finder finder{*competitions, source_, file_name_, how_};
     for (auto& competition : *competitions) {
       auto seasons = finder.split(competition);
       if (!seasons)
         return tl::unexpected{problem(import_code::too_many, too_many_file_seasons())};
-      is_only_season_ = competitions->size() == 1 && seasons->size() == 1;
+      is_only_season_ = is_only_competition_ && seasons->size() == 1;
       for (auto& season : *seasons)
         if (auto refused = add(competition, std::move(season)))
           return tl::unexpected{std::move(*refused)};
@@ -155,19 +156,23 @@ private:
     std::erase_if(matches, is_unpaired);
     if (source_.is_exported_cup)
       return add_cup(competition, own,
-                     read_exported_cup(matches, begin(competition, {}, own.season, matches, true)));
+                     read_exported_cup(matches, begin(competition, {}, own.season, matches, true), how_));
     if (matches.empty())
       return std::nullopt;
-    auto stages = source_.exported.empty() ? find_stages(matches, unpaired, competition.name, how_)
-                                           : stages_of_export(matches);
-    if (!stages.cup)
-      return add_divisions(competition, std::move(own), stages.parts);
+    const auto has_faults = is_only_season_ && !source_.left_out.empty();
+    auto parts = source_.exported.empty()
+                   ? find_parts({matches, unpaired, begin(competition, {}, own.season, matches, true), is_only_competition_, has_faults}, how_)
+                   : parts_of_export(matches);
+    if (parts && !parts->cup)
+      return add_divisions(competition, std::move(own), *parts);
     // Without one of its matches, the rest of a cup would be misread.
-    if (is_only_season_ && !source_.left_out.empty())
+    if (has_faults)
       return source_.left_out.front();
-    return add_cup(
-      competition, own,
-      read_cup(std::move(*stages.cup), begin(competition, {}, own.season, matches, true)));
+    if (parts)
+      return keep(std::move(*parts->cup), own);
+    if (const auto* kind = how_.find(topic::kind, competition.name); kind != nullptr && !kind->is_remembered)
+      return problem(import_code::not_a_league, parts.error().message);
+    return add_cup(competition, own, tl::unexpected{std::move(parts.error())});
   }
 
   // Gives a season its name, key and years.
@@ -211,8 +216,8 @@ private:
     if (cup)
       return keep(std::move(*cup), own);
     if (is_only_season_)
-      return problem(import_code::not_a_league, cup.error().message);
-    // A cup that cannot be read does not hold up the other competitions.
+      return problem(cup.error().code, cup.error().message);
+    // A competition that cannot be read does not hold up the others.
     source_.notes.push_back(
       phrase("cup-file.skipped", "{name} is not imported. {problem}",
              {{"name", in_quotes(trimmed(competition.name + ' ' + own.season.season))},
@@ -225,9 +230,9 @@ private:
   std::optional<import_error> add_divisions(const file_competition& competition, season_matches own,
                                             const season_parts& parts) {
     if (parts.leagues.empty())
-      return problem(import_code::too_few, phrase("file.no-league-matches",
+      return add_cup(competition, own, tl::unexpected{import_error{import_code::too_few, phrase("file.no-league-matches",
                                                   "The file contains no league matches. At least "
-                                                  "one match must count towards a table."));
+                                                  "one match must count towards a table.")}});
     for (const auto& [place, part] : parts.split)
       own.matches[place].match.split_part = part;
     const auto take = [&own](const std::vector<std::size_t>& places) {
@@ -238,10 +243,6 @@ private:
       return taken;
     };
     auto play_offs = take(parts.play_offs);
-    if (parts.leagues.size() > 1)
-      for (const auto& x : std::exchange(play_offs, {}))
-        how_.skip_row(x.match.place, phrase("file.play-off-of-groups",
-                                            "The match does not count towards any of the tables."));
     for (const auto& part : parts.leagues) {
       division_matches matches{take(part.matches), std::exchange(play_offs, {}),
                                part.name.empty() ? std::string_view{} : competition.name};
@@ -283,6 +284,7 @@ private:
   std::string_view file_name_;
   file_name_parts file_;
   interpretation& how_;
+  bool is_only_competition_ = true;
   bool is_only_season_ = true;
   std::vector<season_file> built_;
   std::vector<std::size_t> open_; // in `built_`: those whose season is told from the dates alone

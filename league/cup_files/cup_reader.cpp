@@ -122,6 +122,10 @@ private:
 
   outcome plan() {
     auto& main = stages_.main;
+    if (main.empty())
+      return tl::unexpected{phrase("cup-file.no-rounds",
+                                   "The file has no group or knock-out round for this cup. Check "
+                                   "the round names.")};
     if (main.size() >= cups::max_cup_rounds)
       return tl::unexpected{phrase("cup-file.too-many-rounds",
                                    "The cup has more than {most} rounds. Check the round names.",
@@ -194,7 +198,7 @@ private:
     if (before.has_groups && std::ranges::any_of(before.entries, has_open_match))
       return true;
     if (last.has_groups)
-      return !std::ranges::all_of(last.entries, is_round_robin)
+      return !std::ranges::all_of(last.entries, is_round_robin<staged_pairing>)
              && (last.entries.size() > 1 || before.has_groups);
     if (last.has_open_ties || (before.has_groups && last.label.teams > 0))
       return last.has_open_ties || !has_all_its_ties(last);
@@ -407,16 +411,15 @@ private:
   }
 
   void tell_extra_matches() {
-    std::vector<std::string> rounds;
-    for (const auto& x : stages_.extra)
-      if (auto name = in_quotes(x.label.name); std::ranges::count(rounds, name) == 0)
-        rounds.push_back(std::move(name));
+    std::vector<phrase> rounds;
+    for (const auto& round : sorted_by(stages_.extra, [](auto& x) { return x.label.name; }))
+      rounds.emplace_back(in_quotes(round.front().label.name));
     if (!rounds.empty())
       cup_.notes.push_back(
         phrase("cup-file.extra-matches",
                "{count, plural, one {# match is} other {# matches are}} outside the cup's groups "
                "and bracket, and not imported: {rounds}.",
-               {{"count", stages_.extra.size()}, {"rounds", rounds}}));
+               {{"count", stages_.extra.size()}, {"rounds", first_rounds(std::move(rounds))}}));
   }
 
   /// The order of the groups depends on the rules, which the importer may change. It follows the
@@ -448,20 +451,56 @@ private:
   std::set<int> alive_;
 };
 
+void skip_other_matches(const cup_stages& stages, const season_file& cup, interpretation& how) {
+  std::set<file_place> kept;
+  for (const auto& match : cup.matches)
+    kept.insert(match.place);
+  const auto is_kept = [&kept](const staged_pairing& x) { return kept.contains(x.match.place); };
+  const auto skip = [&](const stage_entry& matches, const phrase& reason) {
+    for (const auto& x : matches)
+      if (!is_kept(x))
+        how.skip_row(x.match.place, reason);
+  };
+  const auto waits = phrase("cup-file.row-waits", "The teams of this round are not all known yet.");
+  const auto is_surplus
+    = phrase("cup-file.row-surplus", "The tie or group has no place for another match.");
+  skip(stages.extra,
+       phrase("cup-file.row-extra", "The match is outside the cup's groups and bracket."));
+  for (const auto& stage : stages.main)
+    for (const auto& entry : stage.entries)
+      skip(entry, std::ranges::any_of(entry, is_kept) ? is_surplus : waits);
+  for (const auto& entry : stages.third_place.entries)
+    skip(entry, std::ranges::any_of(entry, is_kept) ? is_surplus : waits);
+  for (const auto& place : stages.open_ties)
+    how.skip_row(place, waits);
+}
+
 } // namespace
 
-tl::expected<season_file, import_error> read_cup(cup_stages stages, season_file cup) {
-  auto whole = cup_builder{stages, cup, false}.build();
+std::vector<phrase> first_rounds(std::vector<phrase> names) {
+  constexpr std::size_t most = 12;
+  if (const auto count = names.size(); count > most) {
+    names.resize(most);
+    names.push_back(more_items(count - most));
+  }
+  return names;
+}
+
+tl::expected<season_file, import_error> read_cup(const cup_stages& stages, const season_file& cup,
+                                                 interpretation& how) {
+  auto read = cup_builder{stages, cup, false}.build();
   // A play-off round after groups does not show which teams skip it, until the next round does.
   const auto& main = stages.main;
-  if (whole || main.size() < 2 || !main[main.size() - 2].has_groups || main.back().label.teams > 0)
-    return whole;
-  auto part = cup_builder{std::move(stages), std::move(cup), true}.build();
-  return part ? part : whole;
+  if (!read && main.size() > 1 && main[main.size() - 2].has_groups && main.back().label.teams == 0)
+    if (auto part = cup_builder{stages, cup, true}.build())
+      read = std::move(part);
+  if (read)
+    skip_other_matches(stages, *read, how);
+  return read;
 }
 
 tl::expected<season_file, import_error> read_exported_cup(std::span<const named_match> matches,
-                                                          season_file cup) {
+                                                          season_file cup, interpretation& how) {
   cup_layout layout;
   std::map<std::string, std::size_t> numbers;
   const auto number_of = [&](const std::string& name, const std::string& key) {
@@ -471,8 +510,11 @@ tl::expected<season_file, import_error> read_exported_cup(std::span<const named_
     return static_cast<team_index>(at->second);
   };
   for (const auto& x : matches) {
-    if (x.cup_round == 0)
+    if (x.cup_round == 0) {
+      how.skip_row(x.match.place,
+                   phrase("cup-file.row-without-round", "The match is in no round of the cup."));
       continue;
+    }
     auto& match = cup.matches.emplace_back(x.match);
     match.home = number_of(x.home, x.home_key);
     match.away = number_of(x.away, x.away_key);

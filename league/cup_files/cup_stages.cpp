@@ -1,5 +1,6 @@
 #include "league/cup_files/cup_stages.hpp"
 
+#include "league/files/stage_words.hpp"
 #include "league/listed_words.hpp"
 
 #include <algorithm>
@@ -15,59 +16,9 @@ namespace {
 /// Larger groups make a cup only if its name says so.
 constexpr std::size_t largest_cup_group = 6;
 
-using team_pair = std::pair<int, int>;
-
-team_pair pair_of(const staged_pairing& x) {
-  return std::minmax(x.home, x.away);
-}
-
-std::set<team_pair> pairs_of(const stage_entry& matches) {
-  std::set<team_pair> pairs;
-  for (const auto& x : matches)
-    pairs.insert(pair_of(x));
-  return pairs;
-}
-
 /// Matches without a date come last, in the file's order.
 auto time_of(const staged_pairing& x) {
   return std::tuple{!x.match.date, x.match.date, x.match.number};
-}
-
-/// Sorts matches into lists by a key, in the order of each key's first match.
-template <class Key>
-std::vector<stage_entry> sorted_by(stage_entry matches, Key key_of) {
-  std::vector<stage_entry> lists;
-  std::map<decltype(key_of(matches.front())), std::size_t> places;
-  for (auto& x : matches) {
-    const auto [at, is_new] = places.try_emplace(key_of(x), lists.size());
-    if (is_new)
-      lists.emplace_back();
-    lists[at->second].push_back(std::move(x));
-  }
-  return lists;
-}
-
-/// The sets of teams that never meet a team of another set.
-std::vector<stage_entry> separate_sets(stage_entry matches) {
-  std::map<int, int> parent;
-  const auto root_of = [&parent](int team) {
-    for (parent.try_emplace(team, team); parent[team] != team; team = parent[team])
-      parent[team] = parent[parent[team]];
-    return team;
-  };
-  for (const auto& x : matches) {
-    const auto root = root_of(x.home);
-    parent[root_of(x.away)] = root;
-  }
-  return sorted_by(std::move(matches), [&](const staged_pairing& x) { return root_of(x.home); });
-}
-
-/// Knock-out pairings form a tree. Even a group of three has a circle.
-bool is_played_for_tables(const stage_entry& matches) {
-  constexpr std::size_t smallest_group = 3;
-  const auto teams = teams_of_entry(matches).size();
-  const auto circles = pairs_of(matches).size() + separate_sets(matches).size() - teams;
-  return circles > 0 && circles * smallest_group >= teams;
 }
 
 /// Splits matches in which teams have several opponents into rounds. A tie belongs to the round
@@ -98,40 +49,35 @@ std::vector<stage_entry> successive_rounds(stage_entry matches) {
 
 class stage_finder {
 public:
-  cup_stages find(std::span<const named_match> matches, std::span<const named_match> unpaired) {
-    std::vector<const named_match*> open;
-    for (const auto& x : unpaired)
-      open.push_back(&x);
+  cup_stages find(std::span<const labelled_match> matches, std::span<const named_match> unpaired) {
+    const auto labels = read_round_labels(unpaired);
+    std::vector<labelled_match> open;
+    for (std::size_t i = 0; i < unpaired.size(); ++i)
+      open.push_back({&unpaired[i], &labels[i]});
     auto all = number_teams(without_placeholders(matches, open));
     std::ranges::stable_sort(all, {}, time_of);
     share_out(std::move(all));
     order_stages();
-    std::ranges::for_each(open, [this](const named_match* x) { take_open_tie(*x); });
+    for (const auto& [match, label] : open)
+      take_open_tie(*match, *label);
     return std::move(found_);
   }
 
 private:
-  const round_label& label_of(const named_match& x) {
-    const auto [at, is_new] = labels_.try_emplace({x.match.stage, x.group, x.match.round});
-    if (is_new)
-      at->second = read_round_label(x);
-    return at->second;
-  }
-
-  std::vector<const named_match*> without_placeholders(std::span<const named_match> matches,
-                                                       std::vector<const named_match*>& open) {
+  static std::vector<labelled_match> without_placeholders(std::span<const labelled_match> matches,
+                                                          std::vector<labelled_match>& open) {
     std::set<std::string_view> real;
-    for (const auto& x : matches)
-      if (x.match.full_time || label_of(x).kind == round_kind::group
-          || label_of(x).key == label_of(matches.front()).key)
-        real.insert({x.home, x.away});
+    for (const auto& [x, label] : matches)
+      if (x->match.full_time || label->kind == round_kind::group
+          || label->key == matches.front().label->key)
+        real.insert({x->home, x->away});
     const auto is_open
       = [&real](const std::string& x) { return !real.contains(x) && may_be_placeholder(x); };
-    std::vector<const named_match*> paired;
-    for (const auto& x : matches)
-      (label_of(x).kind != round_kind::plain && (is_open(x.home) || is_open(x.away)) ? open
-                                                                                     : paired)
-        .push_back(&x);
+    std::vector<labelled_match> paired;
+    for (const auto& x : matches) {
+      const auto has_placeholder = is_open(x.named->home) || is_open(x.named->away);
+      (x.label->kind != round_kind::plain && has_placeholder ? open : paired).push_back(x);
+    }
     return paired;
   }
 
@@ -156,18 +102,18 @@ private:
     return numbers_[name] = similar.back();
   }
 
-  stage_entry number_teams(const std::vector<const named_match*>& matches) {
-    for (const auto* x : matches)
+  stage_entry number_teams(const std::vector<labelled_match>& matches) {
+    for (const auto& [x, label] : matches)
       for (const auto* name : {&x->home, &x->away}) {
         if (x->match.date)
           occasions_[*name].insert(x->match.date.to_string());
-        if (const auto& label = label_of(*x); label.kind != round_kind::group && !label.key.empty())
-          occasions_[*name].insert(label.key);
+        if (label->kind != round_kind::group && !label->key.empty())
+          occasions_[*name].insert(label->key);
       }
     stage_entry out;
-    for (const auto* x : matches) {
+    for (const auto& [x, label] : matches) {
       const auto home = number_of(x->home, x->home_key, *x);
-      out.push_back({x->match, home, number_of(x->away, x->away_key, *x), label_of(*x)});
+      out.push_back({x->match, home, number_of(x->away, x->away_key, *x), *label, x});
     }
     return out;
   }
@@ -193,7 +139,7 @@ private:
       add_rounds(std::move(kinds[round_kind::plain]));
     add_rounds(std::move(kinds[round_kind::knock_out]));
     add_group_stages();
-    if (auto& third = kinds[round_kind::third_place]; pairs_of(third).size() == 1)
+    if (auto& third = kinds[round_kind::third_place]; meetings_of(third).size() == 1)
       found_.third_place = {.label = third.front().label, .entries = {std::move(third)}};
     else
       found_.extra = std::move(third);
@@ -272,8 +218,8 @@ private:
     std::ranges::stable_sort(found_.main, {}, start_of);
   }
 
-  void take_open_tie(const named_match& match) {
-    const auto& label = label_of(match);
+  void take_open_tie(const named_match& match, const round_label& label) {
+    found_.open_ties.push_back(match.match.place);
     const auto stage = std::ranges::find_if(
       found_.main, [&](const cup_stage& x) { return !x.has_groups && x.label.key == label.key; });
     const auto is_bye = [](const std::string& x) { return is_listed(" bye freilos exempt ", x); };
@@ -289,7 +235,6 @@ private:
 
   cup_stages found_;
   std::vector<stage_entry> groups_;
-  std::map<std::tuple<std::string, std::string, std::string>, round_label> labels_;
   std::map<std::string, int> numbers_;
   std::map<std::vector<std::string>, std::vector<int>> similar_;
   /// The dates and rounds in which each name occurs.
@@ -314,6 +259,36 @@ bool eliminates_teams(const std::vector<cup_stage>& stages) {
   return both_go_on <= third_place + ties / ties_for_an_exception;
 }
 
+/// Whether no team that lost a single match goes on to play another opponent.
+bool losers_are_out(const std::vector<cup_stage>& stages) {
+  std::set<int> out;
+  for (const auto& stage : stages)
+    for (const auto& tie : stage.entries) {
+      const auto& x = tie.front();
+      if (out.contains(x.home) || out.contains(x.away))
+        return false;
+      const auto& goals = x.match.extra_time ? x.match.extra_time : x.match.full_time;
+      if (tie.size() == 1 && x.match.counts() && goals->home != goals->away)
+        out.insert(goals->home > goals->away ? x.away : x.home);
+    }
+  return true;
+}
+
+/// Whether the rounds eliminate so many teams that they cannot be the start of a league.
+bool is_far_advanced(const cup_stages& stages) {
+  constexpr std::size_t enough_rounds = 3;
+  constexpr std::size_t enough_teams = 8;
+  constexpr double share_of_ties = 0.7;
+  std::size_t ties = 0;
+  for (const auto& stage : stages.main)
+    ties += stage.entries.size();
+  const auto teams = stages.teams.size();
+  return teams >= enough_teams
+         && (stages.main.size() >= enough_rounds
+             || (static_cast<double>(ties) >= share_of_ties * static_cast<double>(teams - 1)
+                 && losers_are_out(stages.main)));
+}
+
 bool has_small_groups(const cup_stage& stage) {
   return stage.entries.size() > 1 && std::ranges::all_of(stage.entries, [](const stage_entry& x) {
            return teams_of_entry(x).size() <= largest_cup_group;
@@ -324,7 +299,7 @@ bool has_small_groups(const cup_stage& stage) {
 bool is_league_phase(const cup_stage& stage) {
   constexpr std::size_t fewest_teams = 16;
   const auto teams = stage.teams().size();
-  const auto opponents = 2 * pairs_of(stage.entries.front()).size() / teams;
+  const auto opponents = 2 * meetings_of(stage.entries.front()).size() / teams;
   return stage.entries.size() == 1 && teams >= fewest_teams && 3 * opponents <= teams;
 }
 
@@ -338,32 +313,17 @@ std::set<int> cup_stage::teams() const {
   return all;
 }
 
-std::vector<int> teams_of_entry(const stage_entry& entry) {
-  std::vector<int> teams;
-  std::set<int> seen;
-  for (const auto& x : entry)
-    for (const auto team : {x.home, x.away})
-      if (seen.insert(team).second)
-        teams.push_back(team);
-  return teams;
-}
-
-bool is_round_robin(const stage_entry& group) {
-  const auto teams = teams_of_entry(group).size();
-  return 2 * pairs_of(group).size() == teams * (teams - 1);
-}
-
-cup_stages find_cup_stages(std::span<const named_match> matches,
+cup_stages find_cup_stages(std::span<const labelled_match> matches,
                            std::span<const named_match> unpaired) {
   return stage_finder{}.find(matches, unpaired);
 }
 
-bool is_cup(const cup_stages& stages, std::string_view name) {
+bool is_cup(const cup_stages& stages, std::string_view name, bool is_one_club) {
   const auto& main = stages.main;
   const auto any = [&main](auto test) { return std::ranges::any_of(main, test); };
   const auto is_half_season = [](const cup_stage& x) {
-    const auto& key = x.entries.front().front().label.key;
-    return key.find("apertura") != std::string::npos || key.find("clausura") != std::string::npos;
+    return stage_words::mentions(name_words(x.entries.front().front().label.name),
+                                 stage_words::half_seasons);
   };
   if (main.empty() || any(is_half_season))
     return false;
@@ -373,13 +333,12 @@ bool is_cup(const cup_stages& stages, std::string_view name) {
                            });
   const auto groups = std::ranges::find_if(main, &cup_stage::has_groups);
   if (groups == main.end()) {
-    constexpr std::size_t enough_rounds = 3;
-    constexpr std::size_t enough_teams = 8;
-    const auto is_far = main.size() >= enough_rounds && stages.teams.size() >= enough_teams;
     const auto is_group = std::ranges::count(name_words(name), "group") > 0;
-    const auto is_play_off = any([](auto& x) { return x.label.key.starts_with("play"); });
+    if (is_one_club)
+      return is_named && !is_group && losers_are_out(main);
+    const auto is_play_off = main.front().label.key.starts_with("play");
     return eliminates_teams(main)
-           && ((is_named && !is_group) || is_far
+           && ((is_named && !is_group) || is_far_advanced(stages)
                || (has_bracket && !is_play_off && (main.size() > 1 || stages.open_places > 0)));
   }
   const auto has_ties

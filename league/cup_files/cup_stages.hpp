@@ -2,7 +2,8 @@
 // a cup. The pairings decide; names are used where they agree with them.
 #pragma once
 
-#include "league/cup_files/round_label.hpp"
+#include "league/files/pairings.hpp"
+#include "league/files/round_label.hpp"
 #include "league/season_file.hpp"
 
 #include <cstddef>
@@ -13,12 +14,19 @@
 
 namespace touchline::league {
 
+struct labelled_match {
+  const named_match* named = nullptr;
+  const round_label* label = nullptr;
+};
+
 /// A match with its teams as numbers, of which there may be more than a cup can have.
 struct staged_pairing {
   season_match match;
   int home = 0;
   int away = 0;
   round_label label;
+  /// Null for a walkover that the file does not list.
+  const named_match* source = nullptr;
 };
 
 /// The matches of one tie or group, in the order in which they were played.
@@ -45,22 +53,19 @@ struct cup_stages {
   cup_stage third_place;
   /// Matches for which a cup has no place: see round_kind::extra.
   std::vector<staged_pairing> extra;
+  /// Matches with a bye, or with a placeholder such as "Winner Group A".
+  std::vector<file_place> open_ties;
   /// The size of the largest round that is listed without its teams, or 0.
   std::size_t open_places = 0;
 };
 
-/// The teams of a tie or group, in the order in which its matches name them.
-std::vector<int> teams_of_entry(const stage_entry& entry);
-
-/// Whether every two teams of a group meet.
-bool is_round_robin(const stage_entry& group);
-
 /// @param unpaired matches with a bye or an unknown team
-cup_stages find_cup_stages(std::span<const named_match> matches,
+cup_stages find_cup_stages(std::span<const labelled_match> matches,
                            std::span<const named_match> unpaired);
 
 /// Whether the stages are those of a cup, rather than of divisions with play-offs or a split.
 /// @param name of the competition
-bool is_cup(const cup_stages& stages, std::string_view name);
+/// @param is_one_club whether one club plays in every match, so that its opponents never reappear
+bool is_cup(const cup_stages& stages, std::string_view name, bool is_one_club);
 
 } // namespace touchline::league

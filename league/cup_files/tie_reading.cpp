@@ -182,7 +182,7 @@ private:
       if (tie.back().match.counts())
         out_.notes.push_back(phrase(
           "cup-file.surplus-match",
-          "{match} ({place}) is skipped, because the tie has no place for another match.",
+          "{match}, {place}, is skipped, because the tie has no place for another match.",
           {{"match", title_of(tie.back())}, {"place", place_phrase(tie.back().match.place)}}));
   }
 
@@ -217,7 +217,7 @@ private:
     auto& last = tie.back();
     const auto problem = phrase(
       "cup-file.no-winner",
-      "{match} ({place}) has no winner. Add the penalty shoot-out, the replay or the other leg.",
+      "{match}, {place}, has no winner. Add the penalty shoot-out, the replay or the other leg.",
       {{"match", title_of(last)}, {"place", place_phrase(last.match.place)}});
     if (!context_.is_third_place)
       return tl::unexpected{problem};

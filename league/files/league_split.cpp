@@ -1,5 +1,7 @@
 #include "league/files/league_split.hpp"
 
+#include "league/files/pairings.hpp"
+
 #include <algorithm>
 #include <functional>
 #include <set>
@@ -14,14 +16,14 @@ using part_numbers = std::map<std::size_t, std::size_t>;
 // Some matches, and who plays them.
 struct phase {
   std::vector<std::size_t> places;
-  std::map<std::size_t, int> points; // of each team
-  std::map<std::pair<std::size_t, std::size_t>, std::size_t> met;
+  std::map<int, int> points; // of each team
+  std::map<team_pair, std::size_t> met;
 
   void add(const staged_match& x) {
     places.push_back(x.place);
     points[x.home] += x.home_points;
     points[x.away] += x.away_points;
-    ++met[std::minmax(x.home, x.away)];
+    ++met[pair_of(x)];
   }
 
   std::size_t teams() const { return points.size(); }
@@ -44,8 +46,27 @@ part_numbers numbered(const phase& first, const std::vector<phase>& parts) {
   return out;
 }
 
+// Conferences also meet more often among themselves, but they are not formed by the table: the
+// leader's conference has many teams with fewer points than teams outside it.
+bool follows_table(const phase& first, const std::set<int>& top) {
+  std::size_t reversed = 0;
+  for (const auto team : top)
+    for (const auto& [other, points] : first.points)
+      reversed += !top.contains(other) && points > first.points.at(team) ? 1U : 0U;
+  return 4 * reversed <= top.size() * (first.teams() - top.size());
+}
+
+// Nor do they wait until everybody has met, apart from a few postponed matches.
+bool follows_in_time(std::span<const staged_match> all, std::span<const staged_match> later) {
+  constexpr std::size_t matches_per_postponement = 10;
+  const auto is_late = [start = later[later.size() / 4].date](auto& x) { return x.date > start; };
+  const auto late = std::ranges::count_if(all, is_late) - std::ranges::count_if(later, is_late);
+  return static_cast<std::size_t>(late) * matches_per_postponement <= all.size() - later.size();
+}
+
 // Every team meets all of its part again, and nobody else.
-part_numbers by_meetings(std::span<const staged_match> matches) {
+part_numbers by_meetings(std::vector<staged_match> matches) {
+  std::erase_if(matches, [](const staged_match& x) { return x.is_tie; });
   phase all;
   for (const auto& x : matches)
     all.add(x);
@@ -54,9 +75,9 @@ part_numbers by_meetings(std::span<const staged_match> matches) {
   const auto least = std::ranges::min_element(all.met, {}, by_second)->second;
   phase first;
   std::vector<staged_match> later;
-  std::map<std::size_t, std::set<std::size_t>> part_of;
+  std::map<int, std::set<int>> part_of;
   for (const auto& x : matches) {
-    if (first.met[std::minmax(x.home, x.away)] < least) {
+    if (first.met[pair_of(x)] < least) {
       first.add(x);
       continue;
     }
@@ -72,9 +93,11 @@ part_numbers by_meetings(std::span<const staged_match> matches) {
     const auto& part = part_of[x.home];
     if (part.size() < smallest || part != part_of[x.away])
       return {};
-    out[x.place] = *part.begin() + 1;
+    out[x.place] = static_cast<std::size_t>(*part.begin()) + 1;
   }
-  return out;
+  const auto leader = std::ranges::max_element(first.points, {}, by_second)->first;
+  const auto is_split = follows_table(first, part_of[leader]) && follows_in_time(matches, later);
+  return is_split ? out : part_numbers{};
 }
 
 // Stages that share out the teams of the largest one. Where some teams play no more, only round
@@ -115,7 +138,7 @@ part_numbers by_stages(std::span<const staged_match> matches) {
 } // namespace
 
 part_numbers find_split(std::span<const staged_match> matches) {
-  auto found = by_meetings(matches);
+  auto found = by_meetings({matches.begin(), matches.end()});
   return found.empty() ? by_stages(matches) : found;
 }
 

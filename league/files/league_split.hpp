@@ -2,6 +2,8 @@
 
 // Leagues that are divided when everybody has met everybody, and go on within their parts.
 
+#include "league/season_match.hpp"
+
 #include <cstddef>
 #include <map>
 #include <span>
@@ -9,14 +11,17 @@
 
 namespace touchline::league {
 
-/// A match that is not of a knock-out round.
+/// A match with its teams as numbers.
 struct staged_match {
   std::size_t place = 0; ///< in the file's list
-  std::size_t home = 0;
-  std::size_t away = 0;
+  int home = 0;
+  int away = 0;
   std::size_t stage = 0; ///< the same number for matches whose stage has the same name
   int home_points = 0;
   int away_points = 0;
+  calendar_date date{};
+  /// In a play-off that is played in ties, so that only the names of stages can make it count.
+  bool is_tie = false;
 };
 
 /// Finds the parts of a divided league: by who meets again, else by the names of stages.

@@ -1,41 +1,58 @@
+// Decides whether a competition is a cup or has tables, and which matches count towards which.
 #pragma once
 
-// Which matches of a file count for a table: told by who plays whom, when and how often, and by
-// the names of rounds only where they agree with that.
+#include "league/season_file.hpp"
 
-#include "league/files/season_source.hpp"
+#include <tl/expected.hpp>
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace touchline::league {
 
-/// Matches with a table of their own, as places in the list.
+/// Matches with a table of their own, as positions in the list.
 struct league_part {
-  std::string name; ///< "Group A", "Apertura"; empty when the file has one table
+  std::string name; ///< "Group A", "Apertura"; empty for the competition's main table
   std::vector<std::size_t> matches;
 };
 
-/// What a list of matches is made of.
+/// What one season of a competition is made of. Every match is in `cup`, `leagues` or `play_offs`,
+/// or its row is recorded as skipped.
 struct season_parts {
-  std::vector<league_part> leagues; ///< none for a knock-out cup
-  /// Of a league that is divided: the season_match::split_part of its matches.
+  /// If it is set, the other fields are empty.
+  std::optional<season_file> cup;
+  std::vector<league_part> leagues;
+  /// The season_match::split_part of each match of a division that splits.
   std::map<std::size_t, std::size_t> split;
-  std::vector<std::size_t> play_offs; ///< what follows the tables
-  std::vector<phrase> notes;          ///< what does not count, and why: one sentence each
-  bool is_knock_out = false;
+  /// Empty unless there is exactly one table.
+  std::vector<std::size_t> play_offs;
+  std::vector<phrase> notes;
 };
 
-/// Tells leagues, groups and half seasons from play-offs and cups.
-/// @param name of the competition
-season_parts find_parts(std::span<const named_match> matches, std::string_view name);
+/// One season of a competition.
+struct competition_source {
+  std::span<const named_match> matches;
+  /// Matches with a bye or an unknown team.
+  std::span<const named_match> unpaired{};
+  /// Has the name, key and season, which a cup keeps.
+  season_file heading{};
+  /// If the file has other competitions, the subject of each stage begins with this one's name.
+  bool is_alone = true;
+  /// A faulty row may be the reason why a cup cannot be read, so its groups do not replace it.
+  bool has_faults = false;
+};
 
-/// How often every two teams meet, by the number of matches that most teams have; from 1. A match
-/// that stands there twice on one day is one.
+/// Decides the topics `stage` and `kind`. Not for Touchline's own exports.
+/// @returns the error `not_a_league` for a cup that cannot be read, without skipping any of its rows
+tl::expected<season_parts, import_error> find_parts(const competition_source& source,
+                                                    interpretation& how);
+
+/// How often every two teams meet, by the number of matches that most teams have. At least 1. A
+/// match that is listed twice on one day counts once.
 std::size_t usual_meetings(std::span<const named_match> matches);
 
 } // namespace touchline::league

@@ -41,7 +41,7 @@ test('a drawn tie without a winner is refused, and nothing is stored', context =
   const rows = ['Semi-final,01,Ash,Bay,1-0', 'Semi-final,01,Cob,Dun,2-0'];
   const { status, stderr } = desk.run('import', sheet(desk, [...rows, 'Final,08,Ash,Cob,1-1']));
   assert.equal(status, 1);
-  assert.match(stderr, /Ash v Cob \(row 4\) has no winner\. Add the penalty shoot-out/);
+  assert.match(stderr, /Ash v Cob, row 4, has no winner\. Add the penalty shoot-out/);
   assert.match(desk.run('import', sheet(desk, [...rows, 'Final,08,Ash,Cob,1:x'])).stderr, /row 4.*not a valid score/);
   assert.match(desk.run('import', sheet(desk, [...rows.map(x => x.slice(0, -3)), 'Final,08,Ash,Cob,'])).stderr, /but no results/);
   assert.equal(desk.import(sheet(desk, rows), '--preview').new_teams.length, 4);

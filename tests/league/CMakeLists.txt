@@ -6,5 +6,6 @@ touchline_tests(league_tests
     team_names_test text_encoding_test workbook_test written_values_test timetable_test wishes_test club_fortunes_test
     file_layouts_test club_wishes_test
     file_seasons_test
+    stage_roles_test
   LINKS touchline_league
   LABELS league)

@@ -41,7 +41,12 @@ struct list {
     return *this;
   }
 
-  season_parts parts(const std::string& name = "League") const { return find_parts(matches, name); }
+  season_parts parts(const std::string& name = "League") const {
+    interpretation how;
+    competition_source source{matches};
+    source.heading.league = name;
+    return find_parts(source, how).value();
+  }
 };
 
 const std::vector<std::string> four{"Ash", "Bay", "Cob", "Dun"};
@@ -97,11 +102,11 @@ BOOST_AUTO_TEST_CASE(the_matches_after_a_split_count) {
 BOOST_AUTO_TEST_CASE(groups_and_half_seasons_have_tables_of_their_own) {
   list groups;
   groups.rounds("Group A", {"Ash", "Bay", "Cob"}, 1).rounds("Group B", {"Dun", "Elm", "Fig"}, 1);
-  groups.next_day().add("Final", "Ash", "Dun");
   const auto parts = groups.parts("World Cup");
   BOOST_TEST_REQUIRE(parts.leagues.size() == 2U);
   BOOST_TEST(parts.leagues[1].name == "Group B");
-  BOOST_TEST(parts.play_offs.size() == 1U);
+  groups.next_day().add("Final", "Ash", "Dun");
+  BOOST_TEST(groups.parts("World Cup").cup.has_value());
   list halves;
   halves.rounds("Apertura, Matchday", four, 1)
     .next_day()
