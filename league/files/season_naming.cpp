@@ -279,6 +279,11 @@ std::optional<season_label> season_of_file_name(std::string_view file_name) {
   return own ? own : split_file_name(file_name).season;
 }
 
+std::string key_of_unread_file(std::string_view stated_name, std::string_view file_name) {
+  const auto name = without_season(stated_name.empty() ? name_of_file(file_name) : stated_name);
+  return competition_key(name, false, lacks_latin_word(name));
+}
+
 std::optional<season_label> known_season(const interpretation& how, std::string_view title,
                                          std::string_view file_name) {
   const auto* said = how.find(topic::season);

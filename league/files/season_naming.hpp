@@ -46,6 +46,9 @@ std::optional<season_label> season_of_file_name(std::string_view file_name);
 std::optional<season_label> known_season(const interpretation& how, std::string_view title,
                                          std::string_view file_name);
 
+/// The key of a file's only competition, as far as the stated name or the file's name tells.
+std::string key_of_unread_file(std::string_view stated_name, std::string_view file_name);
+
 /// Decides the topic `competition`. Takes the source's matches, and adds to its notes.
 tl::expected<std::vector<file_competition>, phrase> find_competitions(season_source& source,
                                                                       std::string_view file_name,

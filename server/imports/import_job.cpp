@@ -1,8 +1,10 @@
 #include "server/imports/import_job.hpp"
 
+#include "league/files/season_naming.hpp"
 #include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/imports/import_clashes.hpp"
+#include "server/imports/remembered_choices.hpp"
 #include "server/imports/report_phrases.hpp"
 
 #include <algorithm>
@@ -92,6 +94,31 @@ void import_job::read(std::vector<league::statement> remembered) {
     refuse({INVALID_ARGUMENT, std::move(*wrong)});
 }
 
+void import_job::recall(season_client& client) {
+  const auto& choice = request_.choice;
+  std::vector<std::string> keys{choice.league};
+  for (const auto& x : seasons_)
+    if (const auto target = target_of(x.file, x.choice); target && target->league != keys.back())
+      keys.push_back(target->league);
+  // Without its choices the file may not be readable, but its name still leads to its league.
+  if (seasons_.empty() && choice.league.empty())
+    keys.push_back(league::key_of_unread_file(choice.reading.name, request_.file_name));
+  const auto& check = request_.check_permission;
+  for (const auto& key : keys) {
+    if (check_key(field_names::division_key, key) || (check && check(key, "any")))
+      continue;
+    auto saved = recall_choices(client, key);
+    if (!saved)
+      return refuse(saved.error());
+    if (saved->statements.empty())
+      continue;
+    read(saved->statements);
+    if (layout_of(how_) != saved->layout && std::erase_if(saved->statements, is_positional) > 0)
+      read(saved->statements);
+    return;
+  }
+}
+
 void import_job::choose_targets() {
   const auto is_one_competition = std::ranges::all_of(
     seasons_, [this](const auto& x) { return x.file.league == seasons_.front().file.league; });
@@ -135,6 +162,8 @@ void import_job::plan(league_access& access, season_importer& importer, imported
 }
 
 void import_job::review(league_access& access, season_importer& importer) {
+  if (!request_.is_replay && !request_.forget)
+    recall(importer.client());
   for (auto& x : seasons_)
     if (!refused_)
       plan(access, importer, x);
@@ -171,6 +200,9 @@ tl::expected<void, refusal> import_job::import(league_access& access, season_imp
       return tl::unexpected{refusal{CONFLICT, done->report.questions.front()}};
     x.plan = std::move(*done);
     add_clash_notes(access, x.plan, false);
+    if (auto saved = remember_choices(importer.client(), x.plan.league, how_, request_.forget);
+        !saved)
+      return saved;
   }
   return {};
 }

@@ -84,6 +84,7 @@ public:
 
 private:
   void read(std::vector<league::statement> remembered);
+  void recall(season_client& client);
   void choose_targets();
   void plan(league_access& access, season_importer& importer, imported_season& season);
   bool is_permitted(const import_target& target);

@@ -30,6 +30,9 @@ public:
   /// Records say from now on that this one sent what follows.
   void speak_for(origin who) { client_.speak_for(std::move(who)); }
 
+  /// Sends as the one that `speak_for` has named.
+  season_client& client() noexcept { return client_; }
+
   /// What an import would do. Changes nothing.
   tl::expected<season_update, refusal> preview(const league::season_file& file,
                                                const import_choice& choice,

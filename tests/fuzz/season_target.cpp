@@ -1,7 +1,10 @@
-// Files of seasons in every format, as they are posted and as files.
+// Season files in every format, with and without options.
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/routes/season_import.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
+#include "server/imports/import_options.hpp"
+#include "server/imports/interpretation_report.hpp"
+#include "server/imports/row_account.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
 
 #include <nlohmann/json.hpp>
@@ -24,21 +27,40 @@ void check(const nodes::season_update& update) {
     must(!check_text_fields(x), "imported text is UTF-8");
 }
 
-void check(const front::posted_file& file) {
-  must(file.targets.size() == file.contents.seasons.size() && !file.targets.empty(),
-       "every season of a file goes somewhere");
-  for (size_t i = 0; i < file.targets.size(); ++i)
-    check(nodes::plan_update(file.contents.seasons[i], file.targets[i], {}, file.choice, "import",
-                             file.name));
+void check(nodes::import_job& job) {
+  must(!job.seasons().empty(), "a file that is not refused has a season");
+  for (auto& x : job.seasons()) {
+    const auto target = nodes::target_of(x.file, x.choice);
+    must(target.has_value(), "every season of a file goes somewhere");
+    if (target && !x.file.cup) {
+      x.plan = nodes::plan_update(x.file, *target, {}, x.choice, "import", "file");
+      check(x.plan);
+    }
+  }
+  const auto account = nodes::account_for_rows(job);
+  auto rows = account.imported;
+  for (const auto& x : account.left_out) {
+    rows += x.rows.size();
+    must(x.reason.code() != "import.row-without-match", "a row that is left out has a reason");
+  }
+  must(rows == account.read, "every row is imported or left out");
+  must(!nodes::interpretation_text(job).empty(), "the interpretation can be shown");
 }
 
-front::http_request posted(const std::string& type, std::string query, std::string_view body) {
-  front::http_request out;
-  out.method = "POST";
-  out.path = "/v1/imports";
-  out.query = std::move(query);
-  out.headers["content-type"] = type;
-  out.body = std::string{body};
+/// Takes the options from a query string, and ignores those that are not valid.
+nodes::import_request request_of(std::string_view query, std::string_view bytes) {
+  nodes::import_request out{.bytes = std::string{bytes}};
+  for (const auto& [name, value] : front::query_parameters(query).value_or(
+         std::vector<std::pair<std::string, std::string>>{})) {
+    if (check_name("", value))
+      continue;
+    if (name == "file")
+      out.file_name = value;
+    else if (name == "name")
+      out.choice.reading.name = value;
+    else if (const auto about = league::topic_called(name))
+      nodes::add_option_value(*about, value, out.choice);
+  }
   return out;
 }
 
@@ -56,19 +78,16 @@ void take(std::string_view input) {
   const auto how = take_choice(input);
   const std::string query
     = how == of_csv ? "name=English%20Premier%20League%202022/23" : "file=2022-23/en.1.json";
-  // Where the name is fuzzed as well, it is the first line.
-  auto line = input.substr(0, input.find('\n'));
-  auto request = how == of_json   ? posted("application/json", query, input)
-                 : how == of_text ? posted("application/octet-stream", query, input)
-                 : how == of_named_csv
-                   ? posted("text/csv", std::string{line},
-                            input.substr(std::min(input.size(), line.size() + 1)))
-                   : posted("text/csv", query, input);
-  if (auto file = front::read_import(request))
-    check(*file);
-  else
-    must(!file.error().detail.empty() && count_code_points(file.error().detail).has_value(),
+  // Where the options are fuzzed as well, they are the first line.
+  const auto line = input.substr(0, input.find('\n'));
+  nodes::import_job job{how == of_named_csv
+                          ? request_of(line, input.substr(std::min(input.size(), line.size() + 1)))
+                          : request_of(query, input)};
+  if (const auto& refused = job.refused())
+    must(!refused->why.text.empty() && count_code_points(refused->why.text).has_value(),
          "a refusal is a sentence");
+  else
+    check(job);
 }
 
 std::vector<std::string> seeds() {
@@ -97,6 +116,9 @@ std::vector<std::string> seeds() {
     chosen(of_json, rich),
     chosen(of_json, rounds),
     chosen(of_csv, csv),
+    chosen(of_named_csv, "file=a.csv&column=home%3D%235&column=away%3D%234&dates=day&kind=division"
+                         "&times=afternoon&time_zone=UTC&headings=1\n"
+                           + std::string{csv}),
     chosen(of_named_csv, "name=Premier%20League%202022/23&file=a/es.1.json\n" + std::string{csv})};
 }
 

@@ -1,2 +1,5 @@
 touchline_node_test(import_inputs_test imports/inputs_test.mjs LABELS league)
 touchline_node_test(saved_interpretation_test imports/saved_interpretation_test.mjs LABELS api)
+touchline_node_test(import_interpretation_test imports/interpretation_test.mjs
+  NEEDS /usr/bin/script
+  LABELS league)
