@@ -10,6 +10,7 @@
 #include "league/files/season_finder.hpp"
 #include "league/files/season_parts.hpp"
 #include "league/files/written_score.hpp"
+#include "league/fixture_list.hpp"
 #include "league/located_json.hpp"
 #include "league/season_file.hpp"
 
@@ -31,6 +32,20 @@ std::string name_of_export(std::string_view json) {
   const auto* name = document ? document->find("league_name") : nullptr;
   const auto* season = document ? document->find("season") : nullptr;
   return name == nullptr || season == nullptr ? std::string{} : name->text + ' ' + season->text;
+}
+
+// A generated fixture list has no teams in its rules, only the meetings. It is a plain list
+// otherwise.
+std::size_t take_generated_meetings(season_source& source) {
+  const auto document = parse_located_json(source.exported);
+  const auto* rules = document && document->fields.size() == 1 ? document->find("rules") : nullptr;
+  const auto* meetings
+    = rules != nullptr && rules->fields.size() == 1 ? rules->find("meetings") : nullptr;
+  if (meetings == nullptr || meetings->number < 1
+      || std::cmp_greater(meetings->number, max_meetings))
+    return 0;
+  source.exported.clear();
+  return static_cast<std::size_t>(meetings->number);
 }
 
 void skip_byes(season_source& source, interpretation& how) {
@@ -97,6 +112,7 @@ public:
   tl::expected<std::vector<season_file>, import_error> build() {
     if (source_.name.empty() && source_.is_exported_cup)
       source_.name = name_of_export(source_.exported);
+    meetings_ = take_generated_meetings(source_);
     skip_byes(source_, how_);
     leave_out_lone_teams(source_);
     name_file_in(source_.left_out);
@@ -245,7 +261,8 @@ private:
     auto play_offs = take(parts.play_offs);
     for (const auto& part : parts.leagues) {
       division_matches matches{take(part.matches), std::exchange(play_offs, {}),
-                               part.name.empty() ? std::string_view{} : competition.name};
+                               part.name.empty() ? std::string_view{} : competition.name,
+                               meetings_};
       auto start = begin(competition, part.name, own.season, matches.league, false);
       if (&part == &parts.leagues.front())
         start.notes = parts.notes;
@@ -285,6 +302,7 @@ private:
   file_name_parts file_;
   interpretation& how_;
   bool is_only_competition_ = true;
+  std::size_t meetings_ = 0;
   bool is_only_season_ = true;
   std::vector<season_file> built_;
   std::vector<std::size_t> open_; // in `built_`: those whose season is told from the dates alone

@@ -69,6 +69,8 @@ struct season_file {
   std::vector<phrase> notes; ///< what was odd and how it was read, one sentence each
   /// Matches that are not taken, with their place in the file and the reason.
   std::vector<import_error> left_out;
+  /// Those of them that are on a date of their own, but whose teams have met often enough.
+  std::vector<file_place> surplus_meetings;
   std::string exported; ///< as in season_source
   /// Set for a cup, which has up to 256 teams and all of its matches in `matches`.
   std::shared_ptr<const cup_layout> cup;

@@ -211,7 +211,8 @@ tl::expected<season_file, phrase> build_division(season_file season, division_ma
   auto teams = add_teams(matches.league, season);
   if (!teams)
     return tl::unexpected{std::move(teams.error())};
-  const auto stated = stated_meetings(how, season.league, matches.part_of);
+  const auto said = stated_meetings(how, season.league, matches.part_of);
+  const auto stated = said > 0 ? said : matches.meetings;
   add_matches_once(std::move(matches.league), stated, season, how);
   if (!add_play_offs(std::move(matches.play_offs), std::move(*teams), season))
     return tl::unexpected{phrase("file.too-many-guests",
@@ -235,6 +236,10 @@ tl::expected<season_file, phrase> build_division(season_file season, division_ma
     proposal.why = basis::guessed;
     proposal.reason = phrase("file.meetings-from-matches",
                              "Teams are assumed to meet twice, unless the matches show otherwise.");
+  }
+  if (said == 0 && stated > 0) {
+    proposal.why = basis::certain;
+    proposal.reason = {};
   }
   // An export has the meetings in its rules.
   if (season.exported.empty() || stated > 0)

@@ -16,6 +16,8 @@ struct division_matches {
   std::vector<named_match> play_offs;
   /// The name of the competition if the table is only a group or half-season of it. Else empty.
   std::string_view part_of;
+  /// How often teams meet according to the file, or 0.
+  std::size_t meetings = 0;
 };
 
 /// Completes `season`, which has its name, and decides the topic `meetings`. An error is always

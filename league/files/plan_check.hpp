@@ -31,13 +31,14 @@ struct check_context {
   std::span<const stored_season> other_seasons{};
   bool is_season_stated = false;
   bool are_meetings_stated = false;
-  /// False if the caller reports a team's double bookings itself.
-  bool finds_clashes = true;
 };
 
 /// Checks the plan for one season of a file.
 std::vector<finding> check_plan(const season_file& file, const planned_season& plan,
                                 const check_context& context);
+
+/// Finds teams with two matches at once, for a caller that does not report double bookings itself.
+std::vector<finding> check_clashes(const season_file& file, const planned_season& plan);
 
 /// Checks that most rows of a file, with all of its seasons, are imported.
 std::vector<finding> check_row_counts(std::size_t imported, std::size_t faulty);

@@ -175,6 +175,8 @@ private:
           "{home} v {away} is already listed in {first}. List a fixture again only if it was "
           "not played the first time, or specify how often the teams meet.",
           {{"home", again.home}, {"away", again.away}, {"first", place_phrase(first.place)}})));
+      if (first.date != second.date || differ_in_time(first, second))
+        season_.surplus_meetings.push_back(second.place);
       return false;
     }
     how_.skip_row(dropped.place,

@@ -79,6 +79,7 @@ private:
     update.record.set_file(file_name);
     if (file_.cup)
       update.report.notes = file_.notes;
+    std::ranges::copy(choice_.notes, std::back_inserter(update.report.notes));
     update.report.left_out = file_.left_out;
     update.cup.emplace();
   }

@@ -3,6 +3,7 @@
 #include "league/files/season_naming.hpp"
 #include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
+#include "server/imports/import_check.hpp"
 #include "server/imports/import_clashes.hpp"
 #include "server/imports/remembered_choices.hpp"
 #include "server/imports/report_phrases.hpp"
@@ -37,7 +38,7 @@ std::optional<phrase> check_distinct_targets(const std::vector<imported_season>&
 } // namespace
 
 void imported_season::add_note(const phrase& note) {
-  file.notes.push_back(note);
+  choice.notes.push_back(note);
   plan.report.notes.push_back(note);
 }
 
@@ -126,12 +127,17 @@ void import_job::choose_targets() {
     const auto derived = target_of(x.file, x.choice);
     if (!derived)
       return refuse({INVALID_ARGUMENT, derived.error()});
+    x.into_subject = is_one_competition ? std::string{} : x.file.league;
     const auto key = how_.decide(
       {.about = league::topic::into,
-       .subject = is_one_competition ? std::string{} : x.file.league,
+       .subject = x.into_subject,
        .value = derived->league,
        .why = x.choice.league.empty() ? league::basis::certain : league::basis::stated},
       x.file.league);
+    // The planner changes an existing season's meetings only if it is told to.
+    if (const auto* said = how_.find(league::topic::meetings, x.file.league);
+        said != nullptr && !said->is_remembered)
+      x.choice.reading.meetings = x.file.meetings;
     if (key != derived->league)
       x.choice.league = key;
     if (auto wrong = check_key(field_names::division_key, key))
@@ -155,18 +161,34 @@ void import_job::plan(league_access& access, season_importer& importer, imported
   auto planned = importer.preview(season.file, season.choice, stored_name());
   if (!planned)
     return refuse(planned.error());
+  // A cup's key is known only now.
+  stored_seasons stored{access, planned->league};
+  stored.read_around(season.file.start_year);
+  if (continue_season(season, seasons_, stored, how_))
+    planned = importer.preview(season.file, season.choice, stored_name());
+  if (const auto& failure = stored.failure())
+    return refuse(*failure);
+  if (!planned)
+    return refuse(planned.error());
   season.plan = std::move(*planned);
   if (request_.is_replay && season.plan.other_result && !season.choice.keep_recorded)
     return refuse(*season.plan.other_result);
-  (void) access;
+  check_season(season, stored, how_);
+  if (request_.is_replay)
+    warn_of_clashes(season);
 }
 
 void import_job::review(league_access& access, season_importer& importer) {
   if (!request_.is_replay && !request_.forget)
     recall(importer.client());
+  if (!refused_)
+    if (auto kept = keep_former_keys(access, seasons_, request_.check_permission, how_); !kept)
+      refuse(kept.error());
   for (auto& x : seasons_)
     if (!refused_)
       plan(access, importer, x);
+  if (!refused_)
+    check_file(seasons_, how_);
   if (!refused_)
     if (auto wrong = check_distinct_targets(seasons_))
       refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
@@ -180,7 +202,10 @@ bool import_job::has_questions() const {
 
 void import_job::add_preview_clashes(league_access& access) {
   for (auto& x : seasons_)
-    add_clash_notes(access, x.plan, true);
+    if (x.plan.cup)
+      warn_of_clashes(x);
+    else
+      add_clash_notes(access, x.plan, true);
 }
 
 tl::expected<void, refusal> import_job::import(league_access& access, season_importer& importer) {

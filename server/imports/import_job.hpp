@@ -35,6 +35,8 @@ struct imported_season {
   import_choice choice;
   /// What the import would do, or has done.
   season_update plan{};
+  /// The subject of the interpretation's choice of its key.
+  std::string into_subject{};
 
   /// Adds a note to this plan and to those that are made from the file later.
   void add_note(const phrase& note);

@@ -43,6 +43,8 @@ struct import_choice {
   bool keep_recorded = false;
   /// A replay under other rules is a league of its own, beside that of the file.
   bool own_league = false;
+  /// Warnings that an earlier plan of the same import gave, for the report.
+  std::vector<phrase> notes;
 };
 
 /// What a league knows before an import; absent where there is nothing.

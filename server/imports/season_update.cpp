@@ -184,6 +184,7 @@ season_update plan_update(const league::season_file& file, const import_target& 
   out.season = target.season;
   out.league_name = known.list ? known.list->league_name() : file.league;
   out.report.notes = file.notes;
+  out.report.notes.insert(out.report.notes.end(), choice.notes.begin(), choice.notes.end());
   out.report.left_out = file.left_out;
   for (auto* record : {&out.record, &out.said}) {
     record->set_import(import);

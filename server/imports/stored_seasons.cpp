@@ -38,7 +38,7 @@ bool stored_seasons::is_called(const std::string& name) {
               == league::name_words(name);
 }
 
-std::vector<league::stored_season> stored_seasons::around(int year) {
+void stored_seasons::read_around(int year) {
   // A key that is not a year says nothing, so it follows the neighbouring years.
   const auto distance = [year](const std::string& key) {
     const auto label = league::parse_season_label(key.substr(0, 4));
@@ -47,14 +47,12 @@ std::vector<league::stored_season> stored_seasons::around(int year) {
   std::vector<std::string> keys{keys_.rbegin(), keys_.rend()};
   std::ranges::stable_sort(keys, {}, distance);
   keys.resize(std::min(keys.size(), max_compared_seasons));
-  std::vector<league::stored_season> out;
   for (const auto& key : keys) {
     const auto list = reads_.of_season<FixtureList, FixtureListGet>(league_, key);
-    if (out.empty())
+    if (nearest_.empty())
       time_zone_ = actors::time_zone_of(list.rules());
-    out.emplace_back(to_stored_season(list)).key = key;
+    nearest_.emplace_back(to_stored_season(list)).key = key;
   }
-  return out;
 }
 
 std::vector<league::plain_match> stored_seasons::matches_of(const league::season_file& file,

@@ -25,11 +25,14 @@ public:
   /// Whether its newest season has this name.
   bool is_called(const std::string& name);
 
-  /// At most max_compared_seasons, the nearest first.
-  std::vector<league::stored_season> around(int year);
+  /// Reads at most max_compared_seasons.
+  void read_around(int year);
+
+  /// What `read_around` has read, the nearest first.
+  const std::vector<league::stored_season>& nearest() const { return nearest_; }
 
   /// The file's matches between the keys that its teams have in the league. Call it after
-  /// `around`, which finds the time zone.
+  /// `read_around`, which finds the time zone.
   std::vector<league::plain_match> matches_of(const league::season_file& file,
                                               const import_choice& choice);
 
@@ -37,6 +40,7 @@ private:
   std::string league_;
   optional_reads reads_;
   std::vector<std::string> keys_;
+  std::vector<league::stored_season> nearest_;
   std::string time_zone_;
   std::optional<refusal> failure_;
 };

@@ -3,3 +3,4 @@ touchline_node_test(saved_interpretation_test imports/saved_interpretation_test.
 touchline_node_test(import_interpretation_test imports/interpretation_test.mjs
   NEEDS /usr/bin/script
   LABELS league)
+touchline_node_test(import_plan_check_test imports/plan_check_test.mjs LABELS league)

@@ -145,8 +145,9 @@ BOOST_AUTO_TEST_CASE(odd_kick_offs_and_teams_are_warnings_once) {
   all[3].time = "03:00";
   all[1].date = all[0].date;
   all[9].home = "Dunn";
-  BOOST_TEST(codes_of(plan_of(all)) == "kick-off-at-night team-plays-twice rare-team");
-  BOOST_TEST(codes_of(plan_of(all), {.finds_clashes = false}) == "kick-off-at-night rare-team");
+  BOOST_TEST(codes_of(plan_of(all)) == "kick-off-at-night rare-team");
+  BOOST_TEST(check_clashes({}, plan_of(all)).at(0).code == "team-plays-twice");
+  BOOST_TEST(check_clashes({}, plan_of(all, slice(all, 0, 20))).empty());
   BOOST_TEST(codes_of(plan_of(all, slice(all, 0, 20))) == "");
 }
 
@@ -156,7 +157,7 @@ BOOST_AUTO_TEST_CASE(further_meetings_are_a_question_if_many_would_be_lost) {
   BOOST_TEST(codes_of(plan_of(third, all)) == "too-many-meetings?");
   BOOST_TEST(codes_of(plan_of(third, all), {.are_meetings_stated = true}) == "too-many-meetings");
   season_file file;
-  file.left_out.assign(4, {import_code::duplicate_fixture, {}});
+  file.surplus_meetings.resize(4);
   BOOST_TEST(codes_of(plan_of(all), {}, file) == "too-many-meetings?");
   all.insert(all.end(), third.begin(), third.end());
   BOOST_TEST(codes_of(plan_of(all)) == "too-many-meetings");

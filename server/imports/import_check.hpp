@@ -1,0 +1,36 @@
+// Finds the division and season that a file continues, and checks the plan for it.
+#pragma once
+
+#include "server/imports/import_job.hpp"
+#include "server/imports/stored_seasons.hpp"
+
+#include <span>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Sends a competition to the key that an earlier release gave its name, if it exists there. Its
+/// cups follow it.
+tl::expected<void, refusal> keep_former_keys(league_access& access,
+                                             std::span<imported_season> seasons,
+                                             const import_permission& check_permission,
+                                             league::interpretation& how);
+
+/// Gives a season that was not stated the key of the stored season that it continues. Returns
+/// whether the key has changed, so that the season must be planned again.
+/// @param all the file's seasons, no two of which may go into one
+bool continue_season(imported_season& season, std::span<const imported_season> all,
+                     stored_seasons& stored, league::interpretation& how);
+
+/// Adds warnings to a planned season, and questions to the interpretation.
+void check_season(imported_season& season, const stored_seasons& stored,
+                  league::interpretation& how);
+
+/// Warns of teams with two matches at once where `add_clash_notes` does not: in a replay, and in
+/// the preview of a cup.
+void warn_of_clashes(imported_season& season);
+
+/// Warns of what concerns the file as a whole.
+void check_file(std::span<imported_season> seasons, league::interpretation& how);
+
+} // namespace touchline::nodes
