@@ -1,8 +1,8 @@
 #include "league/files/sheet_names.hpp"
 
-#include "league/cup_files/round_label.hpp"
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
+#include "league/files/round_label.hpp"
 #include "league/files/written_score.hpp"
 #include "league/listed_words.hpp"
 #include "league/short_year.hpp"
@@ -45,7 +45,7 @@ bool is_list_word(std::string_view word) {
 sheet_sense sense_of_label(const std::string& label) {
   named_match match;
   match.match.round = label;
-  const auto kind = read_round_label(match).kind;
+  const auto kind = read_round_labels({&match, 1}).front().kind;
   const auto heading = read_section_heading(label, placeholder_year);
   if (heading.is_cup)
     return sheet_sense::cup;
