@@ -15,6 +15,7 @@
 #include "league/season_file.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -50,8 +51,10 @@ std::size_t take_generated_meetings(season_source& source) {
 
 void skip_byes(season_source& source, interpretation& how) {
   std::map<std::string, std::vector<phrase>> places;
-  for (const auto& x : source.matches)
-    if (is_unpaired(x)) {
+  for (auto& x : source.matches)
+    // A team with a key is one, whatever it is called.
+    if (x.home_key.empty() && (is_no_team(x.home) || is_no_team(x.away))) {
+      x.is_unpaired = true;
       places[is_no_team(x.home) ? x.home : x.away].push_back(place_phrase(x.match.place));
       how.skip_row(x.match.place,
                    phrase("file.bye-row", "The row is a bye, or a team is not known yet."));
@@ -69,7 +72,7 @@ void skip_byes(season_source& source, interpretation& how) {
 
 void leave_out_lone_teams(season_source& source) {
   std::erase_if(source.matches, [&source](const named_match& x) {
-    if (name_words(x.home) != name_words(x.away) || is_unpaired(x))
+    if (name_words(x.home) != name_words(x.away) || x.is_unpaired)
       return false;
     source.left_out.push_back(
       row_fault(import_code::team_against_itself, x.match.place, x.match.number,
@@ -89,6 +92,11 @@ season_parts parts_of_export(const std::vector<named_match>& matches) {
   if (!league.matches.empty())
     parts.leagues.push_back(std::move(league));
   return parts;
+}
+
+phrase not_imported(const std::string& name, const season_file& season, const phrase& why) {
+  return phrase("cup-file.skipped", "{name} is not imported. {problem}",
+                {{"name", in_quotes(trimmed(name + ' ' + season.season))}, {"problem", why}});
 }
 
 void limit_notes(std::vector<phrase>& notes) {
@@ -116,7 +124,7 @@ public:
     skip_byes(source_, how_);
     leave_out_lone_teams(source_);
     name_file_in(source_.left_out);
-    if (!source_.is_exported_cup && std::ranges::all_of(source_.matches, is_unpaired))
+    if (!source_.is_exported_cup && std::ranges::all_of(source_.matches, &named_match::is_unpaired))
       return tl::unexpected{source_.left_out.empty()
                               ? problem(import_code::too_few,
                                         phrase("file.no-matches", "The file contains no matches."))
@@ -168,17 +176,21 @@ private:
                "{teams} teams with play-offs. Split it into smaller files.",
                {{"most", max_season_matches}, {"teams", max_teams}}));
     std::vector<named_match> unpaired;
-    std::ranges::copy_if(matches, std::back_inserter(unpaired), is_unpaired);
-    std::erase_if(matches, is_unpaired);
+    std::ranges::copy_if(matches, std::back_inserter(unpaired), &named_match::is_unpaired);
+    std::erase_if(matches, std::mem_fn(&named_match::is_unpaired));
     if (source_.is_exported_cup)
-      return add_cup(competition, own,
-                     read_exported_cup(matches, begin(competition, {}, own.season, matches, true), how_));
+      return add_cup(
+        competition, own,
+        read_exported_cup(matches, begin(competition, {}, own.season, matches, true), how_));
     if (matches.empty())
       return std::nullopt;
     const auto has_faults = is_only_season_ && !source_.left_out.empty();
-    auto parts = source_.exported.empty()
-                   ? find_parts({matches, unpaired, begin(competition, {}, own.season, matches, true), is_only_competition_, has_faults}, how_)
-                   : parts_of_export(matches);
+    auto parts
+      = source_.exported.empty()
+          ? find_parts({matches, unpaired, begin(competition, {}, own.season, matches, true),
+                        is_only_competition_, has_faults},
+                       how_)
+          : parts_of_export(matches);
     if (parts && !parts->cup)
       return add_divisions(competition, std::move(own), *parts);
     // Without one of its matches, the rest of a cup would be misread.
@@ -186,7 +198,8 @@ private:
       return source_.left_out.front();
     if (parts)
       return keep(std::move(*parts->cup), own);
-    if (const auto* kind = how_.find(topic::kind, competition.name); kind != nullptr && !kind->is_remembered)
+    if (const auto* kind = how_.find(topic::kind, competition.name);
+        kind != nullptr && !kind->is_remembered)
       return problem(import_code::not_a_league, parts.error().message);
     return add_cup(competition, own, tl::unexpected{std::move(parts.error())});
   }
@@ -229,15 +242,16 @@ private:
   std::optional<import_error> add_cup(const file_competition& competition,
                                       const season_matches& own,
                                       tl::expected<season_file, import_error> cup) {
-    if (cup)
-      return keep(std::move(*cup), own);
+    return cup ? keep(std::move(*cup), own)
+               : skip(competition, own, cup.error().code, cup.error().message);
+  }
+
+  // A season that cannot be read does not hold up the others of its file.
+  std::optional<import_error> skip(const file_competition& competition, const season_matches& own,
+                                   import_code code, const phrase& why) {
     if (is_only_season_)
-      return problem(cup.error().code, cup.error().message);
-    // A competition that cannot be read does not hold up the others.
-    source_.notes.push_back(
-      phrase("cup-file.skipped", "{name} is not imported. {problem}",
-             {{"name", in_quotes(trimmed(competition.name + ' ' + own.season.season))},
-              {"problem", cup.error().message}}));
+      return problem(code, why);
+    source_.notes.push_back(not_imported(competition.name, own.season, why));
     for (const auto& x : own.matches)
       how_.skip_row(x.match.place, source_.notes.back());
     return std::nullopt;
@@ -246,9 +260,9 @@ private:
   std::optional<import_error> add_divisions(const file_competition& competition, season_matches own,
                                             const season_parts& parts) {
     if (parts.leagues.empty())
-      return add_cup(competition, own, tl::unexpected{import_error{import_code::too_few, phrase("file.no-league-matches",
-                                                  "The file contains no league matches. At least "
-                                                  "one match must count towards a table.")}});
+      return skip(competition, own, import_code::too_few,
+                  phrase("file.no-league-matches", "The file contains no league matches. At least "
+                                                   "one match must count towards a table."));
     for (const auto& [place, part] : parts.split)
       own.matches[place].match.split_part = part;
     const auto take = [&own](const std::vector<std::size_t>& places) {
@@ -268,7 +282,10 @@ private:
         start.notes = parts.notes;
       auto season = build_division(std::move(start), std::move(matches), how_);
       if (!season)
-        return problem(import_code::too_many, season.error());
+        return problem(import_code::too_many,
+                       is_only_season_
+                         ? season.error()
+                         : not_imported(competition.name, own.season, season.error()));
       if (auto refused = keep(std::move(*season), own))
         return refused;
     }

@@ -1,6 +1,5 @@
 #include "league/files/season_breaks.hpp"
 
-#include "league/files/season_naming.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
@@ -66,7 +65,7 @@ void drop_stray_dates(std::vector<stretch>& all, std::size_t matches) {
 std::vector<stretch> stretches_of(std::span<const named_match> matches) {
   stretch dated;
   for (const auto& x : matches)
-    if (x.match.date && !is_unpaired(x))
+    if (x.match.date && !x.is_unpaired)
       dated.push_back({days_since_1970(x.match.date), &x});
   std::ranges::stable_sort(dated, {}, &match_on_day::day);
   std::vector<stretch> all;

@@ -140,8 +140,10 @@ season_file season_finder::decide(decision proposal, const season_label& label,
                                   std::string_view alias) {
   proposal.about = topic::season;
   proposal.value = label.text;
+  // A name that ends with 2026 agrees with a column that gives 2026-27.
+  const auto is_start_year = how_.given().season.empty() && label.text.starts_with(stated_);
   if (proposal.subject.empty() && !stated_.empty())
-    proposal = {topic::season, {}, stated_, basis::stated};
+    proposal = {topic::season, {}, is_start_year ? label.text : stated_, basis::stated};
   season_file out;
   out.season_subject = proposal.subject;
   out.season_basis = proposal.why;

@@ -2,7 +2,6 @@
 
 #include "league/file_errors.hpp"
 #include "league/files/competition_keys.hpp"
-#include "league/files/written_score.hpp"
 
 #include <algorithm>
 #include <array>
@@ -107,12 +106,12 @@ public:
     if (source_.matches.empty())
       add(named_match{});
     for (const auto& x : source_.matches)
-      if (!is_unpaired(x))
+      if (!x.is_unpaired)
         add(x);
     std::vector<std::pair<part_key, std::string>> parts;
     std::set<part_key> seen;
     for (const auto& x : source_.matches)
-      if (auto key = part_of(x); key && !is_unpaired(x) && seen.insert(*key).second)
+      if (auto key = part_of(x); key && !x.is_unpaired && seen.insert(*key).second)
         parts.emplace_back(std::move(*key), x.category);
     if (parts.empty())
       parts.emplace_back();
@@ -267,11 +266,6 @@ phrase too_many_file_seasons() {
                 "The file has more than {most} competitions or seasons. Check which columns are "
                 "read as the competition and the season, or split the file into smaller ones.",
                 {{"most", max_file_seasons}});
-}
-
-bool is_unpaired(const named_match& match) {
-  // A team with a key is one, whatever it is called.
-  return match.home_key.empty() && (is_no_team(match.home) || is_no_team(match.away));
 }
 
 std::optional<season_label> season_of_file_name(std::string_view file_name) {

@@ -34,9 +34,6 @@ struct file_competition {
   std::vector<named_match> matches{};
 };
 
-/// Whether a match has a bye or a team that is not known yet.
-bool is_unpaired(const named_match& match);
-
 /// The season that the file's name or folder gives.
 std::optional<season_label> season_of_file_name(std::string_view file_name);
 

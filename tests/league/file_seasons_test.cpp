@@ -258,6 +258,14 @@ BOOST_AUTO_TEST_CASE(too_many_competitions_or_seasons_are_refused) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_refusal_names_the_competition_that_has_too_many_teams) {
+  std::vector<std::string> labels(max_teams, "Friendly");
+  labels.emplace_back("North");
+  const auto refused = read_seasons(with_column("League", labels), "vale.csv", reading_choice{});
+  BOOST_TEST_REQUIRE(!refused.has_value());
+  BOOST_TEST(refused.error().message.starts_with("vale.csv: 'Friendly' is not imported."));
+}
+
 BOOST_AUTO_TEST_CASE(the_limit_of_matches_is_for_each_competition) {
   std::vector<named_match> matches;
   for (const auto* league : {"North", "South", "West"})
@@ -291,6 +299,8 @@ BOOST_AUTO_TEST_CASE(a_season_column_is_read_in_its_usual_spellings) {
 
 BOOST_AUTO_TEST_CASE(a_stated_season_wins_over_one_value_and_each_of_several_can_be_changed) {
   BOOST_TEST(read(with_column("Season", {"2025"}), {"", 0, "autumn"}).summary() == "vale/autumn:1");
+  BOOST_TEST(read(with_column("Season", {"2025/26"}), {"Vale 2026"}).summary() == "vale/2026:1");
+  BOOST_TEST(read(with_column("Season", {"2026/27"}), {"Vale 2026"}).summary() == "vale/2026-27:1");
   const auto two = with_column("Season", {"2025/26", "2026"});
   const auto found = read(two, {"Vale 2026/27"});
   BOOST_TEST(found.summary() == "vale/2025-26:1 vale/2026-27:1");
@@ -343,6 +353,16 @@ BOOST_AUTO_TEST_CASE(a_break_within_a_season_does_not_split_it) {
   // Qualifiers last two years.
   BOOST_TEST(seasons_in(round_robin({2023, 9, 7}, false) + round_robin({2024, 11, 14}, true))
              == "vale/2023-24:30");
+}
+
+BOOST_AUTO_TEST_CASE(a_clausura_and_an_apertura_of_one_year_are_not_split_by_their_dates) {
+  std::string text = "Stage," + std::string{plain_headings};
+  for (const auto& [stage, rows] :
+       {std::pair{"Clausura,", round_robin({2025, 2, 1}, false, 1)},
+        std::pair{"Apertura,", round_robin({2025, 8, 2}, false, 1, "Gorse")}})
+    for (const auto row : pieces_of(rows, "\n"))
+      text.append(stage).append(row).append("\n");
+  BOOST_TEST(read(text).summary() == "vale-clausura/2025:15 vale-apertura/2025:15");
 }
 
 BOOST_AUTO_TEST_CASE(a_mistyped_year_changes_neither_the_label_nor_the_number_of_seasons) {
