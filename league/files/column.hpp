@@ -48,6 +48,8 @@ enum class column : std::uint8_t {
   side, ///< home or away
   goals_for,
   goals_against,
+  home_points, ///< of Touchline's own lists: points adjustments; so is the next one
+  away_points,
 };
 
 } // namespace touchline::league

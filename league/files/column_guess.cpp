@@ -19,6 +19,10 @@ bool is_any_cell(const column_profile& profile, bool (*test)(std::string_view)) 
   return std::ranges::any_of(profile.cells, test);
 }
 
+bool is_time_text(std::string_view text) {
+  return read_written_time(text).has_value();
+}
+
 bool is_whole_number(std::string_view text) {
   return whole_number(text).has_value();
 }
@@ -35,8 +39,7 @@ bool allows_field(const column_choice& choice, column what, std::size_t place) {
              && (kind != value_kind::number
                  || find_columns(choice.headings).contains(column::month));
     case column::time:
-      return kind != value_kind::day
-             || is_any_cell(profile, [](auto x) { return read_written_time(x).has_value(); });
+      return kind != value_kind::day || is_any_cell(profile, is_time_text);
     case column::round:
       return kind != value_kind::day || heading != "fecha";
     case column::pairing:
@@ -115,11 +118,23 @@ void settle_sides(column_choice& choice) {
         std::erase_if(places, [i](const auto& x) { return x.second == i; });
         take_by_cells(choice, column::side, i);
       }
-  if (places.contains(column::opponent) && places.contains(column::side))
-    drop_guesses(choice, {column::home, column::away, column::pairing, column::half_time});
-  else if (has_team_columns(places) || !places.contains(column::opponent))
-    drop_guesses(choice,
-                 {column::team, column::opponent, column::goals_for, column::goals_against});
+  const auto has_both = (places.contains(column::home) && places.contains(column::away))
+                        || places.contains(column::pairing);
+  if (!places.contains(column::opponent) || (has_both && !places.contains(column::side)))
+    return drop_guesses(choice,
+                        {column::team, column::opponent, column::goals_for, column::goals_against});
+  drop_guesses(choice, {column::home, column::away, column::pairing, column::half_time});
+  for (const auto i : unused_columns(choice, value_kind::name))
+    if (const auto heading = heading_key(choice.headings.at(i));
+        heading.ends_with("team") || heading == "teamname")
+      take_by_cells(choice, column::team, i);
+  if (places.contains(column::side) || !places.contains(column::team))
+    return;
+  choice.has_guessed_teams = !is_stated(choice, column::opponent);
+  choice.notes.push_back(phrase(
+    "file.no-home-or-away",
+    "The file does not say who plays at home. The team in {column} is treated as the home team.",
+    {{"column", names_of_columns(choice, {places[column::team]})}}));
 }
 
 bool share_values(const column_profile& a, const column_profile& b) {
@@ -206,9 +221,6 @@ void guess_dates(column_choice& choice) {
   }
   if (kind_of(column::date) != value_kind::number)
     drop_guesses(choice, {column::month});
-  if (const auto times = unused_columns(choice, value_kind::time);
-      !has_headings && times.size() == 1)
-    take_by_cells(choice, column::time, times[0]);
   if (kind_of(column::date) == value_kind::day || is_stated(choice, column::date)
       || places.contains(column::month))
     return;
@@ -229,6 +241,31 @@ void guess_dates(column_choice& choice) {
   if (has_headings)
     choice.notes.push_back(phrase("file.date-column", "The dates are taken from {columns, list}.",
                                   {{"columns", names_of_columns(choice, days)}}));
+}
+
+// A column of times or weekdays belongs to the date if it is next to it.
+void guess_date_neighbours(column_choice& choice) {
+  if (!choice.places.contains(column::date))
+    return;
+  const auto date = choice.places[column::date];
+  for (const auto i : unused_columns(choice, value_kind::weekday))
+    if (i + 1 == date || i == date + 1)
+      take_by_cells(choice, column::weekday, i);
+  const auto times = unused_columns(choice, value_kind::time);
+  const auto has_headings = !choice.headings.cells.empty();
+  if (choice.places.contains(column::time) || times.size() != 1
+      || (has_headings && times[0] != date + 1))
+    return;
+  // "Date, End time"
+  if (has_headings && std::ranges::any_of(choice.profiles[date].cells, [](auto x) {
+        return x.find(':') != x.npos;
+      }))
+    return;
+  take_by_cells(choice, column::time, times[0]);
+  if (has_headings)
+    choice.notes.push_back(phrase("file.time-column",
+                                  "The kick-offs are taken from {columns, list}.",
+                                  {{"columns", names_of_columns(choice, times)}}));
 }
 
 bool may_head_goals(std::string_view heading) {
@@ -261,6 +298,10 @@ void guess_scores(column_choice& choice) {
     std::erase_if(found, [&](std::size_t i) {
       return i == 0 || !(choice.has_guessed_teams || may_head_goals(choice.headings.at(i)));
     });
+    if (found.size() > needed && choice.has_guessed_teams && places.contains(column::home))
+      std::erase_if(found, [&](std::size_t i) {
+        return i < places[column::home] || i > places[column::away] + needed;
+      });
     if (found.size() != needed)
       continue;
     choice.notes.push_back(phrase("file.score-columns",
@@ -271,7 +312,7 @@ void guess_scores(column_choice& choice) {
     if (places.contains(column::home) && places.contains(column::away)
         && places[column::away] < places[column::home])
       std::swap(found[0], found[1]);
-    const auto is_sided = places.contains(column::side);
+    const auto is_sided = places.contains(column::opponent);
     take_by_cells(choice, is_sided ? column::goals_for : column::home_goals, found[0]);
     take_by_cells(choice, is_sided ? column::goals_against : column::away_goals, found[1]);
     return;
@@ -305,6 +346,7 @@ void guess_columns(column_choice& choice) {
   settle_sides(choice);
   guess_teams(choice);
   guess_dates(choice);
+  guess_date_neighbours(choice);
   guess_scores(choice);
 }
 
@@ -313,7 +355,7 @@ bool confirms_field(const column_profile& profile, column what) {
     case column::date:
       return profile.kind == value_kind::day || profile.kind == value_kind::number;
     case column::time:
-      return profile.kind == value_kind::time || profile.kind == value_kind::day;
+      return profile.cells.empty() || is_any_cell(profile, is_time_text);
     case column::pairing:
       return profile.kind == value_kind::pairing;
     case column::score:

@@ -2,7 +2,8 @@
 
 #include "league/file_text.hpp"
 #include "league/files/heading_words.hpp"
-#include "league/team_names.hpp"
+#include "league/files/point_decisions.hpp"
+#include "league/listed_words.hpp"
 
 #include <algorithm>
 #include <array>
@@ -113,7 +114,8 @@ constexpr auto known_fields = std::to_array<column_field>({
    "leagueseason season saison temporada stagione seizoen sezon sezona epoca musim сезон الموسم "
    "فصل 年度 シーズン 赛季 시즌"},
   {column::league, "league",
-   "competitionname leaguename league division div competition tournament comp liga staffel "
+   "competitionname leaguename league division div divisionname divis competition tournament comp "
+   "liga staffel "
    "wettbewerb klasse championnat competicion campionato competitie campeonato rozgrywki soutez "
    "kompetisi ліга турнір διοργάνωση البطولة الدوري لیگ 大会 リーグ 赛事 联赛 대회 리그"},
   {column::category, "category",
@@ -136,7 +138,8 @@ constexpr auto known_fields = std::to_array<column_field>({
    "weekday dayofweek day dow wochentag tag jour dia giorno dag hari 曜日 星期 요일"},
   {column::team, "team", "team club squad ourteam mannschaft verein equipe equipo squadra"},
   {column::opponent, "opponent",
-   "opponent opponents opposition opp gegner adversaire rival oponente avversario adversario "
+   "opponent opponents theiropponent opponentname opponentteam opposition opp gegner adversaire "
+   "rival oponente avversario adversario "
    "tegenstander соперник 対戦相手"},
   {column::side, "home_or_away", ""},
   {column::goals_for, "goals_for", "gf goalsfor f for scored tore"},
@@ -146,6 +149,8 @@ constexpr auto known_fields = std::to_array<column_field>({
   {column::award, "award", "award awardedto", false},
   {column::cup_round, "cup_round", "cupround", false},
   {column::pitch, "pitch", "pitch", false},
+  {column::home_points, home_points_heading, "homeadjustment", false},
+  {column::away_points, away_points_heading, "awayadjustment", false},
   {column::season_rules, "season_rules", "seasonrules", false},
 });
 
@@ -179,16 +184,14 @@ std::vector<heading_rank> ranks_of_heading(std::string_view heading) {
 } // namespace
 
 std::string heading_key(std::string_view text) {
-  std::string joined;
-  for (const auto& word : name_words(with_ascii_signs(text)))
-    joined += word;
-  return joined;
+  return joined_name(with_ascii_signs(text));
 }
 
 bool has_team_columns(const column_places& columns) {
   return columns.contains(column::pairing)
          || (columns.contains(column::home) && columns.contains(column::away))
-         || (columns.contains(column::opponent) && columns.contains(column::side));
+         || (columns.contains(column::opponent)
+             && (columns.contains(column::side) || columns.contains(column::team)));
 }
 
 column_places find_columns(const table_row& headings, column_places known,

@@ -106,8 +106,9 @@ value_kind kind_of_cell(std::string_view text) {
     return read->full_time ? value_kind::score : value_kind::other;
   if (day)
     return value_kind::day;
-  if (is_digit(text.front()) && read_written_time(text) && name_words(text).size() <= 2
-      && text.find_first_of(":.mh") <= 3)
+  // "7.45" and "2-4pm", but not "1860 Bay".
+  if (const auto time = is_digit(text.front()) ? read_written_time(text) : std::nullopt;
+      time && (time->has_am_or_pm || text.find_first_of(":.h") <= 2))
     return value_kind::time;
   return read_weekday(text) != 0 ? value_kind::weekday
          : split_pairing(text)   ? value_kind::pairing

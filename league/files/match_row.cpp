@@ -65,7 +65,8 @@ private:
   std::string_view cell(column what) const { return sheet_.cell(row_, what); }
 
   std::string label(column what) const {
-    return is_valid_name(cell(what)) ? std::string{cell(what)} : std::string{};
+    const auto text = cell(what);
+    return !text.empty() && is_valid_name(text) ? std::string{text} : std::string{};
   }
 
   std::optional<row_problem> check_names() {
@@ -118,6 +119,12 @@ private:
     const auto both = goal_columns(sheet_, row_);
     if (!both)
       return std::nullopt;
+    // "P" and "P", or "H" and "W".
+    if (const auto home = cell(both->first); home.size() == 1 && !is_digit(home.front()))
+      if (const auto state = read_match_state(std::string{home}.append(cell(both->second)))) {
+        take_status(*state);
+        return std::nullopt;
+      }
     for (const auto what : {both->first, both->second}) {
       if (read_goals(cell(what)))
         continue;
@@ -157,7 +164,7 @@ private:
                {{"column", sheet_.heading(column::score)}}));
       return std::nullopt;
     }
-    const auto outcome = sheet_.has(column::side) ? take_outcome(text) : std::nullopt;
+    const auto outcome = sheet_.has(column::opponent) ? take_outcome(text) : std::nullopt;
     const auto read = read_written_score(text);
     if (!read)
       return row_problem{import_code::bad_score, score_problem(text)};
@@ -165,7 +172,7 @@ private:
     match_.half_time = read->half_time;
     match_.extra_time = read->extra_time;
     match_.shoot_out = read->shoot_out;
-    if (sheet_.has(column::side))
+    if (sheet_.has(column::opponent))
       put_home_goals_first(outcome);
     take_status(*read);
     take_progress(*read);
@@ -184,9 +191,8 @@ private:
       into_.notes.push_back(
         phrase("file.own-goals-first", "The score is read with the away team's goals first."));
     const auto is_own_first = outcome.value_or(0) * (goals.home - goals.away) >= 0;
-    for (auto* x : {&match_.full_time, &match_.half_time, &match_.extra_time, &match_.shoot_out})
-      if (*x && is_own_first == is_away)
-        std::swap((*x)->home, (*x)->away);
+    if (is_own_first == is_away)
+      swap_goals(match_);
   }
 
   phrase score_problem(std::string_view text) const {
@@ -269,7 +275,9 @@ private:
   }
 
   void read_state() {
-    const auto text = cell(column::state);
+    // R writes NA in empty cells.
+    const auto text
+      = is_listed(" na n-a null none ", cell(column::state)) ? "" : cell(column::state);
     if (const auto state = text.empty() ? std::nullopt : read_state_phrase(text)) {
       take_status(*state);
       take_progress(*state);
@@ -303,6 +311,12 @@ private:
 };
 
 } // namespace
+
+void swap_goals(season_match& match) {
+  for (auto* x : {&match.full_time, &match.half_time, &match.extra_time, &match.shoot_out})
+    if (*x)
+      std::swap((*x)->home, (*x)->away);
+}
 
 bool has_score(const sheet_layout& sheet, const table_row& row) {
   const auto read = read_written_score(sheet.cell(row, column::score));

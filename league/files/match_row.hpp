@@ -28,6 +28,9 @@ std::pair<std::string_view, std::string_view> teams_of_row(const sheet_layout& s
                                                            const table_row& row,
                                                            std::string_view club);
 
+/// Gives each team the goals of the other.
+void swap_goals(season_match& match);
+
 /// Whether the row has goals.
 bool has_score(const sheet_layout& sheet, const table_row& row);
 

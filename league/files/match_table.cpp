@@ -89,6 +89,11 @@ bool is_wanted(const sheet_layout& sheet, const interpretation& how) {
   return said != nullptr && said->value != "skip" && !said->is_remembered;
 }
 
+// They share their columns, or both are grids.
+bool is_alike(const sheet_layout& a, const sheet_layout& b) {
+  return a.columns == b.columns || (!a.table->note.empty() && !b.table->note.empty());
+}
+
 // Why each sheet is not read; empty for those that are.
 std::vector<phrase> reasons_to_skip(const std::vector<sheet_layout>& sheets,
                                     const std::vector<std::size_t>& sizes,
@@ -118,15 +123,28 @@ std::vector<phrase> reasons_to_skip(const std::vector<sheet_layout>& sheets,
     if (out[i].empty() && !is_doubtful[i])
       longest_clear = std::max(longest_clear, sizes[i]);
   }
-  for (std::size_t i = 0; i < sheets.size() && longest_clear > 0; ++i) {
+  // Without a clear sheet, the likeliest of the others stands in for one.
+  const auto likelihood = [&](std::size_t i) {
+    return std::tuple{out[i].empty() && !read_sheet_name(sheets[i].table->sheet).is_spare,
+                      !sheets[i].columns->has_guessed_teams, sheets[i].heading_row.has_value(),
+                      sizes[i]};
+  };
+  std::size_t best = 0;
+  for (std::size_t i = 1; i < sheets.size(); ++i)
+    best = likelihood(i) > likelihood(best) ? i : best;
+  for (std::size_t i = 0; i < sheets.size(); ++i) {
+    if (longest_clear == 0
+        && (!std::get<0>(likelihood(best))
+            || (std::get<0>(likelihood(i)) && is_alike(sheets[i], sheets[best]))))
+      continue;
     if (!out[i].empty() || !is_doubtful[i])
       continue;
     if (read_sheet_name(sheets[i].table->sheet).is_spare)
       out[i] = phrase("file.sheet-spare", "The name suggests a copy or an earlier version.");
-    else if (sizes[i] <= longest_clear
+    else if (longest_clear == 0 || sizes[i] <= longest_clear
              || (sheets[i].columns->has_guessed_teams && sheets[i].heading_row))
       out[i] = phrase("file.sheet-unclear",
-                      "Only other sheets have headings for the home and away teams.");
+                      "Other sheets have clearer columns for the home and away teams.");
   }
   return out;
 }
@@ -300,6 +318,8 @@ void take_sheets(std::span<match_sheet* const> sheets, season_source& source, in
       source.notes.push_back(phrase("file.row-per-team",
                                     "The table seems to have one row per team for each match. "
                                     "A match that is listed for both teams counts once."));
+    if (source.points.empty())
+      source.points = std::move(sheet->rows.points);
     if (source.name.empty())
       source.name = table.title;
     if (source.exported.empty()) {
@@ -350,15 +370,15 @@ tl::expected<season_source, import_error> read_match_tables(
     if (layout.table->rows.size() > max_table_rows || rows > most_listings * max_table_rows)
       return in_doubt(too_many_rows());
   }
-  if (!std::ranges::all_of(layouts, &sheet_layout::has_teams))
-    return in_doubt(decide_layouts(layouts, how).error());
-  auto sheets = read_sheet_rows(layouts, season, how, notes);
-  const auto kept
-    = sheets ? merge_sheets(*sheets, skipped, how, notes) : std::vector<match_sheet*>{};
   // A sheet that repeats others may still add a date or a ground, so its columns are shown too.
-  source.notes = *decide_layouts(layouts, how);
+  auto column_notes = decide_layouts(layouts, how);
+  if (!column_notes)
+    return in_doubt(std::move(column_notes.error()));
+  source.notes = std::move(*column_notes);
+  auto sheets = read_sheet_rows(layouts, season, how, notes);
   if (!sheets)
     return in_doubt(std::move(sheets.error()));
+  const auto kept = merge_sheets(*sheets, skipped, how, notes);
   if (auto problem = set_kick_offs(kick_offs_of(kept), how, notes))
     return in_doubt(std::move(*problem));
   std::ranges::move(notes, std::back_inserter(source.notes));

@@ -3,10 +3,9 @@
 // Points that a league took from its teams or gave to them, as Touchline's own tables have them
 // beside the matches.
 
-#include "league/files/text_table.hpp"
-
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace touchline::league {
@@ -28,7 +27,8 @@ struct point_decision {
 /// What was decided about one team, as a cell has it: "3 taken on 2026-10-01: late accounts".
 std::string point_text(std::span<const point_decision> all);
 
-/// The decisions in a list of matches; none in a table that has no such columns.
-std::vector<point_decision> read_points(const text_table& table);
+/// Adds the decisions in a cell that point_text() has written.
+void read_point_text(std::string_view cell, std::string_view team,
+                     std::vector<point_decision>& out);
 
 } // namespace touchline::league

@@ -42,12 +42,13 @@ public:
         fault.message = in_file(file_.base, fault.place, fault.reason);
     file_contents out;
     out.format = source->format;
+    auto points = std::move(source->points);
     auto seasons = conclude_seasons(std::move(*source), file_name_, how_);
     if (!seasons)
       return tl::unexpected{std::move(seasons.error())};
     out.seasons = std::move(*seasons);
     if (out.seasons.size() == 1)
-      out.points = std::move(points_);
+      out.points = std::move(points);
     return out;
   }
 
@@ -92,7 +93,6 @@ private:
     auto table = read_text_table(text);
     if (!table)
       return fail(import_code::too_large, table.error());
-    points_ = read_points(*table);
     auto untried = how_;
     auto source = read_table(std::move(*table), "CSV");
     if (source && (!source->matches.empty() || source->is_exported_cup))
@@ -109,12 +109,9 @@ private:
     tl::expected<std::vector<text_table>, phrase> sheets, const char* format) {
     if (!sheets)
       return fail(import_code::not_json, sheets.error());
-    for (auto& sheet : *sheets) {
+    for (auto& sheet : *sheets)
       for (auto& row : sheet.rows)
         std::ranges::for_each(row.cells, drop_formula_guard);
-      if (points_.empty() && !sheet.is_hidden)
-        points_ = read_points(sheet);
-    }
     return read_tables(std::move(*sheets), format);
   }
 
@@ -146,7 +143,6 @@ private:
 
   std::string_view file_name_;
   file_name_parts file_;
-  std::vector<point_decision> points_;
   interpretation& how_;
   reading_choice choice_;
 };

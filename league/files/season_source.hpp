@@ -5,6 +5,7 @@
 
 #include "league/file_text.hpp"
 #include "league/files/interpretation.hpp"
+#include "league/files/point_decisions.hpp"
 #include "league/season_match.hpp"
 
 #include <cstddef>
@@ -44,6 +45,7 @@ struct season_source {
   /// Of Touchline's own exports: a fixture list as JSON, with teams and rules. Else empty.
   std::string exported;
   bool is_exported_cup = false;
+  std::vector<point_decision> points;
 };
 
 } // namespace touchline::league

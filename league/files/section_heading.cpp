@@ -1,6 +1,7 @@
 #include "league/files/section_heading.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/stage_words.hpp"
 #include "league/listed_words.hpp"
 
 #include <algorithm>
@@ -13,9 +14,6 @@ namespace {
 
 using heading_words = std::span<const std::string_view>;
 
-constexpr std::string_view words_for_rounds
-  = " round week matchday matchweek gameweek spieltag runde journee jornada giornata speelronde "
-    "ronde rodada kolejka kolo omgang md gw rd wk fecha hafta pekan ";
 constexpr std::string_view words_for_leagues
   = " division div league liga kreisliga klasse kreisklasse staffel divisie premiership "
     "championship ";
@@ -37,13 +35,18 @@ bool is_weekday_word(std::string_view word) {
   return word.size() > 2 && read_weekday(word) != 0 && !is_listed(" man son sam segunda ", word);
 }
 
+bool is_round_word(std::string_view word) {
+  const auto key = joined_name(word);
+  return has_entry(stage_words::days, key) || has_entry(stage_words::rounds, key);
+}
+
 bool has_word_of(std::string_view list, heading_words words) {
   return std::ranges::any_of(words, [list](auto x) { return is_listed(list, x); });
 }
 
 heading_words round_among(heading_words words) {
   for (std::size_t i = 0; i < words.size(); ++i) {
-    if (!is_listed(words_for_rounds, words[i]))
+    if (!is_round_word(words[i]))
       continue;
     // "1. Spieltag 5 September" has its number before it.
     if (i == 1 && is_small_number(words[0]))
@@ -62,7 +65,7 @@ heading_words competition_among(heading_words words) {
     return {};
   const auto is_of_name = [](std::string_view x) {
     return !is_digit(x.front()) && !name_words(x).empty() && !is_listed(words_around_names, x)
-           && !is_listed(words_for_months, x) && !is_listed(words_for_rounds, x);
+           && !is_listed(words_for_months, x) && !is_round_word(x);
   };
   auto first = found;
   while (first != words.begin()

@@ -3,6 +3,7 @@
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
 #include "league/files/round_label.hpp"
+#include "league/files/stage_words.hpp"
 #include "league/files/written_score.hpp"
 #include "league/listed_words.hpp"
 #include "league/short_year.hpp"
@@ -44,19 +45,19 @@ bool is_list_word(std::string_view word) {
 
 sheet_sense sense_of_label(const std::string& label) {
   named_match match;
-  match.match.round = label;
-  const auto kind = read_round_labels({&match, 1}).front().kind;
+  match.match.stage = label;
+  const auto sort = read_round_labels({&match, 1}).front().stage.sort;
   const auto heading = read_section_heading(label, placeholder_year);
-  if (heading.is_cup)
+  if (stage_words::mentions(stage_words::words_of(label), stage_words::cups))
     return sheet_sense::cup;
-  if (kind != round_kind::plain && kind != round_kind::group)
-    return sheet_sense::knock_out;
+  if (sort >= stage_sort::finals)
+    return sheet_sense::stage;
   if (!heading.competition.empty())
     return sheet_sense::league;
   if (names_category(label))
     return sheet_sense::category;
-  if (kind == round_kind::group)
-    return sheet_sense::group;
+  if (sort >= stage_sort::group)
+    return sort == stage_sort::group ? sheet_sense::group : sheet_sense::stage;
   return !heading.round.empty() || heading.day ? sheet_sense::round : sheet_sense::unknown;
 }
 
@@ -83,7 +84,7 @@ bool is_of_one_team(const match_sheet& sheet) {
 std::set<std::string> overlapping_labels(std::span<match_sheet* const> sheets) {
   std::map<std::string, std::set<std::string_view>> teams;
   for (const auto* sheet : sheets)
-    if (sheet->name.sense != sheet_sense::knock_out && sheet->name.sense != sheet_sense::cup)
+    if (sheet->name.sense != sheet_sense::stage && sheet->name.sense != sheet_sense::cup)
       for (const auto& x : sheet->rows.matches)
         teams[sheet->name.label].insert({x.home, x.away});
   if (teams.size() > 2)
@@ -113,7 +114,7 @@ struct sheet_variety {
     std::set<std::string> labels;
     std::set<std::string> seasons;
     for (const auto* sheet : sheets) {
-      if (sheet->name.sense != sheet_sense::cup && sheet->name.sense != sheet_sense::knock_out)
+      if (sheet->name.sense != sheet_sense::cup && sheet->name.sense != sheet_sense::stage)
         labels.insert(sheet->name.label);
       if (sheet->name.season)
         seasons.insert(sheet->name.season->text);
@@ -125,7 +126,7 @@ struct sheet_variety {
   // `matches` if the label says nothing, `round` or `competition`.
   std::string_view meaning_of(const match_sheet& sheet) const {
     const auto& name = sheet.name;
-    if (name.sense == sheet_sense::knock_out)
+    if (name.sense == sheet_sense::stage)
       return "round";
     if (name.sense == sheet_sense::cup)
       return "competition";
@@ -148,16 +149,14 @@ void label_matches(match_sheet& sheet, bool is_round, bool is_stated) {
   if (!is_valid_name(label))
     return;
   for (auto& x : sheet.rows.matches) {
-    auto& field
-      = is_round ? (name.sense == sheet_sense::knock_out && !x.match.round.empty() ? x.match.stage
-                                                                                   : x.match.round)
-        : name.sense == sheet_sense::group    ? x.group
-        : name.sense == sheet_sense::category ? x.category
-                                              : x.league;
+    auto& field = is_round
+                    ? (name.sense == sheet_sense::stage && !x.match.round.empty() ? x.match.stage
+                                                                                  : x.match.round)
+                  : name.sense == sheet_sense::group    ? x.group
+                  : name.sense == sheet_sense::category ? x.category
+                                                        : x.league;
     if (field.empty() || is_stated)
       field = label;
-    if (x.match.stage.empty())
-      x.match.stage = x.group;
     // "5 September" is not the fifth round.
     if (!read_section_heading(x.match.round, placeholder_year).day)
       x.match.round_number = number_in(x.match.round);
@@ -184,7 +183,7 @@ sheet_name read_sheet_name(std::string_view text) {
     out.label.clear();
   out.sense = sense_of_label(out.label);
   // "Last 16"
-  out.is_spare = out.is_spare && out.sense != sheet_sense::knock_out;
+  out.is_spare = out.is_spare && out.sense != sheet_sense::stage;
   return out;
 }
 

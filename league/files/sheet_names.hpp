@@ -6,7 +6,7 @@
 
 namespace touchline::league {
 
-enum class sheet_sense : std::uint8_t { unknown, round, knock_out, league, cup, group, category };
+enum class sheet_sense : std::uint8_t { unknown, round, stage, league, cup, group, category };
 
 /// A sheet's name, taken apart.
 struct sheet_name {

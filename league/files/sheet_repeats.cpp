@@ -33,6 +33,20 @@ bool has_outcome(const season_match& match) {
   return match.full_time || match.status != match_status::none;
 }
 
+using name_pair = std::pair<std::string, std::string>;
+
+// Where a list does not say who is at home, each team's row names that team first.
+void face_earlier_row(table_match& row, name_pair& teams,
+                      std::set<std::pair<name_pair, calendar_date>>& seen) {
+  auto& match = row.match;
+  if (match.date && seen.contains({{teams.second, teams.first}, match.date})) {
+    std::swap(teams.first, teams.second);
+    std::swap(row.home, row.away);
+    swap_goals(match);
+  }
+  seen.emplace(teams, match.date);
+}
+
 bool is_same_match(const listed_match& first, const listed_match& second) {
   const auto& a = first.match();
   const auto& b = second.match();
@@ -43,10 +57,10 @@ bool is_same_match(const listed_match& first, const listed_match& second) {
     = one.sense != sheet_sense::unknown && one.label != other.label
       && (is_dated ? one.sense == other.sense && one.sense != sheet_sense::round
                    : other.sense != sheet_sense::unknown);
-  const auto is_knock_out = [](const sheet_name& x) {
-    return x.sense == sheet_sense::cup || x.sense == sheet_sense::knock_out;
+  const auto is_apart = [](const sheet_name& x) {
+    return x.sense == sheet_sense::cup || x.sense == sheet_sense::stage;
   };
-  return !is_other_part && (is_dated || is_knock_out(one) == is_knock_out(other))
+  return !is_other_part && (is_dated || is_apart(one) == is_apart(other))
          && agree(a.match.date, b.match.date) && agree(a.match.full_time, b.match.full_time)
          && agree(a.league, b.league) && agree(a.category, b.category) && agree(a.season, b.season)
          && (is_dated
@@ -69,11 +83,15 @@ std::vector<repeated_row> find_repeats(std::span<match_sheet> sheets) {
   std::ranges::stable_sort(longest_first, std::greater{},
                            [](auto* x) { return x->rows.matches.size(); });
   std::vector<repeated_row> out;
-  std::map<std::pair<std::string, std::string>, std::vector<listed_match>> by_teams;
+  std::map<name_pair, std::vector<listed_match>> by_teams;
+  std::set<std::pair<name_pair, calendar_date>> first_named;
   for (auto* sheet : longest_first)
     for (std::size_t i = 0; i < sheet->rows.matches.size(); ++i) {
       listed_match own{sheet, i, sheet->layout.has(column::opponent) ? nullptr : sheet};
-      auto& all = by_teams[{heading_key(own.match().home), heading_key(own.match().away)}];
+      std::pair teams{heading_key(own.match().home), heading_key(own.match().away)};
+      if (sheet->layout.has(column::opponent) && !sheet->layout.has(column::side))
+        face_earlier_row(own.match(), teams, first_named);
+      auto& all = by_teams[teams];
       const auto recent = std::span{all}.last(std::min(all.size(), most_compared_rows));
       const auto twin = std::ranges::find_if(recent, [&](const listed_match& x) {
         return x.last_repeater != sheet && is_same_match(x, own);

@@ -272,6 +272,8 @@ void sheet_reader::read_match(const scanned_row& scanned, const date_reader& dat
                      {import_code::missing_field,
                       phrase("file.no-own-team", "The list names the opponents but not the team "
                                                  "that plays them. Add a column headed 'team'.")});
+  read_point_text(sheet_.cell(row, column::home_points), home, out_.points);
+  read_point_text(sheet_.cell(row, column::away_points), away, out_.points);
   table_match read;
   read.home = has_counters_ ? without_counter(home) : home;
   read.away = has_counters_ ? without_counter(away) : away;

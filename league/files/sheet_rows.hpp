@@ -17,6 +17,7 @@ struct sheet_rows {
   std::vector<std::pair<file_place, phrase>> notes;
   /// The rules in one of Touchline's own exports.
   std::string exported;
+  std::vector<point_decision> points;
 };
 
 /// Reads a sheet in two steps, because its dates are decided together with those of other sheets.

@@ -14,7 +14,7 @@ inline constexpr std::string_view groups
     "グループ ブロック 組 组 ";
 inline constexpr std::string_view days
   = " matchday md spieltag week gameweek matchweek journee jornada giornata speelronde kolejka "
-    "rodada fecha тур 節 ";
+    "kolo omgang hafta pekan gw wk rodada fecha тур 節 ";
 inline constexpr std::string_view rounds = " round runde ronde tour turno ronda ラウンド ";
 inline constexpr std::string_view phases = " stage phase fase トーナメント リーグ ";
 /// With `days`, `rounds`, `phases` and numbers, these name the regular season.

@@ -337,3 +337,27 @@ BOOST_AUTO_TEST_CASE(kick_offs_have_the_zone_of_their_row_or_the_stated_one) {
   BOOST_TEST(
     !tabulated(utc, {{topic::time_zone, "", "local"}}).source->matches[0].match.utc_offset);
 }
+
+BOOST_AUTO_TEST_CASE(a_list_of_teams_and_opponents_need_not_say_who_is_at_home) {
+  const tabulated read{
+    "Date,Opponent,GF,GA,YourTeam\n2026-09-05,Bay,2,1,Ash\n2026-09-05,Ash,1,2,Bay\n"
+    "2026-09-12,Ash,0,3,Bay\n"};
+  BOOST_TEST(read.matches() == "2026-09-05 Ash 2-1 Bay; 2026-09-12 Bay 0-3 Ash; ");
+  BOOST_TEST(read.notes("The team in column 5 ('YourTeam') is treated as the home team."));
+}
+
+BOOST_AUTO_TEST_CASE(a_scratch_sheet_is_not_read_beside_one_with_unknown_headings) {
+  const tabulated read{
+    {sheet("Jogos", "id,copa,data,hr,t1,p1,t2,p2\n1,22,2026-09-05,15:00,Ash,2,Bay,1\n"
+                    "2,22,2026-09-12,16:00,Bay,0,Ash,0\n"),
+     sheet("Notes", "2026-09-05,Elm,Fen\n2026-09-12,Fen,Elm\n2026-09-19,Elm,Gum\n")}};
+  BOOST_TEST(read.matches() == "2026-09-05 15:00 Ash 2-1 Bay; 2026-09-12 16:00 Bay 0-0 Ash; ");
+  BOOST_TEST(read.notes("The matches on the sheet 'Notes' are not imported."));
+}
+
+BOOST_AUTO_TEST_CASE(letters_in_the_goal_columns_give_the_state) {
+  const tabulated read{"Home,HG,Away,AG,Note\nAsh,P,Bay,P,NA\nCob,H,Dale,W,NA\nBay,1,Ash,0,NA\n"};
+  BOOST_TEST((read.source->matches.at(0).match.status == match_status::postponed));
+  BOOST_TEST((read.source->matches.at(1).match.awarded_to == award::home));
+  BOOST_TEST(read.source->notes.empty());
+}
