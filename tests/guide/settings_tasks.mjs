@@ -90,6 +90,8 @@ test('results are imported from a file and from a message, and an import is undo
     'Choose a file': { name: 'results.csv', mimeType: 'text/csv', buffer: Buffer.from(rows) }
   });
   await sees(page, '1 new result');
+  await press(page, 'How the file was read');
+  await read(page, 'Columns');
   await press(page.locator('.drop'), 'Import');
   await stored(first, x => scoreOf(x) === '5–4');
 

@@ -4,3 +4,6 @@ touchline_node_test(import_interpretation_test imports/interpretation_test.mjs
   NEEDS /usr/bin/script
   LABELS league)
 touchline_node_test(import_plan_check_test imports/plan_check_test.mjs LABELS league)
+touchline_node_test(import_dialog_page_test imports/dialog_page_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)

@@ -221,7 +221,7 @@ test('a file is dropped on the page, asks what it cannot know, and is shown firs
   const x = drawn[3];
   await go('settings');
   await drop('week.csv', `Date,Home,Away,Score\n07/09/2024,${nameOf(x.home)},${nameOf(x.away)},4-4`);
-  await tap('Day first (31/12)');
+  await page.selectOption('.import-question select', { label: 'Day first (31/12)' });
   await tap('1 new result');
   await checkPage(page, 'year-file-phone');
   assert.ok(!(await list()).fixtures[3].score);
@@ -441,9 +441,9 @@ test('a file with unknown columns corrects a result, and is undone as a whole', 
   const x = drawn[3];
   await go('settings');
   await drop('odd.csv', `Wann,Eins,Zwei,Wie\n2024-09-07,${nameOf(x.home)},${nameOf(x.away)},6-4`);
-  await fill({ home: 'Eins', away: 'Zwei', date: 'Wann', score: 'Wie' });
+  for (const [heading, field] of Object.entries({ Eins: 'home', Zwei: 'away', Wann: 'date', Wie: 'score' }))
+    await page.selectOption(`[name="column:${heading}"]`, field);
   await checkPage(page, 'year-columns-phone');
-  await tap('Use these columns');
   await tap('Replace these with the results in the file');
   await page.waitForSelector('.import-plan .corrected');
   await insist('Import', '.import-plan a');
@@ -492,7 +492,7 @@ test('a league is made of a file, and a later file asks about a name', async () 
   await tap('Settings', page.locator('main'));
   // The same match on the same day would answer the question.
   await drop('more.csv', file('FC Neudorf', 21));
-  await page.selectOption('.import-plan select', 'TSV Neudorf');
+  await page.selectOption('.import-question select', 'TSV Neudorf');
   await insist('Import', '.import-plan a');
   assert.doesNotMatch(await page.innerText('.import-plan'), /new team/);
 });

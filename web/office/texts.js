@@ -193,52 +193,6 @@ export const texts = translated('office', {
     states: { APPOINTED: 'Not yet accepted', ACCEPTED: 'Accepted', REFUSED: 'Declined' }
   },
 
-  importing: {
-    title: 'Import from a file',
-    help: 'Drop a spreadsheet or a file from another program here. You will see a preview before anything is saved.',
-    choose: 'Choose a file',
-    paste: 'Paste results from a message, an email or a web page',
-    pasted: 'Matches, one per line',
-    pasteExample: 'Ash Rovers 2-1 Elm Town',
-    pastedName: 'Pasted text',
-    readPasted: 'Preview import',
-    tooLarge: 'This file is larger than 2 MB. Split it into smaller files.',
-    notReached:
-      'The server cannot be reached. Try again in a moment. Nothing will be imported twice.',
-    kinds: {
-      new_teams: count => many(count, 'new team'),
-      other_names: count => `${many(count, 'team')} listed under another name`,
-      new_matches: count => many(count, 'new match', 'new matches'),
-      moved: count => `${many(count, 'match', 'matches')} moved`,
-      called_off: count => `${many(count, 'match', 'matches')} postponed or cancelled`,
-      results: count => many(count, 'new result'),
-      corrected: count => many(count, 'corrected result'),
-      kept: count => `${many(count, 'manual entry', 'manual entries')} kept`,
-      left_out: count => `${many(count, 'row')} left out`,
-      notes: count => many(count, 'note')
-    },
-    dates: { day: 'Day first (31/12)', month: 'Month first (12/31)' },
-    whichColumn: 'Choose the column for each item',
-    columns: {
-      home: 'Home team',
-      away: 'Away team',
-      date: 'Date',
-      score: 'Result',
-      home_goals: 'Home goals (if there is no result column)',
-      away_goals: 'Away goals (if there is no result column)'
-    },
-    readAgain: 'Use these columns',
-    newClub: 'Add as a new team',
-    nothing: 'There is nothing new to import.',
-    takeCorrections: 'Replace these with the results in the file',
-    leagueExists: key => `The league “${key}” already exists. What would you like to do?`,
-    separate: 'Create a separate league',
-    update: 'Update the existing league',
-    takeIt: 'Import',
-    leaveIt: 'Cancel',
-    look: 'View table'
-  },
-
   invitation: {
     linkFor: name => `Link for ${name}`,
     copy: 'Copy link',

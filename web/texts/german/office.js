@@ -1,6 +1,6 @@
 // German texts of the generated forms, and of what the signed-in pages share.
 import { scoreText } from '../../words.js';
-import { many, matches } from './grammar.js';
+import { many } from './grammar.js';
 
 const administrators = 'Nicht öffentlich. Nur für Administratoren sichtbar.';
 const account =
@@ -208,52 +208,6 @@ export const office = {
   referee: {
     of: 'Der Schiedsrichter',
     states: { APPOINTED: 'Noch nicht bestätigt', ACCEPTED: 'Bestätigt', REFUSED: 'Abgelehnt' }
-  },
-
-  importing: {
-    title: 'Aus einer Datei importieren',
-    help: 'Ziehen Sie eine Tabellendatei oder eine Datei aus einem anderen Programm hierher. Vor dem Speichern sehen Sie eine Vorschau.',
-    choose: 'Datei auswählen',
-    paste: 'Ergebnisse aus einer Nachricht, E-Mail oder Webseite einfügen',
-    pasted: 'Spiele, eines pro Zeile',
-    pasteExample: 'SV Eschbach 2-1 TSV Ulmenau',
-    pastedName: 'Eingefügter Text',
-    readPasted: 'Vorschau anzeigen',
-    tooLarge: 'Diese Datei ist größer als 2 MB. Teilen Sie sie in kleinere Dateien auf.',
-    notReached:
-      'Der Server ist nicht erreichbar. Versuchen Sie es gleich noch einmal. Nichts wird doppelt importiert.',
-    kinds: {
-      new_teams: count => many(count, 'neue Mannschaft', 'neue Mannschaften'),
-      other_names: count => `${many(count, 'Mannschaft', 'Mannschaften')} unter anderem Namen`,
-      new_matches: count => many(count, 'neues Spiel', 'neue Spiele'),
-      moved: count => `${matches(count)} verlegt`,
-      called_off: count => `${matches(count)} abgesetzt oder abgesagt`,
-      results: count => many(count, 'neues Ergebnis', 'neue Ergebnisse'),
-      corrected: count => many(count, 'korrigiertes Ergebnis', 'korrigierte Ergebnisse'),
-      kept: count => `${many(count, 'manueller Eintrag', 'manuelle Einträge')} beibehalten`,
-      left_out: count => `${many(count, 'Zeile', 'Zeilen')} ausgelassen`,
-      notes: count => many(count, 'Hinweis', 'Hinweise')
-    },
-    dates: { day: 'Tag zuerst (31.12.)', month: 'Monat zuerst (12/31)' },
-    whichColumn: 'Wählen Sie für jede Angabe die Spalte',
-    columns: {
-      home: 'Heimmannschaft',
-      away: 'Gastmannschaft',
-      date: 'Datum',
-      score: 'Ergebnis',
-      home_goals: 'Tore Heim (wenn es keine Ergebnisspalte gibt)',
-      away_goals: 'Tore Gast (wenn es keine Ergebnisspalte gibt)'
-    },
-    readAgain: 'Diese Spalten verwenden',
-    newClub: 'Als neue Mannschaft hinzufügen',
-    nothing: 'Es gibt nichts Neues zu importieren.',
-    takeCorrections: 'Diese durch die Ergebnisse aus der Datei ersetzen',
-    leagueExists: key => `Die Liga „${key}“ gibt es bereits. Was möchten Sie tun?`,
-    separate: 'Eigene Liga anlegen',
-    update: 'Bestehende Liga aktualisieren',
-    takeIt: 'Importieren',
-    leaveIt: 'Abbrechen',
-    look: 'Tabelle anzeigen'
   },
 
   invitation: {

@@ -4,6 +4,7 @@ import { club } from './club.js';
 import { cups } from './cups.js';
 import { discipline } from './discipline.js';
 import { history } from './history.js';
+import { imports } from './imports.js';
 import { joining } from './joining.js';
 import { matches } from './matches.js';
 import { money } from './money.js';
@@ -26,6 +27,7 @@ export const parts = {
   cups,
   discipline,
   history,
+  imports,
   joining,
   matches,
   money,

@@ -1,0 +1,163 @@
+// German texts of the import dialog.
+import { many, matches } from './grammar.js';
+
+/** @typedef {typeof import('../../admin/texts/imports.js').texts} English */
+
+/** @type {import('./translation.js').Translation<English>} */
+export const imports = {
+  title: 'Aus einer Datei importieren',
+  help: 'Ziehen Sie eine Tabellendatei oder eine Datei aus einem anderen Programm hierher. Vor dem Speichern sehen Sie eine Vorschau.',
+  choose: 'Datei auswählen',
+  paste: 'Ergebnisse aus einer Nachricht, E-Mail oder Webseite einfügen',
+  pasted: 'Spiele, eines pro Zeile',
+  pasteExample: 'SV Eschbach 2-1 TSV Ulmenau',
+  pastedName: 'Eingefügter Text',
+  readPasted: 'Vorschau anzeigen',
+  tooLarge: 'Diese Datei ist größer als 2 MB. Teilen Sie sie in kleinere Dateien auf.',
+  notReached:
+    'Der Server ist nicht erreichbar. Versuchen Sie es gleich noch einmal. Nichts wird doppelt importiert.',
+  kinds: {
+    new_teams: count => many(count, 'neue Mannschaft', 'neue Mannschaften'),
+    other_names: count => `${many(count, 'Mannschaft', 'Mannschaften')} unter anderem Namen`,
+    new_matches: count => many(count, 'neues Spiel', 'neue Spiele'),
+    moved: count => `${matches(count)} verlegt`,
+    called_off: count => `${matches(count)} abgesetzt oder abgesagt`,
+    results: count => many(count, 'neues Ergebnis', 'neue Ergebnisse'),
+    corrected: count => many(count, 'korrigiertes Ergebnis', 'korrigierte Ergebnisse'),
+    kept: count => `${many(count, 'manueller Eintrag', 'manuelle Einträge')} beibehalten`
+  },
+  newClub: 'Als neue Mannschaft hinzufügen',
+  nothing: 'Es gibt nichts Neues zu importieren.',
+  takeCorrections: 'Diese durch die Ergebnisse aus der Datei ersetzen',
+  leagueExists: key => `Die Liga „${key}“ gibt es bereits. Was möchten Sie tun?`,
+  separate: 'Eigene Liga anlegen',
+  update: 'Bestehende Liga aktualisieren',
+  takeIt: 'Importieren',
+  leaveIt: 'Abbrechen',
+  look: 'Tabelle anzeigen',
+  lookAtCup: 'Pokal anzeigen',
+  previewAgain: 'Vorschau erneut laden',
+  updating: 'Die Vorschau wird aktualisiert …',
+  waiting: 'Beantworten Sie die Fragen oben, um die Datei zu importieren.',
+  acceptIt: 'Trotzdem importieren',
+  dropped: count =>
+    `${many(count, 'frühere Änderung passte', 'frühere Änderungen passten')} nicht mehr zur Datei und ${count === 1 ? 'wurde' : 'wurden'} zurückgesetzt.`,
+  more: count => `${count} weitere anzeigen`,
+
+  rows: (read, imported, leftOut) =>
+    `${many(read, 'Zeile', 'Zeilen')} gelesen: ${imported} zu importieren, ${leftOut} ausgelassen`,
+  rowsDone: (read, imported, leftOut) =>
+    `${many(read, 'Zeile', 'Zeilen')} gelesen: ${imported} importiert, ${leftOut} ausgelassen`,
+  notInTable: stage => `${stage} (zählt nicht für die Tabelle)`,
+  otherMatches: 'Weitere Spiele',
+  allMatches: 'Spiele',
+  goesInto: name => `Ziel: ${name}`,
+
+  reading: 'So wurde die Datei gelesen',
+  guesses: count => (count === 1 ? 'Prüfen Sie diese Annahme' : `Prüfen Sie diese ${count} Annahmen`),
+  marks: { guessed: 'Annahme', remembered: 'Gemerkt', changed: 'Geändert' },
+  remembered: count =>
+    `Diese Vorschau verwendet ${many(count, 'Einstellung', 'Einstellungen')} aus dem letzten Import.`,
+  forget: 'Gemerkte Einstellungen verwerfen',
+  reset: 'Meine Änderungen zurücksetzen',
+  notUsed: (names, count) =>
+    `Nicht verwendete Spalten: ${names.join(', ')}${count > names.length ? ` und ${count - names.length} weitere` : ''}`,
+  unusedColumns: count => `${many(count, 'nicht verwendete Spalte', 'nicht verwendete Spalten')} anzeigen`,
+  skipCompetition: 'Diesen Wettbewerb auslassen',
+  newTarget: 'Neue Staffel oder neuer Pokal',
+  newLeague: 'Neue Liga',
+  headingRow: number => `Zeile ${number}`,
+  column: number => `Spalte ${number}`,
+  emptyColumn: 'Keine Werte',
+  about: (name, subject) => `${name}: ${subject}`,
+  named: (name, subject) => `${name} (${subject})`,
+  groups: {
+    sheets: 'Blätter und Überschriften',
+    columns: 'Spalten',
+    dates: 'Datum und Uhrzeit',
+    competition: 'Wettbewerb',
+    competitions: 'Alle Wettbewerbe',
+    seasons: 'Saisons',
+    stages: 'Phasen'
+  },
+  names: {
+    sheet: 'Blatt',
+    headings: 'Spaltenüberschriften',
+    column: 'Spalte',
+    dates: 'Reihenfolge im Datum',
+    times: 'Anstoßzeiten wie 3:00',
+    time_zone: 'Zeitzone der Anstoßzeiten',
+    competition: 'Name',
+    kind: 'Art',
+    season: 'Saison',
+    stage: 'Phase',
+    meetings: 'Spiele gegen jeden Gegner',
+    into: 'Importieren in'
+  },
+  values: {
+    sheet: {
+      matches: 'Spiele',
+      round: 'Spiele dieser Runde',
+      competition: 'Spiele dieses Wettbewerbs',
+      skip: 'Auslassen'
+    },
+    headings: { none: 'Keine Überschriften' },
+    column: {
+      ignore: 'Nicht verwendet',
+      date: 'Datum',
+      time: 'Anstoß',
+      home: 'Heimmannschaft',
+      away: 'Gastmannschaft',
+      match: 'Beide Mannschaften',
+      score: 'Ergebnis',
+      home_goals: 'Tore Heim',
+      away_goals: 'Tore Gast',
+      half_time: 'Halbzeitstand',
+      home_half_time: 'Tore Heim zur Halbzeit',
+      away_half_time: 'Tore Gast zur Halbzeit',
+      extra_time: 'Verlängerung',
+      penalties: 'Elfmeterschießen',
+      home_penalties: 'Tore Heim im Elfmeterschießen',
+      away_penalties: 'Tore Gast im Elfmeterschießen',
+      state: 'Status, etwa abgesetzt',
+      finished: 'Beendet (ja oder nein)',
+      award: 'Wertung',
+      reason: 'Grund',
+      ground: 'Sportplatz',
+      pitch: 'Spielfeld',
+      round: 'Runde',
+      cup_round: 'Pokalrunde',
+      play_off: 'Play-off (ja oder nein)',
+      stage: 'Phase',
+      group: 'Gruppe',
+      league: 'Wettbewerb',
+      category: 'Altersklasse',
+      gender: 'Geschlecht',
+      season: 'Saison',
+      season_rules: 'Regeln der Saison',
+      year: 'Jahr',
+      month: 'Monat',
+      weekday: 'Wochentag',
+      time_zone: 'Zeitzone',
+      team: 'Mannschaft (eine Zeile je Mannschaft)',
+      opponent: 'Gegner',
+      home_or_away: 'Heim oder auswärts',
+      goals_for: 'Erzielte Tore',
+      goals_against: 'Gegentore',
+      home_key: 'ID der Heimmannschaft',
+      away_key: 'ID der Gastmannschaft'
+    },
+    dates: { day: 'Tag zuerst (31.12.)', month: 'Monat zuerst (12/31)', year: 'Jahr zuerst (26/12/31)' },
+    times: { written: 'Wie angegeben (03:00)', afternoon: 'Nachmittags (15:00)' },
+    time_zone: { local: 'Zeitzone der Liga' },
+    competition: { skip: 'Auslassen' },
+    kind: { division: 'Staffel', cup: 'Pokal' },
+    stage: {
+      table: 'Zählt für die Tabelle',
+      group: 'Hat eine eigene Tabelle',
+      'play-off': 'Play-off, nicht in der Tabelle',
+      skip: 'Auslassen'
+    },
+    meetings: { 1: 'Einmal', 2: 'Zweimal', 3: 'Dreimal', 4: 'Viermal' }
+  }
+};
