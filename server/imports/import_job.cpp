@@ -128,12 +128,16 @@ void import_job::choose_targets() {
     if (!derived)
       return refuse({INVALID_ARGUMENT, derived.error()});
     x.into_subject = is_one_competition ? std::string{} : x.file.league;
-    const auto key = how_.decide(
-      {.about = league::topic::into,
-       .subject = x.into_subject,
-       .value = derived->league,
-       .why = x.choice.league.empty() ? league::basis::certain : league::basis::stated},
-      x.file.league);
+    // One key cannot hold for several competitions, so their own remembered keys come first.
+    const auto is_stated
+      = !x.choice.league.empty()
+        && (is_one_competition || how_.find(league::topic::into, x.file.league) == nullptr);
+    const auto key
+      = how_.decide({.about = league::topic::into,
+                     .subject = x.into_subject,
+                     .value = derived->league,
+                     .why = is_stated ? league::basis::stated : league::basis::certain},
+                    x.file.league);
     // The planner changes an existing season's meetings only if it is told to.
     if (const auto* said = how_.find(league::topic::meetings, x.file.league);
         said != nullptr && !said->is_remembered)

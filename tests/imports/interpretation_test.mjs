@@ -82,9 +82,9 @@ test('a column that was chosen by its number is not applied to another layout', 
 test('a question about one division of a file keeps the others from being stored', context => {
   const importer = new Importer(context);
   importer.reports(importer.file('two.csv', lines('Date,Home,Away', '2026-09-05,Dundee United,Bay')), '--name', 'Two 2026/27');
-  const file = importer.file('all.csv', lines('Division,Date,Home,Away', 'One,2026-09-12,Ash,Cob', 'Two,2026-09-12,Dundee Rovers,Bay'));
-  assert.match(importer.refusal('import', file, ...vale), /Answer with --team 'Dundee Rovers=Dundee United' or .*\nNothing has been changed/);
-  assert.deepEqual(importer.reports(file, ...vale, '--team', 'Dundee Rovers=').map(x => x.new_teams), [['Ash', 'Cob'], ['Dundee Rovers']]);
+  const file = importer.file('all.csv', lines('Division,Date,Home,Away', 'One,2026-09-12,Ash,Cob', 'Two,2026-09-12,Dundee FC,Bay'));
+  assert.match(importer.refusal('import', file, ...vale), /Answer with --team 'Dundee FC=Dundee United' or .*\nNothing has been changed/);
+  assert.deepEqual(importer.reports(file, ...vale, '--team', 'Dundee FC=').map(x => x.new_teams), [['Ash', 'Cob'], ['Dundee FC']]);
 });
 
 test('in a terminal, the import asks its questions', context => {
