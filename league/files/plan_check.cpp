@@ -248,14 +248,14 @@ std::vector<finding> check_clashes(const season_file& file, const planned_season
                   {{"rows", view.named(clashing)}})}};
 }
 
-std::vector<finding> check_row_counts(std::size_t imported, std::size_t faulty) {
-  if (faulty <= imported)
+std::vector<finding> check_row_counts(std::size_t imported, std::size_t left_out) {
+  if (left_out <= imported)
     return {};
-  return {{"most-rows-left-out",
-           phrase("check.most-rows-left-out",
-                  "Most of the file is left out: {faulty} of {all} rows. Check that the columns "
-                  "and dates were read correctly.",
-                  {{"faulty", faulty}, {"all", faulty + imported}})}};
+  return {
+    {"most-rows-left-out", phrase("check.most-rows-left-out",
+                                  "Most of the file is left out: {left_out} of {all} rows. Check "
+                                  "that the columns, dates and stages were read correctly.",
+                                  {{"left_out", left_out}, {"all", left_out + imported}})}};
 }
 
 phrase warning_phrase(const phrase& text) {

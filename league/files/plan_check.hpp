@@ -41,7 +41,7 @@ std::vector<finding> check_plan(const season_file& file, const planned_season& p
 std::vector<finding> check_clashes(const season_file& file, const planned_season& plan);
 
 /// Checks that most rows of a file, with all of its seasons, are imported.
-std::vector<finding> check_row_counts(std::size_t imported, std::size_t faulty);
+std::vector<finding> check_row_counts(std::size_t imported, std::size_t left_out);
 
 /// Asks the questions that the caller has not accepted, and returns the rest as warnings.
 std::vector<phrase> ask_or_warn(std::vector<finding> findings, interpretation& how);

@@ -91,13 +91,13 @@ void warn_of_clashes(imported_season& season) {
 
 void check_file(std::span<imported_season> seasons, league::interpretation& how) {
   size_t rows = 0;
-  size_t faulty = 0;
+  size_t left_out = 0;
   for (const auto& x : seasons) {
     rows += x.file.matches.size() + x.file.play_offs.size() + x.file.left_out.size();
-    faulty += x.plan.report.left_out.size();
+    left_out += x.plan.report.left_out.size() + x.plan.report.skipped.size();
   }
-  for (const auto& x :
-       league::ask_or_warn(league::check_row_counts(rows - std::min(rows, faulty), faulty), how))
+  for (const auto& x : league::ask_or_warn(
+         league::check_row_counts(rows - std::min(rows, left_out), left_out), how))
     seasons.front().add_note(x);
 }
 

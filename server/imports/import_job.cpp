@@ -183,11 +183,16 @@ void import_job::plan(league_access& access, season_importer& importer, imported
 }
 
 void import_job::review(league_access& access, season_importer& importer) {
-  if (!request_.is_replay && !request_.forget)
-    recall(importer.client());
-  if (!refused_)
+  const auto find_keys = [&] {
     if (auto kept = keep_former_keys(access, seasons_, request_.check_permission, how_); !kept)
       refuse(kept.error());
+  };
+  find_keys();
+  if (!request_.is_replay && !request_.forget) {
+    // The choices are remembered under those keys, and the file is then read again.
+    recall(importer.client());
+    find_keys();
+  }
   for (auto& x : seasons_)
     if (!refused_)
       plan(access, importer, x);
