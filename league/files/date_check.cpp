@@ -84,12 +84,13 @@ bool fits_season_key(const calendar_date& date, std::string_view key, const date
          && date < calendar_date{year + 1, month_after_latest, 1};
 }
 
-/// A cup's first or last round may really be played a year from the others.
+/// A cup's first or last match, or a division's whole rounds, may really be played a year from the
+/// others. The file then has them in order.
 bool are_outer_rounds(const checked_plan& view, const planned_rows& strays) {
   const auto goes_back = [](const planned_row& a, const planned_row& b) {
     return a.match.date && b.match.date && days_from(b.match.date, a.match.date) >= half_a_year;
   };
-  return view.plan.is_cup
+  return (view.plan.is_cup || (view.plan.is_new && strays.size() > 3))
          && std::ranges::adjacent_find(view.plan.rows, goes_back) == view.plan.rows.end()
          && std::ranges::all_of(strays, [&view](const planned_row* x) {
               return std::abs(x->match.date.year - view.file.start_year) <= 2;

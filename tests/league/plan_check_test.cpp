@@ -126,6 +126,13 @@ BOOST_AUTO_TEST_CASE(a_cup_final_may_be_played_a_year_late) {
   BOOST_TEST(codes_of(plan) == "dates-outside-season");
 }
 
+BOOST_AUTO_TEST_CASE(the_first_rounds_may_be_played_long_before_the_others) {
+  auto all = weekly_results();
+  for (std::size_t i = 0; i < 5; ++i)
+    all[i].date = days_after(all[i].date, -200);
+  BOOST_TEST(codes_of(plan_of(all)) == "dates-outside-season");
+}
+
 BOOST_AUTO_TEST_CASE(another_year_is_a_warning_in_a_new_season_and_a_question_in_an_existing_one) {
   const auto next = weekly_results(days_after(first_saturday, whole_year), 1);
   BOOST_TEST(codes_of(plan_of(next)) == "dates-outside-season");
