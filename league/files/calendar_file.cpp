@@ -3,7 +3,7 @@
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
 #include "league/files/column_guess.hpp"
-#include "league/files/match_lines.hpp"
+#include "league/files/event_titles.hpp"
 #include "league/files/time_zones.hpp"
 #include "league/listed_words.hpp"
 
@@ -79,14 +79,6 @@ std::vector<calendar_entry> entries_of(std::string_view text) {
   return entries;
 }
 
-std::optional<typed_match> match_of_title(std::string_view title) {
-  constexpr std::string_view not_played = " (not played)";
-  auto match = read_typed_match(title);
-  if (match && match->away.ends_with(not_played))
-    match->away.resize(match->away.size() - not_played.size());
-  return match;
-}
-
 bool is_recurring(calendar_entry& event) {
   const auto& rule = event.properties["RRULE"];
   return event.properties.contains("RDATE")
@@ -96,7 +88,7 @@ bool is_recurring(calendar_entry& event) {
 // The cells of an event's date and time zone. `calendar_zone` is the zone in which the calendar
 // shows times that it stores in UTC.
 std::pair<std::string, std::string> start_of(calendar_entry& event,
-                                             const std::string& calendar_zone, text_table& table) {
+                                             const std::string& calendar_zone) {
   constexpr std::size_t hour = 9;
   constexpr std::size_t minute = 11;
   const auto& start = event.properties["DTSTART"];
@@ -105,16 +97,10 @@ std::pair<std::string, std::string> start_of(calendar_entry& event,
   auto time
     = start.substr(0, hour - 1) + ' ' + start.substr(hour, 2) + ':' + start.substr(minute, 2);
   const auto& written = event.properties["TZID"];
-  auto zone = start.ends_with('Z') ? "UTC" : iana_time_zone(written);
+  const auto zone = start.ends_with('Z') ? "UTC" : iana_time_zone(written);
   if (zone == "UTC")
     return {time + 'Z', calendar_zone == "UTC" ? "" : calendar_zone};
-  if (zone.empty() && !written.empty())
-    table
-      .notes[phrase("file.unknown-time-zone",
-                    "The time zone {zone} is unknown, so the time is imported as it is written.",
-                    {{"zone", in_quotes(written)}})]
-      .push_back(event.line);
-  return {std::move(time), std::move(zone)};
+  return {std::move(time), zone.empty() ? written : zone};
 }
 
 void add_event(calendar_entry& event, const std::string& calendar_zone, text_table& to) {
@@ -123,7 +109,7 @@ void add_event(calendar_entry& event, const std::string& calendar_zone, text_tab
     match->score = "postponed";
   if (properties.contains(calendar_void_property))
     match->score = "void";
-  auto [date, zone] = start_of(event, calendar_zone, to);
+  auto [date, zone] = start_of(event, calendar_zone);
   to.rows.push_back({line,
                      {std::move(date), match->home, match->away, match->score,
                       properties["LOCATION"], std::move(zone)}});
@@ -180,8 +166,12 @@ text_table read_calendar(std::string_view text) {
   const auto zone = iana_time_zone(calendar["X-WR-TIMEZONE"]);
   const auto& cup = calendar[calendar_cup_property];
   auto table = calendar_headings(!cup.empty());
+  std::vector<std::string> titles;
   for (auto& event : events)
-    event.match = match_of_title(event.properties["SUMMARY"]);
+    titles.push_back(event.properties["SUMMARY"]);
+  auto matches = read_event_titles(std::move(titles), calendar["X-WR-CALNAME"]);
+  for (std::size_t i = 0; i < events.size(); ++i)
+    events[i].match = std::move(matches[i]);
   const auto has_only_dashes
     = std::ranges::all_of(events, [](auto& x) { return !x.match || x.match->has_dash; });
   for (auto& event : events) {

@@ -104,10 +104,12 @@ private:
       take_kick_off(sheet_, column::time, *time, into_);
     }
     const auto zone = cell(column::time_zone);
-    if (zone.empty() || !into_.time || into_.time->offset)
+    if (zone.empty() || !into_.time)
       return std::nullopt;
-    into_.time->offset = read_written_time(std::string{"00:00:00 "}.append(zone))->offset;
-    match_.time_zone = into_.time->offset ? "" : iana_time_zone(zone);
+    match_.time_zone = iana_time_zone(zone);
+    if (const auto zoned = read_written_time(std::string{"00:00:00 "}.append(zone));
+        zoned && match_.time_zone.empty() && !into_.time->offset)
+      into_.time->offset = zoned->offset;
     if (match_.time_zone.empty() && !into_.time->offset)
       into_.notes.push_back(
         phrase("file.unknown-row-zone",
@@ -119,10 +121,12 @@ private:
     const auto both = goal_columns(sheet_, row_);
     if (!both)
       return std::nullopt;
-    // "P" and "P", or "H" and "W".
-    if (const auto home = cell(both->first); home.size() == 1 && !is_digit(home.front()))
-      if (const auto state = read_match_state(std::string{home}.append(cell(both->second)))) {
-        take_status(*state);
+    // "1 (4)" and "1 (3)", or "P" and "P".
+    if (const auto first = cell(both->first); !first.empty() && !read_goals(first))
+      if (const auto read
+          = read_written_score(std::string{first}.append(" - ").append(cell(both->second)));
+          read && (read->full_time || read->status != match_status::none)) {
+        take_score(*read);
         return std::nullopt;
       }
     for (const auto what : {both->first, both->second}) {
@@ -168,14 +172,9 @@ private:
     const auto read = read_written_score(text);
     if (!read)
       return row_problem{import_code::bad_score, score_problem(text)};
-    match_.full_time = read->full_time;
-    match_.half_time = read->half_time;
-    match_.extra_time = read->extra_time;
-    match_.shoot_out = read->shoot_out;
+    take_score(*read);
     if (sheet_.has(column::opponent))
       put_home_goals_first(outcome);
-    take_status(*read);
-    take_progress(*read);
     if (read->lacks_score_before_shoot_out())
       into_.notes.push_back(phrase("file.only-shoot-out",
                                    "The score includes the penalties, so no result is imported. "
@@ -250,6 +249,15 @@ private:
     match_.ground = label(column::ground);
     match_.reason = label(column::reason);
     match_.is_play_off = read_yes_or_no(cell(column::play_off)).value_or(false);
+  }
+
+  void take_score(const written_score& read) {
+    match_.full_time = read.full_time;
+    match_.half_time = read.half_time;
+    match_.extra_time = read.extra_time;
+    match_.shoot_out = read.shoot_out;
+    take_status(read);
+    take_progress(read);
   }
 
   void take_status(const written_score& state) {

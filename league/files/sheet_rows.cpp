@@ -311,6 +311,9 @@ sheet_rows sheet_reader::read(const date_reader& dates) {
     out_.notes.emplace_back(file_place{.line = line}, note);
     out_.skipped.emplace_back(file_place{.line = line}, note);
   }
+  for (const auto& [note, numbers] : table.notes)
+    for (const auto number : numbers)
+      out_.notes.emplace_back(table.place_of({number, {}}), note);
   out_.skipped.insert(out_.skipped.end(), table.skipped.begin(), table.skipped.end());
   out_.faults.insert(out_.faults.end(), table.faults.begin(), table.faults.end());
   return std::move(out_);

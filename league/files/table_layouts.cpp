@@ -114,6 +114,7 @@ std::optional<text_table> read_grid(const text_table& table) {
           = matches_of_grid(teams, names, slug(rows[heading].at(names), "").starts_with("away"));
         out.sheet = table.sheet;
         out.is_hidden = table.is_hidden;
+        out.notes = table.notes;
         out.columns = {{column::home, 0}, {column::away, 1}, {column::score, 2}};
         if (out.rows[0].cells[0] != "home")
           std::swap(out.columns[column::home], out.columns[column::away]);

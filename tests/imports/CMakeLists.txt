@@ -7,3 +7,4 @@ touchline_node_test(import_plan_check_test imports/plan_check_test.mjs LABELS le
 touchline_node_test(import_dialog_page_test imports/dialog_page_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
+touchline_node_test(import_cell_values_test imports/cell_values_test.mjs LABELS league)

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include "league/file_text.hpp"
 #include "league/files/calendar_file.hpp"
-#include "league/files/match_lines.hpp"
+#include "league/files/event_titles.hpp"
 #include "league/files/open_document.hpp"
 #include "league/files/time_zones.hpp"
 #include "league/files/workbook.hpp"
@@ -250,20 +250,41 @@ BOOST_AUTO_TEST_CASE(a_calendar_gives_each_match_its_time_zone) {
                                  "X-WR-TIMEZONE:Europe/Dublin\n");
   BOOST_TEST(cells_of(table, 1)
              == "2:20260905 16:00|A|B|||Europe/Berlin|;6:20260905 15:00|A|B|||Europe/London|;"
-                "10:20260905 14:00Z|A|B|||Europe/Dublin|;14:20260905 15:00|A|B||||;"
+                "10:20260905 14:00Z|A|B|||Europe/Dublin|;14:20260905 15:00|A|B|||Clubhouse|;"
                 "18:20260905 15:00|A|B||||;");
-  BOOST_TEST(noted_rows(table, "file.unknown-time-zone") == std::vector<std::size_t>{14});
 }
 
 BOOST_AUTO_TEST_CASE(every_event_of_a_calendar_is_accounted_for) {
   const auto table = calendar_of({{":20260905", "Annual meeting"},
-                                  {":20260905", "Cup: Ash v Bay, perhaps"},
+                                  {":20260905", "Ash v Bay?"},
                                   {":20260905\nRRULE:FREQ=WEEKLY;COUNT=10", "Ash v Bay"},
                                   {":20260905\nRRULE:FREQ=WEEKLY;COUNT=1", "Bay v Cob"}});
   BOOST_TEST(table.skipped.at(0).first.line == 2U);
   BOOST_TEST(table.unread == std::vector<std::size_t>{6});
   BOOST_TEST(table.faults.at(0).where.line == 10U);
   BOOST_TEST(cells_of(table, 1) == "15:20260905|Bay|Cob||||;");
+}
+
+BOOST_AUTO_TEST_CASE(the_titles_of_one_teams_calendar_say_who_is_at_home) {
+  const auto pairings = [](std::vector<std::string> titles) {
+    std::string out;
+    for (const auto& x : read_event_titles(std::move(titles), "Ash"))
+      out += x ? x->home + '-' + x->away + ';' : "none;";
+    return out;
+  };
+  for (const auto& [home, away] : named_texts{{"Ash · Heim gegen Bay", "Ash · Auswärts bei Cob"},
+                                              {"Ash: Home v Bay", "Ash away to Cob"},
+                                              {"Ash vs Bay", "Ash at Cob"},
+                                              {"vs Bay", "@ Cob"},
+                                              {"Bay (H)", "Cob (A)"},
+                                              {"Ash v Bay (H)", "Ash v Cob (A)"},
+                                              {"Ash v Bay (H)", "Cob v Ash (A)"},
+                                              {"Game: Ash v Bay", "Game: Cob v Ash"},
+                                              {"Ash - Bay, Vale League", "Cob - Ash, Vale League"}})
+    BOOST_TEST(pairings({home, away, "Training at Park"}) == "Ash-Bay;Cob-Ash;none;", away);
+  BOOST_TEST(pairings({"Ash v Bay", "Cup: Cob v Ash", "Ash away v Cob 2-1"})
+             == "Ash-Bay;none;none;");
+  BOOST_TEST(pairings({"Sweet Home v Bay (A)"}) == "Sweet Home-Bay (A);");
 }
 
 BOOST_AUTO_TEST_CASE(unfolding_joins_a_character_and_keeps_line_numbers) {

@@ -154,7 +154,8 @@ BOOST_AUTO_TEST_CASE(events_of_a_calendar_are_matches) {
   BOOST_TEST((season.matches[0].awarded_to == award::home));
   BOOST_TEST(season.matches[0].ground == "Park, north");
   BOOST_TEST((!season.matches[0].utc_offset && season.matches[1].utc_offset == 0));
-  BOOST_TEST(season.notes.empty());
+  BOOST_TEST(season.notes.at(0)
+             == "Line 2: The time zone was not recognised, so the kick-off is not converted.");
 }
 
 BOOST_AUTO_TEST_CASE(what_libreoffice_saves_is_read_in_both_its_formats) {

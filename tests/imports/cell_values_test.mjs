@@ -1,0 +1,79 @@
+// Time zones, scores and names, from the file to the stored season.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { Importer, vale } from './import_commands.mjs';
+
+const english = [...vale, '--rules', 'england'];
+const teams = ['Alder v Birch', 'Cedar v Dunmoor', 'Elm v Fenwick', 'Gale v Holt'];
+
+const calendar = (starts, head = '') => `BEGIN:VCALENDAR\r\n${head}${starts
+  .map((x, i) => `BEGIN:VEVENT\r\nDTSTART${x}\r\nSUMMARY:${teams[i]}\r\nEND:VEVENT\r\n`).join('')}END:VCALENDAR\r\n`;
+
+/** The kick-offs that a preview shows, and its notes on time zones. */
+function kickOffs(importer, name, text, ...words) {
+  const [report] = importer.reports(importer.file(name, text), ...words, '--preview');
+  return [report.new_matches.map(x => x.after), report.notes.filter(x => x.includes('time zone'))];
+}
+
+test('one instant is one kick-off, in whichever zone it is written', context => {
+  const text = calendar([':20260905T140000Z', ';TZID=UTC:20260905T140000', ';TZID=Europe/Berlin:20260905T160000',
+    ';TZID="Tokyo Standard Time":20260905T230000']);
+  assert.deepEqual(kickOffs(new Importer(context), 'a.ics', text, ...english), [Array(4).fill('2026-09-05 15:00'), []]);
+});
+
+test('a time zone that the caller states is converted, with the offset of each date', context => {
+  const text = 'Date,Time,Home,Away\n2026-10-24,10:00,Alder,Birch\n2026-10-31,10:00,Birch,Alder\n';
+  assert.deepEqual(kickOffs(new Importer(context), 'a.csv', text, ...english, '--time-zone', 'America/New_York'),
+    [['2026-10-24 15:00', '2026-10-31 14:00'], []]);
+});
+
+test('without a time zone in the season, only several zones need a note', context => {
+  const importer = new Importer(context);
+  const read = (...parts) => kickOffs(importer, 'a.ics', calendar(...parts), ...vale);
+  const berlin = ';TZID=Europe/Berlin:20260905T160000';
+  assert.deepEqual(read([berlin]), [['2026-09-05 16:00'], []]);
+  assert.deepEqual(read([':20260905T140000Z'], 'X-WR-TIMEZONE:Europe/Berlin\r\n'), [['2026-09-05 16:00'], []]);
+  assert.match(read([berlin, ';TZID=Europe/London:20260905T150000'])[1].join(), /several time zones/);
+});
+
+test('an unknown time zone is noted', context => {
+  const [times, notes] = kickOffs(new Importer(context), 'a.ics', calendar([';TZID=Clubhouse:20260905T160000']), ...english);
+  assert.deepEqual(times, ['2026-09-05 16:00']);
+  assert.match(notes.join(), /^Line 2: /);
+});
+
+test('a fold within a character does not change the encoding', context => {
+  const importer = new Importer(context);
+  const file = path.join(importer.folder, 'a.ics');
+  writeFileSync(file, Buffer.from(calendar([':20260905T150000']).replace('Alder', 'M\xc3\r\n \xbchle'), 'latin1'));
+  assert.deepEqual(importer.reports(file, ...vale)[0].new_teams.sort(), ['Birch', 'Mühle']);
+});
+
+test('a name with and without a joiner is one team', context => {
+  const importer = new Importer(context);
+  const [persian, family] = ['گل\u200cدره', 'Dads 👨\u200d👧'];
+  const text = `Date,Home,Away,Score\n2026-09-05,${persian},\u2067${family}\u2069,1-0\n`;
+  assert.deepEqual(importer.reports(importer.file('a.csv', text), ...vale)[0].new_teams.sort(), [family, persian]);
+  const [later] = importer.reports(importer.file('a.csv', `${text}2026-09-12,${family},گلدره,2-2\n`), ...vale);
+  assert.deepEqual([later.new_teams, later.results.length], [[], 1]);
+  const [plain] = importer.reports(importer.file('a.csv', text.replace(/[\u200c\u200d]/gu, '')), ...vale);
+  assert.deepEqual([plain.new_teams, plain.new_matches], [[], []]);
+});
+
+test('an error value is a fault of its row', context => {
+  const importer = new Importer(context);
+  const text = 'Date,Home,Away,Score\n2026-09-05,Alder,Birch,1-0\n2026-09-12,#NV,Alder,2-0\n2026-09-19,Birch,Alder,#REF!\n';
+  const [report] = importer.reports(importer.file('a.csv', text), ...vale);
+  assert.deepEqual(report.new_teams, ['Alder', 'Birch']);
+  assert.match(JSON.stringify(report.left_out), /row 3.*error '#NV'.*row 4.*error '#REF!'/);
+});
+
+test('goal columns may hold a shoot-out or a status', context => {
+  const importer = new Importer(context);
+  const text = 'Date,Home,Away,Home goals,Away goals\n2026-09-05,Alder,Birch,1 (4),1 (3)\n2026-09-12,Birch,Alder,P,P\n';
+  const { tables, notes } = importer.replay(importer.file('a.csv', text), ...vale);
+  assert.deepEqual(tables, ['Alder 1/1, Birch 1/1']);
+  assert.match(notes, /shoot-out/);
+});
