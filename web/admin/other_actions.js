@@ -14,7 +14,7 @@ import { texts as shared } from './texts/shared.js';
 
 /** Messages that have a designed form, or that only clubs, referees and programs send. */
 const elsewhere =
-  /^(?:cup|result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|restore|update)|team\.(?:create|fine|withdraw))$/u;
+  /^(?:cup|result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|interpretation|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|restore|update)|team\.(?:create|fine|withdraw))$/u;
 
 /** The order of the known actions; others come first. Removing a season is last. */
 const order = ['desk.update', 'league.update', 'team.merge', 'season.close', 'season.reopen', 'season.remove'];
