@@ -56,11 +56,6 @@ phrase name_problem(std::string_view what, std::string_view name) {
   }
 }
 
-phrase not_a_string(std::string_view field, const phrase& found) {
-  return phrase("file.not-a-string", "{field} must be a string, but is {found}.",
-                {{"field", field}, {"found", found}});
-}
-
 phrase more_items(std::size_t count) {
   return phrase("file.more", "{count} more", {{"count", count}});
 }

@@ -27,9 +27,6 @@ phrase in_file(std::string_view file, const phrase& place, const phrase& problem
 /// @pre !is_valid_name(name)
 phrase name_problem(std::string_view what, std::string_view name);
 
-/// A JSON field holds `found` ("a number") instead of a string.
-phrase not_a_string(std::string_view field, const phrase& found);
-
 /// Ends a list that is cut short: "3 more".
 phrase more_items(std::size_t count);
 

@@ -55,14 +55,11 @@ public:
   bool null() override { return add(kind::null) != nullptr; }
 
   bool boolean(bool value) override {
-    auto* added = add(kind::boolean);
-    if (added != nullptr)
-      added->truth = value;
-    return added != nullptr;
+    return add(kind::boolean, value ? "true" : "false") != nullptr;
   }
 
   bool number_integer(number_integer_t value) override {
-    auto* added = add(kind::whole);
+    auto* added = add(kind::whole, std::to_string(value));
     if (added != nullptr)
       added->number = value;
     return added != nullptr;
@@ -70,24 +67,19 @@ public:
 
   bool number_unsigned(number_unsigned_t value) override {
     if (value > static_cast<number_unsigned_t>(INT64_MAX))
-      return add(kind::real) != nullptr;
+      return add(kind::real, std::to_string(value)) != nullptr;
     return number_integer(static_cast<number_integer_t>(value));
   }
 
   // Some programs write 2 as 2.0.
-  bool number_float(number_float_t value, const string_t&) override {
+  bool number_float(number_float_t value, const string_t& written) override {
     constexpr double last_exact = 9e15;
     return value == std::floor(value) && std::abs(value) < last_exact
              ? number_integer(static_cast<number_integer_t>(value))
-             : add(kind::real) != nullptr;
+             : add(kind::real, written) != nullptr;
   }
 
-  bool string(string_t& value) override {
-    auto* added = add(kind::text);
-    if (added != nullptr)
-      added->text = std::move(value);
-    return added != nullptr;
-  }
+  bool string(string_t& value) override { return add(kind::text, std::move(value)) != nullptr; }
 
   bool binary(binary_t&) override { return refuse(unexpected_character()); }
 
@@ -156,7 +148,7 @@ private:
     return false;
   }
 
-  located_json* add(kind type) {
+  located_json* add(kind type, std::string text = {}) {
     if (++values_ > max_json_values) {
       refuse(phrase("file.json-too-many-values",
                     "The JSON has more than {most} values. Import one season at a time.",
@@ -170,6 +162,7 @@ private:
         = parent.type == kind::array ? &parent.items.emplace_back() : &parent.fields.back().value;
     }
     added->type = type;
+    added->text = std::move(text);
     added->offset = offset();
     return added;
   }

@@ -22,8 +22,8 @@ inline constexpr std::size_t max_json_depth = 16;
 /// The most values in one document; a season has some 10,000.
 inline constexpr std::size_t max_json_values = 400'000;
 
-/// The most fields of one object; a match has some 10.
-inline constexpr std::size_t max_json_fields = 64;
+/// The most fields of one object; a match with statistics has about 200.
+inline constexpr std::size_t max_json_fields = 512;
 
 struct located_field;
 
@@ -32,10 +32,9 @@ struct located_json {
   enum class kind : std::uint8_t { null, boolean, whole, real, text, array, object };
 
   kind type = kind::null;
-  bool truth = false;
   std::int64_t number = 0; ///< of a whole number; one beyond 64 bits is a `real`
   std::size_t offset = 0;  ///< of the last byte read when the value began, for line_at()
-  std::string text;        ///< valid UTF-8
+  std::string text;        ///< of a string, number or boolean; valid UTF-8
   std::vector<located_json> items;
   std::vector<located_field> fields;
 

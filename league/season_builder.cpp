@@ -5,7 +5,6 @@
 #include "league/file_errors.hpp"
 #include "league/files/competition_keys.hpp"
 #include "league/files/division_builder.hpp"
-#include "league/files/football_json.hpp"
 #include "league/files/season_breaks.hpp"
 #include "league/files/season_finder.hpp"
 #include "league/files/season_parts.hpp"
@@ -331,32 +330,6 @@ tl::expected<std::vector<season_file>, import_error> conclude_seasons(season_sou
                                                                       std::string_view file_name,
                                                                       interpretation& how) {
   return seasons_builder{std::move(source), file_name, how}.build();
-}
-
-tl::expected<season_file, import_error> parse_season(std::string_view json,
-                                                     std::string_view file_name,
-                                                     const reading_choice& choice) {
-  if (auto refused = refuse_size(json.size(), file_name))
-    return tl::unexpected{std::move(*refused)};
-  const auto file = split_file_name(file_name).base;
-  auto source = read_football_json(json, file, choice);
-  if (!source)
-    return tl::unexpected{std::move(source.error())};
-  if (!source->left_out.empty())
-    return tl::unexpected{std::move(source->left_out.front())};
-  interpretation how{choice};
-  auto seasons = conclude_seasons(std::move(*source), file_name, how);
-  if (!seasons)
-    return tl::unexpected{std::move(seasons.error())};
-  if (seasons->size() > 1)
-    return tl::unexpected{
-      import_error{import_code::too_many,
-                   file + " contains " + std::to_string(seasons->size())
-                     + " competitions with their own tables. Use a file with only one.",
-                   0, 0}};
-  if (!seasons->front().left_out.empty())
-    return tl::unexpected{std::move(seasons->front().left_out.front())};
-  return std::move(seasons->front());
 }
 
 } // namespace touchline::league

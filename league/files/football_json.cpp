@@ -1,347 +1,350 @@
 #include "league/files/football_json.hpp"
 
 #include "league/file_errors.hpp"
+#include "league/file_text.hpp"
+#include "league/files/json_matches.hpp"
 #include "league/files/match_table.hpp"
-#include "league/files/written_day.hpp"
-#include "league/files/written_score.hpp"
-#include "league/located_json.hpp"
-#include "league/match_reader.hpp"
-#include "league/season_label.hpp"
+#include "league/listed_words.hpp"
 
 #include <algorithm>
 #include <optional>
+#include <span>
+#include <utility>
 
 namespace touchline::league {
 
 namespace {
 
-using kind = located_json::kind;
+using format_fields = std::initializer_list<std::pair<column, std::string_view>>;
 
-class json_source {
+tl::unexpected<import_error> json_error(import_code code, phrase what, std::size_t line = 0) {
+  return tl::unexpected{import_error{code, std::move(what), 0, line}};
+}
+
+std::span<const located_json> items_of(const located_json& object, std::string_view field) {
+  const auto* list = object.find(field);
+  return list == nullptr ? std::span<const located_json>{} : list->items;
+}
+
+// Reads JSON Lines as an array, with every match on its original line.
+tl::expected<located_json, json_problem> parse_json_or_lines(std::string& text) {
+  auto document = parse_located_json(text);
+  std::string_view rest = text;
+  if (document || !parse_located_json(take_line(rest)) || !trimmed(rest).starts_with('{'))
+    return document;
+  std::string array;
+  for (rest = text; !rest.empty();) {
+    const auto line = trimmed(take_line(rest));
+    array.append(array.empty() ? "[" : line.empty() ? "" : ",").append(line).append("\n");
+  }
+  text = std::move(array.append("]"));
+  return parse_located_json(text);
+}
+
+// ---- Scorers of football.json ----
+
+// A minute is 90, "90" or "90+3". Stoppage time may also be in `offset`.
+bool read_goal_minute(const located_json& scorer, std::string_view text, goal& into) {
+  constexpr int last_minute = 120;
+  constexpr int longest_stoppage = 30;
+  const auto plus = text.find('+');
+  const auto offset = json_text(scorer, "offset");
+  auto played = whole_number(text.substr(0, plus)).value_or(0);
+  auto added = !offset.empty()                  ? whole_number(offset).value_or(-1)
+               : plus == std::string_view::npos ? 0
+                                                : whole_number(text.substr(plus + 1)).value_or(-1);
+  // Some files count on after extra time.
+  if (played > last_minute && added == 0)
+    added = std::exchange(played, last_minute) - last_minute;
+  into.minute = played;
+  into.stoppage = added;
+  return played >= 1 && played <= last_minute && added >= 0 && added <= longest_stoppage;
+}
+
+// What is wrong with a match.
+using json_fault = std::optional<std::pair<import_code, phrase>>;
+
+json_fault read_json_scorers(const located_json& match, const std::string& field,
+                             std::vector<goal>& into) {
+  const auto items = items_of(match, field);
+  if (items.size() > max_scorers)
+    return {{import_code::too_many,
+             phrase("file.too-many-scorers",
+                    "{field} lists {count} goals. The limit for one team is {most}.",
+                    {{"field", in_quotes(field)}, {"count", items.size()}, {"most", max_goals}})}};
+  for (const auto& item : items) {
+    const auto name = json_text(item, "name");
+    if (!is_valid_name(name))
+      return {{name.empty() ? import_code::bad_goal : import_code::bad_name,
+               name_problem(in_quotes(field + ".name"), name)}};
+    auto& scored = into.emplace_back();
+    scored.scorer = trimmed(name);
+    scored.penalty = json_text(item, "penalty") == "true";
+    scored.own_goal = json_text(item, {"owngoal", "own_goal"}) == "true";
+    if (const auto minute = json_text(item, "minute");
+        !minute.empty() && !read_goal_minute(item, minute, scored))
+      return {{import_code::bad_goal, phrase("file.bad-minute",
+                                             "{text} is not a valid minute for a goal. Use 1 to "
+                                             "120, and write stoppage time like 90+3.",
+                                             {{"text", in_quotes(minute)}})}};
+  }
+  return std::nullopt;
+}
+
+// ---- Touchline's own fixture lists ----
+
+bool is_own_list(const located_json& document) {
+  if (document.find("season") == nullptr)
+    return false;
+  const auto teams = items_of(document, "teams");
+  const auto has_key = [](const located_json& x) { return !json_text(x, "team").empty(); };
+  const auto has_score_as_text = [](const located_json& x) {
+    return !json_text(x, {"score", "result"}).empty() || !items_of(x, "score").empty();
+  };
+  return (document.find("cup") != nullptr && document.find("rules") != nullptr)
+         || (document.find("fixtures") != nullptr && !teams.empty()
+             && std::ranges::all_of(teams, has_key)
+             && std::ranges::none_of(items_of(document, "fixtures"), has_score_as_text));
+}
+
+void add_own_score(const located_json& goals, json_cells& into) {
+  const auto pair = [&goals](std::string_view home, std::string_view away) {
+    // An export may omit fields that are 0.
+    const auto number = [](std::string x) { return x.empty() ? "0" : std::move(x); };
+    return number(json_text(goals, home)) + '-' + number(json_text(goals, away));
+  };
+  into["score"] = pair("home", "away");
+  if (auto kicks = pair("shootout_home", "shootout_away"); kicks != "0-0")
+    into["shootout"] = std::move(kicks);
+  into["extra_time"] = json_text(goals, "extra_time");
+  const auto to = json_text(goals, "award");
+  into["award"] = to == "TO_HOME"     ? "home"
+                  : to == "TO_AWAY"   ? "away"
+                  : to == "TO_NOBODY" ? "nobody"
+                                      : "";
+}
+
+json_matches own_matches(const located_json& document) {
+  json_matches out{.title = json_text(document, {"league_name", "league"}) + ' '
+                            + json_text(document, "season")};
+  std::map<std::string, std::string> names;
+  for (const auto& team : items_of(document, "teams"))
+    names[json_text(team, "team")] = repeated_cell(json_text(team, {"name", "team"}));
+  for (const auto& item : items_of(document, "fixtures")) {
+    auto& cells = out.matches.emplace_back(json_match{&item}).cells;
+    for (const auto* field : {"round", "time", "state", "ground", "reason", "pitch", "stage"})
+      cells[field] = json_text(item, field);
+    for (const std::string side : {"home", "away"}) {
+      const auto& key = cells[side + "_key"] = json_text(item, side);
+      cells[side] = names.try_emplace(key, key).first->second;
+    }
+    cells["date"] = json_text(item, {"date", "postponed_from"});
+    if (json_text(item, "cause") == "BRACKET_CHANGED")
+      cells.erase("stage");
+    // Neither counts in the table.
+    if (json_text(item, "play_off") == "true" || json_text(item, "decider") == "true")
+      cells["play_off"] = "true";
+    if (const auto* goals = item.find("score");
+        goals != nullptr && goals->type == located_json::kind::object)
+      add_own_score(*goals, cells);
+    if (out.matches.size() > max_table_rows)
+      break;
+  }
+  return out;
+}
+
+// ---- The table ----
+
+// football.json has its results in `score`, or in `score1` and `score2`.
+bool is_football_json(const located_json& document, const json_matches& found) {
+  const auto has = [&found](std::string_view heading) {
+    return std::ranges::any_of(found.matches,
+                               [heading](auto& x) { return x.cells.contains(heading); });
+  };
+  if ((document.find("matches") == nullptr && document.find("rounds") == nullptr)
+      || (!has("team1") && !has("team2")))
+    return false;
+  json_flattener fields{document};
+  return has("score") || std::ranges::none_of(found.matches, [&fields](const json_match& match) {
+           return std::ranges::any_of(match.cells, [&fields](const auto& x) {
+             return fields.means(x.first, {column::score, column::home_goals});
+           });
+         });
+}
+
+class json_tabulator {
 public:
-  json_source(std::string_view text, std::string_view file, const reading_choice& choice)
-    : text_{text},
-      file_{file},
-      choice_{choice} {}
+  // If a format defines its fields, only those become columns.
+  json_tabulator(std::string_view text, const char* format, format_fields fields = {})
+    : text_{text} {
+    table_.format = format;
+    for (const auto& [what, heading] : fields) {
+      table_.columns[what] = places_.size();
+      places_.emplace(heading, places_.size());
+    }
+  }
 
-  tl::expected<season_source, import_error> read() {
-    const auto document = parse_located_json(text_);
-    if (!document)
-      return tl::unexpected{import_error{
-        import_code::not_json,
-        in_file(file_, place_phrase({.line = document.error().line}), document.error().what), 0,
-        document.error().line}};
-    source_.format = "football.json";
-    if (const auto* items = foreign_matches(*document))
-      return read_foreign(*items);
-    if (document->type == kind::object
-        && (document->find("fixtures") != nullptr
-            || (document->find("cup") != nullptr && document->find("rules") != nullptr)))
-      read_own_list(*document);
-    else if (read_name(*document))
-      read_matches(*document);
-    if (error_)
-      return tl::unexpected{std::move(*error_)};
-    return std::move(source_);
+  tl::expected<text_table, import_error> tabulate(json_matches found) {
+    for (const auto& match : found.matches)
+      for (const auto& cell : match.cells)
+        if (table_.columns.empty() && places_.size() <= max_json_columns)
+          places_.try_emplace(cell.first, places_.size());
+    if (places_.size() > max_json_columns)
+      return json_error(import_code::too_large,
+                        phrase("file.json-too-many-columns",
+                               "The matches have more than {most} different fields. Remove those "
+                               "that are not needed.",
+                               {{"most", max_json_columns}}));
+    if (places_.size() * found.matches.size() > max_table_cells)
+      return json_error(import_code::too_large, too_many_cells());
+    table_.title = std::move(found.title);
+    table_.note = std::move(found.note);
+    table_.rows.push_back({0, std::vector<std::string>(places_.size())});
+    for (const auto& [heading, place] : places_)
+      table_.rows[0].cells[place] = heading;
+    for (std::size_t i = 0; i < found.matches.size(); ++i)
+      add_row(i + 1, found.matches[i]);
+    return std::move(table_);
   }
 
 private:
-  void fail(import_code code, const phrase& what) {
-    if (!error_)
-      error_ = import_error{code, in_file(file_, what), 0, 0};
+  void add_row(std::size_t number, json_match& match) {
+    // Matches are in the order of the text, so each line is counted once.
+    line_ += line_at(text_.substr(counted_), match.value->offset - counted_) - 1;
+    counted_ = match.value->offset;
+    table_row row{number, std::vector<std::string>(places_.size()), line_};
+    for (auto& [heading, text] : match.cells)
+      if (const auto place = places_.find(heading); place != places_.end())
+        row.cells[place->second] = std::move(text);
+    if (auto fault = read_beyond_cells(*match.value, number))
+      table_.faults.push_back(
+        row_fault(fault->first, table_.place_of(row), number, std::move(fault->second)));
+    else
+      table_.rows.push_back(std::move(row));
   }
 
-  void fail_as_array(std::string_view field, const located_json& found) {
-    fail(import_code::wrong_type,
-         phrase("file.not-an-array", "{field} must be an array, but is {found}.",
-                {{"field", in_quotes(field)}, {"found", found.type_name()}}));
-  }
-
-  // ---- football.json ----
-
-  bool read_name(const located_json& document) {
-    if (document.type != kind::object) {
-      fail(import_code::wrong_type,
-           phrase(
-             "file.season-not-an-object",
-             "The file must contain an object with 'name' and 'matches', but it contains {found}.",
-             {{"found", document.type_name()}}));
-      return false;
+  // Checks a match, and takes the scorers of football.json.
+  json_fault read_beyond_cells(const located_json& match, std::size_t number) {
+    if (match.type != located_json::kind::object)
+      return {{import_code::wrong_type,
+               phrase("file.match-not-an-object", "A match must be an object, but this is {found}.",
+                      {{"found", match.type_name()}})}};
+    if (!table_.columns.contains(column::stage))
+      return std::nullopt;
+    // The row reader would ignore such a name, and count a play-off in the table.
+    for (const auto* field : {"round", "stage"}) {
+      const auto name = json_text(match, field);
+      if (const auto fault = fault_of_name(name);
+          fault == name_fault::too_long || fault == name_fault::hidden_characters)
+        return {{import_code::bad_name, name_problem(in_quotes(field), name)}};
     }
-    const auto* name = document.find("name");
-    if (name == nullptr || name->type == kind::null) {
-      fail(import_code::missing_field,
-           phrase("file.name-missing", "'name' is missing. Add the competition and season, such as "
-                                       "\"English Premier League 2022/23\"."));
-      return false;
-    }
-    if (name->type != kind::text) {
-      fail(import_code::wrong_type, not_a_string("'name'", name->type_name()));
-      return false;
-    }
-    if (!is_valid_name(name->text)) {
-      fail(import_code::bad_name, name_problem("'name'", name->text));
-      return false;
-    }
-    source_.name = trimmed(name->text);
-    const auto* season = document.find("season");
-    if (!split_league_name(source_.name).second && season != nullptr && season->type == kind::text
-        && parse_season_label(season->text))
-      source_.name += ' ' + season->text;
-    return true;
-  }
-
-  void read_matches(const located_json& document) {
-    const auto* matches = document.find("matches");
-    const auto* rounds = document.find("rounds");
-    if (matches == nullptr && rounds == nullptr)
-      return fail(import_code::missing_field,
-                  phrase("file.matches-missing",
-                         "'matches' is missing. Add an array of the season's matches."));
-    if (matches != nullptr)
-      read_match_array(*matches, "");
-    if (rounds != nullptr)
-      read_rounds(*rounds);
-  }
-
-  // The layout of the first years: matches within rounds.
-  void read_rounds(const located_json& rounds) {
-    if (rounds.type != kind::array)
-      return fail_as_array("rounds", rounds);
-    for (const auto& round : rounds.items) {
-      const auto* name = round.find("name");
-      const auto* matches = round.find("matches");
-      if (matches == nullptr)
-        return fail(import_code::missing_field,
-                    phrase("file.round-without-matches",
-                           "A round has no 'matches'. Add an array of its matches."));
-      const auto has_name = name != nullptr && name->type == kind::text;
-      if (has_name && !is_valid_name(name->text))
-        return fail(import_code::bad_name, name_problem("'rounds.name'", name->text));
-      read_match_array(*matches, has_name ? std::string_view{name->text} : "");
-    }
-  }
-
-  void read_match_array(const located_json& matches, std::string_view round) {
-    if (matches.type != kind::array)
-      return fail_as_array("matches", matches);
-    match_reader reader{text_, file_};
-    for (const auto& item : matches.items) {
-      auto match = reader.read(item, ++read_, round);
-      if (match) {
-        match->match.place = place_of(item);
-        read_free_texts(item, *match);
-        source_.matches.push_back(std::move(*match));
-      } else {
-        source_.left_out.push_back(std::move(match.error()));
-      }
-    }
-  }
-
-  // What people and other programs write beyond the format: a zone, a state in their own words.
-  void read_free_texts(const located_json& item, named_match& into) {
-    auto& match = into.match;
-    if (const auto time = read_written_time(text_of(item, "time")))
-      match.utc_offset = time->offset;
-    const auto text = text_of(item, "status");
-    if (text.empty() || match.status != match_status::none)
-      return;
-    const auto state = read_state_phrase(text);
-    if (!state)
-      return;
-    match.status = state->status;
-    match.awarded_to = state->awarded;
-    if (match.full_time && is_provisional(*state, *match.full_time)) {
-      match.full_time.reset();
-      source_.notes.push_back(
-        phrase("file.provisional-score",
-               "The score of {place} is not imported, because its status is {status}.",
-               {{"place", place_phrase(into.match.place)}, {"status", in_quotes(text)}}));
-    }
-  }
-
-  // Matches stand in their order: the lines are counted once.
-  file_place place_of(const located_json& value) {
-    const auto end = std::min(value.offset, text_.size());
-    line_ += static_cast<std::size_t>(
-      std::count(text_.begin() + static_cast<std::ptrdiff_t>(std::min(counted_, end)),
-                 text_.begin() + static_cast<std::ptrdiff_t>(end), '\n'));
-    counted_ = std::max(counted_, end);
-    return {.line = line_, .match = read_};
-  }
-
-  // ---- Other services: a list of matches with fields of their own ----
-
-  static bool is_object(const located_json& value) { return value.type == kind::object; }
-
-  // The matches of a document that does not call its teams as football.json does.
-  static const located_json* foreign_matches(const located_json& document) {
-    const auto* items = document.type == kind::array ? &document : document.find("matches");
-    if (items == nullptr || items->items.empty() || !is_object(items->items.front()))
-      return nullptr;
-    const auto& first = items->items.front();
-    const auto has_names = first.find("team1") != nullptr && first.find("teamHome") == nullptr
-                           && first.find("matchResults") == nullptr;
-    const auto has_teams = first.find("homeTeam") != nullptr || first.find("home") != nullptr
-                           || first.find("home_team") != nullptr || first.find("team1") != nullptr;
-    return has_teams && !(has_names && document.type == kind::object) ? items : nullptr;
-  }
-
-  // A field within others is a column whose heading has the names of all of them.
-  static void flatten(const located_json& value, const std::string& name,
-                      std::map<std::string, std::string>& into) {
-    for (const auto& field : value.fields)
-      flatten(field.value, name.empty() ? field.name : name + ' ' + field.name, into);
-    // OpenLigaDB lists the score at half-time and at the end.
-    for (const auto& item : value.items)
-      if (const auto* type = item.find("resultTypeID"); type != nullptr && type->number == 2)
-        flatten(item, "result", into);
-    if (value.type == kind::text)
-      into[name] = value.text;
-    else if (value.type == kind::whole)
-      into[name] = std::to_string(value.number);
-  }
-
-  tl::expected<season_source, import_error> read_foreign(const located_json& items) {
-    text_table table;
-    table.rows.push_back({0, {}});
-    std::map<std::string, std::size_t> columns;
-    for (const auto& item : items.items) {
-      std::map<std::string, std::string> cells;
-      flatten(item, "", cells);
-      table_row row{table.rows.size(), std::vector<std::string>(columns.size())};
-      for (auto& [name, text] : cells) {
-        const auto [at, is_new] = columns.try_emplace(name, columns.size());
-        if (is_new) {
-          table.rows.front().cells.push_back(name);
-          row.cells.emplace_back();
-        }
-        row.cells[at->second] = std::move(text);
-      }
-      table.rows.push_back(std::move(row));
-    }
-    interpretation how{choice_};
-    auto source = read_match_tables({std::move(table)}, std::nullopt, how);
-    if (!source) {
-      source.error().message = in_file(file_, source.error().message);
-      return source;
-    }
-    source->format = "JSON";
-    return std::move(*source);
-  }
-
-  // ---- Touchline's own lists ----
-
-  static std::string text_of(const located_json& value, std::string_view name) {
-    const auto* field = value.find(name);
-    return field != nullptr && field->type == kind::text ? field->text : std::string{};
-  }
-
-  static int number_of(const located_json& value, std::string_view name, int most = max_goals) {
-    const auto* field = value.find(name);
-    return field != nullptr && field->type == kind::whole
-             ? static_cast<int>(std::clamp<std::int64_t>(field->number, -1, most + 1))
-             : 0;
-  }
-
-  void read_own_list(const located_json& document) {
-    source_.format = "a fixture list of Touchline";
-    if (document.find("rules") != nullptr)
-      source_.exported = text_;
-    const auto* cup = document.find("cup");
-    source_.is_exported_cup = !source_.exported.empty() && cup != nullptr && is_object(*cup);
-    auto league = text_of(document, "league_name");
-    if (league.empty())
-      league = text_of(document, "league");
-    source_.name = league + ' ' + text_of(document, "season");
-    std::map<std::string, std::string> names;
-    if (const auto* teams = document.find("teams"))
-      for (const auto& team : teams->items)
-        names[text_of(team, "team")] = text_of(team, "name");
-    if (const auto* fixtures = document.find("fixtures"))
-      for (const auto& item : fixtures->items)
-        read_own_fixture(item, names);
-  }
-
-  void read_own_fixture(const located_json& item, const std::map<std::string, std::string>& names) {
-    ++read_;
-    named_match read;
-    read.match.place = place_of(item);
-    read.home_key = text_of(item, "home");
-    read.away_key = text_of(item, "away");
-    const auto name_of = [&names](const std::string& key) {
-      const auto known = names.find(key);
-      return known == names.end() || known->second.empty() ? key : known->second;
-    };
-    read.home = name_of(read.home_key);
-    read.away = name_of(read.away_key);
-    auto& match = read.match;
-    match.number = read_;
-    match.round = text_of(item, "round");
-    match.round_number = number_in(match.round);
-    match.time = text_of(item, "time");
-    match.ground = text_of(item, "ground");
-    match.reason = text_of(item, "reason");
-    read.pitch = text_of(item, "pitch");
-    if (text_of(item, "cause") != "BRACKET_CHANGED")
-      read.cup_round = static_cast<std::size_t>(std::max(0, number_of(item, "stage")));
-    // Neither counts in the table.
-    for (const auto* flag : {item.find("play_off"), item.find("decider")})
-      match.is_play_off = match.is_play_off || (flag != nullptr && flag->truth);
-    auto date = text_of(item, "date");
-    if (date.empty())
-      date = text_of(item, "postponed_from");
-    if (const auto day = read_written_day(date, 0); day && day->certain())
-      match.date = *day->certain();
-    if (const auto state = read_match_state(text_of(item, "state")))
-      match.status = state->status;
-    if (const auto* score = item.find("score"); score != nullptr && score->type == kind::object)
-      read_own_score(*score, match);
-    if (!is_valid_name(read.home) || !is_valid_name(read.away)) {
-      source_.left_out.push_back(
-        {import_code::missing_field, "", read_, 0, place_phrase(read.match.place),
-         phrase("file.team-key-missing",
-                "'home' or 'away' is missing or not valid. Each must be a team's key.")});
-      return;
-    }
-    source_.matches.push_back(std::move(read));
-  }
-
-  static void read_own_score(const located_json& value, season_match& into) {
-    into.full_time = score{number_of(value, "home"), number_of(value, "away")};
-    const score penalties{number_of(value, "shootout_home", max_shoot_out_goals),
-                          number_of(value, "shootout_away", max_shoot_out_goals)};
-    if (penalties != score{})
-      into.shoot_out = penalties;
-    if (const auto* extra_time = value.find("extra_time");
-        extra_time != nullptr && extra_time->truth)
-      into.extra_time = into.full_time;
-    const auto awarded = text_of(value, "award");
-    into.awarded_to = awarded == "TO_HOME"     ? award::home
-                      : awarded == "TO_AWAY"   ? award::away
-                      : awarded == "TO_NOBODY" ? award::nobody
-                                               : award::by_goals;
-    if (into.awarded_to != award::by_goals)
-      into.status = match_status::awarded;
-    into.stands = into.status == match_status::abandoned;
+    auto& [home, away] = table_.scorers[number];
+    auto fault = read_json_scorers(match, "goals1", home);
+    return fault ? fault : read_json_scorers(match, "goals2", away);
   }
 
   std::string_view text_;
-  std::string_view file_;
-  const reading_choice& choice_;
-  std::size_t read_ = 0;
-  std::size_t line_ = 1;
   std::size_t counted_ = 0;
-  season_source source_;
-  std::optional<import_error> error_;
+  std::size_t line_ = 1;
+  std::map<std::string, std::size_t> places_;
+  text_table table_{.unit = "match"};
 };
+
+tl::expected<text_table, import_error> read_own_list(std::string_view text,
+                                                     const located_json& document) {
+  using enum column;
+  auto table = json_tabulator{
+    text,
+    "a fixture list of Touchline",
+    {{round, "round"},
+     {date, "date"},
+     {time, "time"},
+     {home, "home"},
+     {away, "away"},
+     {home_key, "home_key"},
+     {away_key, "away_key"},
+     {score, "score"},
+     {extra_time, "extra_time"},
+     {shoot_out, "shootout"},
+     {award, "award"},
+     {play_off, "play_off"},
+     {state, "state"},
+     {ground, "ground"},
+     {reason, "reason"},
+     {pitch, "pitch"},
+     {cup_round,
+      "stage"}}}.tabulate(own_matches(document));
+  if (!table || document.find("rules") == nullptr)
+    return table;
+  table->exported = text;
+  // As in a CSV export, only a cup has this column.
+  if (const auto* cup = document.find("cup");
+      cup == nullptr || cup->type != located_json::kind::object)
+    table->columns.erase(cup_round);
+  return table;
+}
+
+tl::expected<text_table, import_error> read_football_json(std::string_view text,
+                                                          json_matches found) {
+  using enum column;
+  if (!found.title.empty() && !is_valid_name(found.title))
+    return json_error(import_code::bad_name, name_problem("'name'", found.title));
+  for (auto& match : found.matches)
+    if (const auto named = match.cells.find("group"); named != match.cells.end())
+      match.cells.try_emplace("stage", named->second);
+  return json_tabulator{text,
+                        "football.json",
+                        {{round, "round"},
+                         {date, "date"},
+                         {time, "time"},
+                         {home, "team1"},
+                         {away, "team2"},
+                         {score, "score"},
+                         {half_time, "ht"},
+                         {extra_time, "et"},
+                         {shoot_out, "p"},
+                         {state, "status"},
+                         {stage, "stage"},
+                         {group, "group"},
+                         {ground, "ground"}}}
+    .tabulate(std::move(found));
+}
 
 } // namespace
 
-tl::expected<season_source, import_error> read_football_json(std::string_view text,
-                                                             std::string_view file,
-                                                             const reading_choice& choice) {
-  return json_source{text, file, choice}.read();
+bool is_json(std::string_view text) {
+  text = trimmed(text);
+  // "[Sat Sep/5]" is a date of Football.TXT.
+  const auto first = text.find_first_not_of("[ \t\r\n");
+  return text.starts_with('{') || text.starts_with("//") || text.starts_with("/*")
+         || (text.starts_with('[')
+             && (first == std::string_view::npos
+                 || std::string_view{"{\"]"}.find(text[first]) != std::string_view::npos));
+}
+
+tl::expected<text_table, import_error> read_json_table(std::string_view text) {
+  std::string json{text};
+  const auto document = parse_json_or_lines(json);
+  if (!document)
+    return json_error(import_code::not_json, document.error().what, document.error().line);
+  if (is_own_list(*document))
+    return read_own_list(json, *document);
+  auto found = find_json_matches(*document);
+  if (found.matches.empty())
+    return json_error(
+      import_code::too_few,
+      phrase("file.json-no-matches",
+             "The JSON contains no list of matches. Write each match like {example}.",
+             {{"example", R"({"date": "2026-09-05", "home": "Ash", "away": "Bay"})"}}));
+  if (is_football_json(*document, found))
+    return read_football_json(json, std::move(found));
+  // Releases up to 0.2.0 named this layout after the file, and its keys must stay the same.
+  const auto listed = items_of(*document, "matches");
+  const auto was_read = [&listed](const char* field) { return listed[0].find(field) != nullptr; };
+  if (!is_valid_name(found.title)
+      || (!listed.empty() && (was_read("home") || was_read("homeTeam") || was_read("home_team"))))
+    found.title.clear();
+  return json_tabulator{json, "JSON"}.tabulate(std::move(found));
 }
 
 } // namespace touchline::league

@@ -1,20 +1,24 @@
 #pragma once
 
-// football.json in the layouts that openfootball has used, the lists of matches that Touchline
-// itself writes as JSON, and those of other services.
+// JSON as a table: football.json, Touchline's own fixture lists, and other lists of matches.
 
-#include "league/files/season_source.hpp"
+#include "league/files/text_table.hpp"
 
+#include <cstddef>
 #include <string_view>
 
 #include <tl/expected.hpp>
 
 namespace touchline::league {
 
-/// Reads the matches of a JSON document. A match with a fault is left out and named.
-/// @param file how sentences call the file
-tl::expected<season_source, import_error> read_football_json(std::string_view text,
-                                                             std::string_view file,
-                                                             const reading_choice& choice);
+/// The most columns that the fields of a document's matches can make.
+inline constexpr std::size_t max_json_columns = 1'000;
+
+/// Whether a text begins like a JSON document.
+bool is_json(std::string_view text);
+
+/// Reads a JSON document, or JSON Lines, as a table with a row for each match.
+/// @returns the table, or an error without the file's name. A syntax error has a `line`.
+tl::expected<text_table, import_error> read_json_table(std::string_view text);
 
 } // namespace touchline::league

@@ -2,17 +2,21 @@
 
 // Football.TXT: seasons as plain text that people write and read, as openfootball keeps them.
 
-#include "league/files/season_source.hpp"
+#include "league/files/text_table.hpp"
 
+#include <cstddef>
 #include <string_view>
 
 namespace touchline::league {
 
+/// The most lines that are read. A season with line-ups has about 5,000.
+inline constexpr std::size_t max_football_txt_lines = 100'000;
+
 /// Whether a text looks like Football.TXT: a title behind an equals sign, and matches.
 bool is_football_txt(std::string_view text);
 
-/// Reads the matches of a text in Football.TXT. Lines that are none, such as scorers, line-ups and
-/// comments, are passed over.
-season_source read_football_txt(std::string_view text);
+/// Reads the matches of a text in Football.TXT. Every other line, such as a date, scorers or a
+/// line-up, is in `skipped` or `faults`.
+text_table read_football_txt(std::string_view text);
 
 } // namespace touchline::league

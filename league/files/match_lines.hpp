@@ -5,6 +5,7 @@
 #include "league/files/text_table.hpp"
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -30,6 +31,9 @@ std::optional<typed_match> read_typed_match(std::string_view line);
 table_row typed_headings();
 
 table_row row_of(std::size_t number, const typed_match& match, std::string_view ground = {});
+
+/// Adds lines that may have been meant as matches to `skipped`, and names them in the table's note.
+void skip_unread_lines(std::span<const std::size_t> lines, text_table& table);
 
 /// Lines of matches, with days, rounds and divisions between them, as a table. Where no line has a
 /// score such as 2-1, `Ash 2 Bay 1` is read as well. Nothing if no line is a match.

@@ -67,15 +67,8 @@ private:
     if (!text)
       return fail(import_code::not_json, text.error());
     const auto content = without_fence(text->text);
-    const auto begin = content.find_first_not_of(" \t\n");
-    if (begin == std::string_view::npos)
+    if (content.find_first_not_of(" \t\n") == std::string_view::npos)
       return fail(import_code::too_few, empty_file());
-    if (content[begin] == '{' || content.substr(begin, 2) == "//"
-        || content.substr(begin, 2) == "/*"
-        || (content[begin] == '[' && content.find('{') < begin + 8))
-      return read_football_json(content, file_.base, choice_);
-    if (is_football_txt(content))
-      return read_football_txt(content);
     auto source = read_rows(content);
     if (source && text->is_guessed)
       source->notes.push_back(phrase("file.encoding-guessed",
@@ -86,6 +79,10 @@ private:
   }
 
   tl::expected<season_source, import_error> read_rows(std::string_view text) {
+    if (is_json(text))
+      return read_json(text);
+    if (is_football_txt(text))
+      return read_table(read_football_txt(text), "Football.TXT");
     if (is_calendar(text))
       return read_table(read_calendar(text), "iCalendar");
     if (is_web_page(text))
@@ -103,6 +100,19 @@ private:
       return source;
     how_ = std::move(untried);
     return read_table(std::move(*lines), "text");
+  }
+
+  tl::expected<season_source, import_error> read_json(std::string_view text) {
+    auto table = read_json_table(text);
+    if (table) {
+      const auto format = table->format;
+      return read_table(std::move(*table), format.c_str());
+    }
+    auto& error = table.error();
+    error.message = error.line == 0
+                      ? in_file(file_.base, error.message)
+                      : in_file(file_.base, place_phrase({.line = error.line}), error.message);
+    return tl::unexpected{std::move(error)};
   }
 
   tl::expected<season_source, import_error> read_sheets(

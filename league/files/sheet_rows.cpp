@@ -305,12 +305,6 @@ sheet_rows sheet_reader::read(const date_reader& dates) {
       read_section(x, dates);
     else
       read_match(x, dates);
-  for (const auto line : table.unread) {
-    const auto note
-      = phrase("file.unread-lines", "This text was not recognised as a match and is skipped.");
-    out_.notes.emplace_back(file_place{.line = line}, note);
-    out_.skipped.emplace_back(file_place{.line = line}, note);
-  }
   for (const auto& [note, numbers] : table.notes)
     for (const auto number : numbers)
       out_.notes.emplace_back(table.place_of({number, {}}), note);

@@ -43,8 +43,8 @@ struct text_table {
   std::vector<table_row> rows{};
   std::string_view unit = "row"; ///< what the rows' numbers count: row, line or match
   phrase note{};                 ///< how it was read, where that is a guess; one sentence
-  /// Of a text that is no table: lines that were perhaps meant for matches, and are none.
-  std::vector<std::size_t> unread{};
+  /// The name of the format, if its reader tells several apart: "football.json", "JSON".
+  std::string format{};
   bool is_hidden = false;
   /// The competition, with or without the season, if the format has a place for it.
   std::string title{};

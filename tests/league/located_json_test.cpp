@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(values_keep_their_type_their_content_and_their_line) {
   BOOST_TEST(list->items[0].number == 1);
   BOOST_TEST(list->items[1].number == -2);
   BOOST_TEST((list->items[2].type == located_json::kind::real));
-  BOOST_TEST(list->items[3].truth);
+  BOOST_TEST(list->items[3].text == "true");
   BOOST_TEST((list->items[4].type == located_json::kind::null));
   const auto* inner = read->find("b");
   BOOST_TEST_REQUIRE(inner != nullptr);
@@ -102,7 +102,7 @@ BOOST_AUTO_TEST_CASE(the_number_of_values_and_of_fields_is_bounded) {
   for (std::size_t i = 0; i <= max_json_fields; ++i)
     wide.append(i == 0 ? "\"" : ",\"").append(std::to_string(i)).append("\":0");
   BOOST_TEST(problem_of(wide + "}")
-             == "Line 1: An object has more than 64 fields. Remove those that are not needed.");
+             == "Line 1: An object has more than 512 fields. Remove those that are not needed.");
 }
 
 BOOST_AUTO_TEST_CASE(a_byte_order_mark_is_no_harm) {
