@@ -15,7 +15,9 @@ namespace touchline::league {
 
 namespace {
 
-using format_fields = std::initializer_list<std::pair<column, std::string_view>>;
+constexpr const char* football_json_format = "football.json";
+
+using format_fields = std::initializer_list<std::pair<column, const char*>>;
 
 tl::unexpected<import_error> json_error(import_code code, phrase what, std::size_t line = 0) {
   return tl::unexpected{import_error{code, std::move(what), 0, line}};
@@ -174,27 +176,26 @@ bool is_football_json(const located_json& document, const json_matches& found) {
 
 class json_tabulator {
 public:
-  // If a format defines its fields, only those become columns.
-  json_tabulator(std::string_view text, const char* format, format_fields fields = {})
-    : text_{text} {
+  json_tabulator(std::string_view text, const char* format) : text_{text} {
     table_.format = format;
-    for (const auto& [what, heading] : fields) {
-      table_.columns[what] = places_.size();
-      places_.emplace(heading, places_.size());
-    }
   }
 
-  tl::expected<text_table, import_error> tabulate(json_matches found) {
+  // `fields` are those that the format defines, if it does.
+  tl::expected<text_table, import_error> tabulate(json_matches found, format_fields fields = {}) {
     for (const auto& match : found.matches)
       for (const auto& cell : match.cells)
-        if (table_.columns.empty() && places_.size() <= max_json_columns)
+        if (places_.size() <= max_table_columns)
           places_.try_emplace(cell.first, places_.size());
-    if (places_.size() > max_json_columns)
+    for (const auto& [what, heading] : fields)
+      if (places_.contains(heading) || what == column::home || what == column::away
+          || what == column::award || what == column::cup_round)
+        table_.columns[what] = places_.try_emplace(heading, places_.size()).first->second;
+    if (places_.size() > max_table_columns)
       return json_error(import_code::too_large,
                         phrase("file.json-too-many-columns",
                                "The matches have more than {most} different fields. Remove those "
                                "that are not needed.",
-                               {{"most", max_json_columns}}));
+                               {{"most", max_table_columns}}));
     if (places_.size() * found.matches.size() > max_table_cells)
       return json_error(import_code::too_large, too_many_cells());
     table_.title = std::move(found.title);
@@ -214,8 +215,7 @@ private:
     counted_ = match.value->offset;
     table_row row{number, std::vector<std::string>(places_.size()), line_};
     for (auto& [heading, text] : match.cells)
-      if (const auto place = places_.find(heading); place != places_.end())
-        row.cells[place->second] = std::move(text);
+      row.cells[places_[heading]] = std::move(text);
     if (auto fault = read_beyond_cells(*match.value, number))
       table_.faults.push_back(
         row_fault(fault->first, table_.place_of(row), number, std::move(fault->second)));
@@ -229,7 +229,7 @@ private:
       return {{import_code::wrong_type,
                phrase("file.match-not-an-object", "A match must be an object, but this is {found}.",
                       {{"found", match.type_name()}})}};
-    if (!table_.columns.contains(column::stage))
+    if (table_.format != football_json_format)
       return std::nullopt;
     // The row reader would ignore such a name, and count a play-off in the table.
     for (const auto* field : {"round", "stage"}) {
@@ -253,27 +253,15 @@ private:
 tl::expected<text_table, import_error> read_own_list(std::string_view text,
                                                      const located_json& document) {
   using enum column;
-  auto table = json_tabulator{
-    text,
-    "a fixture list of Touchline",
-    {{round, "round"},
-     {date, "date"},
-     {time, "time"},
-     {home, "home"},
-     {away, "away"},
-     {home_key, "home_key"},
-     {away_key, "away_key"},
-     {score, "score"},
-     {extra_time, "extra_time"},
-     {shoot_out, "shootout"},
-     {award, "award"},
-     {play_off, "play_off"},
-     {state, "state"},
-     {ground, "ground"},
-     {reason, "reason"},
-     {pitch, "pitch"},
-     {cup_round,
-      "stage"}}}.tabulate(own_matches(document));
+  const format_fields fields{
+    {round, "round"},        {date, "date"},      {time, "time"},
+    {home, "home"},          {away, "away"},      {home_key, "home_key"},
+    {away_key, "away_key"},  {score, "score"},    {extra_time, "extra_time"},
+    {shoot_out, "shootout"}, {award, "award"},    {play_off, "play_off"},
+    {state, "state"},        {ground, "ground"},  {reason, "reason"},
+    {pitch, "pitch"},        {cup_round, "stage"}};
+  auto table
+    = json_tabulator{text, "a fixture list of Touchline"}.tabulate(own_matches(document), fields);
   if (!table || document.find("rules") == nullptr)
     return table;
   table->exported = text;
@@ -292,22 +280,11 @@ tl::expected<text_table, import_error> read_football_json(std::string_view text,
   for (auto& match : found.matches)
     if (const auto named = match.cells.find("group"); named != match.cells.end())
       match.cells.try_emplace("stage", named->second);
-  return json_tabulator{text,
-                        "football.json",
-                        {{round, "round"},
-                         {date, "date"},
-                         {time, "time"},
-                         {home, "team1"},
-                         {away, "team2"},
-                         {score, "score"},
-                         {half_time, "ht"},
-                         {extra_time, "et"},
-                         {shoot_out, "p"},
-                         {state, "status"},
-                         {stage, "stage"},
-                         {group, "group"},
-                         {ground, "ground"}}}
-    .tabulate(std::move(found));
+  const format_fields fields{
+    {round, "round"}, {date, "date"},    {time, "time"},     {home, "team1"},  {away, "team2"},
+    {score, "score"}, {half_time, "ht"}, {extra_time, "et"}, {shoot_out, "p"}, {state, "status"},
+    {stage, "stage"}, {group, "group"},  {ground, "ground"}};
+  return json_tabulator{text, football_json_format}.tabulate(std::move(found), fields);
 }
 
 } // namespace

@@ -4,15 +4,11 @@
 
 #include "league/files/text_table.hpp"
 
-#include <cstddef>
 #include <string_view>
 
 #include <tl/expected.hpp>
 
 namespace touchline::league {
-
-/// The most columns that the fields of a document's matches can make.
-inline constexpr std::size_t max_json_columns = 1'000;
 
 /// Whether a text begins like a JSON document.
 bool is_json(std::string_view text);

@@ -11,8 +11,6 @@
 #include "league/team_names.hpp"
 
 #include <algorithm>
-#include <array>
-#include <chrono>
 #include <optional>
 #include <set>
 #include <string>
@@ -30,18 +28,8 @@ std::string_view without_comment(std::string_view line) {
   return line;
 }
 
-// The day of the week that a line begins with, Sunday 0; nothing if it begins with another word.
-std::optional<unsigned> weekday_of(std::string_view line) {
-  constexpr std::array<std::string_view, 7> names{"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-  for (std::size_t i = 0; i < names.size(); ++i)
-    if (line.starts_with(names[i]) && line.size() > 3 && (line[3] == ' ' || line[3] == '.'))
-      return static_cast<unsigned>(i);
-  return std::nullopt;
-}
-
-std::optional<unsigned> weekday_of(const calendar_date& date) {
-  using namespace std::chrono;
-  return weekday{year{date.year} / date.month / date.day}.c_encoding();
+bool starts_with_weekday(std::string_view line) {
+  return read_weekday(line.substr(0, line.find(' '))) != 0;
 }
 
 // A text that was copied from a terminal has its colours, and one that was padded ends in zeros.
@@ -70,16 +58,14 @@ bool is_round_name(std::string_view line) {
 // The date that "Thu Jul 4 20:00  Peru 0-0 Chile" begins with. Empty for any other line.
 std::string_view leading_date(std::string_view line) {
   const auto words = pieces_of(line, " ");
-  const std::size_t month = weekday_of(line) ? 1 : 0;
+  // "Mar" is also Tuesday in Spanish.
+  const std::size_t month = starts_with_weekday(line) && !line.starts_with("Mar") ? 1 : 0;
   if (words.size() < month + 4 || !has_score_or_v(line))
     return {};
   const auto name = words[month].substr(0, words[month].find('/'));
   const auto last = month + (name == words[month] ? 1 : 0);
-  const auto is_date = is_listed(" jan january feb february mar march apr april may jun june jul "
-                                 "july aug august sep sept september oct october nov november dec "
-                                 "december ",
-                                 name)
-                       && (last == month || whole_number(words[last]));
+  const auto is_date
+    = is_listed(words_for_months, name) && (last == month || whole_number(words[last]));
   return is_date ? text_between(std::span{words}.first(last + 1)) : "";
 }
 
@@ -101,9 +87,6 @@ phrase reason_to_skip(txt_line what) {
                     "This is part of a match report, such as scorers or a line-up.");
   }
 }
-
-// A date without a year is first read in this season, which has a 29 February.
-constexpr int season_with_leap_day = 1999;
 
 class txt_reader {
 public:
@@ -261,18 +244,18 @@ private:
     auto text = trimmed(line.substr(0, at));
     if (text.starts_with('[') && text.ends_with(']'))
       text = trimmed(text.substr(1, text.size() - 2));
-    const auto weekday = weekday_of(text);
-    if (!is_date(text, weekday.has_value()))
+    if (!is_date(text))
       return false;
-    const auto day = read_written_day(weekday ? text.substr(3) : text, season_with_leap_day);
+    const auto day = read_written_day(text, placeholder_year);
     const auto date = day ? day->certain() : std::nullopt;
     if (!date)
       return false;
     if (day->has_year && first_year_ == 0)
       first_year_ = date->year;
     // Without a year in the file, the row reader takes it from the caller.
-    date_ = first_year_ == 0 ? std::string{text}
-                             : (day->has_year ? *date : in_season(*date, weekday)).to_string();
+    date_ = first_year_ == 0
+              ? std::string{text}
+              : (day->has_year ? *date : in_season(*date, day->weekdays)).to_string();
     next_time_ = day->time ? day->time->to_string() : std::string{};
     if (at != std::string_view::npos)
       next_ground_ = trimmed(
@@ -282,26 +265,26 @@ private:
   }
 
   // read_written_day() ignores words that it does not know, so the text must have no others.
-  static bool is_date(std::string_view text, bool has_weekday) {
+  static bool is_date(std::string_view text) {
     constexpr std::size_t longest = 32;
     constexpr std::size_t longest_alone = 11;
-    constexpr std::size_t shortest_in_digits = 8; // "20.00" is a time
     if (text.empty() || text.size() > longest || has_score_or_v(text) || has_minute(text)
-        || (is_digit(text.front()) && text.size() < shortest_in_digits
-            && text.find_first_of("-/ ") == std::string_view::npos && !text.ends_with('.')))
+        || text.find(" - ") != std::string_view::npos
+        || text.find_first_of("();") != std::string_view::npos)
       return false;
-    if (has_weekday || text.size() <= longest_alone)
-      return true;
-    const auto heading = read_section_heading(text, earliest_year);
-    return heading.day && heading.round.empty() && text.find(" - ") == std::string_view::npos
-           && text.find_first_of("();") == std::string_view::npos;
+    // "20.00" is a time, "20.01." a date.
+    if (text.size() <= longest_alone)
+      return pieces_of(text, "-/ .").size() > 2
+             || text.find_first_of("-/ ") != std::string_view::npos || text.ends_with('.');
+    const auto heading = read_section_heading(text, placeholder_year);
+    return starts_with_weekday(text) || (heading.day && heading.round.empty());
   }
 
   // A date without a year is in the year of the season in which it has its weekday.
-  calendar_date in_season(calendar_date date, std::optional<unsigned> weekday) const {
-    date.year = first_year_ + (spans_years_ ? date.year - season_with_leap_day : 0);
+  calendar_date in_season(calendar_date date, unsigned weekdays) const {
+    date.year = first_year_ + (spans_years_ ? date.year - placeholder_year : 0);
     for (const auto year : {date.year, first_year_, first_year_ + 1})
-      if (const calendar_date other{year, date.month, date.day}; weekday_of(other) == weekday)
+      if (const calendar_date other{year, date.month, date.day}; is_on_weekday(other, weekdays))
         return other;
     return date;
   }

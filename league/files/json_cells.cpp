@@ -32,6 +32,7 @@ std::string usual_heading(std::string path) {
     {"status long", "status"},
     {"score penalty", "penalties"},
     {"status description", "status"},
+    {"status detail", "status"},
     {"status completed", "finished"},
     {"home team displayName", "home name"},
     {"away team displayName", "away name"},
@@ -236,6 +237,12 @@ std::string json_flattener::scalar_text(const located_json& value, std::string& 
       heading = "start date";
     if (means(heading, {column::date, column::time}))
       return time;
+  }
+  // ESPN names the group or round after the competition.
+  if (const auto comma = value.text.rfind(", ");
+      heading == "altGameNote" && comma != std::string::npos) {
+    heading = "round";
+    return value.text.substr(comma + 2);
   }
   // StatsBomb's status is that of its data, not of the match.
   return heading == "match_status" && value.text == "available" ? std::string{} : value.text;

@@ -170,7 +170,8 @@ private:
     }
     const auto outcome = sheet_.has(column::opponent) ? take_outcome(text) : std::nullopt;
     const auto read = read_written_score(text);
-    if (!read)
+    const auto goals = read ? read->full_time.value_or(score{}) : score{};
+    if (!read || std::max(goals.home, goals.away) > max_goals)
       return row_problem{import_code::bad_score, score_problem(text)};
     take_score(*read);
     if (sheet_.has(column::opponent))
@@ -247,7 +248,9 @@ private:
     match_.round = label(column::round);
     match_.stage = sheet_.has(column::stage) ? label(column::stage) : into_.group;
     match_.ground = label(column::ground);
-    match_.reason = label(column::reason);
+    // In Touchline's own lists, a reason can be longer than a name.
+    match_.reason
+      = sheet_.has(column::award) ? std::string{cell(column::reason)} : label(column::reason);
     match_.is_play_off = read_yes_or_no(cell(column::play_off)).value_or(false);
   }
 

@@ -18,9 +18,6 @@ constexpr std::string_view words_for_leagues
   = " division div league liga kreisliga klasse kreisklasse staffel divisie premiership "
     "championship ";
 constexpr std::string_view words_for_cups = " cup pokal trophy shield vase friendlies ";
-constexpr std::string_view words_for_months
-  = " jan january feb february mar march apr april may jun june jul july aug august sep sept "
-    "september oct october nov november dec december ";
 constexpr std::string_view words_around_names
   = " results fixtures matches games for from on ergebnisse spiele am vom ";
 

@@ -10,6 +10,11 @@
 
 namespace touchline::league {
 
+/// The months in English, for is_listed().
+inline constexpr std::string_view words_for_months
+  = " jan january feb february mar march apr april may jun june jul july aug august sep sept "
+    "september oct october nov november dec december ";
+
 /// What a heading says of the matches below it.
 struct section_heading {
   std::string round; ///< a word for a round and its number, as they are written; or empty

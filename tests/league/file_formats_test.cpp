@@ -1,4 +1,5 @@
 #define BOOST_TEST_DYN_LINK
+#include "league/files/column_names.hpp"
 #include "league/files/football_json.hpp"
 #include "league/files/football_txt.hpp"
 #include "league/files/match_lines.hpp"
@@ -222,6 +223,30 @@ BOOST_AUTO_TEST_CASE(the_json_of_known_services_is_read) {
   BOOST_TEST(season.notes.empty());
 }
 
+BOOST_AUTO_TEST_CASE(espn_gives_the_round_in_a_note) {
+  BOOST_TEST(summary(R"({"events": [{"date": "2026-09-05", "competitions": [{
+    "altGameNote": "Vale League, Week 1", "status": {"type": {"detail": "Postponed"}}, "competitors": [
+      {"homeAway": "home", "score": "0", "team": {"displayName": "Ash"}},
+      {"homeAway": "away", "score": "0", "team": {"displayName": "Bay"}}]}]}]})")
+             == "Week 1|2026-09-05 Ash v Bay");
+}
+
+BOOST_AUTO_TEST_CASE(an_exported_fixture_list_keeps_its_keys_awards_and_reasons) {
+  const std::string reason(200, 'r');
+  const auto contents = contents_of(R"({"league_name": "Vale", "season": "2026-27", "rules": {},
+    "teams": [{"team": "a", "name": "Ash"}, {"team": "b", "name": "Bay"}], "fixtures": [
+      {"date": "2026-09-05", "home": "a", "away": "b", "state": "AWARDED", "score": {"away": 3, "award": "TO_AWAY"}},
+      {"postponed_from": "2026-09-12", "home": "b", "away": "a", "state": "POSTPONED", "reason": ")"
+                                    + reason + R"("}]})");
+  const auto& season = contents.seasons.at(0);
+  BOOST_TEST(contents.format == "a fixture list of Touchline");
+  BOOST_TEST(summary(season) == "2026-09-05 Ash v Bay 0-3; 2026-09-12 Bay v Ash");
+  BOOST_TEST(season.teams.at(0).key == "a");
+  BOOST_TEST((season.matches.at(0).awarded_to == award::away));
+  BOOST_TEST(season.matches.at(1).reason == reason);
+  BOOST_TEST(!season.exported.empty());
+}
+
 BOOST_AUTO_TEST_CASE(a_json_score_counts_only_if_the_match_is_finished) {
   const auto with = [](const std::string& finished) {
     return season_of(R"([{"matchDateTime": "2026-09-05T15:30:00", "team1": {"teamName": "Ash"},
@@ -261,8 +286,8 @@ BOOST_AUTO_TEST_CASE(the_columns_and_cells_of_json_are_bounded) {
         .append("\": 1}\n");
     return read_json_table(text);
   };
-  BOOST_TEST(with_fields(max_json_columns, max_json_columns - 2).has_value());
-  BOOST_TEST(with_fields(max_json_columns, max_json_columns).error().message.code()
+  BOOST_TEST(with_fields(max_table_columns, max_table_columns - 2).has_value());
+  BOOST_TEST(with_fields(max_table_columns, max_table_columns).error().message.code()
              == "file.json-too-many-columns");
   BOOST_TEST(with_fields(5'000, 900).error().message == too_many_cells());
 }
