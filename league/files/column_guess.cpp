@@ -29,15 +29,15 @@ bool is_whole_number(std::string_view text) {
 
 // Whether the cells allow what the heading says. A column of faulty values keeps its field, so
 // that its rows are reported.
-bool allows_field(const column_choice& choice, column what, std::size_t place) {
+bool allows_field(const column_choice& choice, column what, std::size_t place, bool has_month) {
   const auto& profile = choice.profiles[place];
   const auto kind = profile.kind;
   const auto heading = heading_key(choice.headings.at(place));
   switch (what) {
     case column::date:
-      return kind != value_kind::time && kind != value_kind::weekday
-             && (kind != value_kind::number
-                 || find_columns(choice.headings).contains(column::month));
+      return !has_entry(" day tag jour dia dag fecha kickoff termin 日 일 ", heading)
+             || (kind != value_kind::time && kind != value_kind::weekday
+                 && (kind != value_kind::number || has_month));
     case column::time:
       return kind != value_kind::day || is_any_cell(profile, is_time_text);
     case column::round:
@@ -161,6 +161,12 @@ column_list team_columns(const column_choice& choice) {
       names.insert(what == column::home ? names.begin() : names.end(), known->second);
       return names;
     }
+  // A division's name, say.
+  if (names.size() > 2)
+    std::erase_if(names, [&choice](std::size_t i) {
+      const auto& cells = choice.profiles[i].cells;
+      return cells.size() > 1 && std::ranges::count(cells, cells.front()) == std::ssize(cells);
+    });
   std::vector<column_list> neighbours;
   std::vector<column_list> around_score;
   for (auto a = names.begin(); a != names.end(); ++a)
@@ -272,7 +278,9 @@ bool may_head_goals(std::string_view heading) {
   const auto known = find_columns({0, {std::string{heading}}});
   return name_words(heading).empty() || known.contains(column::score)
          || known.contains(column::goals_for) || known.contains(column::goals_against)
-         || has_entry(" goals h buts goles gol gols res 得点 득점 ", heading_key(heading));
+         || has_entry(" goals h home away heim gast scorea scoreb goalsa goalsb buts goles gol "
+                      "gols res 得点 득점 ",
+                      heading_key(heading));
 }
 
 void guess_scores(column_choice& choice) {
@@ -332,10 +340,10 @@ void guess_columns(column_choice& choice) {
   for (std::size_t i = 0; i < choice.profiles.size(); ++i)
     if (i < guessed_columns || !find_columns({0, {std::string{choice.headings.at(i)}}}).empty())
       classify(choice.profiles[i]);
-  choice.places
-    = find_columns(choice.headings, choice.places, [&choice](column what, std::size_t place) {
-        return !choice.said.contains(place) && allows_field(choice, what, place);
-      });
+  const auto has_month = find_columns(choice.headings).contains(column::month);
+  choice.places = find_columns(choice.headings, choice.places, [&](column what, std::size_t place) {
+    return !choice.said.contains(place) && allows_field(choice, what, place, has_month);
+  });
   const auto& places = choice.places;
   if (is_stated(choice, column::pairing))
     drop_guesses(choice, {column::home, column::away});

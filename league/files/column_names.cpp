@@ -46,13 +46,13 @@ constexpr auto known_fields = std::to_array<column_field>({
   {column::home, "home",
    "homename hometeam home team1teamname team1 teamhome hometeamname homeclub homeside hosts teama "
    "heim heimmannschaft heimteam heimverein gastgeber mannschaft1 verein1 domicile equipedomicile "
-   "equipe1 recevant locaux equipelocale local equipolocal equipo1 locales casa squadracasa "
+   "equipe1 recevant locaux equipelocale equipolocal equipo1 locales casa squadracasa "
    "squadra1 padronidicasa thuis thuisteam thuisploeg thuisclub mandante timedacasa equipacasa "
    "visitado gospodarz gospodarze druzyna1 domaci domacitym domacin domacini hazai hazaicsapat "
    "gazde echipa1 hjemme hjemmelag hjemmehold hemma hemmalag koti kotijoukkue evsahibi tuanrumah "
    "kandang timkandang chunha хозяева команда1 господарі господар домакин домаћин γηπεδούχος "
    "γηπεδουχοσ έδρα المضيف الفريقالمضيف صاحبالأرض الفريقالأول میزبان تیممیزبان מארחת ホーム "
-   "ホームチーム 主队 主隊 主场 홈 홈팀 ทีมเหย้า เจ้าบ้าน"},
+   "ホームチーム 主队 主隊 主场 홈 홈팀 ทีมเหย้า เจ้าบ้าน time1 timemandante local"},
   {column::away, "away",
    "awayname awayteam away team2teamname team2 teamaway awayteamname awayclub awayside visitor "
    "visitors visitingteam teamb gast gastmannschaft gastteam gaste gastverein auswarts mannschaft2 "
@@ -64,7 +64,7 @@ constexpr auto known_fields = std::to_array<column_field>({
    "timtandang гости команда2 гості гість гост φιλοξενούμενος φιλοξενούμενη φιλοξενουμενοσ الضيف "
    "الفريقالضيف الفريقالثاني میهمان مهمان تیممیهمان تیممهمان אורחת アウェイ アウェー "
    "アウェイチーム "
-   "アウェーチーム ビジター 客队 客隊 客场 원정 원정팀 어웨이 ทีมเยือน"},
+   "アウェーチーム ビジター 客队 客隊 客场 원정 원정팀 어웨이 ทีมเยือน time2 timevisitante"},
   {column::pairing, "match",
    "match fixture game teams matchup paarung begegnung spiel partie spielpaarung rencontre affiche "
    "partido encuentro partita incontro gara wedstrijd jogo partida mecz zapas utakmica merkozes "
@@ -109,7 +109,7 @@ constexpr auto known_fields = std::to_array<column_field>({
   {column::ground, "ground",
    "ground venue location stadium pitch spielstatte spielort stadion platz sportplatz lieu stade "
    "terrain estadio campo stadio sede cancha veld estadio1 boisko hriste tempat стадион стадіон "
-   "γήπεδο γηπεδο الملعب ورزشگاه スタジアム 会場 场地 球场 경기장 장소"},
+   "γήπεδο γηπεδο الملعب ورزشگاه スタジアム 会場 场地 球场 경기장 장소 local"},
   {column::season, "season",
    "leagueseason season saison temporada stagione seizoen sezon sezona epoca musim сезон الموسم "
    "فصل 年度 シーズン 赛季 시즌"},

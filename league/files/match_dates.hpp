@@ -1,6 +1,6 @@
 #pragma once
 
-// The dates and kick-offs of a file. How one is read depends on all the others.
+// The dates of a file. How one is read depends on all the others.
 
 #include "league/files/interpretation.hpp"
 #include "league/files/written_day.hpp"
@@ -44,18 +44,5 @@ private:
   /// The season of cells that have none, from the dates that have a year.
   std::optional<season_label> season_;
 };
-
-/// A kick-off as it is written, and the match that gets it.
-struct written_kick_off {
-  written_time time;
-  season_match* match = nullptr;
-  /// The column's heading says that its times are in UTC.
-  bool is_utc = false;
-};
-
-/// Decides the time zone and whether 3:00 means 15:00, and gives the matches their kick-offs.
-/// @returns what is wrong with a stated time zone
-std::optional<phrase> set_kick_offs(std::span<const written_kick_off> kick_offs,
-                                    interpretation& how, std::vector<phrase>& notes);
 
 } // namespace touchline::league

@@ -84,16 +84,20 @@ private:
                  "The team name {name} has an unmatched quotation mark. Remove it.",
                  {{"name", in_quotes(*name)}})};
     }
-    for (const auto& [what, place] : sheet_.columns->places)
-      if (what != column::ground && what != column::reason && is_error_value(row_.at(place)))
-        return row_problem{import_code::wrong_type,
-                           name_problem(sheet_.heading(what), row_.at(place))};
+    // Without one of these, the match would end up in the wrong table.
+    for (const auto what :
+         {column::league, column::season, column::category, column::stage, column::group})
+      if (is_error_value(cell(what)))
+        return row_problem{import_code::wrong_type, name_problem(sheet_.heading(what), cell(what))};
+    for (const auto what : {column::round, column::time, column::ground})
+      if (is_error_value(cell(what)))
+        into_.notes.push_back(name_problem(sheet_.heading(what), cell(what)));
     return std::nullopt;
   }
 
   std::optional<row_problem> read_time() {
     if (const auto text = cell(column::time);
-        std::ranges::any_of(with_ascii_signs(text), is_digit)) {
+        !is_error_value(text) && std::ranges::any_of(with_ascii_signs(text), is_digit)) {
       const auto time = read_written_time(text);
       if (!time)
         return row_problem{

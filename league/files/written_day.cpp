@@ -324,8 +324,10 @@ std::optional<found_time> find_time(std::string_view text) {
       const auto hour = take_number(text, at, 2).value_or(0);
       found = time_at(text, i, ".").value_or(found_time{{hour, 0, std::nullopt}, i, at});
       at = found->end;
+      const auto is_range = i > 0 && text[i - 1] == ' ' && text.substr(at).starts_with('-')
+                            && take_half_of_range(text, at, found->time.hour).has_value();
       skip_spaces(text, at);
-      if (!take_half_of_day(text, at) && !take_word(text, at, "uhr"))
+      if (!is_range && !take_half_of_day(text, at) && !take_word(text, at, "uhr"))
         continue;
     }
     take_rest(text, *found);

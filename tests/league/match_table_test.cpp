@@ -361,3 +361,22 @@ BOOST_AUTO_TEST_CASE(letters_in_the_goal_columns_give_the_state) {
   BOOST_TEST((read.source->matches.at(1).match.awarded_to == award::home));
   BOOST_TEST(read.source->notes.empty());
 }
+
+BOOST_AUTO_TEST_CASE(a_heading_with_several_meanings_is_read_beside_the_others) {
+  for (const auto* text : {"Data;Local;Mandante;Visitante;Placar\n05.09.2026;Park;Ash;Bay;2-1\n",
+                           "Fecha;Dia;Local;Visitante;Resultado\n1;05.09.2026;Ash;Bay;2-1\n",
+                           "Date,Home Team,Home,Away,Away Team\n2026-09-05,Ash,2,1,Bay\n",
+                           "Date,Team A,Team B,Score A,Score B\n2026-09-05,Ash,Bay,2,1\n"})
+    BOOST_TEST(tabulated(text).matches().ends_with("2026-09-05 Ash 2-1 Bay; "), text);
+  BOOST_TEST(tabulated(head + "12 Sep 2026 2-4pm,Ash,Bay,\n").matches()
+             == "2026-09-12 14:00 Ash v Bay; ");
+  BOOST_TEST(tabulated(head + "15:00,Ash,Bay,\n").source->left_out.at(0).reason.code()
+             == "file.bad-date");
+}
+
+BOOST_AUTO_TEST_CASE(a_formula_error_is_a_fault_only_where_it_decides_the_table) {
+  const tabulated read{"Division,Round,Home,Away\nOne,#N/A,Ash,Bay\n#REF!,2,Bay,Ash\n"};
+  BOOST_TEST(read.matches() == "[One] Ash v Bay; ");
+  BOOST_TEST(read.notes("Row 2: 'Round'"));
+  BOOST_TEST(read.source->left_out.size() == 1U);
+}
