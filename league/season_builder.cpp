@@ -133,6 +133,7 @@ public:
       if (x.match.status == match_status::awarded && x.match.awarded_to != award::by_goals
           && !x.match.full_time)
         x.match.full_time = score{};
+    club_ = only_club(source_.matches);
     auto competitions = find_competitions(source_, file_name_, how_);
     if (!competitions)
       return tl::unexpected{problem(import_code::too_many, competitions.error())};
@@ -187,7 +188,7 @@ private:
     auto parts
       = source_.exported.empty()
           ? find_parts({matches, unpaired, begin(competition, {}, own.season, matches, true),
-                        is_only_competition_, has_faults},
+                        is_only_competition_, has_faults, club_},
                        how_)
           : parts_of_export(matches);
     if (parts && !parts->cup)
@@ -317,6 +318,7 @@ private:
   std::string_view file_name_;
   file_name_parts file_;
   interpretation& how_;
+  std::optional<std::string> club_;
   bool is_only_competition_ = true;
   std::size_t meetings_ = 0;
   bool is_only_season_ = true;

@@ -15,44 +15,6 @@ namespace {
 
 constexpr auto role_names = std::to_array<std::string_view>({"table", "group", "play-off", "skip"});
 
-/// The club that plays in every match, with one team or with several that share a first word.
-std::optional<std::string> only_club(std::span<const named_match> matches) {
-  constexpr std::size_t fewest_opponents = 3;
-  constexpr std::size_t fewest_for_several_teams = 5;
-  if (matches.empty())
-    return std::nullopt;
-  const auto first_word = [](std::string_view name) {
-    const auto words = telling_words(name);
-    const auto word = std::ranges::find_if(words, [](auto& x) { return !number_in(x); });
-    return word == words.end() ? std::string{} : *word;
-  };
-  const auto plays_throughout = [matches](const auto& is_own, std::size_t fewest) {
-    std::set<std::string_view> opponents;
-    std::size_t derbies = 0;
-    for (const auto& x : matches) {
-      const auto is_home = is_own(x.home);
-      if (is_home != is_own(x.away))
-        opponents.insert(is_home ? x.away : x.home);
-      else if (!is_home || ++derbies * fewest > matches.size())
-        return false;
-    }
-    return opponents.size() >= fewest;
-  };
-  for (const auto& name : {matches.front().home, matches.front().away})
-    if (plays_throughout([&name](auto& x) { return x == name; }, fewest_opponents))
-      return name;
-  for (const auto& name : {matches.front().home, matches.front().away}) {
-    const auto word = first_word(name);
-    const auto is_own = [&](std::string_view x) { return first_word(x) == word; };
-    if (!plays_throughout(is_own, fewest_for_several_teams))
-      continue;
-    for (const auto piece : pieces_of(name, " "))
-      if (is_own(piece))
-        return std::string{piece};
-  }
-  return std::nullopt;
-}
-
 /// "Apertura Group A" of the stage "Apertura, A".
 std::string table_name(season_stage stage) {
   auto& name = stage.label.group.empty() ? stage.label.phase : stage.label.group;
@@ -91,7 +53,7 @@ public:
       name_{source.heading.league},
       how_{how},
       labels_{read_round_labels(source.matches)},
-      club_{only_club(source.matches)},
+      club_{source.club ? source.club : only_club(source.matches)},
       proposed_{propose_stages(source.matches, labels_, club_.has_value())} {}
 
   tl::expected<season_parts, import_error> find() {

@@ -44,7 +44,12 @@ struct competition_source {
   bool is_alone = true;
   /// A faulty row may be the reason why a cup cannot be read, so its groups do not replace it.
   bool has_faults = false;
+  /// only_club() of the whole file, which a competition with few matches does not show.
+  std::optional<std::string> club{};
 };
+
+/// The club that plays in every match, with one team or with several that share a first word.
+std::optional<std::string> only_club(std::span<const named_match> matches);
 
 /// Decides the topics `stage` and `kind`. Not for Touchline's own exports.
 /// @returns the error `not_a_league` for a cup that cannot be read, without skipping any of its rows

@@ -1,4 +1,5 @@
-// The groups, conferences and half-seasons among the stages of a season.
+// The groups, conferences and half-seasons among the stages of a season, and the groups and
+// play-offs that the file does not name.
 #include "league/files/pairings.hpp"
 #include "league/files/stage_roles.hpp"
 #include "league/files/stage_words.hpp"
@@ -14,6 +15,8 @@ namespace {
 
 /// With fewer matches than this for each match between groups, the groups share a table.
 constexpr std::size_t matches_per_crossover = 5;
+
+constexpr std::size_t smallest_unnamed_group = 3;
 
 using stage_list = std::vector<season_stage*>;
 
@@ -116,15 +119,70 @@ season_stage settle_crossovers(const stage_list& groups, staged_matches crossove
   return out;
 }
 
+/// Whether everybody has hosted everybody once in the first matches, and not everybody plays
+/// everybody in the others.
+bool ends_season(const staged_matches& by_day, std::size_t teams) {
+  const auto full = teams * (teams - 1);
+  if (by_day.size() <= full)
+    return false;
+  std::set<team_pair> hosted;
+  for (std::size_t i = 0; i < full; ++i)
+    if (!hosted.emplace(by_day[i].home, by_day[i].away).second)
+      return false;
+  const staged_matches after{by_day.begin() + static_cast<std::ptrdiff_t>(full), by_day.end()};
+  // Small leagues may go on and meet four times.
+  constexpr std::size_t most_that_meet_again = 12;
+  const auto is_for_some = teams > most_that_meet_again && teams_of_entry(after).size() < teams;
+  // Teams that meet again before everybody has met do so within a group.
+  const auto pairs = meetings_of(after).size();
+  const auto meets_again = pairs * 3 < after.size() * 2 && pairs * 2 < full;
+  return is_for_some || meets_again || !unnamed_groups({.matches = after}).empty();
+}
+
+/// The first match between teams of two complete round robins, or else the end.
+staged_matches::const_iterator end_of_groups(const staged_matches& by_day) {
+  std::map<int, std::set<int>> met;
+  const auto is_complete = [&met](int team) {
+    return met[team].size() >= smallest_unnamed_group
+           && std::ranges::all_of(met[team], [&](int other) { return met[other] == met[team]; });
+  };
+  for (auto x = by_day.begin(); x != by_day.end(); ++x) {
+    if (!met[x->home].contains(x->away) && is_complete(x->home) && is_complete(x->away))
+      return x;
+    for (const auto team : {x->home, x->away})
+      met[team].insert({x->home, x->away});
+  }
+  return by_day.end();
+}
+
 } // namespace
 
+staged_matches take_late_matches(staged_matches& league) {
+  const auto teams = teams_of_entry(league).size();
+  auto by_day = league;
+  std::ranges::stable_sort(by_day, {}, &staged_match::date);
+  const auto is_season = ends_season(by_day, teams);
+  const auto end = is_season ? by_day.cbegin() + static_cast<std::ptrdiff_t>(teams * (teams - 1))
+                             : end_of_groups(by_day);
+  staged_matches before{by_day.cbegin(), end};
+  staged_matches after{end, by_day.cend()};
+  if (after.empty()
+      || (!is_season
+          && (teams_of_entry(after).size() + 1 >= teams || is_played_for_tables(after)
+              || teams_of_entry(before).size() < teams
+              || unnamed_groups({.matches = before}).empty())))
+    return {};
+  std::ranges::sort(before, {}, &staged_match::place);
+  league = std::move(before);
+  return after;
+}
+
 std::vector<season_stage> unnamed_groups(const season_stage& stage) {
-  constexpr std::size_t smallest = 3;
   auto sets = separate_sets(stage.matches);
   // After the first weekend a division falls apart too.
   const auto is_group = [](const staged_matches& x) {
     const auto teams = teams_of_entry(x).size();
-    return teams >= smallest && 2 * x.size() >= teams * (teams - 1);
+    return teams >= smallest_unnamed_group && 2 * x.size() >= teams * (teams - 1);
   };
   if (sets.size() < 2 || !std::ranges::all_of(sets, is_group))
     return {};

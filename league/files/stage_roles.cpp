@@ -115,33 +115,6 @@ private:
   std::size_t most_ = 0;
 };
 
-/// Takes out play-offs that have no name: they begin when everybody has hosted everybody once, and
-/// not everybody plays everybody in them.
-staged_matches take_late_matches(staged_matches& league) {
-  const auto teams = teams_of_entry(league).size();
-  const auto full = teams * (teams - 1);
-  if (league.size() <= full)
-    return {};
-  auto by_day = league;
-  std::ranges::stable_sort(by_day, {}, &staged_match::date);
-  std::set<team_pair> hosted;
-  for (std::size_t i = 0; i < full; ++i)
-    if (!hosted.emplace(by_day[i].home, by_day[i].away).second)
-      return {};
-  staged_matches after{by_day.begin() + static_cast<std::ptrdiff_t>(full), by_day.end()};
-  // Small leagues may go on and meet four times.
-  constexpr std::size_t most_that_meet_again = 12;
-  const auto is_for_some = teams > most_that_meet_again && teams_of_entry(after).size() < teams;
-  // Teams that meet again before everybody has met do so within a group.
-  const auto pairs = meetings_of(after).size();
-  const auto meets_again = pairs * 3 < after.size() * 2 && pairs * 2 < full;
-  if (!is_for_some && !meets_again && unnamed_groups({.matches = after}).empty())
-    return {};
-  by_day.resize(full);
-  league = std::move(by_day);
-  return after;
-}
-
 /// The largest stage has the table, with the stages that fill its gaps.
 void propose_one_table(std::vector<season_stage>& stages) {
   const auto main = std::ranges::max_element(stages, {}, [](const season_stage& x) {
@@ -154,7 +127,7 @@ void propose_one_table(std::vector<season_stage>& stages) {
   if (main == stages.end() || main->label.sort == stage_sort::knock_out)
     return;
   main->role = stage_role::table;
-  if (main->label.sort != stage_sort::regular)
+  if (main->label.sort != stage_sort::regular && stages.size() > 1)
     main->reason = phrase("file.stage-largest", "It is the stage with the most matches.");
   const auto is_open = [](auto& x) { return x.role == stage_role::play_off; };
   staged_matches others;
@@ -185,7 +158,7 @@ void propose_one_table(std::vector<season_stage>& stages) {
     stages.push_back({.label = {.sort = stage_sort::play_off, .round = "After the last round"},
                       .matches = std::move(late),
                       .reason = phrase("file.stage-late",
-                                       "These matches follow a complete season, and not every "
+                                       "These matches follow complete round robins, and not every "
                                        "team plays every other in them."),
                       .description = phrase("file.after-last-round", "after the last round")});
 }
@@ -261,17 +234,22 @@ std::vector<season_stage> propose_stages(std::span<const named_match> matches,
                                          std::span<const round_label> labels, bool is_one_club) {
   auto stages = labelled_stages(matches, labels);
   if (is_one_club) {
-    propose_groups(stages);
+    // Each of the club's teams may play in a group of its own.
+    const auto is_group = [](auto& x) { return !x.label.group.empty() && x.matches.size() > 1; };
+    const auto has_groups = std::ranges::count_if(stages, is_group) > 1;
+    if (!has_groups)
+      propose_groups(stages);
     for (auto& x : stages)
       if (x.role == stage_role::play_off && x.label.sort < stage_sort::finals)
-        x.role = stage_role::table;
+        x.role = has_groups && !x.label.group.empty() ? stage_role::group : stage_role::table;
   } else if (!propose_split(stages) && !propose_groups(stages)) {
     propose_one_table(stages);
   }
   for (auto& x : stages) {
     if (x.label.sort == stage_sort::friendly && x.role == stage_role::play_off)
       x.role = stage_role::skip;
-    if (!x.reason.empty() || (x.role == stage_role::table && x.label.sort == stage_sort::regular))
+    const auto is_certain = x.label.sort == stage_sort::regular || stages.size() == 1;
+    if (!x.reason.empty() || (x.role == stage_role::table && is_certain))
       continue;
     x.reason = x.role == stage_role::table || x.role == stage_role::group
                  ? phrase("file.stage-league-matches", "Its matches look like league matches.")

@@ -52,4 +52,7 @@ bool propose_groups(std::vector<season_stage>& all);
 /// The groups that the pairings of a stage show, or nothing unless each is a round robin.
 std::vector<season_stage> unnamed_groups(const season_stage& stage);
 
+/// Takes out play-offs that have no name, but follow a complete season or complete groups.
+staged_matches take_late_matches(staged_matches& league);
+
 } // namespace touchline::league

@@ -301,3 +301,18 @@ BOOST_AUTO_TEST_CASE(the_matches_of_one_club_are_a_division_with_a_note) {
     BOOST_TEST(file.parts.notes.at(0).starts_with("The file has only the matches of 'Alder',"));
   }
 }
+
+BOOST_AUTO_TEST_CASE(each_team_of_a_club_keeps_its_own_group) {
+  staged_file file;
+  file.add({"", "3417"}, "Alder", "Birch").add({"", "3417"}, "Cedar", "Alder");
+  file.add({"", "3408"}, "Alder", "Birch").add({"", "3408"}, "Elm", "Alder");
+  BOOST_TEST(file.read() == "3417 2, 3408 2");
+}
+
+BOOST_AUTO_TEST_CASE(a_knock_out_without_names_does_not_join_the_groups) {
+  staged_file file;
+  file.all({}, northern).all({}, southern).add({}, "Alder", "Elm").add({}, "Dunmoor", "Birch");
+  BOOST_TEST(file.add({}, "Alder", "Dunmoor").read() == "Group 1 3, Group 2 3");
+  BOOST_TEST(file.roles() == "Group 1=group; Group 2=group; After the last round=play-off");
+  BOOST_TEST(file.add({}, "Cedar", "Fenwick").read() == "10");
+}
