@@ -129,6 +129,13 @@ void propose_one_table(std::vector<season_stage>& stages) {
   main->role = stage_role::table;
   if (main->label.sort != stage_sort::regular && stages.size() > 1)
     main->reason = phrase("file.stage-largest", "It is the stage with the most matches.");
+  // If even the largest stage is only a round, the stages are matchdays under unknown names.
+  if (main->label.sort == stage_sort::named && !is_played_for_tables(main->matches)) {
+    for (auto& x : stages)
+      if (x.label.sort <= stage_sort::named)
+        x.role = stage_role::table;
+    return;
+  }
   const auto is_open = [](auto& x) { return x.role == stage_role::play_off; };
   staged_matches others;
   for (const auto& x : stages)

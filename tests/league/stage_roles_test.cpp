@@ -138,11 +138,14 @@ BOOST_AUTO_TEST_CASE(named_groups_have_their_tables_after_one_match) {
   BOOST_TEST(file.read({stage_is("North", "table"), stage_is("south", "table")}) == "2");
 }
 
-BOOST_AUTO_TEST_CASE(a_group_column_with_matchdays_makes_one_table) {
+BOOST_AUTO_TEST_CASE(a_group_or_stage_column_with_matchdays_makes_one_table) {
   staged_file file;
   file.add({"", "1"}, "Alder", "Birch").add({"", "1"}, "Cedar", "Elm");
   file.add({"", "2"}, "Alder", "Cedar").add({"", "2"}, "Elm", "Birch");
   BOOST_TEST(file.read() == "4");
+  staged_file with_byes;
+  with_byes.add({"Kierros 1"}, "Alder", "Birch").add({"Kierros 2"}, "Cedar", "Alder");
+  BOOST_TEST(with_byes.add({"Kierros 3"}, "Birch", "Cedar").read() == "3");
 }
 
 BOOST_AUTO_TEST_CASE(groups_without_names_are_noted_and_can_be_joined) {
