@@ -145,6 +145,7 @@ std::optional<finding> check_dates(const checked_plan& view) {
     const auto is_far = [&usual](const planned_row* x) {
       return usual.span.gap_to({x->match.date, x->match.date}) >= half_a_year;
     };
+    // The dates in an export were accepted when they were first stored.
     return outside_season(
       phrase("check.stray-dates",
              "{season} runs from {first, date} to {last, date}, except for {rows, "
@@ -153,7 +154,7 @@ std::optional<finding> check_dates(const checked_plan& view) {
               {"first", usual.span.first.to_string()},
               {"last", usual.span.last.to_string()},
               {"rows", view.named(strays)}}),
-      usual.has_wrong_years && std::ranges::any_of(strays, is_far)
+      usual.has_wrong_years && view.file.exported.empty() && std::ranges::any_of(strays, is_far)
         && !are_outer_rounds(view, strays));
   }
   // A cup is often named after the year of its final, long after its first round.

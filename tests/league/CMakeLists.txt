@@ -7,5 +7,6 @@ touchline_tests(league_tests
     file_layouts_test club_wishes_test
     file_seasons_test
     stage_roles_test
+    plan_check_test
   LINKS touchline_league
   LABELS league)
