@@ -174,14 +174,13 @@ text_table read_calendar(std::string_view text) {
     events[i].match = std::move(matches[i]);
   const auto has_only_dashes
     = std::ranges::all_of(events, [](auto& x) { return !x.match || x.match->has_dash; });
-  std::vector<std::size_t> unread;
   for (auto& event : events) {
     const file_place place{.line = event.line};
     const auto& title = event.properties["SUMMARY"];
     if (!event.match && !split_pairing(title) && std::ranges::none_of(title, is_digit))
       table.skipped.emplace_back(place, phrase("file.other-event", "The event is not a match."));
     else if (!event.match || (event.match->is_plain() && (!has_only_dashes || is_recurring(event))))
-      unread.push_back(event.line);
+      skip_unread_line(event.line, table);
     else if (is_recurring(event))
       table.faults.push_back(
         row_fault(import_code::bad_date, place, 0,
@@ -190,7 +189,6 @@ text_table read_calendar(std::string_view text) {
     else
       add_event(event, zone, table);
   }
-  skip_unread_lines(unread, table);
   if (!cup.empty() && table.rows.size() > 1)
     table.rows[1].cells.push_back(cup);
   return table;

@@ -106,7 +106,6 @@ public:
   }
 
   text_table read() {
-    std::vector<std::size_t> unread;
     for (std::string_view rest = text_; !rest.empty();) {
       if (++line_ > max_football_txt_lines) {
         leave_out(import_code::too_large,
@@ -119,11 +118,10 @@ public:
       if (trimmed(line).empty())
         report_indent_.reset();
       else if (const auto what = read_line(without_comment(line)); what == txt_line::unknown)
-        unread.push_back(line_);
+        skip_unread_line(line_, table_);
       else if (what != txt_line::match)
         table_.skipped.emplace_back(file_place{.line = line_}, reason_to_skip(what));
     }
-    skip_unread_lines(unread, table_);
     return std::move(table_);
   }
 

@@ -1,6 +1,5 @@
 #include "league/files/match_lines.hpp"
 
-#include "league/file_errors.hpp"
 #include "league/file_text.hpp"
 #include "league/files/column_profile.hpp"
 #include "league/files/match_table.hpp"
@@ -233,23 +232,11 @@ table_row row_of(std::size_t number, const typed_match& match, std::string_view 
           {match.day, match.time, match.home, match.away, match.score, std::string{ground}}};
 }
 
-void skip_unread_lines(std::span<const std::size_t> lines, text_table& table) {
-  if (lines.empty())
-    return;
-  constexpr std::size_t most_named = 10;
-  const phrase reason("file.unread-lines",
-                      "This text was not recognised as a match and is skipped.");
-  std::vector<phrase> numbers;
-  for (const auto line : lines) {
-    table.skipped.emplace_back(file_place{.line = line}, reason);
-    if (numbers.size() < most_named)
-      numbers.emplace_back(std::to_string(line));
-  }
-  if (lines.size() > most_named)
-    numbers.push_back(more_items(lines.size() - most_named));
-  table.note = phrase("file.note-on-lines",
-                      "{count, plural, one {Line} other {Lines}} {numbers, list}: {note}",
-                      {{"count", lines.size()}, {"numbers", numbers}, {"note", reason}});
+void skip_unread_line(std::size_t line, text_table& table) {
+  const auto reason
+    = phrase("file.unread-lines", "This text was not recognised as a match and is skipped.");
+  table.skipped.emplace_back(file_place{.line = line}, reason);
+  table.notes[reason].push_back(line);
 }
 
 std::optional<text_table> read_match_lines(std::string_view text, int first_year) {
@@ -262,7 +249,6 @@ std::optional<text_table> read_match_lines(std::string_view text, int first_year
   const auto has_only_dashes
     = std::ranges::all_of(lines, [](auto& x) { return !x.match || x.match->has_dash; });
   text_table table{.rows = {typed_headings()}, .unit = "line"};
-  std::vector<std::size_t> unread;
   auto has_day = false;
   auto has_match = false;
   for (const auto& line : lines) {
@@ -277,14 +263,13 @@ std::optional<text_table> read_match_lines(std::string_view text, int first_year
       has_match = true;
       table.rows.push_back(row_of(line.number, *match));
     } else if (match || std::ranges::any_of(line.text, is_digit)) {
-      unread.push_back(line.number);
+      skip_unread_line(line.number, table);
     } else {
       table.skipped.emplace_back(
         file_place{.line = line.number},
         phrase("file.line-text", "This is text without a match or a date."));
     }
   }
-  skip_unread_lines(unread, table);
   return has_match ? std::optional{std::move(table)} : std::nullopt;
 }
 

@@ -5,7 +5,6 @@
 #include "league/files/text_table.hpp"
 
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 
@@ -32,8 +31,8 @@ table_row typed_headings();
 
 table_row row_of(std::size_t number, const typed_match& match, std::string_view ground = {});
 
-/// Adds lines that may have been meant as matches to `skipped`, and names them in the table's note.
-void skip_unread_lines(std::span<const std::size_t> lines, text_table& table);
+/// Skips a line that may have been meant as a match, with a note.
+void skip_unread_line(std::size_t line, text_table& table);
 
 /// Lines of matches, with days, rounds and divisions between them, as a table. Where no line has a
 /// score such as 2-1, `Ash 2 Bay 1` is read as well. Nothing if no line is a match.

@@ -260,7 +260,7 @@ BOOST_AUTO_TEST_CASE(every_event_of_a_calendar_is_accounted_for) {
                                   {":20260905\nRRULE:FREQ=WEEKLY;COUNT=10", "Ash v Bay"},
                                   {":20260905\nRRULE:FREQ=WEEKLY;COUNT=1", "Bay v Cob"}});
   BOOST_TEST(table.skipped.at(0).first.line == 2U);
-  BOOST_TEST(table.note.starts_with("Line 6: "));
+  BOOST_TEST(table.notes.begin()->second == std::vector<std::size_t>{6});
   BOOST_TEST(table.faults.at(0).where.line == 10U);
   BOOST_TEST(cells_of(table, 1) == "15:20260905|Bay|Cob||||;");
 }
