@@ -43,6 +43,10 @@ std::vector<season_stage> as_cup_stages(std::vector<season_stage> stages, const 
     stage.role = roles[first.place];
     stage.reason = phrase("file.stage-of-cup", "Its name and pairings show its part in the cup.");
   }
+  // "Round 1" and "Round 2" are the cup's ordinary rounds.
+  std::erase_if(stages, [](const season_stage& x) {
+    return x.label.sort == stage_sort::regular && x.role == stage_role::play_off;
+  });
   return stages;
 }
 

@@ -319,3 +319,10 @@ BOOST_AUTO_TEST_CASE(a_knock_out_without_names_does_not_join_the_groups) {
   BOOST_TEST(file.roles() == "Group 1=group; Group 2=group; After the last round=play-off");
   BOOST_TEST(file.add({}, "Cedar", "Fenwick").read() == "10");
 }
+
+BOOST_AUTO_TEST_CASE(the_numbered_rounds_of_a_cup_are_not_stages) {
+  staged_file file;
+  file.add({"", "", "Round 1"}, "Alder", "Birch").add({"", "", "Round 1"}, "Cedar", "Elm");
+  BOOST_TEST(file.add({"", "", "Final"}, "Alder", "Cedar").read() == "cup 3");
+  BOOST_TEST(file.roles() == "Final=play-off");
+}
