@@ -296,8 +296,7 @@ private:
   txt_line add_match(const txt_match& match) {
     if (match.home.find(": ") != std::string_view::npos)
       return txt_line::unknown;
-    const auto ending
-      = read_written_score("0-0 " + std::string{match.ending}).value_or(written_score{});
+    const auto ending = read_score_ending(match.ending).value_or(written_score{});
     const auto kicks = ending.shoot_out;
     const auto or_next = [](std::string_view own, std::string& next) {
       return own.empty() ? std::exchange(next, {}) : std::string{own};

@@ -116,7 +116,7 @@ std::string_view take_txt_ending(std::string_view& line) {
   const auto begin = line.rfind(" (");
   if (begin == std::string_view::npos || !line.ends_with(')'))
     return {};
-  const auto read = read_written_score("0-0" + std::string{line.substr(begin)});
+  const auto read = read_score_ending(line.substr(begin));
   return read && (read->extra_time || read->shoot_out) ? take_from(line, begin) : "";
 }
 

@@ -179,8 +179,7 @@ bool add_goals(const std::vector<score_part>& parts, written_score& out) {
   if (!rest.empty() && !out.shoot_out && out.status == match_status::none) {
     const auto end = out.extra_time.value_or(*rest.front().goals);
     const auto last = *rest.back().goals;
-    if (end.home > 0 && is_level_score(end) && !is_level_score(last)
-        && std::max(last.home, last.away) > end.home
+    if (is_level_score(end) && !is_level_score(last) && std::max(last.home, last.away) > end.home
         && (rest.back().is_in_brackets || out.extra_time)) {
       out.shoot_out = last;
       rest.pop_back();
@@ -226,6 +225,11 @@ std::optional<written_score> read_written_score(std::string_view written) {
   auto parts = parts_of_score(text, out);
   assign_roles(parts);
   return add_goals(parts, out) ? std::optional{out} : std::nullopt;
+}
+
+std::optional<written_score> read_score_ending(std::string_view text) {
+  // No half-time score exceeds this one, so none is mistaken for a shoot-out.
+  return read_written_score(std::string{"99-99 "}.append(text));
 }
 
 bool ends_with_name(std::string_view score_text) {

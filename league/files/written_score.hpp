@@ -37,6 +37,10 @@ struct written_score {
 /// @returns nothing when the text says something else
 std::optional<written_score> read_written_score(std::string_view written);
 
+/// Reads what follows a score that stands elsewhere: `(aet, 4-2 pen)`. Only `shoot_out`, and
+/// whether `extra_time` is set, have a meaning.
+std::optional<written_score> read_score_ending(std::string_view text);
+
 /// Whether the last word of a score in a line of text is more likely the start of a team's name:
 /// "2-1 DR" before "Congo", "3-0 FF" before "Jaro".
 bool ends_with_name(std::string_view score_text);

@@ -303,6 +303,7 @@ BOOST_AUTO_TEST_CASE(scores_of_other_countries_are_read) {
         "1-1 (4-3 d.c.r.)", "1:1 (4:3 i. E.)", "4-3 pen. 1-1", "1:1 (пен. 4:3)", "1-1（PK 4-3）"})
     BOOST_TEST(goals_in(text) == "1-1|||4-3", text << " is " << goals_in(text));
   for (const auto& [text, goals] : named_texts{{"2 (1) - 1 (0)", "2-1|1-0||"},
+                                               {"0-0 (4-3)", "0-0|||4-3"},
                                                {"2-2 (2-1)", "2-2|2-1||"},
                                                {"2-1 (HT 1-0)", "2-1|1-0||"},
                                                {"3:2 n.V.", "3-2||3-2|"},
@@ -320,6 +321,11 @@ BOOST_AUTO_TEST_CASE(the_start_of_a_name_is_not_part_of_the_score_before_it) {
   BOOST_TEST(read_typed_match("Ash 2-1 AET Bay").value().away == "Bay");
   BOOST_TEST(read_typed_match("Ash v Bay FF 3-0 FF").value().away == "Bay FF");
   BOOST_TEST(read_typed_match("Ash v Bay 5:4 n.E.").value().away == "Bay");
+}
+
+BOOST_AUTO_TEST_CASE(a_half_time_score_after_the_teams_is_not_a_shoot_out) {
+  BOOST_TEST(!read_score_ending("(3-0)").value().shoot_out);
+  BOOST_TEST((read_score_ending("(aet, 4-2 pen)").value().shoot_out == score{4, 2}));
 }
 
 BOOST_AUTO_TEST_CASE(a_score_after_penalties_lacks_the_result) {
