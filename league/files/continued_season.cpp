@@ -13,6 +13,9 @@ namespace {
 /// Amateur leagues in cold countries pause from October to April.
 constexpr int longest_winter_break = 190;
 
+/// Days between two rounds, with a break for international matches.
+constexpr int longest_usual_pause = 21;
+
 /// A fixture this many days after a list's last date is a further match, not a rearranged one.
 constexpr int latest_rearrangement = 30;
 
@@ -65,8 +68,14 @@ bool has_room_for(const std::vector<plain_match>& file, const stored_season& sea
 bool follows_on(const std::vector<plain_match>& file, const stored_season& season) {
   const auto own = span_of(file);
   const auto stored = span_of(season.matches);
-  return !season.is_complete && own.first && stored.first && own.days_with(stored) < nearly_a_year
-         && own.gap_to(stored) <= longest_winter_break && has_room_for(file, season);
+  if (season.is_complete || !own.first || !stored.first)
+    return false;
+  // A season that was interrupted may last a whole year.
+  const auto is_next_round = own.first > stored.last && own.gap_to(stored) <= longest_usual_pause
+                             && days_from(own.first, own.last) < longest_winter_break;
+  return (is_next_round
+          || (own.days_with(stored) < nearly_a_year && own.gap_to(stored) <= longest_winter_break))
+         && has_room_for(file, season);
 }
 
 } // namespace

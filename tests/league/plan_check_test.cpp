@@ -96,6 +96,7 @@ BOOST_AUTO_TEST_CASE(a_season_may_be_interrupted_for_months) {
     all[i].date = days_after(all[i].date, 140);
   BOOST_TEST(codes_of(plan_of(all)) == "");
   BOOST_TEST(codes_of(plan_of(slice(all, 20, 22), slice(all, 0, 20))) == "");
+  BOOST_TEST(key_continued(slice(all, 29, 30), "2027", {{"2026", slice(all, 0, 29)}}) == "2026");
 }
 
 BOOST_AUTO_TEST_CASE(a_mistyped_year_is_a_question_until_it_is_accepted) {
