@@ -50,9 +50,16 @@ std::size_t take_generated_meetings(season_source& source) {
 
 void skip_byes(season_source& source, interpretation& how) {
   std::map<std::string, std::vector<phrase>> places;
+  std::map<std::string_view, bool> known;
+  const auto is_absent = [&known](std::string_view name) {
+    const auto [at, is_new] = known.try_emplace(name);
+    if (is_new)
+      at->second = is_no_team(name);
+    return at->second;
+  };
   for (auto& x : source.matches)
     // A team with a key is one, whatever it is called.
-    if (x.home_key.empty() && (is_no_team(x.home) || is_no_team(x.away))) {
+    if (x.home_key.empty() && (is_absent(x.home) || is_absent(x.away))) {
       x.is_unpaired = true;
       places[is_no_team(x.home) ? x.home : x.away].push_back(place_phrase(x.match.place));
       how.skip_row(x.match.place,

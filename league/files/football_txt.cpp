@@ -11,6 +11,7 @@
 #include "league/team_names.hpp"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <set>
 #include <string>
@@ -167,7 +168,7 @@ private:
     const auto is_doubtful
       = has_v_ || (report_indent && indent > *report_indent)
         || (match.away.find(", ") != std::string_view::npos && match.time.empty());
-    if (match.has_teams && !(match.is_plain && is_doubtful))
+    if (match.has_teams && !(match.is_plain && match.state.empty() && is_doubtful))
       return add_match(match);
     // The older layout has rounds without a mark.
     constexpr std::size_t longest_round = 40;
@@ -191,9 +192,10 @@ private:
                              || (teams_.contains(match.home) && teams_.contains(match.away));
       const auto has_players
         = has_minute(match.home) || has_minute(match.away)
-          || (match.is_plain
-                ? has_label || is_in_list || (is_continued && has(","))
-                : (has_label || is_continued) && match.away.find(',') != std::string_view::npos);
+          || (match.is_plain ? has_label || is_in_list || (is_continued && has(","))
+                             : (has_label || is_continued)
+                                 && text_between(std::array{match.home, match.away}).find(',')
+                                      != std::string_view::npos);
       if (is_marked || !has_players)
         return false;
     }

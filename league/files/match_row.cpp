@@ -75,7 +75,8 @@ private:
       const auto from = sheet_.has(what)               ? what
                         : sheet_.has(column::opponent) ? column::opponent
                                                        : column::pairing;
-      if (!is_valid_name(*name))
+      // A dash stands for a bye.
+      if (!is_valid_name(*name) && *name != "-")
         return row_problem{import_code::bad_name, name_problem(sheet_.heading(from), *name)};
       if (std::ranges::count(*name, '"') % 2 != 0)
         return row_problem{

@@ -49,7 +49,7 @@ constexpr state_words match_states[] = {
   {"ll lostbyboth doubleforfeit doubleforfait nichtantrittbeide", match_status::awarded,
    match_progress::unsaid, award::nobody},
   {"played finished ended final result fulltime ft aet pen finalpen finalaet afterextratime "
-   "afterpenalties complete completed postmatch beendet gespielt terminé joué finalizado "
+   "ftpens afterpenalties complete completed postmatch beendet gespielt terminé joué finalizado "
    "finalizada terminado jugado encerrado realizado terminata finita giocata uitgespeeld gespeeld "
    "afgelopen zakończony odehráno färdigspelad bitti selesai завершен завершён окончен 終了 "
    "試合終了 完场 已结束 종료"},

@@ -28,7 +28,7 @@ constexpr auto score_roles = std::to_array<std::pair<score_role, std::string_vie
    {score_role::extra_time,
     " aet et extra extratime ot nv verlangerung nverl ap aprol prol prolongation prolongations dts "
     "ts supplementari pro pror prorr prorroga prorrogacao naverlenging dogr pd efl eeo hu uzt дв "
-    "двр 延長 加时 연장 "},
+    "двр aetgg aetsg asdet 延長 加时 연장 "},
    {score_role::shoot_out,
     " p pen pens penalty penalties penaltys penales penaltis penal pk pks pso shootout ie elfm "
     "elfmeter elfmeterschiessen tab tirsaubut rig rigori airigori gp strafschoppen k karne str "

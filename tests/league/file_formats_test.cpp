@@ -340,6 +340,20 @@ BOOST_AUTO_TEST_CASE(football_txt_has_leap_days_and_rounds_within_a_line) {
              == "8|2028-02-29 20:30 Ash v Bay 2-1");
 }
 
+BOOST_AUTO_TEST_CASE(golden_goals_and_shoot_outs_do_not_make_teams) {
+  BOOST_TEST(
+    summary("= Vale League 2026\nSat Sep 5\nAsh  2-1  Bay  (aet/gg)\nCob  1-1  Dun  (2-1 pen)\n"
+            "  Penalties: 1-0 Frost, 1-1 Gale,\n    Hale (saved), 2-1 Innes\n")
+    == "2026-09-05 Ash v Bay 2-1 et 2-1; 2026-09-05 Cob v Dun 1-1 pen 2-1");
+}
+
+BOOST_AUTO_TEST_CASE(a_dash_as_a_team_is_a_bye) {
+  const auto season
+    = season_of(around_matches(R"([@1, {"date": "2026-09-05", "home": "-", "away": "Cob"}])"));
+  BOOST_TEST(summary(season) == "2026-09-05 Ash v Bay 2-1");
+  BOOST_TEST(has_note(season, "file.not-a-team"));
+}
+
 BOOST_AUTO_TEST_CASE(typed_lines_that_are_not_matches_are_skipped_with_a_reason) {
   const auto table = read_match_lines("Hello all\nAsh 2-1 Bay\nPay 5 pounds\n", 2026);
   BOOST_TEST(skipped_lines(table.value_or(text_table{})) == "1.line-text 3.unread-lines ");
