@@ -178,6 +178,18 @@ test("a second competition in a division's file is given a division of its own",
   assert.deepEqual([await homeGoals(1), await homeGoals(3)], [1, 3]);
 });
 
+test('a preview that does not reach the server keeps the changes, and can be repeated', async () => {
+  await chooseFile('/#/office/new', 'Dale League 2026-27.csv', csvOf(['Date,Home,Away', '2026-09-19,Ash,Bay']));
+  await page.click('summary:text-is("How the file was read")');
+  await page.route(/\/v1\/imports/, x => x.abort(), { times: 1 });
+  await field('column:Away').selectOption({ label: 'Home team' });
+  await previewed(() => page.click('text=Preview again'));
+  await pick('column:Home', 'Away team');
+  await importFile();
+  const { fixtures } = await server.must('op', 'GET', '/v1/leagues/dale-league/seasons/2026-27/fixtures');
+  assert.equal(fixtures[0].home, 'bay');
+});
+
 test("a check's question holds the import back, and a guess leads to its field, in German", async () => {
   const rows = ['Date,Time,Home,Away,Score', '2026-09-19,3:00,Ivy,Gum,1-0', '2031-03-22,2:00,Gum,Ivy,2-0'];
   await chooseFile('/league/vale-league/2026-27/settings?language=de', 'Spiele.csv', csvOf(rows));

@@ -47,6 +47,8 @@ const start = {
   dropped: 0
 };
 
+const showBox = () => requestAnimationFrame(() => document.querySelector('.drop')?.scrollIntoView());
+
 /**
  * Keeps the field in use where it was on the screen, although the dialog around it has changed.
  * @param {Element} field
@@ -117,7 +119,7 @@ export class ImportBox extends Component {
     }
     Object.assign(this, { attempt: drawKey(), refused: [], updates: new Set(), wanted: new Map() });
     await this.preview([], file);
-    requestAnimationFrame(() => document.querySelector('.drop')?.scrollIntoView());
+    showBox();
   }
 
   /** @type {import('./import_fields.js').Dialog['answer']} */
@@ -168,7 +170,7 @@ export class ImportBox extends Component {
       refreshLeague();
     }
     if (request !== this.requests) return;
-    if (outcome.ok) this.setState({ ...start, plan: outcome.body });
+    if (outcome.ok) this.setState({ ...start, plan: outcome.body }, showBox);
     else this.setState({ busy: '', wrong: this.takenKey() ? '' : (outcome.body.detail ?? texts.notReached) });
   }
 
@@ -226,11 +228,10 @@ export class ImportBox extends Component {
 
   /** @param {File} file */
   buttons(file) {
-    const { plan, answers, busy, canRetry } = this.state;
+    const { plan, answers, busy, wrong, canRetry } = this.state;
     const corrections = { parameter: 'corrections', subject: '' };
     const isCorrecting = byKey(answers).has(keyOf(corrections));
-    const isAsking = plan && questionsIn(plan).length > 0;
-    const isReady = plan && !isAsking && !this.takenKey();
+    const isReady = plan && questionsIn(plan).length === 0 && !this.takenKey();
     return div(
       { key: 'buttons' },
       (isCorrecting || (plan && seasonsIn(plan).some(x => x.kept?.length))) &&
@@ -240,7 +241,7 @@ export class ImportBox extends Component {
           value: isCorrecting,
           change: isOn => this.answer(corrections, isOn ? 'true' : null)
         }),
-      isAsking && p({ class: 'quiet' }, texts.waiting),
+      !isReady && !canRetry && p({ class: 'quiet' }, !plan && wrong ? texts.refused : texts.waiting),
       buttonRow(
         canRetry
           ? action(texts.previewAgain, () => this.preview(answers), 'main', { disabled: Boolean(busy) })

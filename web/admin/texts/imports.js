@@ -37,6 +37,7 @@ export const texts = translated('imports', {
   previewAgain: 'Preview again',
   updating: 'Updating the preview…',
   waiting: 'Answer the questions above to import the file.',
+  refused: 'The file cannot be imported yet. See the error above.',
   acceptIt: 'Import anyway',
   dropped: count => `${many(count, 'earlier change')} no longer fitted the file and had to be reset.`,
   more: count => `Show ${count} more`,

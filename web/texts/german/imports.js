@@ -39,6 +39,7 @@ export const imports = {
   previewAgain: 'Vorschau erneut laden',
   updating: 'Die Vorschau wird aktualisiert …',
   waiting: 'Beantworten Sie die Fragen oben, um die Datei zu importieren.',
+  refused: 'Die Datei kann noch nicht importiert werden. Beachten Sie die Fehlermeldung oben.',
   acceptIt: 'Trotzdem importieren',
   dropped: count =>
     `${many(count, 'frühere Änderung passte', 'frühere Änderungen passten')} nicht mehr zur Datei und ${count === 1 ? 'wurde' : 'wurden'} zurückgesetzt.`,
