@@ -90,7 +90,12 @@ private:
          {column::league, column::season, column::category, column::stage, column::group})
       if (is_error_value(cell(what)))
         return row_problem{import_code::wrong_type, name_problem(sheet_.heading(what), cell(what))};
-    for (const auto what : {column::round, column::time, column::ground})
+    // A lookup gives #N/A for a match that has no result yet.
+    for (const auto what : {column::score, column::home_goals, column::away_goals})
+      if (is_error_value(cell(what)) && cell(what) != "#N/A")
+        return row_problem{import_code::bad_score, name_problem(sheet_.heading(what), cell(what))};
+    for (const auto what : {column::round, column::time, column::ground, column::score,
+                            column::home_goals, column::away_goals})
       if (is_error_value(cell(what)))
         into_.notes.push_back(name_problem(sheet_.heading(what), cell(what)));
     return std::nullopt;

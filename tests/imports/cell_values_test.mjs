@@ -64,10 +64,12 @@ test('a name with and without a joiner is one team', context => {
 
 test('an error value is a fault of its row', context => {
   const importer = new Importer(context);
-  const text = 'Date,Home,Away,Score\n2026-09-05,Alder,Birch,1-0\n2026-09-12,#NV,Alder,2-0\n2026-09-19,Birch,Alder,#REF!\n';
+  const text = 'Date,Home,Away,Score\n2026-09-05,Alder,Birch,1-0\n2026-09-12,#NV,Alder,2-0\n2026-09-19,Birch,Alder,#REF!\n'
+    + '2026-09-26,Alder,Birch,#N/A\n';
   const [report] = importer.reports(importer.file('a.csv', text), ...vale);
   assert.deepEqual(report.new_teams, ['Alder', 'Birch']);
   assert.match(JSON.stringify(report.left_out), /row 3.*error '#NV'.*row 4.*error '#REF!'/);
+  assert.match(report.notes.join(), /Row 5: 'Score' contains the spreadsheet error '#N\/A'/);
 });
 
 test('goal columns may hold a shoot-out or a status', context => {
