@@ -25,11 +25,7 @@ public:
   file_reader(std::string_view file_name, interpretation& how)
     : file_name_{file_name},
       file_{split_file_name(file_name)},
-      how_{how},
-      choice_{how.given()} {
-    if (const auto label = known_season(how, {}, file_name))
-      choice_.name += ' ' + label->text;
-  }
+      how_{how} {}
 
   tl::expected<file_contents, import_error> read(std::string_view bytes) {
     if (auto refused = refuse_size(bytes.size(), file_name_))
@@ -154,7 +150,6 @@ private:
   std::string_view file_name_;
   file_name_parts file_;
   interpretation& how_;
-  reading_choice choice_;
 };
 
 } // namespace

@@ -294,3 +294,9 @@ BOOST_AUTO_TEST_CASE(a_cup_between_the_league_matches_is_a_competition_of_its_ow
   BOOST_TEST((contents.seasons[0].league == "Premier" && !contents.seasons[0].cup));
   BOOST_TEST((contents.seasons[1].league == "League Cup" && contents.seasons[1].cup));
 }
+
+BOOST_AUTO_TEST_CASE(a_dash_in_the_place_of_a_team_is_a_bye_and_no_fault) {
+  const auto season = read("Date,Home,Away\n2026-09-05,Ash,Bay\n2026-09-05,Cob,-\n").seasons.at(0);
+  BOOST_TEST(matches(season) == "2026-09-05 Ash v Bay\n");
+  BOOST_TEST(season.left_out.empty());
+}
