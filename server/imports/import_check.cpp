@@ -14,6 +14,20 @@ bool is_season_stated(const imported_season& season) {
   return !season.choice.season.empty() || season.file.season_basis == league::basis::stated;
 }
 
+/// A stated name makes a new division, although the file's own name leads to one with its matches.
+void warn_of_copy(imported_season& season, stored_seasons& stored, const std::string& key) {
+  const auto& file = season.file;
+  stored.read_around(file.start_year);
+  if (league::continued_season(stored.matches_of(file, season.choice), file.season, false,
+                               stored.nearest())
+      != nullptr)
+    season.add_note(league::warning_phrase(
+      phrase("check.other-division",
+             "{name} is a new division, but the file seems to continue {division, division}. To "
+             "update that division instead, import the file into it{hint, api}.",
+             {{"name", file.league}, {"division", key}, {"hint", " with --into " + key}})));
+}
+
 } // namespace
 
 tl::expected<void, refusal> keep_former_keys(league_access& access,
@@ -34,8 +48,12 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
       if (!former || (check_permission && check_permission(former->league, former->season)))
         continue;
       stored_seasons stored{access, former->league};
-      if (stored.is_called(x.file.league) && stored_seasons{access, own->league}.is_empty())
-        key = former->league;
+      if (!stored.is_empty() && stored_seasons{access, own->league}.is_empty()) {
+        if (stored.is_called(x.file.league))
+          key = former->league;
+        else
+          warn_of_copy(x, stored, former->league);
+      }
       if (const auto& failure = stored.failure())
         return tl::unexpected{*failure};
     }

@@ -27,6 +27,9 @@ void add_matches(const imported_season& season, row_fates& fates,
   std::map<std::pair<std::string, bool>, size_t> known;
   for (const auto* list : {&season.file.matches, &season.file.play_offs})
     for (const auto& x : *list) {
+      // A cup adds walkovers and void legs that are not in the file.
+      if (x.place == league::file_place{})
+        continue;
       const auto counts = list == &season.file.matches;
       const auto& stage = x.stage.empty() && (!counts || season.file.cup) ? x.round : x.stage;
       const auto [at, is_new] = known.try_emplace({stage, counts}, parts.size());

@@ -97,3 +97,12 @@ test('in a terminal, the import asks its questions', context => {
   assert.equal(status, 0, stdout);
   for (const line of [/Which column has the away team\?/, /1\) 'day'/, /1 new match:\s+Ash v Bay, 2026-09-05/]) assert.match(stdout, line);
 });
+
+test('a stated name that copies the division of the same file gets a warning', context => {
+  const importer = new Importer(context);
+  const file = importer.file('week.csv', lines('League,Date,Home,Away,Score', 'Sunday One,2026-09-05,Ash,Bay,1-0'));
+  assert.equal(importer.reports(file)[0].league, 'sunday-one');
+  const [copy] = importer.reports(file, ...vale, '--preview');
+  assert.equal(copy.league, 'vale-league');
+  assert.match(copy.notes.join('\n'), /seems to continue sunday-one.*--into sunday-one/);
+});
