@@ -17,7 +17,7 @@ namespace touchline::nodes {
 namespace {
 
 /// Years have four digits.
-constexpr size_t max_listed_seasons = 10'000;
+constexpr size_t max_season_keys_read = 10'000;
 
 } // namespace
 
@@ -25,7 +25,7 @@ stored_seasons::stored_seasons(league_access& access, std::string league)
   : league_{std::move(league)},
     reads_{access} {
   front::wait_for_records_of_kind(access, "fixture-manager/" + league_);
-  if (auto keys = seasons_of(access.store(), league_, max_listed_seasons))
+  if (auto keys = seasons_of(access.store(), league_, max_season_keys_read))
     keys_ = std::move(*keys);
   else
     failure_ = refusal{UNAVAILABLE, league_unreadable()};

@@ -2,7 +2,6 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
-#include "nodes/front/http/problem.hpp"
 #include "server/imports/import_options.hpp"
 #include "server/imports/interpretation_report.hpp"
 #include "server/imports/update_text.hpp"
@@ -17,13 +16,6 @@ namespace touchline::front {
 namespace {
 
 using nlohmann::json;
-
-struct import_parameters {
-  nodes::import_request request;
-  bool is_preview = false;
-  /// Instead of a file: the ID of an import to undo, or "newest".
-  std::string undo;
-};
 
 std::optional<problem> read_import_parameter(const std::string& name, const std::string& value,
                                              import_parameters& into) {
@@ -68,32 +60,6 @@ std::optional<problem> read_import_parameter(const std::string& name, const std:
   if (must)
     return wrong(INVALID_ARGUMENT, "The parameter " + name + ' ' + *must + '.', name);
   return std::nullopt;
-}
-
-tl::expected<import_parameters, problem> read_import_parameters(const http_request& request) {
-  constexpr unsigned bad_request = 400;
-  constexpr unsigned unsupported_media_type = 415;
-  const auto parameters = query_parameters(request.query);
-  if (!parameters)
-    return tl::unexpected{
-      problem{bad_request, INVALID_ARGUMENT, "The URL's query string cannot be decoded."}};
-  import_parameters out;
-  for (const auto& [name, value] : *parameters)
-    if (auto why = read_import_parameter(name, value, out))
-      return tl::unexpected{std::move(*why)};
-  const auto type = request.header("content-type");
-  if (out.undo.empty() && type.starts_with("multipart/"))
-    return tl::unexpected{
-      problem{unsupported_media_type, INVALID_ARGUMENT,
-              "Send the file itself as the request body, not as a multipart form.", "Content-Type"}};
-  if (out.undo.empty() && out.request.file_name.empty() && out.request.choice.reading.name.empty()
-      && type.starts_with("text/csv"))
-    return tl::unexpected{
-      wrong(INVALID_ARGUMENT,
-            "A CSV file does not name its division and season. Give them in the name parameter, "
-            "such as ?name=English%20Premier%20League%202022/23.",
-            "name")};
-  return out;
 }
 
 std::string path_of(const nodes::season_update& update) {
@@ -175,6 +141,32 @@ http_response obstacle_response(const nodes::import_job& job) {
 }
 
 } // namespace
+
+tl::expected<import_parameters, problem> read_import_parameters(const http_request& request) {
+  constexpr unsigned bad_request = 400;
+  constexpr unsigned unsupported_media_type = 415;
+  const auto parameters = query_parameters(request.query);
+  if (!parameters)
+    return tl::unexpected{
+      problem{bad_request, INVALID_ARGUMENT, "The URL's query string cannot be decoded."}};
+  import_parameters out;
+  for (const auto& [name, value] : *parameters)
+    if (auto why = read_import_parameter(name, value, out))
+      return tl::unexpected{std::move(*why)};
+  const auto type = request.header("content-type");
+  if (out.undo.empty() && type.starts_with("multipart/"))
+    return tl::unexpected{problem{
+      unsupported_media_type, INVALID_ARGUMENT,
+      "Send the file itself as the request body, not as a multipart form.", "Content-Type"}};
+  if (out.undo.empty() && out.request.file_name.empty() && out.request.choice.reading.name.empty()
+      && type.starts_with("text/csv"))
+    return tl::unexpected{
+      wrong(INVALID_ARGUMENT,
+            "A CSV file does not name its division and season. Give them in the name parameter, "
+            "such as ?name=English%20Premier%20League%202022/23.",
+            "name")};
+  return out;
+}
 
 http_response run_import(nodes::league_access& league, const http_request& request, origin by,
                          nodes::import_permission check_permission) {

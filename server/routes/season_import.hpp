@@ -4,9 +4,20 @@
 #include "messages/runtime/header.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/front/http/http_message.hpp"
+#include "nodes/front/http/problem.hpp"
 #include "server/imports/import_job.hpp"
 
 namespace touchline::front {
+
+struct import_parameters {
+  nodes::import_request request;
+  bool is_preview = false;
+  /// Instead of a file: the ID of an import to undo, or "newest".
+  std::string undo;
+};
+
+/// Reads everything of a request except its body.
+tl::expected<import_parameters, problem> read_import_parameters(const http_request& request);
 
 /// Previews or imports the request's body, or undoes an import, and waits until the changes have
 /// reached every context. `by` is who imports it.

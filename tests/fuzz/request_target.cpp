@@ -160,11 +160,13 @@ void answer(const front::http_request& request) {
            "the id of an event is written as it was read");
   }
   if (request.path == "/v1/imports") {
-    if (auto file = front::read_import(request); !file)
-      check_problem(file.error());
-    else
-      must(!file->targets.empty() && file->targets.size() == file->contents.seasons.size(),
-           "each season of a file that is taken goes somewhere");
+    if (auto asked = front::read_import_parameters(request); !asked) {
+      check_problem(asked.error());
+    } else {
+      asked->request.bytes = request.body;
+      const nodes::import_job job{std::move(asked->request)};
+      must(job.refused() || !job.seasons().empty(), "a file is refused or has a season");
+    }
   }
   auto where = routes.match(request.method, request.path);
   if (!where.found)
