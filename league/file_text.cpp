@@ -7,9 +7,6 @@
 #include <algorithm>
 #include <charconv>
 
-#include <unicode/uchar.h>
-#include <unicode/utf8.h>
-
 namespace touchline::league {
 
 namespace {
@@ -18,31 +15,6 @@ constexpr std::size_t longest_quote = 40;
 
 bool is_continuation(char c) noexcept {
   return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
-}
-
-// Takes the first character off a text that is not empty. Invalid UTF-8 gives U+FFFD.
-UChar32 take_character(std::string_view& text) noexcept {
-  const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
-  std::size_t length = 0;
-  UChar32 character = 0;
-  U8_NEXT_OR_FFFD(bytes, length, text.size(), character);
-  text.remove_prefix(length);
-  return character;
-}
-
-// Control characters, and those that print nothing or turn the direction of writing, so that a name
-// cannot disguise itself or the line that it is printed in. The joiners U+200C and U+200D are
-// part of the spelling.
-bool has_hidden_characters(std::string_view text) noexcept {
-  while (!text.empty()) {
-    const auto c = take_character(text);
-    if (u_iscntrl(c) && u_charType(c) != U_FORMAT_CHAR)
-      return true;
-    if (c == u'\u200b' || c == u'\ufeff' || (c >= u'\u2060' && c <= u'\u206f')
-        || u_hasBinaryProperty(c, UCHAR_BIDI_CONTROL))
-      return true;
-  }
-  return false;
 }
 
 } // namespace
@@ -103,40 +75,6 @@ bool is_error_value(std::string_view cell) {
   return has_entry(" N/A NV N/D N/B N/V N/E I/T Н/Д Δ/Υ YOK HIÁNYZIK NEDOSTUPNÝ SAKNAS "
                    "NENÍ_K_DISPOZICI GETTING_DATA ",
                    cell.substr(1));
-}
-
-std::string_view bare_text(std::string_view text) noexcept {
-  const auto is_mark = [](std::string_view end) {
-    return static_cast<unsigned char>(end.front()) == 0xE2U
-           && u_hasBinaryProperty(take_character(end), UCHAR_BIDI_CONTROL);
-  };
-  constexpr std::size_t mark = 3; // bytes
-  text = trimmed(text);
-  while (text.size() >= mark && is_mark(text))
-    text = trimmed(text.substr(mark));
-  while (text.size() >= mark && is_mark(text.substr(text.size() - mark)))
-    text = trimmed(text.substr(0, text.size() - mark));
-  return text;
-}
-
-std::string with_ascii_signs(std::string_view text) {
-  constexpr UChar32 first_wide = u'\uff01';
-  std::string out;
-  while (!text.empty()) {
-    const auto before = text;
-    const auto c = take_character(text);
-    if (u_isdigit(c))
-      out += static_cast<char>('0' + u_charDigitValue(c));
-    else if (u_hasBinaryProperty(c, UCHAR_DASH))
-      out += '-';
-    else if (u_isUWhiteSpace(c))
-      out += ' ';
-    else if (c >= first_wide && c <= u'\uff5e')
-      out += static_cast<char>('!' + (c - first_wide));
-    else
-      out += before.substr(0, before.size() - text.size());
-  }
-  return out;
 }
 
 name_fault fault_of_name(std::string_view name) {

@@ -2,6 +2,7 @@
 
 // Texts as files have them: names, numbers, and how sentences quote them.
 
+#include "league/files/unicode_text.hpp"
 #include "text/trimmed.hpp"
 
 #include <cstdint>
@@ -33,12 +34,6 @@ inline bool is_valid_name(std::string_view name) {
 /// Whether a cell shows a formula's error, in any language: `#N/A`, `#REF!`, `#WERT!`, `Err:502`.
 /// In a column that is used, it is a fault of its row, which name_problem() puts into words.
 bool is_error_value(std::string_view cell);
-
-/// The text without the spaces and direction marks around it.
-std::string_view bare_text(std::string_view text) noexcept;
-
-/// The text with the digits of every script, full-width forms and dashes as ASCII.
-std::string with_ascii_signs(std::string_view text);
 
 /// The length of a UTF-8 text in code points.
 std::size_t code_points(std::string_view text) noexcept;

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "league/file_errors.hpp"
-#include "league/files/plan_check.hpp"
+#include "league/files/finding.hpp"
+#include "league/files/planned_season.hpp"
+#include "league/season_file.hpp"
 
 #include <algorithm>
 #include <cstdlib>

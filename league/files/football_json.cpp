@@ -93,6 +93,23 @@ json_fault read_json_scorers(const located_json& match, const std::string& field
   return std::nullopt;
 }
 
+// The format gives goals as numbers, and a date for every result.
+json_fault check_json_result(const located_json& match, bool has_dates) {
+  const auto* result = match.find("score");
+  const auto goals = result == nullptr ? items_of(match, "score") : items_of(*result, "ft");
+  for (const auto& x : goals)
+    if (x.type == located_json::kind::text && !whole_number(trimmed(x.text)))
+      return {{import_code::wrong_type,
+               phrase("file.json-bad-goals",
+                      "'ft' contains {found}. Goals must be a whole number from 0 to {most}.",
+                      {{"found", in_quotes(x.text)}, {"most", max_goals}})}};
+  if (has_dates && !goals.empty() && goals[0].type != located_json::kind::null
+      && json_text(match, "date").empty())
+    return {{import_code::missing_field,
+             phrase("file.date-missing", "'date' is missing. Add a date such as \"2022-08-05\".")}};
+  return std::nullopt;
+}
+
 // ---- Touchline's own fixture lists ----
 
 bool is_own_list(const located_json& document) {
@@ -238,6 +255,8 @@ private:
           fault == name_fault::too_long || fault == name_fault::hidden_characters)
         return {{import_code::bad_name, name_problem(in_quotes(field), name)}};
     }
+    if (auto fault = check_json_result(match, places_.contains("date")))
+      return fault;
     auto& [home, away] = table_.scorers[number];
     auto fault = read_json_scorers(match, "goals1", home);
     return fault ? fault : read_json_scorers(match, "goals2", away);

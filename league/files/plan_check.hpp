@@ -2,7 +2,7 @@
 // those that the season has, and says nothing about what an earlier import stored.
 #pragma once
 
-#include "league/files/interpretation.hpp"
+#include "league/files/finding.hpp"
 #include "league/files/planned_season.hpp"
 #include "league/season_file.hpp"
 
@@ -12,18 +12,6 @@
 #include <vector>
 
 namespace touchline::league {
-
-/// Rows or teams that one finding names. It counts the others.
-inline constexpr std::size_t max_named_in_finding = 5;
-
-/// Something doubtful in a plan. There is at most one of each code for a season.
-struct finding {
-  /// `dates-outside-season`: what `--accept` takes.
-  std::string code{};
-  phrase text{};
-  /// Set if the stored data would almost surely be wrong.
-  std::optional<open_question> question{};
-};
 
 /// What the check needs to know beside the plan.
 struct check_context {

@@ -1,7 +1,7 @@
 #include "league/files/repeated_matches.hpp"
 
 #include "league/file_errors.hpp"
-#include "league/files/season_parts.hpp"
+#include "league/files/stage_roles.hpp"
 
 #include <algorithm>
 #include <map>

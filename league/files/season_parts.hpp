@@ -56,8 +56,4 @@ std::optional<std::string> only_club(std::span<const named_match> matches);
 tl::expected<season_parts, import_error> find_parts(const competition_source& source,
                                                     interpretation& how);
 
-/// How often every two teams meet, by the number of matches that most teams have. At least 1. A
-/// match that is listed twice on one day counts once.
-std::size_t usual_meetings(std::span<const named_match> matches);
-
 } // namespace touchline::league

@@ -43,6 +43,7 @@ public:
     if (!seasons)
       return tl::unexpected{std::move(seasons.error())};
     out.seasons = std::move(*seasons);
+    out.is_json_without_utf8 = is_json_without_utf8_;
     if (out.seasons.size() == 1)
       out.points = std::move(points);
     return out;
@@ -63,9 +64,14 @@ private:
     if (!text)
       return fail(import_code::not_json, text.error());
     const auto content = without_fence(text->text);
-    if (content.find_first_not_of(" \t\n") == std::string_view::npos)
-      return fail(import_code::too_few, empty_file());
-    auto source = read_rows(content);
+    const auto is_empty = content.find_first_not_of(" \t\n") == std::string_view::npos;
+    auto source = is_empty ? fail(import_code::too_few, empty_file()) : read_rows(content);
+    // A file with this name was meant to be JSON, so that is what is wrong with it.
+    if (!source && file_name_.ends_with(".json") && !is_json(content)) {
+      how_ = interpretation{how_.given()};
+      return read_json(content);
+    }
+    is_json_without_utf8_ = text->is_guessed && is_json(content);
     if (source && text->is_guessed)
       source->notes.push_back(phrase("file.encoding-guessed",
                                      "The file's encoding seems to be {encoding}. If a name looks "
@@ -150,6 +156,7 @@ private:
   std::string_view file_name_;
   file_name_parts file_;
   interpretation& how_;
+  bool is_json_without_utf8_ = false;
 };
 
 } // namespace

@@ -19,6 +19,8 @@ struct file_contents {
   std::vector<season_file> seasons; ///< at least one
   /// Points that the league took or gave; only of a file with one season.
   std::vector<point_decision> points = {};
+  /// JSON is always UTF-8, so such a file may be damaged. Its encoding has been guessed.
+  bool is_json_without_utf8 = false;
 };
 
 /// Reads the seasons of a file: football.json, Football.TXT, CSV of any kind, XLSX, a table that

@@ -1,6 +1,6 @@
 #include "league/files/sheet_choice.hpp"
 
-#include "league/files/sheet_names.hpp"
+#include "league/files/sheet_labels.hpp"
 #include "league/files/table_layouts.hpp"
 
 #include <algorithm>

@@ -356,6 +356,11 @@ tl::expected<std::vector<phrase>, phrase> decide_layouts(std::span<const sheet_l
     notes.insert(notes.end(), layout.columns->notes.begin(), layout.columns->notes.end());
     if (!layout.has_teams() && !question) {
       question = missing_teams(layout);
+      // Naming the words of the first row makes it the headings.
+      if (const auto& rows = layout.table->rows;
+          !layout.heading_row && !rows.empty() && filled_cells(rows[0]) == subjects.size()
+          && rows[0].cells.size() == subjects.size() && !has_date_or_goals(rows[0]))
+        subjects = rows[0].cells;
       how.ask({topic::column, "", *question, std::move(subjects)});
     }
     if (layout.columns->headings.cells.size() > max_table_columns)

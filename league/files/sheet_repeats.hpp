@@ -2,7 +2,7 @@
 
 // Matches that a file lists twice by design: on two sheets, or once for each team.
 
-#include "league/files/sheet_names.hpp"
+#include "league/files/sheet_labels.hpp"
 
 namespace touchline::league {
 

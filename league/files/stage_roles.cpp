@@ -1,7 +1,6 @@
 #include "league/files/stage_roles.hpp"
 
 #include "league/files/pairings.hpp"
-#include "league/files/season_parts.hpp"
 #include "league/files/stage_words.hpp"
 #include "league/team_names.hpp"
 

@@ -55,4 +55,8 @@ std::vector<season_stage> unnamed_groups(const season_stage& stage);
 /// Takes out play-offs that have no name, but follow a complete season or complete groups.
 staged_matches take_late_matches(staged_matches& league);
 
+/// How often every two teams meet, by the number of matches that most teams have. At least 1. A
+/// match that is listed twice on one day counts once.
+std::size_t usual_meetings(std::span<const named_match> matches);
+
 } // namespace touchline::league

@@ -4,7 +4,10 @@
 #include "server/imports/import_options.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iostream>
+
+#include <unistd.h>
 
 namespace touchline::nodes {
 
@@ -58,6 +61,10 @@ bool ask_about_team(const league::team_choice& question, import_choice& into) {
 }
 
 } // namespace
+
+bool can_ask_questions() {
+  return ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
+}
 
 std::optional<import_choice> ask_first_question(const import_job& job) {
   auto choice = job.choice();

@@ -7,6 +7,9 @@
 
 namespace touchline::nodes {
 
+/// Whether standard input and standard error are a terminal.
+bool can_ask_questions();
+
 /// Asks the job's first open question on standard error and reads the answer from standard input.
 /// Returns the job's choice with the answer, or nothing if the user gives none or no option answers
 /// the question.

@@ -8,7 +8,6 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "server/commands/import_questions.hpp"
-#include "server/commands/terminal_page.hpp"
 #include "server/imports/interpretation_report.hpp"
 #include "server/imports/played_output.hpp"
 #include "server/imports/season_files.hpp"
@@ -87,14 +86,14 @@ tl::expected<import_job, std::string> read_job(const std::filesystem::path& file
 bool is_hopeless(const import_job& job, const season_options& options) {
   std::error_code none;
   const auto& refused = job.refused();
-  return refused && !(refused->is_question && front::is_on_terminal()) && !options.connect
+  return refused && !(refused->is_question && can_ask_questions()) && !options.connect
          && !std::filesystem::exists(options.config.data_directory / "data.mdb", none);
 }
 
 /// Reviews the job and, in a terminal, asks its questions.
 void review_and_ask(import_job& job, league_access& access, season_importer& importer) {
   job.review(access, importer);
-  while (job.has_questions() && front::is_on_terminal()) {
+  while (job.has_questions() && can_ask_questions()) {
     auto answered = ask_first_question(job);
     if (!answered)
       break;

@@ -208,10 +208,6 @@ private:
 
 } // namespace
 
-bool is_in_bracket(const Fixture& match) {
-  return match.state() != REMOVED && !actors::is_superseded(match);
-}
-
 bool is_new_match(const Fixture& match, const cup_import_plan& plan) {
   const auto& before = plan.known.list;
   return !before || match.stage() == plan.redrawn_stage

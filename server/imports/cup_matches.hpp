@@ -9,9 +9,6 @@
 
 namespace touchline::nodes {
 
-/// False for a match that the cup does not need any more.
-bool is_in_bracket(const Fixture& match);
-
 /// Whether this import has added a match to the cup.
 bool is_new_match(const Fixture& match, const cup_import_plan& plan);
 

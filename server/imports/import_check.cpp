@@ -2,6 +2,7 @@
 
 #include "league/files/continued_season.hpp"
 #include "league/files/plan_check.hpp"
+#include "server/imports/season_update.hpp"
 
 #include <algorithm>
 #include <map>

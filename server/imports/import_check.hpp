@@ -1,7 +1,7 @@
 // Finds the division and season that a file continues, and checks the plan for it.
 #pragma once
 
-#include "server/imports/import_job.hpp"
+#include "server/imports/imported_season.hpp"
 #include "server/imports/stored_seasons.hpp"
 
 #include <span>

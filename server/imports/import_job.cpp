@@ -37,11 +37,6 @@ std::optional<phrase> check_distinct_targets(const std::vector<imported_season>&
 
 } // namespace
 
-void imported_season::add_note(const phrase& note) {
-  choice.notes.push_back(note);
-  plan.report.notes.push_back(note);
-}
-
 import_job::import_job(import_request request) : request_{std::move(request)} {
   request_.choice.own_league = request_.is_replay;
   read({});
@@ -84,6 +79,9 @@ void import_job::read(std::vector<league::statement> remembered) {
     return;
   }
   format_ = contents->format;
+  if (request_.is_replay && contents->is_json_without_utf8)
+    refuse({INVALID_ARGUMENT,
+            stored_name() + " is not valid UTF-8, which JSON must be. Save it as UTF-8."});
   for (auto& file : contents->seasons) {
     if (request_.is_replay && !file.left_out.empty())
       refuse_file(file.left_out.front());

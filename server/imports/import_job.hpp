@@ -2,18 +2,14 @@
 // seasons, and store them only if no question is open.
 #pragma once
 
+#include "server/imports/imported_season.hpp"
 #include "server/imports/season_importer.hpp"
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace touchline::nodes {
-
-/// Why the caller may not import into a division and season, if so.
-using import_permission
-  = std::function<std::optional<refusal>(const std::string& league, const std::string& season)>;
 
 struct import_request {
   std::string bytes{};
@@ -26,20 +22,6 @@ struct import_request {
   bool forget = false;
   /// Empty allows everything.
   import_permission check_permission{};
-};
-
-/// One season of the file.
-struct imported_season {
-  league::season_file file;
-  /// The caller's choice, with the keys that hold for this season.
-  import_choice choice;
-  /// What the import would do, or has done.
-  season_update plan{};
-  /// The subject of the interpretation's choice of its key.
-  std::string into_subject{};
-
-  /// Adds a note to this plan and to those that are made from the file later.
-  void add_note(const phrase& note);
 };
 
 /// Why a file cannot be imported as it is.

@@ -1,9 +1,10 @@
 #include "server/imports/planned_rows.hpp"
 
 #include "actors/calendar.hpp"
+#include "actors/cups/cup_model.hpp"
 #include "actors/season_rules.hpp"
 #include "league/file_errors.hpp"
-#include "server/imports/cup_matches.hpp"
+#include "messages/match_rules.hpp"
 
 namespace touchline::nodes {
 
@@ -31,6 +32,10 @@ bool has_slot_of(const Slot& slot, const league::plain_match& x) {
 }
 
 } // namespace
+
+bool is_in_bracket(const Fixture& match) {
+  return match.state() != REMOVED && !actors::is_superseded(match);
+}
 
 league::plain_match to_plain_match(const league::season_match& match, team_keys teams) {
   return {.home = std::move(teams.first),

@@ -12,6 +12,9 @@ namespace touchline::nodes {
 /// The keys of a home and an away team.
 using team_keys = std::pair<std::string, std::string>;
 
+/// False for a match that the cup does not need any more.
+bool is_in_bracket(const Fixture& match);
+
 league::plain_match to_plain_match(const league::season_match& match, team_keys teams);
 league::stored_season to_stored_season(const FixtureList& list);
 

@@ -33,37 +33,43 @@ json translatable_text() {
   return text("The text as a translatable phrase: JSON with `code`, `pattern` and `parameters`.");
 }
 
+json described(json schema, const char* description) {
+  schema["description"] = description;
+  return schema;
+}
+
 json interpretation_schema() {
   const auto choice = object_of(
     {{"parameter", text("The parameter that changes this choice.")},
      {"subject", text("The sheet, column, competition or stage that it is about, or empty.")},
      {"value", text("What was chosen.")},
      {"basis", text("stated, remembered, certain or guessed.")},
-     {"alternatives", list_of(text("A value that is allowed. There are none for free text."))},
+     {"alternatives", described(list_of(text()), "The allowed values. Empty for free text.")},
      {"reason", text("What a guess rests on, or empty.")},
      {"reason_phrase", translatable_text()},
      {"sheet", text("A column's sheet, if the file has several.")},
      {"heading", text("A column's heading.")},
-     {"samples", list_of(text("One of a column's first values."))}},
+     {"samples", described(list_of(text()), "A column's first values.")}},
     {"reason_phrase"});
-  const auto with_rows = [](json fields) {
+  const auto with_rows = [](const char* description, json fields) {
     fields.update({{"count", number("The number of rows.")},
                    {"rows", text("The rows, such as rows 2 to 10.")},
                    {"rows_phrase", translatable_text()}});
-    return list_of(object_of(std::move(fields), {"reason_phrase"}));
+    return described(list_of(object_of(std::move(fields), {"reason_phrase"})), description);
   };
   return object_of(
-    {{"choices", list_of(choice)},
-     {"parts", with_rows({{"league", text()},
+    {{"choices", described(list_of(choice), "Every choice that was made in reading the file.")},
+     {"parts", with_rows("The rows of each competition, season and stage.",
+                         {{"league", text()},
                           {"competition", text("The name of the division or cup.")},
                           {"season", text()},
                           {"stage", text("The stage, or empty for a division's ordinary matches.")},
                           {"counts", flag("False for play-offs beside a table.")}})},
-     {"rows",
-      object_of({{"read", number("The number of rows that are not empty.")},
-                 {"imported", number("The number of rows that give a match.")},
-                 {"left_out",
-                  with_rows({{"reason", text()}, {"reason_phrase", translatable_text()}})}})}});
+     {"rows", object_of({{"read", number("The number of rows that are not empty.")},
+                         {"imported", number("The number of rows that give a match.")},
+                         {"left_out", with_rows("The other rows, by reason.",
+                                                {{"reason", text()},
+                                                 {"reason_phrase", translatable_text()}})}})}});
 }
 
 json open_question_schema() {
@@ -71,7 +77,7 @@ json open_question_schema() {
                     {"subject", text("What the question is about, or empty.")},
                     {"question", text("One of `questions`.")},
                     {"question_phrase", translatable_text()},
-                    {"alternatives", list_of(text("A possible answer."))}},
+                    {"alternatives", described(list_of(text()), "The possible answers.")}},
                    {"question_phrase"});
 }
 
@@ -120,8 +126,9 @@ json import_schema() {
       list_of(object_of({{"question", text("One of `questions`.")},
                          {"name", text("The team's name in the file.")},
                          {"similar", list_of(text("A team in the division."))}}))},
-     {"interpretation", interpretation_schema()},
-     {"open_questions", list_of(open_question_schema())},
+     {"interpretation", described(interpretation_schema(), "How the file was read.")},
+     {"open_questions", described(list_of(open_question_schema()),
+                                  "The questions that a parameter other than `team` answers.")},
      {"seasons",
       {{"type", "array"},
        {"items", {{"type", "object"}}},
@@ -136,7 +143,8 @@ json import_schema() {
       {{"type", "array"},
        {"items", {{"type", "object"}}},
        {"description", "Each round's group tables or ties. Empty in a preview."}}}},
-    {"interpretation", "open_questions", "cup", "winner", "winner_key", "runner_up", "third", "plate_winner", "rounds"});
+    {"interpretation", "open_questions", "cup", "winner", "winner_key", "runner_up", "third",
+     "plate_winner", "rounds"});
 }
 
 json wishes_schema() {

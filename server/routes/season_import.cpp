@@ -147,8 +147,9 @@ tl::expected<import_parameters, problem> read_import_parameters(const http_reque
   constexpr unsigned unsupported_media_type = 415;
   const auto parameters = query_parameters(request.query);
   if (!parameters)
-    return tl::unexpected{
-      problem{bad_request, INVALID_ARGUMENT, "The URL's query string cannot be decoded."}};
+    return tl::unexpected{problem{bad_request, INVALID_ARGUMENT,
+                                  "The URL's query string cannot be decoded, or has more than "
+                                    + std::to_string(max_query_parameters) + " parameters."}};
   import_parameters out;
   for (const auto& [name, value] : *parameters)
     if (auto why = read_import_parameter(name, value, out))

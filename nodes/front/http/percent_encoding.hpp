@@ -10,7 +10,7 @@
 namespace touchline::front {
 
 /// Query parameters of a request.
-inline constexpr std::size_t max_query_parameters = 256;
+inline constexpr std::size_t max_query_parameters = 96;
 
 /// A part of a path as it was meant; nothing when a percent sign is not followed by two hexadecimal
 /// digits.
