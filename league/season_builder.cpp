@@ -101,8 +101,26 @@ season_parts parts_of_export(const std::vector<named_match>& matches) {
 }
 
 phrase not_imported(const std::string& name, const season_file& season, const phrase& why) {
-  return phrase("cup-file.skipped", "{name} is not imported. {problem}",
-                {{"name", in_quotes(trimmed(name + ' ' + season.season))}, {"problem", why}});
+  return phrase(
+    "cup-file.skipped", "{name} is not imported. {problem}",
+    {{"name", in_quotes(trimmed(season_title(name, season.season)))}, {"problem", why}});
+}
+
+// Gives the most common reason for skipping a row, with the first such row.
+phrase no_matches(const interpretation& how) {
+  std::map<phrase, std::vector<file_place>> rows;
+  for (const auto& [place, reason] : how.skipped_rows())
+    rows[reason].push_back(place);
+  const auto most = std::ranges::max_element(rows, {}, [](auto& x) { return x.second.size(); });
+  if (most == rows.end())
+    return phrase("file.no-matches", "The file contains no matches.");
+  return phrase(
+    "file.only-skipped-rows",
+    "The file contains no matches. {count, plural, one {One entry is skipped, in {place}} other {# "
+    "entries are skipped for the same reason, the first in {place}}}: {reason}",
+    {{"count", most->second.size()},
+     {"place", place_phrase(most->second.front())},
+     {"reason", most->first}});
 }
 
 void limit_notes(std::vector<phrase>& notes) {
@@ -132,8 +150,7 @@ public:
     name_file_in(source_.left_out);
     if (!source_.is_exported_cup && std::ranges::all_of(source_.matches, &named_match::is_unpaired))
       return tl::unexpected{source_.left_out.empty()
-                              ? problem(import_code::too_few,
-                                        phrase("file.no-matches", "The file contains no matches."))
+                              ? problem(import_code::too_few, no_matches(how_))
                               : source_.left_out.front()};
     // A walkover counts, with or without goals.
     for (auto& x : source_.matches)

@@ -79,6 +79,12 @@ std::pair<std::string_view, std::optional<season_label>> split_league_name(std::
   return {league.empty() ? name : league, std::move(label)};
 }
 
+std::string season_title(std::string_view name, std::string_view season) {
+  const auto own = split_league_name(name).second;
+  return own && own->text == season ? std::string{name}
+                                    : std::string{name}.append(" ").append(season);
+}
+
 season_label label_of_years(int first, int last) {
   return first == last ? season_label{std::to_string(first), first} : across(first);
 }

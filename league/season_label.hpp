@@ -30,6 +30,9 @@ std::optional<season_label> parse_season_label(std::string_view text);
 /// missing if the name has none.
 std::pair<std::string_view, std::optional<season_label>> split_league_name(std::string_view name);
 
+/// "Vale League 2026-27". A name that already ends with the season does not get it again.
+std::string season_title(std::string_view name, std::string_view season);
+
 /// The label of a season whose matches lie between two years.
 season_label label_of_years(int first, int last);
 

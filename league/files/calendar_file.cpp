@@ -3,12 +3,14 @@
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
 #include "league/files/column_guess.hpp"
+#include "league/files/column_names.hpp"
 #include "league/files/event_titles.hpp"
 #include "league/files/time_zones.hpp"
 #include "league/listed_words.hpp"
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -30,12 +32,12 @@ std::size_t value_begin(std::string_view line) {
   return line.starts_with("DTSTART") ? line.rfind(':') : find_unquoted(line, ":");
 }
 
-std::string property_value(std::string_view line) {
+std::string property_value(std::string_view line, char line_end) {
   std::string out;
   for (auto at = value_begin(line) + 1; at < line.size(); ++at) {
     const auto is_escaped = line[at] == '\\' && at + 1 < line.size();
     const auto c = line[is_escaped ? ++at : at];
-    out += is_escaped && (c == 'n' || c == 'N') ? ' ' : c;
+    out += is_escaped && (c == 'n' || c == 'N') ? line_end : c;
   }
   return std::string{trimmed(out)};
 }
@@ -55,6 +57,7 @@ struct calendar_entry {
   std::size_t line = 0;
   std::map<std::string, std::string> properties{};
   std::optional<typed_match> match{};
+  std::string competition{};
 };
 
 // The first entry is the calendar.
@@ -71,7 +74,7 @@ std::vector<calendar_entry> entries_of(std::string_view text) {
       depth = name == "END" ? depth - 1 : depth + 1;
     } else if (depth <= 1) {
       auto& properties = (depth == 0 ? entries.front() : entries.back()).properties;
-      properties[name] = property_value(line);
+      properties[name] = property_value(line, name == "DESCRIPTION" ? '\n' : ' ');
       if (name == "DTSTART")
         properties["TZID"] = zone_parameter(line);
     }
@@ -103,35 +106,82 @@ std::pair<std::string, std::string> start_of(calendar_entry& event,
   return {std::move(time), zone.empty() ? written : zone};
 }
 
-void add_event(calendar_entry& event, const std::string& calendar_zone, text_table& to) {
-  auto& [line, properties, match] = event;
-  if (properties["STATUS"] == "CANCELLED" && match->score.empty())
-    match->score = "postponed";
-  if (properties.contains(calendar_void_property))
-    match->score = "void";
-  auto [date, zone] = start_of(event, calendar_zone);
-  to.rows.push_back({line,
-                     {std::move(date), match->home, match->away, match->score,
-                      properties["LOCATION"], std::move(zone)}});
-  if (to.columns.contains(column::cup_round))
-    to.rows.back().cells.push_back(properties[calendar_round_property]);
+// Reads the lines "Competition: Vale Cup", "Result: 2-1" and "Result: Ash 2-1 Bay".
+void read_description(calendar_entry& event, typed_match& match) {
+  for (const auto line : pieces_of(event.properties["DESCRIPTION"], "\n")) {
+    const auto colon = line.find(": ");
+    if (colon == std::string_view::npos)
+      continue;
+    const auto value = trimmed(line.substr(colon + 1));
+    const auto label = find_columns({0, {std::string{line.substr(0, colon)}}});
+    if (label.contains(column::league))
+      event.competition = value;
+    if (!label.contains(column::score) || !match.score.empty()
+        || value.find("://") != std::string_view::npos)
+      continue;
+    const auto named = read_typed_match(value);
+    if (named && std::minmax(named->home, named->away) == std::minmax(match.home, match.away)) {
+      match.score = named->score;
+      match.is_away_first = named->home == match.away;
+    } else if (std::ranges::any_of(value, is_digit)) {
+      match.score = value;
+    }
+  }
 }
 
-text_table calendar_headings(bool is_cup) {
+void add_event(calendar_entry& event, typed_match& match, const std::string& calendar_zone,
+               text_table& to) {
+  auto& properties = event.properties;
+  read_description(event, match);
+  if (properties["STATUS"] == "CANCELLED" && match.score.empty())
+    match.score = "postponed";
+  if (properties.contains(calendar_void_property))
+    match.score = "void";
+  auto [date, zone] = start_of(event, calendar_zone);
+  to.rows.push_back({event.line,
+                     {std::move(date), match.home, match.away, match.score, properties["LOCATION"],
+                      std::move(zone)}});
+}
+
+void add_heading(column what, const char* heading, text_table& table) {
+  table.columns.emplace(what, table.columns.size());
+  table.rows.front().cells.emplace_back(heading);
+}
+
+// Adds the columns that only some calendars need. `events` are those of the rows.
+void add_details(std::span<calendar_entry* const> events, const std::string& cup,
+                 text_table& table) {
+  const auto add = [&](column what, const char* heading, const auto& cell_of) {
+    add_heading(what, heading, table);
+    for (std::size_t i = 0; i < events.size(); ++i)
+      table.rows[i + 1].cells.emplace_back(cell_of(*events[i]));
+  };
+  if (!cup.empty()) {
+    add(column::cup_round, "cup_round",
+        [](auto& x) { return x.properties[calendar_round_property]; });
+    add(column::season_rules, "season_rules",
+        [&](auto& x) { return &x == events.front() ? cup : ""; });
+  }
+  const auto is_away = [](const calendar_entry& x) { return x.match && x.match->is_away_first; };
+  if (std::ranges::any_of(events, [&](auto* x) { return is_away(*x); }))
+    add(column::side, "home_or_away", [&](auto& x) { return is_away(x) ? "away" : "home"; });
+  std::set<std::string_view> competitions;
+  for (const auto* event : events)
+    competitions.insert(event->competition);
+  // Labels that hardly repeat include the round.
+  if (competitions.size() > 1 && 2 * competitions.size() <= events.size())
+    add(column::league, "competition", [](auto& x) { return x.competition; });
+}
+
+text_table calendar_headings() {
   text_table table{.rows = {{}}, .unit = "line"};
   for (const auto& [what, heading] : {std::pair{column::date, "date"},
                                       {column::home, "home"},
                                       {column::away, "away"},
                                       {column::score, "score"},
                                       {column::ground, "ground"},
-                                      {column::time_zone, "tzid"},
-                                      {column::cup_round, "cup_round"},
-                                      {column::season_rules, "season_rules"}}) {
-    if (what == column::cup_round && !is_cup)
-      break;
-    table.columns.emplace(what, table.columns.size());
-    table.rows.front().cells.emplace_back(heading);
-  }
+                                      {column::time_zone, "tzid"}})
+    add_heading(what, heading, table);
   return table;
 }
 
@@ -164,8 +214,7 @@ text_table read_calendar(std::string_view text) {
   auto& calendar = entries.front().properties;
   const auto events = std::span{entries}.subspan(1);
   const auto zone = iana_time_zone(calendar["X-WR-TIMEZONE"]);
-  const auto& cup = calendar[calendar_cup_property];
-  auto table = calendar_headings(!cup.empty());
+  auto table = calendar_headings();
   std::vector<std::string> titles;
   for (auto& event : events)
     titles.push_back(event.properties["SUMMARY"]);
@@ -174,11 +223,15 @@ text_table read_calendar(std::string_view text) {
     events[i].match = std::move(matches[i]);
   const auto has_only_dashes
     = std::ranges::all_of(events, [](auto& x) { return !x.match || x.match->has_dash; });
+  std::vector<calendar_entry*> added;
   for (auto& event : events) {
     const file_place place{.line = event.line};
     const auto& title = event.properties["SUMMARY"];
-    if (!event.match && !split_pairing(title) && std::ranges::none_of(title, is_digit))
-      table.skipped.emplace_back(place, phrase("file.other-event", "The event is not a match."));
+    if (!event.match && !split_pairing(title) && title.find(" @ ") == std::string::npos
+        && std::ranges::none_of(title, is_digit))
+      table.skipped.emplace_back(
+        place,
+        phrase("file.other-event", "The event's title does not name two teams, as in Ash v Bay."));
     else if (!event.match || (event.match->is_plain() && (!has_only_dashes || is_recurring(event))))
       skip_unread_line(event.line, table);
     else if (is_recurring(event))
@@ -187,10 +240,9 @@ text_table read_calendar(std::string_view text) {
                   phrase("file.recurring-event",
                          "The event repeats. Enter each match as a separate event.")));
     else
-      add_event(event, zone, table);
+      add_event(*added.emplace_back(&event), *event.match, zone, table);
   }
-  if (!cup.empty() && table.rows.size() > 1)
-    table.rows[1].cells.push_back(cup);
+  add_details(added, calendar[calendar_cup_property], table);
   return table;
 }
 

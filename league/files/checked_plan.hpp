@@ -5,6 +5,7 @@
 #include "league/files/finding.hpp"
 #include "league/files/planned_season.hpp"
 #include "league/season_file.hpp"
+#include "league/season_label.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -53,7 +54,7 @@ struct checked_plan {
   /// "Ash v Bay on 2026-09-05 in row 2", for the first few.
   std::vector<phrase> named(const planned_rows& rows) const;
 
-  std::string title() const { return file.league + ' ' + plan.season.key; }
+  std::string title() const { return season_title(file.league, plan.season.key); }
 
   const season_file& file;
   const planned_season& plan;

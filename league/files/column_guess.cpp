@@ -288,6 +288,10 @@ void guess_scores(column_choice& choice) {
   if (is_stated(choice, column::score))
     return drop_guesses(
       choice, {column::home_goals, column::away_goals, column::goals_for, column::goals_against});
+  // Beside goal columns, a column of scores fills their gaps.
+  if (places.contains(column::score) && !places.contains(column::goals_for)
+      && choice.profiles[places[column::score]].kind == value_kind::score)
+    return;
   if ((places.contains(column::home_goals) && places.contains(column::away_goals))
       || (places.contains(column::goals_for) && places.contains(column::goals_against)))
     return drop_guesses(choice, {column::score});

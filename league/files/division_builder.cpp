@@ -183,11 +183,12 @@ std::size_t guess_meetings(const season_file& season, const pair_counts& met, bo
   if (is_split)
     return std::min(least, max_file_meetings);
   // Most leagues in which all teams have met three times then split, and go on.
-  if (least == 3 && season.matches.size() == 3 * pairs)
+  if (least == 3 && season.matches.size() == 3 * pairs && season.play_offs.empty())
     return max_file_meetings;
-  if (least == 2 && goes_round_again(met, teams))
+  if (least <= 2 && goes_round_again(met, teams))
     return 3;
-  return std::clamp<std::size_t>(least, is_part ? 1 : 2, max_file_meetings);
+  const auto meets_once = is_part && season.matches.size() < pairs + teams / 2;
+  return std::clamp<std::size_t>(least, meets_once ? 1 : 2, max_file_meetings);
 }
 
 // 0 if the meetings are neither stated nor remembered.

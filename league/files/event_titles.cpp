@@ -1,9 +1,11 @@
 #include "league/files/event_titles.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/written_score.hpp"
 #include "league/listed_words.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <set>
 
 namespace touchline::league {
@@ -12,13 +14,13 @@ namespace {
 
 using title_match = std::optional<typed_match>;
 
-// A score in an away match's title could have either team's goals first, so it is not read.
 title_match match_of_own_team(std::string_view own, std::string_view opponent, bool is_away) {
   auto match = read_typed_match(std::string{own}.append(" v ").append(opponent));
-  if (!match || !is_away)
-    return match;
-  std::swap(match->home, match->away);
-  return std::ranges::any_of(match->score, is_digit) ? std::nullopt : match;
+  if (match && is_away) {
+    std::swap(match->home, match->away);
+    match->is_away_first = true;
+  }
+  return match;
 }
 
 // "Ash home v Bay", "Auswärts bei Bay". "Training at Park" has the same form, so a single word
@@ -50,6 +52,46 @@ std::optional<title_match> match_with_side(std::string_view title, const std::st
       return match_of_own_team(own, text_between(words.subspan(at + 1)), words[at][0] != 'v');
   }
   return std::nullopt;
+}
+
+// Takes "⚽" off the front of the titles, unless a team's name has it, and moves "[Postponed]" to
+// their end.
+void clear_beginnings(std::vector<std::string>& titles) {
+  std::set<std::string, std::less<>> later_words;
+  for (const auto& title : titles)
+    for (const auto word : pieces_of(title, " "))
+      if (word.data() != title.data())
+        later_words.emplace(word);
+  for (auto& title : titles) {
+    const auto first_word = [&title] { return title.substr(0, title.find(' ')); };
+    // The UTF-8 of symbols and emoji.
+    if ((title.starts_with('\xe2') || title.starts_with("\xf0\x9f"))
+        && !later_words.contains(first_word())
+        && std::ranges::none_of(first_word(), [](unsigned char c) { return std::isalnum(c) != 0; }))
+      title.erase(0, first_word().size() + 1);
+    if (const auto word = first_word(); word.ends_with(']') || word.ends_with(':'))
+      if (const auto state = read_match_state(word); state && state->status != match_status::none)
+        title.erase(0, word.size() + 1).append(" ").append(word);
+  }
+}
+
+// The first name of "Ash @ Bay" is a team if the title has a score, or another title has it second.
+std::set<std::string> travelling_teams(const std::vector<std::string>& titles) {
+  std::vector<typed_match> trips;
+  std::set<std::string> hosts;
+  for (const auto& title : titles)
+    for (const std::string_view sign : {" @ ", " at "})
+      if (const auto at = title.find(sign); at != std::string::npos)
+        if (auto trip
+            = match_of_own_team(title.substr(0, at), title.substr(at + sign.size()), true)) {
+          hosts.insert(trip->home);
+          trips.push_back(std::move(*trip));
+        }
+  std::set<std::string> teams;
+  for (const auto& x : trips)
+    if (hosts.contains(x.away) || !x.score.empty())
+      teams.insert(x.away);
+  return teams;
 }
 
 // Takes a label off the titles if it is the only one. Different labels may be different
@@ -101,10 +143,12 @@ std::vector<title_match> read_event_titles(std::vector<std::string> titles,
     if (title.size() > longest)
       title.clear();
   }
+  clear_beginnings(titles);
   const auto letters = take_side_letters(titles);
   drop_shared_label(titles);
   std::vector<title_match> matches;
-  std::set<std::string> teams{calendar_name};
+  auto teams = travelling_teams(titles);
+  teams.insert(calendar_name);
   std::set<std::string> own_teams;
   for (std::size_t i = 0; i < titles.size(); ++i)
     if (const auto& match = matches.emplace_back(read_typed_match(titles[i]))) {

@@ -22,6 +22,7 @@ struct staged_match {
   calendar_date date{};
   /// In a play-off that is played in ties, so that only the names of stages can make it count.
   bool is_tie = false;
+  bool has_result = false;
 };
 
 /// Finds the parts of a divided league: by who meets again, else by the names of stages.

@@ -252,6 +252,15 @@ std::optional<text_table> read_match_lines(std::string_view text, int first_year
   auto has_day = false;
   auto has_match = false;
   for (const auto& line : lines) {
+    // As in the scheduling rules, and below a generated fixture list.
+    if (line.text.starts_with("meetings: ")
+        && has_entry(" 1 2 3 4 ", line.text.substr(line.text.find(' ') + 1))) {
+      table.exported = std::string{R"({"rules":{"meetings":)"} + line.text.back() + "}}";
+      table.skipped.emplace_back(
+        file_place{.line = line.number},
+        phrase("file.line-meetings", "This says how often the teams meet."));
+      continue;
+    }
     const auto match = line.match || has_scores ? line.match : read_goals_behind_names(line.text);
     if (const auto heading = read_section_heading(line.text, first_year);
         is_heading(heading, match)) {

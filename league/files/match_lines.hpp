@@ -18,6 +18,8 @@ struct typed_match {
   std::string away;
   std::string score;
   bool has_dash = false; ///< between the teams
+  /// The away team was named first, so the score is from its point of view.
+  bool is_away_first = false;
 
   /// Other texts have this form too. It is a match only where all matches are written so.
   bool is_plain() const noexcept { return has_dash && score.empty(); }

@@ -28,6 +28,11 @@ std::optional<std::pair<column, column>> goal_columns(const sheet_layout& sheet,
                                  : std::pair{column::goals_for, column::goals_against};
 }
 
+bool is_full_score(std::string_view text) {
+  const auto read = read_written_score(text);
+  return read && read->full_time;
+}
+
 // Takes the W, D or L off "W 2-1" or "2-1 W", and returns the sign of the goal difference.
 std::optional<int> take_outcome(std::string_view& text) {
   const auto words = pieces_of(text, " ,");
@@ -51,8 +56,8 @@ public:
       match_{into.match} {}
 
   std::optional<row_problem> read() {
-    for (const auto step : {&row_reader::check_names, &row_reader::read_time,
-                            &row_reader::read_goal_columns, &row_reader::read_score})
+    for (const auto step :
+         {&row_reader::check_names, &row_reader::read_time, &row_reader::read_goals_or_score})
       if (auto problem = (this->*step)())
         return problem;
     read_periods();
@@ -127,10 +132,10 @@ private:
     return std::nullopt;
   }
 
-  std::optional<row_problem> read_goal_columns() {
+  std::optional<row_problem> read_goals_or_score() {
     const auto both = goal_columns(sheet_, row_);
     if (!both)
-      return std::nullopt;
+      return read_score();
     // "1 (4)" and "1 (3)", or "P" and "P".
     if (const auto first = cell(both->first); !first.empty() && !read_goals(first))
       if (const auto read
@@ -155,6 +160,13 @@ private:
       take_status(*state);
     }
     match_.full_time = goals_in(both->first, both->second);
+    if (!match_.full_time && match_.status == match_status::none && goals_in(column::score)) {
+      into_.notes.push_back(
+        phrase("file.score-fills-goals",
+               "The goal columns are incomplete, so the score is taken from the {column} column.",
+               {{"column", sheet_.heading(column::score)}}));
+      return read_score();
+    }
     const auto has_home = read_goals(cell(both->first)).has_value();
     if (match_.full_time || (!has_home && !read_goals(cell(both->second))))
       return std::nullopt;
@@ -166,7 +178,7 @@ private:
 
   std::optional<row_problem> read_score() {
     auto text = cell(column::score);
-    if (text.empty() || match_.full_time)
+    if (text.empty())
       return std::nullopt;
     if (const auto time = read_kick_off(text)) {
       if (!into_.time)
@@ -178,13 +190,24 @@ private:
                {{"column", sheet_.heading(column::score)}}));
       return std::nullopt;
     }
-    const auto outcome = sheet_.has(column::opponent) ? take_outcome(text) : std::nullopt;
-    const auto read = read_written_score(text);
+    // Beside home and away columns, only a format's own column says whose goals come first.
+    const auto is_own_list = sheet_.has(column::opponent)
+                             || (sheet_.has(column::side) && !sheet_.table->columns.empty());
+    const auto outcome = is_own_list ? take_outcome(text) : std::nullopt;
+    auto read = read_written_score(text);
+    // "3-1 (replayed on neutral ground)".
+    if (const auto open = text.find('('); !read && open != std::string_view::npos
+                                          && text.ends_with(')')
+                                          && std::ranges::none_of(text.substr(open), is_digit)
+                                          && is_full_score(text.substr(0, open))) {
+      read = read_written_score(text.substr(0, open));
+      note_unknown_text(column::score);
+    }
     const auto goals = read ? read->full_time.value_or(score{}) : score{};
     if (!read || std::max(goals.home, goals.away) > max_goals)
       return row_problem{import_code::bad_score, score_problem(text)};
     take_score(*read);
-    if (sheet_.has(column::opponent))
+    if (is_own_list)
       put_home_goals_first(outcome);
     if (read->lacks_score_before_shoot_out())
       into_.notes.push_back(phrase("file.only-shoot-out",
@@ -206,7 +229,8 @@ private:
   }
 
   phrase score_problem(std::string_view text) const {
-    if (read_written_day(text, placeholder_year))
+    // "3-1 replayed" can be read as a date too.
+    if (read_written_day(text, placeholder_year) && !is_full_score(text.substr(0, text.find(' '))))
       return phrase("file.score-as-date",
                     "{text} in the {column} column looks like a score that a spreadsheet has "
                     "turned into a date. Format the column as text and write the score like 2:1.",
@@ -295,6 +319,13 @@ private:
       phrase("file.unfinished-match", "The match has not finished, so its score is not imported."));
   }
 
+  void note_unknown_text(column what) {
+    into_.notes.push_back(phrase("file.unknown-status",
+                                 "The text in the {column} column was not recognised. The score is "
+                                 "imported as the result.",
+                                 {{"column", sheet_.heading(what)}}));
+  }
+
   void read_state() {
     // R writes NA in empty cells.
     const auto text
@@ -303,11 +334,7 @@ private:
       take_status(*state);
       take_progress(*state);
     } else if (!text.empty() && match_.counts()) {
-      into_.notes.push_back(
-        phrase("file.unknown-status",
-               "The text in the {column} column was not recognised. The score is "
-               "imported as the result.",
-               {{"column", sheet_.heading(column::state)}}));
+      note_unknown_text(column::state);
     }
     if (!read_yes_or_no(cell(column::finished)).value_or(true)
         && match_.status != match_status::awarded) {
@@ -340,9 +367,9 @@ void swap_goals(season_match& match) {
 }
 
 bool has_score(const sheet_layout& sheet, const table_row& row) {
-  const auto read = read_written_score(sheet.cell(row, column::score));
   const auto both = goal_columns(sheet, row);
-  return (read && read->full_time) || (both && read_goals(sheet.cell(row, both->first)));
+  return is_full_score(sheet.cell(row, column::score))
+         || (both && read_goals(sheet.cell(row, both->first)));
 }
 
 std::pair<std::string_view, std::string_view> teams_of_row(const sheet_layout& sheet,

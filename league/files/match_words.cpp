@@ -112,6 +112,14 @@ std::optional<written_score> read_state_phrase(std::string_view text) {
   if (auto state = read_match_state(text))
     return state;
   auto words = name_words(text.substr(0, text.find_first_of("([,;", 1)));
+  // "Win awarded to the away team".
+  const auto joined = joined_name(text);
+  for (const auto& [said, walkover] : {std::pair{"awardedtohome", "hw"},
+                                       {"awardedtothehome", "hw"},
+                                       {"awardedtoaway", "aw"},
+                                       {"awardedtotheaway", "aw"}})
+    if (joined.find(said) != std::string::npos)
+      return read_match_state(walkover);
   std::erase_if(words, [](const std::string& word) {
     return whole_number(word)
            || has_entry(" match game fixture status was spiel partido partita jogo wedstrijd ",

@@ -130,7 +130,10 @@ private:
   static bool share_one_ground(const season_match& a, const season_match& b) {
     if (a.counts() != b.counts() || is_called_off(a) || is_called_off(b))
       return false;
-    return a.date == b.date ? differ_in_time(a, b) : a.counts() && a.full_time != b.full_time;
+    if (a.date == b.date)
+      return differ_in_time(a, b);
+    return a.counts() ? a.full_time != b.full_time
+                      : a.round_number != b.round_number && a.round_number && b.round_number;
   }
 
   // Drops one of two entries for a match. Returns whether that is the first.

@@ -223,12 +223,20 @@ private:
     std::vector<phrase> names;
     std::size_t count = 0;
     for (const auto& stage : stages) {
+      if (stage.role == stage_role::skip) {
+        skip(stage, skipped_stage());
+        // Any other stage is skipped only at the caller's request.
+        if (stage.label.sort == stage_sort::friendly)
+          found_.notes.push_back(
+            phrase("file.friendlies-skipped",
+                   "{count, plural, one {# match is} other {# matches are}} skipped: {stage}.",
+                   {{"count", stage.matches.size()}, {"stage", in_quotes(stage.subject())}}));
+        continue;
+      }
       names.push_back(stage.description.empty() ? phrase{in_quotes(stage.subject())}
                                                 : stage.description);
       count += stage.matches.size();
-      if (stage.role == stage_role::skip)
-        skip(stage, skipped_stage());
-      else if (found_.leagues.size() == 1)
+      if (found_.leagues.size() == 1)
         add_places(stage, found_.play_offs);
       else
         skip(stage, phrase("file.row-outside-groups", "The match counts in none of the tables."));

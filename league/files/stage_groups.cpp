@@ -139,6 +139,30 @@ bool ends_season(const staged_matches& by_day, std::size_t teams) {
   return is_for_some || meets_again || !unnamed_groups({.matches = after}).empty();
 }
 
+/// The start of a few last results that look like a knock-out, and are each one more than most
+/// pairs of teams have. Else the end.
+staged_matches::const_iterator start_of_extra_ties(const staged_matches& by_day,
+                                                   std::size_t teams) {
+  std::map<team_pair, std::size_t> met;
+  std::vector<std::size_t> pairs_that_met(by_day.size() + 1); // at least so often
+  std::vector<std::size_t> meeting;
+  for (const auto& x : by_day)
+    ++pairs_that_met[meeting.emplace_back(x.has_result ? ++met[pair_of(x)] : 0)];
+  std::size_t usual = 0;
+  while (usual < by_day.size() && 3 * pairs_that_met[usual + 1] > teams * (teams - 1))
+    ++usual;
+  const auto is_extra = [usual](std::size_t number) { return number > usual; };
+  const auto first = std::ranges::find_if(meeting, is_extra);
+  const auto start = by_day.begin() + (first - meeting.begin());
+  const staged_matches after{start, by_day.end()};
+  const auto playing = teams_of_entry(after).size();
+  // In the first round of another round robin, no team plays twice.
+  const auto is_knock_out = playing + 1 < teams && playing < 2 * meetings_of(after).size()
+                            && !is_played_for_tables(after);
+  return usual > 1 && is_knock_out && std::all_of(first, meeting.end(), is_extra) ? start
+                                                                                  : by_day.end();
+}
+
 /// The first match between teams of two complete round robins, or else the end.
 staged_matches::const_iterator end_of_groups(const staged_matches& by_day) {
   std::map<int, std::set<int>> met;
@@ -161,9 +185,12 @@ staged_matches take_late_matches(staged_matches& league) {
   const auto teams = teams_of_entry(league).size();
   auto by_day = league;
   std::ranges::stable_sort(by_day, {}, &staged_match::date);
-  const auto is_season = ends_season(by_day, teams);
-  const auto end = is_season ? by_day.cbegin() + static_cast<std::ptrdiff_t>(teams * (teams - 1))
-                             : end_of_groups(by_day);
+  auto end = ends_season(by_day, teams)
+               ? by_day.cbegin() + static_cast<std::ptrdiff_t>(teams * (teams - 1))
+               : start_of_extra_ties(by_day, teams);
+  const auto is_season = end != by_day.cend();
+  if (!is_season)
+    end = end_of_groups(by_day);
   staged_matches before{by_day.cbegin(), end};
   staged_matches after{end, by_day.cend()};
   if (after.empty()

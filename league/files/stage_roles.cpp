@@ -214,7 +214,8 @@ staged_matches number_teams(std::span<const named_match> matches) {
   for (const auto& x : matches) {
     const auto goals = x.match.full_time.value_or(score{});
     out.push_back({out.size(), number_of(x.home), number_of(x.away), 0,
-                   points(goals.home, goals.away), points(goals.away, goals.home), x.match.date});
+                   points(goals.home, goals.away), points(goals.away, goals.home), x.match.date,
+                   false, x.match.counts()});
   }
   return out;
 }

@@ -23,7 +23,7 @@ enum class score_role : std::uint8_t {
 };
 
 constexpr auto score_roles = std::to_array<std::pair<score_role, std::string_view>>(
-  {{score_role::unsaid, " ft full fulltime time on after nach apres "},
+  {{score_role::unsaid, " ft full fulltime time on after nach apres dopo tras apos efter после "},
    {score_role::half_time, " ht half halftime hz halbzeit mt mitemps "},
    {score_role::extra_time,
     " aet et extra extratime ot nv verlangerung nverl ap aprol prol prolongation prolongations dts "

@@ -196,8 +196,11 @@ int meet_wishes(const generation& what, std::string text) {
   if (!draft)
     return fail(draft.error());
   timetable::match_with_kept(old_list, *wishes, *draft);
+  // An import of the printed list reads this line.
+  const auto meetings
+    = wishes->meetings == 2 ? "" : "meetings: " + std::to_string(wishes->meetings) + "\n\n";
   return finish(*output, timetable::list_csv(*wishes, *draft),
-                timetable::list_text(*wishes, *draft) + '\n'
+                timetable::list_text(*wishes, *draft) + '\n' + meetings
                   + timetable::calendar_text(*wishes, *draft) + '\n'
                   + timetable::report_text(*wishes, *draft),
                 timetable::is_playable(*wishes, *draft));

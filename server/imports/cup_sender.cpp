@@ -2,6 +2,7 @@
 
 #include "actors/cups/cup_model.hpp"
 #include "league/cups/draw.hpp"
+#include "league/season_label.hpp"
 #include "messages/calendars.hpp"
 #include "messages/match_rules.hpp"
 
@@ -71,7 +72,7 @@ public:
       is_done_(plan_.matches.size()) {}
 
   tl::expected<season_update, refusal> run() {
-    tools_.display.begin(plan_.update.league_name + ' ' + plan_.update.season,
+    tools_.display.begin(league::season_title(plan_.update.league_name, plan_.update.season),
                          static_cast<uint32_t>(plan_.matches.size()), 0);
     tools_.pace.begin();
     auto done = open().and_then([this] { return play_rounds(); });

@@ -1,6 +1,7 @@
 #include "server/imports/interpretation_report.hpp"
 
 #include "league/file_text.hpp"
+#include "league/season_label.hpp"
 #include "server/imports/import_options.hpp"
 #include "server/imports/row_account.hpp"
 #include "server/imports/update_text.hpp"
@@ -36,8 +37,9 @@ std::string choice_line(const league::decision& x) {
 
 std::string part_line(const imported_part& x) {
   const auto& plan = x.season->plan;
-  return x.season->file.league + ' ' + plan.season + (x.stage.empty() ? "" : ", " + x.stage)
-         + (x.counts ? "" : " (not in the table)") + ": " + rows_phrase(x.rows);
+  return league::season_title(x.season->file.league, plan.season)
+         + (x.stage.empty() ? "" : ", " + x.stage) + (x.counts ? "" : " (not in the table)") + ": "
+         + rows_phrase(x.rows);
 }
 
 nlohmann::json choice_json(const league::decision& x) {

@@ -2,6 +2,7 @@
 
 #include "actors/season_rules.hpp"
 #include "league/cup_files/cup_layout.hpp"
+#include "league/season_label.hpp"
 #include "messages/pyramid.hpp"
 #include "server/imports/cup_import_planner.hpp"
 #include "server/imports/cup_sender.hpp"
@@ -501,7 +502,7 @@ tl::expected<void, refusal> season_importer::send_matches(season_update& plan) {
   const auto count = plan.results.size() + plan.corrections.size() + plan.called_off.size()
                      + plan.adjustments.size() + plan.withdrawn.size() + plan.removed.size()
                      + plan.moves.size() + plan.leaving.size() + (plan.end ? 1 : 0);
-  display_.begin(plan.league_name + ' ' + plan.season,
+  display_.begin(league::season_title(plan.league_name, plan.season),
                  plan.report.known_results + static_cast<uint32_t>(count),
                  plan.report.known_results);
   pace_.begin();

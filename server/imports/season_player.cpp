@@ -1,6 +1,7 @@
 #include "server/imports/season_player.hpp"
 
 #include "actors/season_rules.hpp"
+#include "league/season_label.hpp"
 #include "messages/teams.hpp"
 #include "messages/values.hpp"
 
@@ -143,7 +144,7 @@ tl::expected<void, refusal> season_player::play_matches(const season_plan& plan,
   if (!open)
     return tl::unexpected{open.error()};
   auto total = out.recorded_before + static_cast<uint32_t>(open->size());
-  display_.begin(plan.league_name + ' ' + plan.season, total, out.recorded_before);
+  display_.begin(league::season_title(plan.league_name, plan.season), total, out.recorded_before);
   pace_.begin();
   for (auto& x : *open) {
     auto label = x.home() + ' ' + actors::score_text(x.score()) + ' ' + x.away();

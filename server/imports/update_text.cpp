@@ -1,5 +1,6 @@
 #include "server/imports/update_text.hpp"
 
+#include "league/season_label.hpp"
 #include "server/seasons/cup_output.hpp"
 #include "text/counted.hpp"
 
@@ -72,8 +73,9 @@ void put_phrase(nlohmann::json& into, const std::string& name, const phrase& tex
 std::string update_text(const season_update& update, bool is_preview,
                         const std::vector<std::string>& questions) {
   const auto& x = update.report;
-  auto out = update.league_name + ' ' + update.season + " (" + update.league + '/' + update.season
-             + ")" + (is_preview ? ": preview, nothing has been changed" : "") + '\n';
+  auto out = league::season_title(update.league_name, update.season) + " (" + update.league + '/'
+             + update.season + ")" + (is_preview ? ": preview, nothing has been changed" : "")
+             + '\n';
   add_list(out, questions, "Answer before importing");
   add_list(out, x.new_teams, counted(x.new_teams.size(), "new team", "new teams"));
   add_list(out, x.other_names, "Other spellings");

@@ -1,6 +1,7 @@
 #include "server/pages/competition_pages.hpp"
 
 #include "actors/cups/cup_view.hpp"
+#include "league/season_label.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/pyramid.hpp"
 #include "server/mail/match_text.hpp"
@@ -43,7 +44,8 @@ page frame_of(page_league league, const Season& season, bool is_cup, const langu
   if (league.name.empty())
     league.name = name;
   const bool names_league = name.find(league.name) != std::string::npos;
-  return {.title = dotted({name + ' ' + season.season(), names_league ? "" : league.name}),
+  return {.title
+          = dotted({league::season_title(name, season.season()), names_league ? "" : league.name}),
           .menu = {{season_page(season, "table"), words.text_of(table_title(is_cup))},
                    {season_page(season, "fixtures"), words.text_of(fixtures_title())}},
           .league = std::move(league)};

@@ -1,5 +1,6 @@
 #include "server/seasons/cup_output.hpp"
 
+#include "league/season_label.hpp"
 #include "messages/match_rules.hpp"
 #include "server/seasons/table_format.hpp"
 
@@ -104,7 +105,7 @@ std::string winner_line(const Cup& cup) {
 }
 
 std::string cup_output_text(const Cup& cup) {
-  auto out = cup.league_name() + ' ' + cup.season() + '\n';
+  auto out = league::season_title(cup.league_name(), cup.season()) + '\n';
   for (const auto& stage : cup.stages()) {
     if (!stage.drawn())
       continue;

@@ -1,6 +1,7 @@
 #include "server/seasons/table_format.hpp"
 
 #include "league/rules.hpp"
+#include "league/season_label.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -62,7 +63,7 @@ std::string trimmed(std::string line) {
 }
 
 std::string to_text(const LeagueTable& table) {
-  std::string out = table.league_name() + ' ' + table.season();
+  std::string out = league::season_title(table.league_name(), table.season());
   if (!table.complete())
     out += " (after " + std::to_string(table.results()) + " of " + std::to_string(table.fixtures())
            + " matches)";

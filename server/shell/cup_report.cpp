@@ -1,5 +1,6 @@
 #include "server/shell/cup_report.hpp"
 
+#include "league/season_label.hpp"
 #include "messages/match_rules.hpp"
 #include "nodes/records/message_json.hpp"
 #include "text/counted.hpp"
@@ -90,7 +91,8 @@ report cup_report(const Cup& cup, uint32_t stage) {
   for (const auto& x : cup.stages())
     if (stage == 0 || x.stage() == stage)
       add_stage_rows(cup, x, out.table->rows);
-  out.before = cup.league_name() + ' ' + cup.season() + ": " + cup_status(cup) + "\n\n";
+  out.before
+    = league::season_title(cup.league_name(), cup.season()) + ": " + cup_status(cup) + "\n\n";
   if (!cup.plate_winner().empty())
     out.after = "The plate was won by " + team_name_in(cup.teams(), cup.plate_winner()) + ".\n";
   return out;

@@ -1,5 +1,6 @@
 // leagues, table, fixtures, results, teams, team, squad, ledger: for people who run a league.
 #include "actors/season_rules.hpp"
+#include "league/season_label.hpp"
 #include "messages/amount_text.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/tables.hpp"
@@ -168,7 +169,7 @@ result show_table(session& with, const invocation& how) {
   }
   out.csv = nodes::format_tables({*table}, nodes::output_format::csv);
   out.after = nodes::table_notes(*table);
-  out.before = table->league_name() + ' ' + table->season()
+  out.before = league::season_title(table->league_name(), table->season())
                + (table->complete() ? ", complete"
                                     : ", after " + std::to_string(table->results()) + " of "
                                         + std::to_string(table->fixtures()) + " matches")

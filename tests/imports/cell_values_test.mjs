@@ -79,3 +79,66 @@ test('goal columns may hold a shoot-out or a status', context => {
   assert.deepEqual(tables, ['Alder 1/1, Birch 1/1']);
   assert.match(notes, /shoot-out/);
 });
+
+const events = list => `BEGIN:VCALENDAR\r\n${list.map(([title, about = ''], i) =>
+  `BEGIN:VEVENT\r\nDTSTART:202609${10 + i}\r\nSUMMARY:${title}\r\nDESCRIPTION:${about}\r\nEND:VEVENT\r\n`).join('')}END:VCALENDAR\r\n`;
+
+test('a title with "@" names the away team and its goals first', context => {
+  const importer = new Importer(context);
+  const file = importer.file('a.ics', events([['⚽ Alder @ Birch (2–0)'], ['⚽ Birch @ Cedar (1–3)'], ['⚽ Cedar @ Alder'], ['⚽ Party @ Clubhouse']]));
+  const [report] = importer.reports(file, ...vale, '--preview');
+  assert.deepEqual(report.new_matches.map(x => x.match), ['Birch v Alder', 'Cedar v Birch', 'Alder v Cedar']);
+  assert.deepEqual(report.results.map(x => x.after), ['0-2', '3-1']);
+  assert.match(report.notes.join(), /away team's goals first/);
+  assert.match(report.notes.join(), /Line 17: This text was not recognised/);
+});
+
+test('a description gives the result and the competition', context => {
+  const importer = new Importer(context);
+  const league = 'Competition: Vale League\\nResults: https://example.org/1\\n';
+  const file = importer.file('a.ics', events([['Alder vs Birch', `${league}Result: 2-1`], ['Alder at Cedar', `${league}Result: Cedar 3–0 Alder`],
+    ['[Postponed] Alder at Elm', league], ['Alder vs Gale', 'Competition: County Cup\\nResult: 5-0']]));
+  const [report] = importer.reports(file, '--preview');
+  assert.equal(report.league_name, 'Vale League');
+  assert.deepEqual(report.results.map(x => `${x.match} ${x.after}`), ['Alder v Birch 2-1', 'Cedar v Alder 3-0']);
+  assert.deepEqual(report.called_off.map(x => x.match), ['Elm v Alder']);
+});
+
+test('a file without matches says why its rows are skipped', context => {
+  const importer = new Importer(context);
+  assert.match(importer.refusal('import', importer.file('a.ics', events([['Alder/Birch'], ['Cedar/Elm']])), ...vale),
+    /no matches\. 2 entries are skipped for the same reason, the first in line 2: The event's title does not name two teams/);
+});
+
+test('unknown words after a score are not taken for a date', context => {
+  const importer = new Importer(context);
+  const file = score => importer.file('a.csv', `Date,Home,Away,Score\n2026-09-05,Alder,Birch,${score}\n`);
+  const { tables, notes } = importer.replay(file('3:1 (neutral ground)'), ...vale);
+  assert.deepEqual(tables, ['Alder 3/1, Birch 0/1']);
+  assert.match(notes, /'Score' column was not recognised/);
+  assert.match(importer.refusal('replay', file('3:1 maybe'), ...vale), /is not a valid score/);
+});
+
+test('a score column fills gaps in the goal columns, and a note can award a match', context => {
+  const importer = new Importer(context);
+  const { tables, notes } = importer.replay(importer.file('a.csv', `Date,Home,Away,home_goals,away_goals,Score,Status
+2026-09-05,Alder,Birch,2,,2-0,
+2026-09-12,Birch,Cedar,,,0-0,
+2026-09-19,Alder,Cedar,0,0,0-0,Win awarded to away team
+`), ...vale);
+  assert.deepEqual(tables, ['Cedar 4/2, Alder 3/2, Birch 1/2']);
+  assert.match(notes, /Rows 2 and 3: The goal columns are incomplete/);
+});
+
+test('two teams can meet at the same ground in different rounds', context => {
+  const importer = new Importer(context);
+  const file = importer.file('a.csv', 'Round,Date,Home,Away\n1,2026-09-05,Alder,Birch\n2,2026-09-12,Birch,Cedar\n3,2026-09-19,Alder,Birch\n');
+  assert.equal(importer.reports(file, ...vale, '--preview')[0].new_matches.length, 3);
+});
+
+test('a name that ends with its season does not get it twice', context => {
+  const importer = new Importer(context);
+  const file = importer.file('a.csv', 'Competition,Season,Date,Home,Away,Score\nVale League 2026,2026,2026-05-02,Alder,Birch,1-0\n');
+  assert.match(importer.run('import', file, '--preview').stdout, /^Vale League 2026 \(vale-league-2026\/2026\)/);
+  assert.doesNotMatch(importer.run('replay', file).stdout, /2026 2026/);
+});

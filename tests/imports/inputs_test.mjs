@@ -100,6 +100,8 @@ inputTest('16', 'a generated fixture list keeps its number of meetings', (import
   const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
   execFileSync(program, ['fixtures', 'generate', file, '--output', list], { stdio: 'ignore' });
   assert.match(importer.run('replay', list, ...vale).stdout, /0 of 6 matches/);
+  const printed = importer.file('list.txt', execFileSync(program, ['fixtures', 'generate', file], { encoding: 'utf8' }));
+  assert.match(importer.run('replay', printed, ...vale).stdout, /0 of 6 matches/);
 });
 
 inputTest('17', 'words for a bye', (importer, file) => {

@@ -283,7 +283,7 @@ BOOST_AUTO_TEST_CASE(the_titles_of_one_teams_calendar_say_who_is_at_home) {
                                               {"Ash - Bay, Vale League", "Cob - Ash, Vale League"}})
     BOOST_TEST(pairings({home, away, "Training at Park"}) == "Ash-Bay;Cob-Ash;none;", away);
   BOOST_TEST(pairings({"Ash v Bay", "Cup: Cob v Ash", "Ash away v Cob 2-1"})
-             == "Ash-Bay;none;none;");
+             == "Ash-Bay;none;Cob-Ash;");
   BOOST_TEST(pairings({"Sweet Home v Bay (A)"}) == "Sweet Home-Bay (A);");
 }
 

@@ -326,3 +326,21 @@ BOOST_AUTO_TEST_CASE(the_numbered_rounds_of_a_cup_are_not_stages) {
   BOOST_TEST(file.add({"", "", "Final"}, "Alder", "Cedar").read() == "cup 3");
   BOOST_TEST(file.roles() == "Final=play-off");
 }
+
+BOOST_AUTO_TEST_CASE(unnamed_play_offs_follow_any_number_of_round_robins) {
+  staged_file file;
+  for (auto meetings = 0; meetings < 3; ++meetings)
+    file.all({}, all_six);
+  // So far this could be the start of a fourth round robin.
+  BOOST_TEST(file.add({}, "Birch", "Cedar").read() == "46");
+  BOOST_TEST(file.add({}, "Alder", "Birch").read() == "45 + 2 play-offs");
+}
+
+BOOST_AUTO_TEST_CASE(a_skipped_stage_is_noted_only_if_skipping_it_is_a_guess) {
+  staged_file file;
+  file.all({"League"}, all_six).add({"Final"}, "Alder", "Birch");
+  BOOST_TEST(file.read({stage_is("Final", "skip")}) == "15");
+  BOOST_TEST(file.parts.notes.empty());
+  file.add({"Friendly"}, "Cedar", "Elm").read({stage_is("Final", "skip")});
+  BOOST_TEST((file.has_note("file.friendlies-skipped") && !file.has_note("file.outside-table")));
+}
