@@ -17,7 +17,8 @@ std::vector<phrase> first_rounds(std::vector<phrase> names);
 /// Adds the teams, matches, layout and notes of a cup to `cup`, which has its name and season.
 /// An unfinished cup is read as far as its rounds are complete. The rows of other matches are
 /// recorded as skipped, unless reading fails.
-tl::expected<season_file, import_error> read_cup(const cup_stages& stages, const season_file& cup, interpretation& how);
+tl::expected<season_file, import_error> read_cup(const cup_stages& stages, const season_file& cup,
+                                                 interpretation& how);
 
 /// The same for one of Touchline's own exports, whose matches give their round.
 tl::expected<season_file, import_error> read_exported_cup(std::span<const named_match> matches,

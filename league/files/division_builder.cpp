@@ -142,7 +142,7 @@ void note_oddities(season_file& season, const pair_counts& met) {
                {{"place", place_phrase(x.place)}, {"team", in_quotes(teams[x.away].name)}}));
   if (season.exported.empty())
     find_expelled(season);
-  for (team_index a = 0; a < teams.size(); ++a)
+  for (team_index a = 0; a < static_cast<team_index>(teams.size()); ++a)
     for (team_index b = 0; b < a; ++b)
       if (!met.contains({b, a}) && may_be_misspelt(teams[a].name, teams[b].name))
         season.notes.push_back(

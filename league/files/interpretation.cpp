@@ -119,8 +119,8 @@ void interpretation::count_row(const file_place& row) {
   rows_.push_back(row);
 }
 
-void interpretation::skip_row(const file_place& row, phrase reason) {
-  skipped_.try_emplace(row, std::move(reason));
+void interpretation::skip_row(const file_place& row, const phrase& reason) {
+  skipped_.try_emplace(row, reason);
 }
 
 std::optional<phrase> interpretation::mistake() const {

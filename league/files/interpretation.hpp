@@ -140,7 +140,7 @@ public:
   /// Records why a row gives no match although nothing is wrong with it: a heading, a bye, a
   /// repeated match. The first reason holds. Rows are listed by reason, so it should not quote the
   /// row. A faulty row goes into the `left_out` list instead.
-  void skip_row(const file_place& row, phrase reason);
+  void skip_row(const file_place& row, const phrase& reason);
 
   /// The first statement that has an invalid value or is about something that the file lacks, as an
   /// error message. Call it after the last choice.

@@ -50,7 +50,7 @@ int decide_afternoon(std::span<const written_kick_off> kick_offs, bool& shifts_p
   if (said == nullptr && made.why == basis::guessed)
     notes.push_back(made.reason);
   shifts_padded = said != nullptr;
-  if ((is_disproved ? how.record(std::move(made)).value : how.decide(std::move(made))) == "written")
+  if ((is_disproved ? how.record(made).value : how.decide(made)) == "written")
     return 0;
   return has(last_evening_hour + 1, midday - 1) ? last_evening_hour - 1 : last_evening_hour;
 }

@@ -32,7 +32,8 @@ std::string number_as_shown(double number, std::string_view text) {
   std::string digits{text.substr(0, text.find_first_not_of("0123456789.,"))};
   std::ranges::replace(digits, ',', '.');
   const auto point = digits.find('.');
-  const auto decimals = static_cast<int>(point == std::string::npos ? 0 : digits.size() - point - 1);
+  const auto decimals
+    = static_cast<int>(point == std::string::npos ? 0 : digits.size() - point - 1);
   const auto rounded = shown_number(number, decimals);
   return rounded == digits ? rounded : shown_number(number, std::nullopt);
 }
@@ -96,8 +97,8 @@ void add_rows(const pugi::xml_node& parent, int depth, std::size_t& number, shee
   for (const auto& row : parent.children()) {
     if (plain_name(row) == "table-row" && !to.is_full()) {
       // A sheet ends with a million empty rows in one element; full ones that repeat say no more.
-      to.begin_row(number,
-                   row.attribute("table:visibility").as_string("visible") != std::string{"visible"});
+      to.begin_row(number, row.attribute("table:visibility").as_string("visible")
+                             != std::string{"visible"});
       add_cells(row, number, to);
       number += std::max(row.attribute("table:number-rows-repeated").as_uint(), 1U);
     } else if (depth < deepest_nesting) {

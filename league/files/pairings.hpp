@@ -14,7 +14,8 @@ namespace touchline::league {
 using team_pair = std::pair<int, int>;
 
 /// The two teams of a match, whichever is at home.
-inline constexpr auto pair_of = [](const auto& x) { return team_pair{std::minmax(x.home, x.away)}; };
+inline constexpr auto pair_of
+  = [](const auto& x) { return team_pair{std::minmax(x.home, x.away)}; };
 
 /// How often each two teams meet.
 template <class Match>

@@ -117,17 +117,19 @@ stage_label read_stage_label(std::string_view stage, std::string_view group,
     if (out.sort == stage_sort::regular)
       out.phase.clear();
     out.round = round == stage ? "" : without_matchday(round);
-    const auto is_final = round_sort == stage_sort::finals && mentions(sw::words_of(round), sw::finals);
+    const auto is_final
+      = round_sort == stage_sort::finals && mentions(sw::words_of(round), sw::finals);
     out.sort = std::max(out.sort, is_final ? stage_sort::knock_out : round_sort);
   }
-  if (out.sort >= stage_sort::knock_out)
-  {
+  if (out.sort >= stage_sort::knock_out) {
     out.group.clear();
   } else if (!out.group.empty() && out.sort < stage_sort::play_off && out.round.empty()) {
     // A column of numbers or names need not hold groups, so the pairings have to confirm them.
-    const auto is_group = whole_number(out.group)
-                            ? out.sort == stage_sort::half_season || mentions(sw::words_of(out.phase), sw::groups)
-                            : out.group.size() <= 2 || !out.phase.empty() || sort_of_stage(out.group) == stage_sort::group;
+    const auto is_group
+      = whole_number(out.group)
+          ? out.sort == stage_sort::half_season || mentions(sw::words_of(out.phase), sw::groups)
+          : out.group.size() <= 2 || !out.phase.empty()
+              || sort_of_stage(out.group) == stage_sort::group;
     out.sort = is_group ? stage_sort::group : stage_sort::named;
   }
   return out;
@@ -147,7 +149,8 @@ std::vector<std::string> label_parts(std::string_view stage, std::string_view gr
   return parts;
 }
 
-round_label read_round_label(std::string_view stage, std::string_view group, std::string_view round) {
+round_label read_round_label(std::string_view stage, std::string_view group,
+                             std::string_view round) {
   round_label out;
   auto parts = label_parts(stage, group, round);
   sw::word_list words;
@@ -176,10 +179,9 @@ round_label read_round_label(std::string_view stage, std::string_view group, std
     if (!part.empty() && !is_heading)
       out.name.append(out.name.empty() ? "" : ", ").append(part);
   }
-  out.names_one_group
-    = is_group
-      && (sw::names_a_group(sw::words_of(out.name))
-          || (!group.empty() && !mentions(sw::words_of(group), sw::groups)));
+  out.names_one_group = is_group
+                        && (sw::names_a_group(sw::words_of(out.name))
+                            || (!group.empty() && !mentions(sw::words_of(group), sw::groups)));
   for (const auto& word : sw::words_of(out.name))
     out.key += word;
   // "Semi-final" and "Semi-finals", "Semi-final 1" and "Semi-final 2".
@@ -194,8 +196,9 @@ round_label read_round_label(std::string_view stage, std::string_view group, std
 } // namespace
 
 std::vector<round_label> read_round_labels(std::span<const named_match> matches) {
-  const auto has_semi_finals = std::ranges::any_of(
-    matches, [](const named_match& x) { return x.match.round.starts_with("SF") || x.match.stage.starts_with("SF"); });
+  const auto has_semi_finals = std::ranges::any_of(matches, [](const named_match& x) {
+    return x.match.round.starts_with("SF") || x.match.stage.starts_with("SF");
+  });
   std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> first;
   std::vector<round_label> labels;
   labels.reserve(matches.size());
@@ -210,8 +213,8 @@ std::vector<round_label> read_round_labels(std::span<const named_match> matches)
     const auto in_full = [has_semi_finals](std::string_view text) {
       return has_semi_finals && text == "F" ? "Final" : text;
     };
-    const auto has_group = !is_listed(" not-applicable n-a na none null ", x.group)
-                           && !name_words(x.group).empty();
+    const auto has_group
+      = !is_listed(" not-applicable n-a na none null ", x.group) && !name_words(x.group).empty();
     labels.push_back(read_round_label(in_full(stage), has_group ? std::string_view{x.group} : "",
                                       in_full(x.match.round)));
   }

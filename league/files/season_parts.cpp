@@ -65,7 +65,8 @@ public:
     const auto* said = how_.find(topic::kind, name_);
     auto looks_like_cup = is_cup(cup, name_, club_.has_value());
     const auto is_meant_as_cup = said == nullptr ? looks_like_cup : said->value == "cup";
-    const auto before = is_meant_as_cup ? as_cup_stages(proposed_, cup, source_.matches) : proposed_;
+    const auto before
+      = is_meant_as_cup ? as_cup_stages(proposed_, cup, source_.matches) : proposed_;
     const auto stages = decide_roles(before);
     if (!std::ranges::equal(before, stages, {}, &season_stage::role, &season_stage::role)) {
       cup = cup_with(before, stages);
@@ -105,8 +106,8 @@ private:
   }
 
   std::string decide_kind(bool looks_like_cup) {
-    const auto is_certain = !looks_like_cup && proposed_.size() == 1
-                            && is_played_for_tables(proposed_.front().matches);
+    const auto is_certain
+      = !looks_like_cup && proposed_.size() == 1 && is_played_for_tables(proposed_.front().matches);
     phrase reason;
     if (looks_like_cup)
       reason = phrase("file.kind-cup", "Its rounds eliminate teams.");
@@ -135,7 +136,8 @@ private:
                                       {role_names.begin(), role_names.end()},
                                       stage.reason},
                                      source_.is_alone ? std::string_view{} : subject);
-      stage.role = static_cast<stage_role>(std::ranges::find(role_names, value) - role_names.begin());
+      stage.role
+        = static_cast<stage_role>(std::ranges::find(role_names, value) - role_names.begin());
       stage.is_noted = stage.is_noted && value == proposal;
     }
     return stages;
@@ -171,7 +173,9 @@ private:
       how_.skip_row(source_.matches[x.place].match.place, reason);
   }
 
-  static phrase skipped_stage() { return phrase("file.row-stage-skipped", "The stage is skipped."); }
+  static phrase skipped_stage() {
+    return phrase("file.row-stage-skipped", "The stage is skipped.");
+  }
 
   season_parts with_cup(season_file cup, std::span<const season_stage> stages, bool is_guessed) {
     for (const auto& stage : stages)

@@ -52,7 +52,8 @@ struct competition_source {
 std::optional<std::string> only_club(std::span<const named_match> matches);
 
 /// Decides the topics `stage` and `kind`. Not for Touchline's own exports.
-/// @returns the error `not_a_league` for a cup that cannot be read, without skipping any of its rows
+/// @returns the error `not_a_league` for a cup that cannot be read, without skipping any of its
+/// rows
 tl::expected<season_parts, import_error> find_parts(const competition_source& source,
                                                     interpretation& how);
 

@@ -71,7 +71,8 @@ staged_matches take_crossovers(const stage_list& groups, const stage_list& other
   for (auto* group : groups)
     std::erase_if(group->matches, take_if_between);
   for (auto* other : others)
-    if (const auto start = std::ranges::min(other->matches, {}, &staged_match::date).date; start && start < end)
+    if (const auto start = std::ranges::min(other->matches, {}, &staged_match::date).date;
+        start && start < end)
       std::erase_if(other->matches, [&](const staged_match& x) {
         if (x.date > end && other->label.sort == stage_sort::regular)
           return false;

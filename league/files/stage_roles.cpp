@@ -17,9 +17,8 @@ std::vector<season_stage> labelled_stages(std::span<const named_match> matches,
                                           std::span<const round_label> labels) {
   const auto key_of = [labels](const staged_match& x) {
     const auto& label = labels[x.place].stage;
-    return label.sort == stage_sort::regular
-             ? std::tuple<std::string, std::string, std::string>{}
-             : std::tuple{label.phase, label.group, label.round};
+    return label.sort == stage_sort::regular ? std::tuple<std::string, std::string, std::string>{}
+                                             : std::tuple{label.phase, label.group, label.round};
   };
   std::vector<season_stage> stages;
   std::set<std::string> phases_with_groups;
@@ -34,7 +33,8 @@ std::vector<season_stage> labelled_stages(std::span<const named_match> matches,
   }
   // "A" needs no "Group stage" before it, unless another phase has groups too.
   for (auto& x : stages)
-    if (!x.label.group.empty() && x.label.sort <= stage_sort::group && phases_with_groups.size() == 1
+    if (!x.label.group.empty() && x.label.sort <= stage_sort::group
+        && phases_with_groups.size() == 1
         && !stage_words::mentions(name_words(x.label.phase), stage_words::half_seasons))
       x.label.phase.clear();
   return stages;
@@ -98,7 +98,8 @@ public:
     const auto pairs = teams_.size() * (teams_.size() - 1) / 2;
     const auto is_after_end = size_ == pairs * (size_ / std::max<std::size_t>(pairs, 1))
                               && std::ranges::min(more, {}, &staged_match::date).date >= last_;
-    if (highest > most_ || (is_play_off && (is_after_end || size_ + more.size() != highest * pairs)))
+    if (highest > most_
+        || (is_play_off && (is_after_end || size_ + more.size() != highest * pairs)))
       return false;
     for (const auto& [pair, count] : added)
       met_[pair] += count;
@@ -118,10 +119,9 @@ private:
 void propose_one_table(std::vector<season_stage>& stages) {
   const auto main = std::ranges::max_element(stages, {}, [](const season_stage& x) {
     const auto sort = x.label.sort;
-    return std::tuple{sort < stage_sort::knock_out,
-                      sort < stage_sort::promotion || is_played_for_tables(x.matches),
-                      sort == stage_sort::regular && is_played_for_tables(x.matches),
-                      x.matches.size()};
+    return std::tuple{
+      sort < stage_sort::knock_out, sort < stage_sort::promotion || is_played_for_tables(x.matches),
+      sort == stage_sort::regular && is_played_for_tables(x.matches), x.matches.size()};
   });
   if (main == stages.end() || main->label.sort == stage_sort::knock_out)
     return;
@@ -145,7 +145,8 @@ void propose_one_table(std::vector<season_stage>& stages) {
   auto is_alone = true;
   for (auto& x : stages) {
     const auto is_play_off = x.label.sort >= stage_sort::finals;
-    if (!is_open(x) || x.label.sort == stage_sort::friendly || !((all_count && !is_play_off) || gaps.take(x.matches, is_play_off)))
+    if (!is_open(x) || x.label.sort == stage_sort::friendly
+        || !((all_count && !is_play_off) || gaps.take(x.matches, is_play_off)))
       continue;
     x.role = stage_role::table;
     x.reason = phrase("file.stage-fills-table",

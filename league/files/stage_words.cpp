@@ -47,7 +47,8 @@ std::size_t implied_teams(const word_list& words) {
       "quartas quartos kwartfinale kvartsfinal kvartfinale cwiercfinal ctvrtfinale ceyrek qf "
       "четвертьфинал 準々決勝 四分之一 4决赛 8강 ",
       8},
-     {" achtelfinale huitieme huitiemes octavos ottavi oitavas oitavos r16 ro16 ラウンド16 ベスト16 "
+     {" achtelfinale huitieme huitiemes octavos ottavi oitavas oitavos r16 ro16 ラウンド16 "
+      "ベスト16 "
       "八分之一 8决赛 16강 ",
       16},
      {" sechzehntelfinale seiziemes sedicesimi dieciseisavos r32 ro32 ラウンド32 32강 ", 32},
@@ -73,9 +74,9 @@ std::size_t implied_teams(const word_list& words) {
 
 bool names_a_group(const word_list& words) {
   for (std::size_t i = 0; i + 1 < words.size(); ++i)
-    if (const auto& next = words[i + 1];
-        has_entry(groups, words[i]) && !has_entry(phases, next) && !has_entry(regular, next)
-        && !has_entry(rounds, next) && !has_entry(days, next))
+    if (const auto& next = words[i + 1]; has_entry(groups, words[i]) && !has_entry(phases, next)
+                                         && !has_entry(regular, next) && !has_entry(rounds, next)
+                                         && !has_entry(days, next))
       return true;
   return false;
 }

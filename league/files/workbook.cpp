@@ -196,7 +196,8 @@ private:
       cells_.set(column, value == "1" ? "true" : "false");
     } else if (const auto number = type == "n" ? stored_number(value) : std::nullopt) {
       const auto style = cell.attribute("s").as_uint();
-      cells_.set(column, shown(*number, style < formats_.size() ? formats_[style] : number_format{}));
+      cells_.set(column,
+                 shown(*number, style < formats_.size() ? formats_[style] : number_format{}));
       if (formula && *number == 0)
         cells_.add_zero_formula(formula.text().get(), '!');
     } else if (formula && type == "n" && value.empty()) {

@@ -32,8 +32,8 @@ struct written_score {
   bool lacks_score_before_shoot_out() const noexcept { return shoot_out && !full_time; }
 };
 
-/// Reads `2-1`, `2 : 1 (1:0)`, `3-4 pen. 1-1 a.e.t. (1-1, 0-0)`, `(4) 1-1 (3)`, `postponed`, `w.o.`, `P-P`, or
-/// nothing but a dash or an empty cell, which is a match without a score.
+/// Reads `2-1`, `2 : 1 (1:0)`, `3-4 pen. 1-1 a.e.t. (1-1, 0-0)`, `(4) 1-1 (3)`, `postponed`,
+/// `w.o.`, `P-P`, or nothing but a dash or an empty cell, which is a match without a score.
 /// @returns nothing when the text says something else
 std::optional<written_score> read_written_score(std::string_view written);
 

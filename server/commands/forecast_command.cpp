@@ -1,5 +1,5 @@
-#include "server/imports/season_files.hpp"
 #include "server/commands/forecast_command.hpp"
+#include "server/imports/season_files.hpp"
 
 #include "league/forecast/evaluation.hpp"
 #include "league/season_label.hpp"
@@ -214,9 +214,8 @@ void add_evaluate(CLI::App& forecast, league_arguments& args, chosen_command& ch
     ->required();
   add_reading(*evaluate, args);
   add_report_output(*evaluate, args);
-  evaluate->callback([files, &args, &chosen] {
-    chosen = [files, &args] { return evaluate_files(*files, args); };
-  });
+  evaluate->callback(
+    [files, &args, &chosen] { chosen = [files, &args] { return evaluate_files(*files, args); }; });
 }
 
 } // namespace

@@ -120,10 +120,9 @@ void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen
   command->callback([&args, &chosen] {
     chosen = [&args] {
       auto options = resolve(args);
-      return options && parse_rules(args)
-               ? import_season({*options, args.pace}, args.file, args.choice, args.preview,
- args.forget)
-               : 1;
+      return options && parse_rules(args) ? import_season({*options, args.pace}, args.file,
+                                                          args.choice, args.preview, args.forget)
+                                          : 1;
     };
   });
 }

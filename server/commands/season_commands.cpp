@@ -167,7 +167,8 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
   if (!access)
     return fail(access.error().text);
   auto guest = let_in ? let_in(**access) : nullptr;
-  auto season = play_file(**access, options, *job, [&guest] { return guest && guest->wants_end(); });
+  auto season
+    = play_file(**access, options, *job, [&guest] { return guest && guest->wants_end(); });
   if (!season && guest && guest->wants_end()) {
     constexpr int interrupted = 130;
     fail(season.error().text);
@@ -226,9 +227,9 @@ int import_season(const season_options& options, const std::filesystem::path& fi
   else if (!is_open)
     if (auto done = job->import(**access, importer); !done)
       return fail(done.error().text);
-  const auto status
-    = print_result(options.format == output_format::json ? import_json(*job)
-                                                         : import_text(*job, is_preview || is_open));
+  const auto status = print_result(options.format == output_format::json
+                                     ? import_json(*job)
+                                     : import_text(*job, is_preview || is_open));
   return is_open && !is_preview ? fail(obstacle_text(*job)) : status;
 }
 

@@ -97,7 +97,8 @@ void check_season(imported_season& season, const stored_seasons& stored,
   const league::check_context context{.other_seasons = stored.nearest(),
                                       .is_season_stated = is_season_stated(season),
                                       .are_meetings_stated
-                                      = season.choice.reading.meetings > 0 || (meetings != nullptr && !meetings->is_remembered)};
+                                      = season.choice.reading.meetings > 0
+                                        || (meetings != nullptr && !meetings->is_remembered)};
   for (const auto& x :
        league::ask_or_warn(league::check_plan(season.file, season.plan.planned, context), how))
     season.add_note(x);

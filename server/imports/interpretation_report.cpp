@@ -81,9 +81,10 @@ nlohmann::json interpretation_json(const import_job& job) {
     left_out.push_back(rows_json(x.rows));
     put_phrase(left_out.back(), "reason", x.reason);
   }
-  return {{"choices", choices},
-          {"parts", parts},
-          {"rows", {{"read", account.read}, {"imported", account.imported}, {"left_out", left_out}}}};
+  return {
+    {"choices", choices},
+    {"parts", parts},
+    {"rows", {{"read", account.read}, {"imported", account.imported}, {"left_out", left_out}}}};
 }
 
 } // namespace
@@ -117,8 +118,9 @@ void add_interpretation(const import_job& job, nlohmann::json& report) {
   report["interpretation"] = interpretation_json(job);
   auto open = nlohmann::json::array();
   for (const auto& x : job.interpretation().questions()) {
-    open.push_back(
-      {{"parameter", to_string(x.about)}, {"subject", x.subject}, {"alternatives", x.alternatives}});
+    open.push_back({{"parameter", to_string(x.about)},
+                    {"subject", x.subject},
+                    {"alternatives", x.alternatives}});
     put_phrase(open.back(), "question", x.text);
     if (report.contains("questions")) {
       report["questions"].push_back(x.text.text());

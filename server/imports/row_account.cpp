@@ -71,13 +71,12 @@ phrase rows_of_one_sheet(std::span<const league::file_place> rows) {
   }
   const auto& first = rows.front();
   const auto* const unit = first.line > 0 ? "line" : "row";
-  auto out = phrase("import.rows",
-                    "{unit, select, match {{count, plural, one {match} other {matches}}} line "
-                    "{{count, plural, one {line} other {lines}}} other {{count, plural, one {row} "
-                    "other {rows}}}} {ranges}",
-                    {{"unit", first.match > 0 ? "match" : unit},
-                     {"count", rows.size()},
-                     {"ranges", ranges}});
+  auto out = phrase(
+    "import.rows",
+    "{unit, select, match {{count, plural, one {match} other {matches}}} line "
+    "{{count, plural, one {line} other {lines}}} other {{count, plural, one {row} "
+    "other {rows}}}} {ranges}",
+    {{"unit", first.match > 0 ? "match" : unit}, {"count", rows.size()}, {"ranges", ranges}});
   if (first.sheet.empty())
     return out;
   return phrase("import.rows-of-sheet", "{rows} of sheet {sheet}",
@@ -130,8 +129,9 @@ phrase rows_phrase(const row_list& rows) {
     sheets.push_back(rows_of_one_sheet(sorted));
     first = end;
   }
-  return sheets.size() == 1 ? sheets.front()
-                            : phrase("import.rows-of-sheets", "{sheets, list}", {{"sheets", sheets}});
+  return sheets.size() == 1
+           ? sheets.front()
+           : phrase("import.rows-of-sheets", "{sheets, list}", {{"sheets", sheets}});
 }
 
 } // namespace touchline::nodes

@@ -44,8 +44,9 @@ std::optional<problem> read_import_parameter(const std::string& name, const std:
                  excerpt(name));
   }
   // Each side of SUBJECT=VALUE is a name, and one of them may be empty.
-  for (const auto part : texts.contains(name) || value.empty() ? std::vector{std::string_view{value}}
-                                                               : league::pieces_of(value, "="))
+  for (const auto part : texts.contains(name) || value.empty()
+                           ? std::vector{std::string_view{value}}
+                           : league::pieces_of(value, "="))
     if (auto why = check_name("The parameter " + name, part))
       return wrong(INVALID_ARGUMENT, *why, name);
   std::optional<std::string> must;
@@ -104,7 +105,8 @@ http_response undo_response(nodes::season_importer& importer, const import_param
       "undo"));
   if (const auto why = asked.request.check_permission(undone.league, undone.season))
     return response_of(problem_of(*why));
-  auto report = importer.undo(undone.league, undone.season, asked.undo == "newest" ? "" : asked.undo);
+  auto report
+    = importer.undo(undone.league, undone.season, asked.undo == "newest" ? "" : asked.undo);
   if (!report)
     return response_of(problem_of(report.error()));
   undone.report = std::move(*report);
@@ -116,8 +118,8 @@ http_response undo_response(nodes::season_importer& importer, const import_param
 /// The job's refusal or first question, with the interpretation, so that the caller can change it.
 http_response obstacle_response(const nodes::import_job& job) {
   const auto& refused = job.refused();
-  auto what = refused ? wrong(refused->why.code, refused->why.text, refused->field)
-                      : wrong(CONFLICT, {});
+  auto what
+    = refused ? wrong(refused->why.code, refused->why.text, refused->field) : wrong(CONFLICT, {});
   if (!refused || refused->is_question) {
     const auto first = nodes::questions_of(job, true).front();
     what.detail
@@ -131,10 +133,10 @@ http_response obstacle_response(const nodes::import_job& job) {
   nodes::add_interpretation(job, body);
   if (const auto& open = job.interpretation().questions(); !open.empty()) {
     const auto& first = open.front();
-    body["question"] = {{"parameter", to_string(first.about)},
-                        {"headings", first.about == league::topic::column
-                                       ? first.alternatives
-                                       : std::vector<std::string>{}}};
+    body["question"]
+      = {{"parameter", to_string(first.about)},
+         {"headings",
+          first.about == league::topic::column ? first.alternatives : std::vector<std::string>{}}};
   }
   out.body = import_body(body);
   return out;

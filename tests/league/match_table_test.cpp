@@ -40,7 +40,7 @@ struct tabulated {
   // "[league] 2026-09-05 15:00 Ash 2-1 Bay; " for each match, or else the error.
   std::string matches() const {
     if (!source)
-      return source.error().message;
+      return source.error().message.text();
     std::string out;
     for (const auto& x : source->matches) {
       for (const auto& label : {x.season, x.league, x.category, x.group, x.match.round})
@@ -140,7 +140,7 @@ BOOST_AUTO_TEST_CASE(headings_are_known_in_other_scripts) {
         "التاريخ,الفريق المضيف,الفريق الضيف,النتيجة", "تاریخ,میزبان,میهمان,نتیجه",
         "Ημερομηνία,Γηπεδούχος,Φιλοξενούμενος,Σκορ", "ΗΜΕΡΟΜΗΝΙΑ,ΓΗΠΕΔΟΥΧΟΣ,ΦΙΛΟΞΕΝΟΥΜΕΝΟΣ,ΣΚΟΡ",
         "Дата,Господарі,Гості,Рахунок", "Tanggal,Tuan Rumah,Tamu,Skor"}) {
-    const tabulated read{headings + '\n' + first_week};
+    const tabulated read{std::string{headings}.append("\n").append(first_week)};
     BOOST_TEST(read.matches() == first_matches, headings);
     BOOST_TEST(read.source.value().notes.empty(), headings);
   }

@@ -65,7 +65,7 @@ struct staged_file {
     source.heading.league = name;
     auto found = find_parts(source, how);
     if (!found)
-      return found.error().message;
+      return found.error().message.text();
     parts = std::move(*found);
     std::multiset<std::size_t> rows;
     std::string out;
