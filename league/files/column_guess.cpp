@@ -1,6 +1,7 @@
 #include "league/files/column_guess.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/stage_words.hpp"
 #include "league/listed_words.hpp"
 #include "league/season_label.hpp"
 
@@ -274,6 +275,43 @@ void guess_date_neighbours(column_choice& choice) {
                                   {{"columns", names_of_columns(choice, times)}}));
 }
 
+// "Boys U12" and "Under 10", but not "Ash U12".
+bool is_category_alone(std::string_view text) {
+  const auto words = pieces_of(text, " ");
+  return std::ranges::all_of(words, names_category)
+         || (words.size() == 2 && whole_number(words[1]) && names_category(text));
+}
+
+// Age groups, half-seasons, and friendlies among league matches, whatever their heading.
+void guess_labels(column_choice& choice) {
+  const auto has_any = [&choice](std::initializer_list<column> fields) {
+    return std::ranges::any_of(fields, [&choice](column x) { return choice.places.contains(x); });
+  };
+  const auto has_word = [](std::string_view text, std::initializer_list<std::string_view> lists) {
+    const auto words = stage_words::words_of(text);
+    return words.size() <= 2
+           && std::ranges::any_of(lists, [&](auto x) { return stage_words::mentions(words, x); });
+  };
+  const auto is_table = [&](std::string_view x) {
+    return has_word(x, {" league regular liga meisterschaft punktspiel championnat competitie "
+                        "campionato ",
+                        stage_words::half_seasons});
+  };
+  const auto is_stage = [&](std::string_view x) {
+    return is_table(x)
+           || has_word(x, {stage_words::friendlies, stage_words::play_offs, stage_words::cups});
+  };
+  for (const auto i : unused_columns(choice, value_kind::name)) {
+    const auto& cells = choice.profiles[i].cells;
+    if (!has_any({column::league, column::category, column::gender})
+        && std::ranges::all_of(cells, is_category_alone))
+      take_by_cells(choice, column::category, i);
+    else if (!has_any({column::league, column::stage, column::group})
+             && std::ranges::all_of(cells, is_stage) && std::ranges::any_of(cells, is_table))
+      take_by_cells(choice, column::stage, i);
+  }
+}
+
 bool may_head_goals(std::string_view heading) {
   const auto known = find_columns({0, {std::string{heading}}});
   return name_words(heading).empty() || known.contains(column::score)
@@ -360,6 +398,7 @@ void guess_columns(column_choice& choice) {
   guess_dates(choice);
   guess_date_neighbours(choice);
   guess_scores(choice);
+  guess_labels(choice);
 }
 
 bool confirms_field(const column_profile& profile, column what) {

@@ -56,20 +56,6 @@ bool is_round_name(std::string_view line) {
   });
 }
 
-// The date that "Thu Jul 4 20:00  Peru 0-0 Chile" begins with. Empty for any other line.
-std::string_view leading_date(std::string_view line) {
-  const auto words = pieces_of(line, " ");
-  // "Mar" is also Tuesday in Spanish.
-  const std::size_t month = starts_with_weekday(line) && !line.starts_with("Mar") ? 1 : 0;
-  if (words.size() < month + 4 || !has_score_or_v(line))
-    return {};
-  const auto name = words[month].substr(0, words[month].find('/'));
-  const auto last = month + (name == words[month] ? 1 : 0);
-  const auto is_date
-    = is_listed(words_for_months, name) && (last == month || whole_number(words[last]));
-  return is_date ? text_between(std::span{words}.first(last + 1)) : "";
-}
-
 // What a line turns out to be.
 enum class txt_line : std::uint8_t { match, title, round, date, comment, report, unknown };
 
@@ -248,12 +234,13 @@ private:
       return false;
     const auto day = read_written_day(text, placeholder_year);
     const auto date = day ? day->certain() : std::nullopt;
-    if (!date)
+    if (!day || (!date && !day->has_year))
       return false;
-    if (day->has_year && first_year_ == 0)
+    if (date && day->has_year && first_year_ == 0)
       first_year_ = date->year;
-    // Without a year in the file, the row reader takes it from the caller.
-    date_ = first_year_ == 0
+    // Without a year in the file, the row reader takes it from the caller. It also decides
+    // whether the day or the month comes first.
+    date_ = first_year_ == 0 || !date
               ? std::string{text}
               : (day->has_year ? *date : in_season(*date, day->weekdays)).to_string();
     next_time_ = day->time ? day->time->to_string() : std::string{};

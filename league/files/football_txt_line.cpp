@@ -1,11 +1,14 @@
 #include "league/files/football_txt_line.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/section_heading.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
+#include "league/listed_words.hpp"
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <string>
 
 namespace touchline::league {
@@ -157,6 +160,35 @@ txt_match split_txt_match(std::string_view line) {
 
 bool has_score_or_v(std::string_view line) {
   return line.find(" v ") != std::string_view::npos || find_score(line) != std::string_view::npos;
+}
+
+std::string_view leading_date(std::string_view line) {
+  constexpr std::size_t longest = 1'000;
+  static constexpr int last_day = 31;
+  // An earlier year is more often that of a club: "1899 Hoffenheim".
+  constexpr int earliest_match_year = 1950;
+  if (line.size() > longest || !has_score_or_v(line))
+    return {};
+  const auto words = pieces_of(line, " ");
+  // "Mar" is also Tuesday in Spanish.
+  const std::size_t first = read_weekday(words[0]) != 0 && !line.starts_with("Mar") ? 1 : 0;
+  if (words.size() < first + 4)
+    return {};
+  const auto is_month = [](std::string_view x) { return is_listed(words_for_months, x); };
+  const auto is_day = [](std::string_view x) {
+    return is_digit(x.front()) && x.size() <= 4 && x.find('-') == x.npos
+           && number_in(x) <= last_day;
+  };
+  const auto word = words[first];
+  const auto parts = pieces_of(word, "./-");
+  auto end = first + 1;
+  if ((is_month(word) && is_day(words[end])) || (is_day(word) && is_month(words[end])))
+    end += whole_number(words[end + 1]) >= earliest_match_year ? 2 : 1;
+  else if (parts.size() < 2 || !is_digit(word.back())
+           || !(is_month(parts[0]) || (parts.size() == 3 && is_digit(word.front()))))
+    return {};
+  // Two teams and a score must follow, which they do not for the club "April 25".
+  return words.size() < end + 3 ? "" : text_between(std::span{words}.first(end));
 }
 
 bool has_minute(std::string_view text) {

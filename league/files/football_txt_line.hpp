@@ -30,6 +30,10 @@ txt_match split_txt_match(std::string_view line);
 /// Whether a line has a score such as `2-1`, or a `v` between two names.
 bool has_score_or_v(std::string_view line);
 
+/// The date that `Thu Jul 4 20:00  Peru 0-0 Chile`, `5 Sep 2026 A v B` or `2026-09-05 A v B` begins
+/// with. Empty for a line without a date or without a match.
+std::string_view leading_date(std::string_view line);
+
 /// Whether a text has a minute of play, such as `45'`.
 bool has_minute(std::string_view text);
 

@@ -2,6 +2,7 @@
 
 #include "league/file_text.hpp"
 #include "league/files/column_profile.hpp"
+#include "league/files/football_txt_line.hpp"
 #include "league/files/match_table.hpp"
 #include "league/files/section_heading.hpp"
 #include "league/files/written_score.hpp"
@@ -62,7 +63,9 @@ bool is_typed_time(std::string_view word) {
 // "Sat 5/9 15:00" before the teams, and "3pm" behind them.
 void take_day_and_time(line_words& words, typed_match& into) {
   constexpr int any_year = 2000;
-  for (std::size_t at = 0; at < 2 && at + 1 < words.size(); ++at) {
+  into.day = words.empty() ? "" : leading_date(text_between(words));
+  words = words.subspan(pieces_of(into.day, " ").size());
+  for (std::size_t at = 0; into.day.empty() && at < 2 && at + 1 < words.size(); ++at) {
     const auto word = words[at];
     const auto is_day
       = word.find_first_of("/.") != std::string_view::npos || std::ranges::count(word, '-') == 2;

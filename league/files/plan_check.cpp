@@ -223,11 +223,13 @@ std::vector<finding> check_plan(const season_file& file, const planned_season& p
   return plan_checker{file, plan, context}.check();
 }
 
-std::vector<finding> check_clashes(const season_file& file, const planned_season& plan) {
+std::vector<finding> check_clashes(const season_file& file, const planned_season& plan,
+                                   bool only_played) {
   const checked_plan view{file, plan};
   // A tournament has several matches a day, often without their times.
-  const auto has_slot = [&plan](const plain_match& x) {
-    return x.date && !x.is_off && (!plan.is_cup || !x.time.empty());
+  const auto has_slot = [&](const plain_match& x) {
+    const auto needs_time = plan.is_cup || only_played;
+    return x.date && !x.is_off && (!needs_time || !x.time.empty()) && (x.result || !only_played);
   };
   std::map<std::tuple<std::string_view, calendar_date, std::string_view>, std::size_t> booked;
   for (const auto& x : view.after)

@@ -26,7 +26,9 @@ std::vector<finding> check_plan(const season_file& file, const planned_season& p
                                 const check_context& context);
 
 /// Finds teams with two matches at once, for a caller that does not report double bookings itself.
-std::vector<finding> check_clashes(const season_file& file, const planned_season& plan);
+/// @param only_played whether to ignore the matches that lack a result or a kick-off
+std::vector<finding> check_clashes(const season_file& file, const planned_season& plan,
+                                   bool only_played = false);
 
 /// Checks that most rows of a file, with all of its seasons, are imported.
 std::vector<finding> check_row_counts(std::size_t imported, std::size_t left_out);

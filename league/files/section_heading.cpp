@@ -1,6 +1,7 @@
 #include "league/files/section_heading.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/column_profile.hpp"
 #include "league/files/stage_words.hpp"
 #include "league/listed_words.hpp"
 
@@ -128,6 +129,11 @@ section_heading read_section_heading(std::string_view text, int first_year) {
       || (others.size() <= most_words
           && (std::ranges::any_of(others, is_weekday_word)
               || has_word_of(" next last tomorrow today yesterday midweek ", others)));
+  auto name = words;
+  std::erase_if(name, [](auto x) { return is_listed(words_around_names, x); });
+  if (!name.empty() && others.size() < most_words && !out.is_of_other_day && !out.day && !out.is_cup
+      && names_category(text) && !split_pairing(text))
+    out.category = text_between(name);
   return out;
 }
 

@@ -21,10 +21,13 @@ struct section_heading {
   std::optional<written_day> day;
   std::string competition; ///< a league, a division or a cup; or empty
   bool is_cup = false;
+  std::string category; ///< the whole heading, if it is "Under 12" or "Women"; or empty
   /// What follows is not on the day of what stands above: "Round 2", "Next week".
   bool is_of_other_day = false;
 
-  bool says_something() const noexcept { return is_of_other_day || day || !competition.empty(); }
+  bool says_something() const noexcept {
+    return is_of_other_day || day || !competition.empty() || !category.empty();
+  }
 };
 
 /// @param first_year as for read_written_day()

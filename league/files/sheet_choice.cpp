@@ -15,6 +15,12 @@ bool has_only_sheets(const interpretation& how) {
   });
 }
 
+// Naming a sheet's heading row asks for the sheet to be read.
+bool has_stated_headings(const sheet_layout& sheet, const interpretation& how) {
+  const auto* said = how.find(topic::headings, sheet.table->sheet);
+  return said != nullptr && !said->subject.empty() && !said->is_remembered;
+}
+
 std::size_t count_pairings(const sheet_layout& sheet) {
   if (!sheet.has_teams())
     return 0;
@@ -56,6 +62,8 @@ std::vector<phrase> reasons_to_skip(const std::vector<sheet_layout>& sheets,
                                     const interpretation& how) {
   const auto value_of = [&how](const sheet_layout& x) {
     const auto* said = how.find(topic::sheet, x.table->sheet);
+    if (said == nullptr && has_stated_headings(x, how))
+      return std::string{"matches"};
     // A sheet may have been hidden since the previous import.
     return said == nullptr || (said->is_remembered && x.table->is_hidden) ? std::string{}
                                                                           : said->value;
@@ -71,7 +79,7 @@ std::vector<phrase> reasons_to_skip(const std::vector<sheet_layout>& sheets,
       out[i] = phrase("file.sheet-not-chosen", "Other sheets were chosen.");
     else if (value.empty() && sheet.table->is_hidden)
       out[i] = phrase("file.sheet-hidden", "Hidden sheets are skipped.");
-    else if (sizes[i] == 0 && !is_sheet_wanted(sheet, how))
+    else if (sizes[i] == 0 && !is_sheet_wanted(sheet, how) && !has_stated_headings(sheet, how))
       out[i] = phrase("file.sheet-without-matches", "No list of matches was found on the sheet.");
     is_doubtful[i] = value.empty()
                      && (sheet.columns->has_guessed_teams || !sheet.table->note.empty()

@@ -288,7 +288,10 @@ phrase missing_teams(const sheet_layout& layout) {
 
 std::string_view sheet_layout::cell(const table_row& row, column what) const {
   const auto at = columns->places.find(what);
-  return at == columns->places.end() ? std::string_view{} : row.at(at->second);
+  const auto text = at == columns->places.end() ? std::string_view{} : row.at(at->second);
+  const auto is_whole
+    = what == column::season_rules || what == column::home || what == column::away;
+  return is_whole ? text : text.substr(0, max_value_bytes);
 }
 
 std::string sheet_layout::heading(column what) const {

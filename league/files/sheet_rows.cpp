@@ -63,6 +63,8 @@ sheet_reader::sheet_reader(sheet_layout sheet, std::optional<season_label> seaso
     const auto heading = read_section_heading(title, season_ ? placeholder_year : 0);
     if (is_round && heading.day && !title_date_ && (!heading.round.empty() || title == table.sheet))
       title_date_ = {*heading.day, std::string{title}, {.row = 1}, season_};
+    if (title != table.sheet && !heading.category.empty())
+      category_ = heading.category;
     if (club_.empty() && sheet_.has(column::opponent))
       club_ = read_sheet_name(title).label;
   }
@@ -137,19 +139,25 @@ void sheet_reader::study_matches() {
   std::map<std::string, std::set<std::string_view>> teams_of_league;
   std::vector<const table_row*> matches;
   section_heading above;
+  std::set<std::string> categories;
+  auto category = category_;
   has_counters_ = !sheet_.has(column::award);
   for (const auto& x : rows_)
     if (x.heading) {
       if (!x.heading->competition.empty())
         above = *x.heading;
+      if (!x.heading->category.empty())
+        category = x.heading->category;
     } else if (const auto [home, away] = teams_of_row(sheet_, *x.row, club_); !home.empty()) {
       matches.push_back(x.row);
+      categories.insert(category);
       has_counters_
         = has_counters_ && without_counter(home) != home && without_counter(away) != away;
       if (!above.is_cup)
         teams_of_league[above.competition].insert({home, away});
     }
   has_divisions_ = are_divisions(teams_of_league);
+  has_categories_ = categories.size() > 1 && !categories.contains("") && !has_divisions_;
   has_dates_once_ = !sheet_.has(column::award) && has_dates_once(matches);
 }
 
@@ -185,6 +193,8 @@ void sheet_reader::read_section(const scanned_row& scanned, const date_reader& d
   const auto is_apart = said.is_cup || has_divisions_;
   if (!said.competition.empty())
     competition_ = is_apart && is_valid_name(said.competition) ? said.competition : "";
+  if (!said.category.empty())
+    category_ = said.category;
   if (said.is_of_other_day && is_date_used_)
     date_.reset();
   if (const auto date = scanned.date ? dates.date_of(*scanned.date) : std::nullopt) {
@@ -200,7 +210,8 @@ void sheet_reader::read_section(const scanned_row& scanned, const date_reader& d
     out_.notes.emplace_back(place, note);
     out_.skipped.emplace_back(place, note);
   } else if ((said.competition.empty() || !is_apart) && !sheet_.has(column::round)
-             && is_valid_name(text) && (sheet_.table->unit == "row" || !said.round.empty())) {
+             && (said.category.empty() || !has_categories_) && is_valid_name(text)
+             && (sheet_.table->unit == "row" || !said.round.empty())) {
     round_ = text;
   }
   out_.skipped.emplace_back(place, title_reason());
@@ -289,6 +300,8 @@ void sheet_reader::read_match(const scanned_row& scanned, const date_reader& dat
   match.place = sheet_.table->place_of(row);
   if (!sheet_.has(column::league))
     read.league = competition_;
+  if (has_categories_ && read.category.empty() && competition_.empty() && is_valid_name(category_))
+    read.category = category_;
   if (const auto goals = sheet_.table->scorers.find(row.number);
       goals != sheet_.table->scorers.end())
     std::tie(match.home_goals, match.away_goals) = goals->second;

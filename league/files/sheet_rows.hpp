@@ -57,11 +57,13 @@ private:
   std::optional<dated_cell> title_date_;
   std::string club_;           // of a list that names only its opponents
   bool has_divisions_ = false; // named between the matches
+  bool has_categories_ = false; // likewise
   bool has_counters_ = false;  // after each team's name
   bool has_dates_once_ = false;
 
   // What the headings above the current row say.
   std::string competition_;
+  std::string category_;
   std::string round_;
   std::optional<calendar_date> date_;
   bool is_date_used_ = false;

@@ -128,6 +128,13 @@ void propose_one_table(std::vector<season_stage>& stages) {
   main->role = stage_role::table;
   if (main->label.sort != stage_sort::regular && stages.size() > 1)
     main->reason = phrase("file.stage-largest", "It is the stage with the most matches.");
+  if (main->label.sort >= stage_sort::play_off) {
+    main->reason
+      = phrase("file.stage-without-league",
+               "{stage} counts towards the table, because the file has no league matches.",
+               {{"stage", in_quotes(main->subject())}});
+    main->is_noted = true;
+  }
   // If even the largest stage is only a round, the stages are matchdays under unknown names.
   if (main->label.sort == stage_sort::named && !is_played_for_tables(main->matches)) {
     for (auto& x : stages)

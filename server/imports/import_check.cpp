@@ -2,10 +2,12 @@
 
 #include "league/files/continued_season.hpp"
 #include "league/files/plan_check.hpp"
+#include "nodes/front/client/written_records.hpp"
 #include "server/imports/season_update.hpp"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace touchline::nodes {
 
@@ -15,18 +17,27 @@ bool is_season_stated(const imported_season& season) {
   return !season.choice.season.empty() || season.file.season_basis == league::basis::stated;
 }
 
-/// A stated name makes a new division, although the file's own name leads to one with its matches.
-void warn_of_copy(imported_season& season, stored_seasons& stored, const std::string& key) {
+/// The most addresses of seasons that are searched for the parts of a division.
+constexpr size_t max_part_addresses = 256;
+
+/// The keys that begin with `key`, as those of its groups and age groups do.
+std::set<std::string> keys_of_parts(league_access& access, const std::string& key) {
+  const std::string kind = "fixture-manager/";
+  std::set<std::string> out;
+  if (const auto found = access.store().addresses(kind + key + '-', {}, max_part_addresses))
+    for (const auto& x : *found)
+      out.insert(x.substr(kind.size(), x.find('/', kind.size()) - kind.size()));
+  return out;
+}
+
+bool continues(const imported_season& season, stored_seasons& stored) {
   const auto& file = season.file;
+  if (stored.is_empty())
+    return false;
   stored.read_around(file.start_year);
-  if (league::continued_season(stored.matches_of(file, season.choice), file.season, false,
-                               stored.nearest())
-      != nullptr)
-    season.add_note(league::warning_phrase(
-      phrase("check.other-division",
-             "{name} is a new division, but the file seems to continue {division, division}. To "
-             "update that division instead, import the file into it{hint, api}.",
-             {{"name", file.league}, {"division", key}, {"hint", " with --into " + key}})));
+  return league::continued_season(stored.matches_of(file, season.choice), file.season, false,
+                                  stored.nearest())
+         != nullptr;
 }
 
 } // namespace
@@ -49,12 +60,8 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
       if (!former || (check_permission && check_permission(former->league, former->season)))
         continue;
       stored_seasons stored{access, former->league};
-      if (!stored.is_empty() && stored_seasons{access, own->league}.is_empty()) {
-        if (stored.is_called(x.file.league))
-          key = former->league;
-        else
-          warn_of_copy(x, stored, former->league);
-      }
+      if (stored.is_called(x.file.league) && stored_seasons{access, own->league}.is_empty())
+        key = former->league;
       if (const auto& failure = stored.failure())
         return tl::unexpected{*failure};
     }
@@ -63,6 +70,50 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
         {league::topic::into, x.into_subject, at->second, league::basis::certain}, x.file.league);
   }
   return {};
+}
+
+void check_new_divisions(league_access& access, std::span<imported_season> seasons,
+                         const import_permission& check_permission, league::interpretation& how) {
+  std::set<std::string> targets;
+  for (const auto& x : seasons)
+    targets.insert(x.plan.league);
+  const auto is_other = [&](const std::string& key, const imported_season& x) {
+    return !targets.contains(key) && !(check_permission && check_permission(key, x.plan.season));
+  };
+  front::wait_for_records_of_kind(access, "fixture-manager");
+  std::set<std::string> checked;
+  for (auto& x : seasons) {
+    const auto& own = x.plan.league;
+    if (!x.choice.league.empty() || how.find(league::topic::into, x.into_subject) != nullptr
+        || !checked.insert(own).second || !stored_seasons{access, own}.is_empty())
+      continue;
+    // A stated name makes a new division, although the file's own name may lead to its matches.
+    if (const auto& key = x.file.former_key; !key.empty() && is_other(key, x))
+      if (stored_seasons stored{access, key}; continues(x, stored))
+        x.add_note(league::warning_phrase(phrase(
+          "check.other-division",
+          "{name} is a new division, but the file seems to continue {division, division}. To "
+          "update that division instead, import the file into it{hint, api}.",
+          {{"name", x.file.league}, {"division", key}, {"hint", " with --into " + key}})));
+    // A week's file may have only one of the groups that an earlier file had.
+    league::open_question question{league::topic::into, x.into_subject};
+    size_t parts = 0;
+    for (const auto& key : keys_of_parts(access, own))
+      if (is_other(key, x)) {
+        stored_seasons stored{access, key};
+        parts += stored.is_empty() ? 0 : 1;
+        if (continues(x, stored))
+          question.alternatives.push_back(key);
+      }
+    if (parts < 2 || question.alternatives.empty())
+      continue;
+    question.alternatives.push_back(own);
+    question.text = phrase("check.part-of-division",
+                           "{name} would be a new division, but the file seems to continue one "
+                           "of its groups or age groups. Choose the division to import into.",
+                           {{"name", x.file.league}});
+    how.ask(std::move(question));
+  }
 }
 
 bool continue_season(imported_season& season, std::span<const imported_season> all,
@@ -104,8 +155,8 @@ void check_season(imported_season& season, const stored_seasons& stored,
     season.add_note(x);
 }
 
-void warn_of_clashes(imported_season& season) {
-  for (const auto& x : league::check_clashes(season.file, season.plan.planned))
+void warn_of_clashes(imported_season& season, bool only_played) {
+  for (const auto& x : league::check_clashes(season.file, season.plan.planned, only_played))
     season.add_note(league::warning_phrase(x.text));
 }
 

@@ -16,6 +16,10 @@ tl::expected<void, refusal> keep_former_keys(league_access& access,
                                              const import_permission& check_permission,
                                              league::interpretation& how);
 
+/// Warns or asks if a planned season would create a division, but seems to continue another.
+void check_new_divisions(league_access& access, std::span<imported_season> seasons,
+                         const import_permission& check_permission, league::interpretation& how);
+
 /// Gives a season that was not stated the key of the stored season that it continues. Returns
 /// whether the key has changed, so that the season must be planned again.
 /// @param all the file's seasons, no two of which may go into one
@@ -26,9 +30,9 @@ bool continue_season(imported_season& season, std::span<const imported_season> a
 void check_season(imported_season& season, const stored_seasons& stored,
                   league::interpretation& how);
 
-/// Warns of teams with two matches at once where `add_clash_notes` does not: in a replay, and in
-/// the preview of a cup.
-void warn_of_clashes(imported_season& season);
+/// Warns of teams with two matches at once where `add_clash_notes` does not: in a replay, in the
+/// preview of a cup, and if both matches have been played.
+void warn_of_clashes(imported_season& season, bool only_played);
 
 /// Warns of what concerns the file as a whole.
 void check_file(std::span<imported_season> seasons, league::interpretation& how);

@@ -176,8 +176,8 @@ void import_job::plan(league_access& access, season_importer& importer, imported
   if (request_.is_replay && season.plan.other_result && !season.choice.keep_recorded)
     return refuse(*season.plan.other_result);
   check_season(season, stored, how_);
-  if (request_.is_replay)
-    warn_of_clashes(season);
+  if (request_.is_replay || !season.plan.cup)
+    warn_of_clashes(season, !request_.is_replay);
 }
 
 void import_job::review(league_access& access, season_importer& importer) {
@@ -194,11 +194,12 @@ void import_job::review(league_access& access, season_importer& importer) {
   for (auto& x : seasons_)
     if (!refused_)
       plan(access, importer, x);
-  if (!refused_)
-    check_file(seasons_, how_);
-  if (!refused_)
-    if (auto wrong = check_distinct_targets(seasons_))
-      refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
+  if (refused_)
+    return;
+  check_new_divisions(access, seasons_, request_.check_permission, how_);
+  check_file(seasons_, how_);
+  if (auto wrong = check_distinct_targets(seasons_))
+    refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
 }
 
 bool import_job::has_questions() const {
@@ -210,7 +211,7 @@ bool import_job::has_questions() const {
 void import_job::add_preview_clashes(league_access& access) {
   for (auto& x : seasons_)
     if (x.plan.cup)
-      warn_of_clashes(x);
+      warn_of_clashes(x, false);
     else
       add_clash_notes(access, x.plan, true);
 }

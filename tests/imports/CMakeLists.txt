@@ -8,3 +8,4 @@ touchline_node_test(import_dialog_page_test imports/dialog_page_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
 touchline_node_test(import_cell_values_test imports/cell_values_test.mjs LABELS league)
+touchline_node_test(import_parts_test imports/parts_test.mjs LABELS league)
