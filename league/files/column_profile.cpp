@@ -126,7 +126,7 @@ void sample_columns(std::span<const table_row> rows, const table_row& headings,
     profiles.resize(std::max(profiles.size(), width));
     for (std::size_t i = 0; i < width; ++i)
       if (profiles[i].cells.size() < sampled_cells && !row.at(i).empty())
-        profiles[i].cells.push_back(row.at(i).substr(0, max_value_bytes));
+        profiles[i].cells.push_back(row.at(i).substr(0, max_cell_value_bytes));
   }
 }
 

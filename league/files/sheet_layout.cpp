@@ -291,7 +291,7 @@ std::string_view sheet_layout::cell(const table_row& row, column what) const {
   const auto text = at == columns->places.end() ? std::string_view{} : row.at(at->second);
   const auto is_whole
     = what == column::season_rules || what == column::home || what == column::away;
-  return is_whole ? text : text.substr(0, max_value_bytes);
+  return is_whole ? text : text.substr(0, max_cell_value_bytes);
 }
 
 std::string sheet_layout::heading(column what) const {

@@ -21,7 +21,7 @@ namespace touchline::league {
 inline constexpr std::size_t max_table_cells = 4'000'000;
 
 /// Dates, scores and labels are read from so many bytes of a cell at most.
-inline constexpr std::size_t max_value_bytes = 4'096;
+inline constexpr std::size_t max_cell_value_bytes = 4'096;
 
 /// A table has more than `max_table_cells`.
 phrase too_many_cells();
