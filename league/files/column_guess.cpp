@@ -1,6 +1,7 @@
 #include "league/files/column_guess.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/heading_words.hpp"
 #include "league/files/stage_words.hpp"
 #include "league/listed_words.hpp"
 #include "league/season_label.hpp"
@@ -193,7 +194,9 @@ void guess_teams(column_choice& choice) {
   if (has_team_columns(choice.places) || choice.places.contains(column::opponent)
       || choice.is_prose)
     return;
-  if (const auto teams = team_columns(choice); teams.size() == 2) {
+  if (auto teams = team_columns(choice); teams.size() == 2) {
+    if (name_home_and_away(choice.headings.at(teams[1]), choice.headings.at(teams[0])))
+      std::swap(teams[0], teams[1]);
     take_by_cells(choice, column::home, teams[0]);
     take_by_cells(choice, column::away, teams[1]);
     if (has_headings)
@@ -260,8 +263,9 @@ void guess_date_neighbours(column_choice& choice) {
       take_by_cells(choice, column::weekday, i);
   const auto times = unused_columns(choice, value_kind::time);
   const auto has_headings = !choice.headings.cells.empty();
-  if (choice.places.contains(column::time) || times.size() != 1
-      || (has_headings && times[0] != date + 1))
+  // Without headings, the first of two times is the start.
+  if (choice.places.contains(column::time) || times.empty() || (has_headings && times.size() > 1)
+      || ((has_headings || times.size() > 1) && times[0] != date + 1))
     return;
   // "Date, End time"
   if (has_headings && std::ranges::any_of(choice.profiles[date].cells, [](auto x) {
@@ -316,9 +320,10 @@ bool may_head_goals(std::string_view heading) {
   const auto known = find_columns({0, {std::string{heading}}});
   return name_words(heading).empty() || known.contains(column::score)
          || known.contains(column::goals_for) || known.contains(column::goals_against)
-         || has_entry(" goals h home away heim gast scorea scoreb goalsa goalsb buts goles gol "
-                      "gols res 得点 득점 ",
-                      heading_key(heading));
+         || has_entry(
+           " goals h hs as home away heim gast scorea scoreb goalsa goalsb buts goles gol "
+           "gols res 得点 득점 ",
+           heading_key(heading));
 }
 
 void guess_scores(column_choice& choice) {
@@ -346,9 +351,12 @@ void guess_scores(column_choice& choice) {
       doubtful = found;
     // A first column without a heading numbers the rows.
     std::erase_if(found, [&](std::size_t i) {
-      return i == 0 || !(choice.has_guessed_teams || may_head_goals(choice.headings.at(i)));
+      const auto heading = choice.headings.at(i);
+      return i == 0 ? name_words(heading).empty() || !may_head_goals(heading)
+                    : !choice.has_guessed_teams && !may_head_goals(heading);
     });
-    if (found.size() > needed && choice.has_guessed_teams && places.contains(column::home))
+    if (found.size() > needed && (choice.has_guessed_teams || choice.headings.cells.empty())
+        && places.contains(column::home) && places.contains(column::away))
       std::erase_if(found, [&](std::size_t i) {
         return i < places[column::home] || i > places[column::away] + needed;
       });
@@ -359,8 +367,11 @@ void guess_scores(column_choice& choice) {
                                   {{"columns", names_of_columns(choice, found)}}));
     if (kind == value_kind::score)
       return take_by_cells(choice, column::score, found[0]);
-    if (places.contains(column::home) && places.contains(column::away)
-        && places[column::away] < places[column::home])
+    const auto first = choice.headings.at(found[0]);
+    const auto second = choice.headings.at(found[1]);
+    if (name_home_and_away(second, first)
+        || (!name_home_and_away(first, second) && places.contains(column::home)
+            && places.contains(column::away) && places[column::away] < places[column::home]))
       std::swap(found[0], found[1]);
     const auto is_sided = places.contains(column::opponent);
     take_by_cells(choice, is_sided ? column::goals_for : column::home_goals, found[0]);
@@ -368,12 +379,40 @@ void guess_scores(column_choice& choice) {
     return;
   }
   places = named;
-  if (!doubtful.empty())
-    choice.notes.push_back(
-      phrase("file.no-score-columns",
-             "No results are imported, but {columns, list} may contain them. Give the column "
-             "the heading 'score', or use two columns headed 'home_goals' and 'away_goals'.",
-             {{"columns", names_of_columns(choice, doubtful)}}));
+  if (doubtful.empty())
+    return;
+  auto text = phrase("file.no-score-columns",
+                     "No results are read, but {columns, list} may contain them. If so, choose "
+                     "the score column, or the columns with the home and away goals.",
+                     {{"columns", names_of_columns(choice, doubtful)}});
+  // Numbers of matches, pitches and teams start at 1.
+  const auto is_likely = std::ranges::any_of(doubtful, [&choice](std::size_t i) {
+    return choice.profiles[i].kind == value_kind::score
+           || (i > 0 && is_any_cell(choice.profiles[i], [](auto x) { return read_goals(x) == 0; })
+               && is_any_cell(choice.profiles[i], [](auto x) { return read_goals(x) > 0; }));
+  });
+  for (const auto i : doubtful)
+    choice.reasons[i] = phrase("file.column-like-scores", "The column may contain results.");
+  if (is_likely)
+    choice.doubt = std::move(text);
+  else
+    choice.notes.push_back(std::move(text));
+}
+
+// Without headings, a second block of matches cannot be told from other columns about the teams.
+void note_other_teams(column_choice& choice) {
+  const auto home = choice.places.find(column::home);
+  if (!choice.headings.cells.empty() || home == choice.places.end())
+    return;
+  auto others = unused_columns(choice, value_kind::name);
+  std::erase_if(others, [&](std::size_t i) {
+    return !share_values(choice.profiles[i], choice.profiles[home->second]);
+  });
+  if (others.size() > 1)
+    choice.notes.push_back(phrase("file.other-team-columns",
+                                  "There are also teams in {columns, list}, which are not read. If "
+                                  "they are further matches, move them below the others.",
+                                  {{"columns", names_of_columns(choice, others)}}));
 }
 
 } // namespace
@@ -399,6 +438,7 @@ void guess_columns(column_choice& choice) {
   guess_date_neighbours(choice);
   guess_scores(choice);
   guess_labels(choice);
+  note_other_teams(choice);
 }
 
 bool confirms_field(const column_profile& profile, column what) {

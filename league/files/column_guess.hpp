@@ -20,9 +20,11 @@ struct column_choice {
   column_places places;
   /// What the caller says about a column, by its place.
   std::map<std::size_t, statement> said;
-  /// Why a column was chosen by its cells, by its place.
+  /// Why a column was chosen by its cells, or might have been, by its place.
   std::map<std::size_t, phrase> reasons;
   std::vector<phrase> notes;
+  /// A question, if no results are read although a column seems to have them.
+  phrase doubt;
   bool has_guessed_teams = false;
   /// Most rows have a single text, as in a chat in which one line happens to have a comma.
   bool is_prose = false;

@@ -3,6 +3,7 @@
 #include "league/listed_words.hpp"
 #include "league/team_names.hpp"
 
+#include <algorithm>
 #include <array>
 #include <set>
 #include <string>
@@ -27,10 +28,12 @@ enum class sense : std::uint8_t {
 };
 
 constexpr auto senses = std::to_array<std::pair<sense, std::string_view>>(
-  {{sense::home, " home h host hosts heim thuis domicile recevant recevante mandante casa hjemme "
-                 "hemma koti local locale "},
-   {sense::away, " away a visitor visitors visiting guest guests road gast auswarts uit exterieur "
-                 "visiteur visiteuse visitante ospite trasferta borte borta ude vieras "},
+  {{sense::home,
+    " home h hs host hosts heim thuis domicile recevant recevante mandante casa hjemme "
+    "hemma koti local locale "},
+   {sense::away,
+    " away a as visitor visitors visiting guest guests road gast auswarts uit exterieur "
+    "visiteur visiteuse visitante ospite trasferta borte borta ude vieras "},
    {sense::team, " team club title side mannschaft verein ploeg equipe equipo equipa squadra lag "
                  "hold joukkue "},
    {sense::goals, " goal goals score scored result marcador punteggio skor tore buts goles gols "
@@ -101,6 +104,14 @@ std::optional<column> column_of_side(const std::set<sense>& said, bool is_home) 
 }
 
 } // namespace
+
+bool name_home_and_away(std::string_view first, std::string_view second) {
+  const auto mentions = [](std::string_view heading, sense side) {
+    return std::ranges::any_of(name_words(with_spaces(heading)),
+                               [side](auto& word) { return sense_of(word) == side; });
+  };
+  return mentions(first, sense::home) && mentions(second, sense::away);
+}
 
 std::optional<column> column_of_words(std::string_view heading) {
   constexpr std::size_t longest = 60;

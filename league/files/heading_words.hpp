@@ -13,4 +13,7 @@ namespace touchline::league {
 /// a ground. Nothing as soon as one word says something else, as in "home_club_id" or "End time".
 std::optional<column> column_of_words(std::string_view heading);
 
+/// Whether the first heading has a word for the home side, and the second one for the away side.
+bool name_home_and_away(std::string_view first, std::string_view second);
+
 } // namespace touchline::league

@@ -12,8 +12,8 @@ namespace touchline::league {
 namespace {
 
 constexpr auto topic_names = std::to_array<std::string_view>(
-  {"sheet", "headings", "column", "dates", "times", "time_zone", "competition", "kind", "season",
-   "stage", "meetings", "into", "accept"});
+  {"sheet", "headings", "column", "dates", "start", "times", "time_zone", "competition", "kind",
+   "season", "stage", "meetings", "into", "accept"});
 
 bool applies_to_all(topic about) {
   return about == topic::headings || about == topic::kind || about == topic::meetings;

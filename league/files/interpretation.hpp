@@ -25,6 +25,8 @@ enum class topic : std::uint8_t {
   column,
   /// Empty: `day`, `month` or `year`, whichever comes first in a date.
   dates,
+  /// Empty: the date of the first round, for a competition without dates.
+  start,
   /// Empty: `written`, or `afternoon` if 3:00 means 15:00.
   times,
   /// Empty: the time zone of kick-offs that name none, or `local` for the league's own.

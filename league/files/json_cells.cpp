@@ -140,11 +140,32 @@ std::string json_text(const located_json& object, std::initializer_list<std::str
 }
 
 json_flattener::json_flattener(const located_json& document) {
-  for (const auto* list : {document.find("teams"), document.find("clubs")})
-    for (const auto& team : list == nullptr ? std::span<const located_json>{} : list->items)
-      // An ID without a digit serves as a name.
-      if (auto id = json_text(team, "id"); std::ranges::any_of(id, is_digit))
-        team_names_[std::move(id)] = repeated_cell(json_text(team, "name"));
+  find_teams(document, 0);
+}
+
+// Teams are listed with their IDs, or under them.
+void json_flattener::find_teams(const located_json& object, std::size_t depth) {
+  const auto add = [this](const located_json& team, const std::string& key) {
+    auto id = json_text(team, {"id", "Id", "ID", "_id", "teamId", "team_id"});
+    const auto name = json_text(team, {"name", "Name", "teamName", "team_name", "nombre", "nome",
+                                       "nom", "naam", "nazwa", "navn", "namn", "title"});
+    id = id.empty() ? key : id;
+    // An ID without a digit serves as a name.
+    if (const auto& text = name.empty() ? team.text : name;
+        !text.empty() && std::ranges::any_of(id, is_digit))
+      team_names_.try_emplace(std::move(id), repeated_cell(text));
+  };
+  for (const auto& [key, value] : object.fields)
+    if (is_listed(" teams clubs participants equipos equipes equipas times squadre mannschaften "
+                  "vereine ploegen druzyny ",
+                  key)) {
+      for (const auto& team : value.items)
+        add(team, {});
+      for (const auto& team : value.fields)
+        add(team.value, team.name);
+    } else if (depth < max_field_depth) {
+      find_teams(value, depth + 1);
+    }
 }
 
 json_cells json_flattener::cells_of(const located_json& object) {

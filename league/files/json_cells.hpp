@@ -37,6 +37,7 @@ public:
   bool means(const std::string& heading, std::initializer_list<column> any);
 
 private:
+  void find_teams(const located_json& object, std::size_t depth);
   bool is_score(const std::string& heading);
   void add_fields(const located_json& object, const std::string& path, std::size_t depth,
                   json_cells& into);

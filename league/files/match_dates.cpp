@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
+#include <chrono>
 #include <set>
 
 namespace touchline::league {
@@ -183,9 +185,7 @@ std::optional<phrase> date_reader::decide_order(std::span<const dated_cell> cell
       open.push_back(&x);
   const auto* said = how.find(topic::dates);
   const auto is_stated = said != nullptr && !said->is_remembered;
-  const auto has_year_first
-    = std::ranges::any_of(cells, [](auto& x) { return x.day.usual == day_order::year_first; });
-  if (open.empty() && !has_year_first && !is_stated)
+  if (open.empty() && !is_stated)
     return std::nullopt;
   const auto guess = open.empty() ? order_guess{day_order::year_first} : guess_order(open);
   decision made{.about = topic::dates,
@@ -266,6 +266,47 @@ std::optional<calendar_date> date_reader::date_of(const dated_cell& cell) const 
     return date;
   const auto& season = cell.season ? *cell.season : *season_;
   return in_season(*date, season, first_months_.at(season.text));
+}
+
+void set_provisional_dates(season_source& source, interpretation& how) {
+  if (how.find(topic::start) == nullptr)
+    return;
+  const auto start = read_written_day(how.decide({.about = topic::start}), 0);
+  const auto first = start ? start->certain() : std::nullopt;
+  if (!first)
+    return;
+  const std::chrono::sys_days first_day{std::chrono::year{first->year} / first->month / first->day};
+  const auto part_of = [](const named_match& x) {
+    return std::array<std::string_view, 4>{x.season, x.league, x.category, x.group};
+  };
+  std::set<std::array<std::string_view, 4>> dated;
+  for (const auto& x : source.matches)
+    if (x.match.date)
+      dated.insert(part_of(x));
+  constexpr int last_week = 51;
+  // A bit for each week in which a team plays.
+  std::map<std::pair<std::array<std::string_view, 4>, std::string_view>, std::uint64_t> weeks;
+  std::size_t count = 0;
+  for (auto& x : source.matches) {
+    if (dated.contains(part_of(x)))
+      continue;
+    auto& home = weeks[{part_of(x), x.home}];
+    auto& away = weeks[{part_of(x), x.away}];
+    const auto round = std::clamp(x.match.round_number.value_or(1) - 1, 0, last_week);
+    const auto week = std::min(round + std::countr_one((home | away) >> round), last_week);
+    home |= std::uint64_t{1} << week;
+    away |= std::uint64_t{1} << week;
+    const std::chrono::year_month_day day{first_day + std::chrono::weeks{week}};
+    x.match.date = {int{day.year()}, static_cast<int>(unsigned{day.month()}),
+                    static_cast<int>(unsigned{day.day()})};
+    ++count;
+  }
+  if (count > 0)
+    source.notes.push_back(
+      phrase("file.provisional-dates",
+             "The file has no dates for {count, plural, one {# match} other {# matches}}, so "
+             "provisional dates are used: one round a week from {first, date}.",
+             {{"count", count}, {"first", first->to_string()}}));
 }
 
 } // namespace touchline::league

@@ -2,7 +2,7 @@
 
 // The dates of a file. How one is read depends on all the others.
 
-#include "league/files/interpretation.hpp"
+#include "league/files/season_source.hpp"
 #include "league/files/written_day.hpp"
 #include "league/season_label.hpp"
 
@@ -44,5 +44,9 @@ private:
   /// The season of cells that have none, from the dates that have a year.
   std::optional<season_label> season_;
 };
+
+/// If the caller states a start date, dates the competitions that have no dates. Each match goes
+/// into the week of its round, or the next week in which both teams are free.
+void set_provisional_dates(season_source& source, interpretation& how);
 
 } // namespace touchline::league

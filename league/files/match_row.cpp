@@ -134,7 +134,8 @@ private:
 
   std::optional<row_problem> read_goals_or_score() {
     const auto both = goal_columns(sheet_, row_);
-    if (!both)
+    // Programs write -1 for a match that has not been played.
+    if (!both || (cell(both->first) == "-1" && cell(both->second) == "-1"))
       return read_score();
     // "1 (4)" and "1 (3)", or "P" and "P".
     if (const auto first = cell(both->first); !first.empty() && !read_goals(first))

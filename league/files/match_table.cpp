@@ -221,6 +221,8 @@ tl::expected<season_source, import_error> read_match_tables(
   std::ranges::move(notes, std::back_inserter(source.notes));
   std::ranges::move(skipped.notes(), std::back_inserter(source.notes));
   take_sheets(kept, source, how);
+  set_provisional_dates(source, how);
+  source.doubts = doubts_about_columns(layouts);
   if (source.matches.size() > max_table_rows)
     return in_doubt(too_many_rows());
   const auto& first = layouts.front();

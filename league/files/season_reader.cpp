@@ -8,6 +8,7 @@
 #include "league/files/match_table.hpp"
 #include "league/files/open_document.hpp"
 #include "league/files/season_naming.hpp"
+#include "league/files/sheet_layout.hpp"
 #include "league/files/web_page.hpp"
 #include "league/files/workbook.hpp"
 #include "league/season_label.hpp"
@@ -39,9 +40,11 @@ public:
     file_contents out;
     out.format = source->format;
     auto points = std::move(source->points);
+    const auto doubts = std::move(source->doubts);
     auto seasons = conclude_seasons(std::move(*source), file_name_, how_);
     if (!seasons)
       return tl::unexpected{std::move(seasons.error())};
+    ask_about_results(doubts, how_);
     out.seasons = std::move(*seasons);
     out.is_json_without_utf8 = is_json_without_utf8_;
     if (out.seasons.size() == 1)

@@ -9,6 +9,7 @@
 #include "league/season_match.hpp"
 
 #include <cstddef>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -42,6 +43,8 @@ struct season_source {
   /// What is not taken, with its place and the reason; the rest does not wait for it.
   std::vector<import_error> left_out;
   std::vector<phrase> notes;
+  /// Questions about unread results. They are asked last, because they do not stop the reading.
+  std::set<phrase> doubts;
   /// Of Touchline's own exports: a fixture list as JSON, with teams and rules. Else empty.
   std::string exported;
   bool is_exported_cup = false;

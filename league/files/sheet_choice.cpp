@@ -41,6 +41,8 @@ std::vector<sheet_layout> lay_out(std::vector<text_table>& tables, const interpr
       = table.columns.empty() && (headings == nullptr || headings->is_remembered);
     if (auto grid = may_be_grid ? read_grid(table) : std::nullopt)
       table = std::move(*grid);
+    else if (table.columns.empty() && table.unit == "row")
+      stack_blocks(table);
     const auto* said = how.find(topic::sheet, table.sheet);
     ((said == nullptr ? table.is_hidden : said->value == "skip") ? hidden : shown)
       .push_back(&table);

@@ -2,6 +2,7 @@
 
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
+#include "league/files/plan_check.hpp"
 
 #include <algorithm>
 
@@ -215,13 +216,18 @@ decision describe_column(const column_choice& choice, std::size_t place, std::op
   for (const auto cell :
        std::span{profile.cells}.first(std::min(profile.cells.size(), shown_cells)))
     made.samples.push_back(repeated_cell(std::string{cell}));
-  if (const auto reason = choice.reasons.find(place); what && reason != choice.reasons.end())
+  if (const auto reason = choice.reasons.find(place); reason != choice.reasons.end())
     made.reason = reason->second;
-  else if (is_preset || (what && confirms_field(profile, *what)))
+  else if (is_preset || !what || confirms_field(profile, *what))
     made.why = basis::certain;
-  else if (what)
+  else
     made.reason
       = phrase("file.column-by-heading", "The heading suggests this, but the values do not.");
+  if (!what && !is_preset && made.reason.empty() && !has_team_columns(choice.places)
+      && profile.kind == value_kind::name) {
+    made.why = basis::guessed;
+    made.reason = phrase("file.column-like-teams", "The column may contain teams.");
+  }
   return made;
 }
 
@@ -343,6 +349,20 @@ std::vector<sheet_layout> find_layouts(std::span<const text_table* const> tables
   return layouts;
 }
 
+std::set<phrase> doubts_about_columns(std::span<const sheet_layout> sheets) {
+  std::set<phrase> out;
+  for (const auto& layout : sheets)
+    if (!layout.columns->doubt.empty())
+      out.insert(layout.columns->doubt);
+  return out;
+}
+
+void ask_about_results(const std::set<phrase>& doubts, interpretation& how) {
+  const std::string code{no_results_code};
+  for (const auto& text : doubts)
+    ask_or_warn({{code, text, open_question{topic::accept, code, {}, {"yes"}}}}, how);
+}
+
 tl::expected<std::vector<phrase>, phrase> decide_layouts(std::span<const sheet_layout> sheets,
                                                          interpretation& how) {
   const auto differ
@@ -370,8 +390,11 @@ tl::expected<std::vector<phrase>, phrase> decide_layouts(std::span<const sheet_l
       notes.push_back(phrase("file.too-many-columns", "Only the first {most} columns are read.",
                              {{"most", max_table_columns}}));
   }
-  if (question)
+  if (question) {
+    // Both can then be answered at once.
+    ask_about_results(doubts_about_columns(sheets), how);
     return tl::unexpected{std::move(*question)};
+  }
   if (unused > max_listed_columns)
     notes.push_back(phrase("file.unlisted-columns",
                            "Only the first {most} unused columns are listed.",

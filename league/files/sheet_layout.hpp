@@ -36,6 +36,15 @@ struct sheet_layout {
 std::vector<sheet_layout> find_layouts(std::span<const text_table* const> tables,
                                        const interpretation& how);
 
+/// What `--accept` takes for a file whose columns only look like results.
+inline constexpr std::string_view no_results_code = "no-results";
+
+/// The questions about columns that seem to have results but are not read.
+std::set<phrase> doubts_about_columns(std::span<const sheet_layout> sheets);
+
+/// Asks those questions, unless the caller has accepted that no results are read.
+void ask_about_results(const std::set<phrase>& doubts, interpretation& how);
+
 /// Records the headings and columns of the sheets that are read, and asks for the teams' columns if
 /// a sheet lacks them.
 /// @returns the notes about the columns, or the question

@@ -35,6 +35,26 @@ std::optional<season_label> season_in_word(std::string_view word) {
   return parse_season_label(text);
 }
 
+// "2024-Matches" and "Results_2024-25" are two words each, but "O13-A" is one.
+std::vector<std::string_view> words_of_sheet_name(std::string_view text) {
+  constexpr std::string_view season_signs = "0123456789-_";
+  std::vector<std::string_view> out;
+  for (auto word : pieces_of(text, " ()")) {
+    const auto begin = word.find_first_not_of(season_signs);
+    if (begin != std::string_view::npos && begin > 0 && !is_digit(word[begin - 1])
+        && season_in_word(word.substr(0, begin - 1))) {
+      out.push_back(word.substr(0, begin - 1));
+      word.remove_prefix(begin);
+    } else if (const auto end = word.find_first_of("-_", word.find_last_not_of(season_signs));
+               end != std::string_view::npos && season_in_word(word.substr(end + 1))) {
+      out.push_back(word.substr(0, end));
+      word.remove_prefix(end + 1);
+    }
+    out.push_back(word);
+  }
+  return out;
+}
+
 bool is_list_word(std::string_view word) {
   const auto key = heading_key(word);
   // "Sheet1"
@@ -66,7 +86,7 @@ sheet_name read_sheet_name(std::string_view text) {
   sheet_name out;
   const auto has_day = read_section_heading(text, placeholder_year).day.has_value();
   auto follows_list_word = false;
-  for (const auto word : pieces_of(text, " ()")) {
+  for (const auto word : words_of_sheet_name(text)) {
     out.is_spare = out.is_spare || has_entry(words_for_spares, heading_key(word));
     if (auto season = has_day && whole_number(word) ? std::nullopt : season_in_word(word))
       out.season = std::move(season);

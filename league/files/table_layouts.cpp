@@ -2,6 +2,7 @@
 
 #include "league/file_text.hpp"
 #include "league/files/column_names.hpp"
+#include "league/files/column_profile.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
 #include "league/team_names.hpp"
@@ -100,7 +101,94 @@ text_table matches_of_grid(std::span<const table_row> rows, std::size_t names, b
   return out;
 }
 
+// Blocks of columns with the same headings. The columns before `begin` belong to all of them.
+struct column_blocks {
+  std::size_t begin = 0;
+  std::size_t width = 0;
+  std::size_t count = 0;
+
+  table_row cut(const table_row& row, std::size_t block) const {
+    table_row out{row.number, {}};
+    for (std::size_t i = 0; i < begin + width; ++i)
+      out.cells.push_back(repeated_cell(std::string{row.at(i < begin ? i : i + block * width)}));
+    return out;
+  }
+};
+
+// `rows` begins with the headings. "Home, Away, Home, Away" may also be teams and then their goals
+// or colours, so blocks without a date must have teams in common.
+column_blocks find_blocks(std::span<const table_row> rows, const column_places& columns) {
+  constexpr std::size_t widest = 32;
+  const auto& headings = rows.front();
+  const auto home = columns.at(column::home);
+  const auto away = columns.at(column::away);
+  const auto repeats = [&](std::size_t i, std::size_t distance) {
+    return headings.at(i) == headings.at(i + distance);
+  };
+  column_blocks out{std::min(home, away), std::max(home, away) - std::min(home, away) + 1, 1};
+  while (out.width < widest && !(repeats(home, out.width) && repeats(away, out.width)))
+    ++out.width;
+  if (out.width >= widest || out.begin >= widest)
+    return {};
+  while (out.begin > 0 && out.begin - 1 + out.width > std::max(home, away)
+         && repeats(out.begin - 1, out.width))
+    --out.begin;
+  while (out.count * out.width < max_table_columns && repeats(home, out.count * out.width))
+    ++out.count;
+  std::set<std::string_view> teams;
+  for (const auto& row : rows.subspan(1))
+    teams.insert({row.at(home), row.at(away)});
+  const auto date = columns.find(column::date);
+  const auto has_dates = date != columns.end() && repeats(date->second, out.width);
+  const auto has_teams = std::ranges::any_of(rows.subspan(1), [&](const table_row& row) {
+    const auto team = row.at(home + out.width);
+    return !team.empty() && team != headings.at(home) && (has_dates || teams.contains(team))
+           && kind_of_cell(team) == value_kind::name;
+  });
+  return has_teams ? out : column_blocks{};
+}
+
 } // namespace
+
+void stack_blocks(text_table& table) {
+  const auto top = std::span{table.rows}.first(std::min(table.rows.size(), max_heading_rows));
+  const auto headings = std::ranges::find_if(top, [](const table_row& row) {
+    const auto columns = find_columns(row);
+    return columns.contains(column::home) && columns.contains(column::away);
+  });
+  if (headings == top.end())
+    return;
+  const auto above = static_cast<std::size_t>(headings - top.begin());
+  const auto rows = std::span{table.rows}.subspan(above);
+  const auto blocks = find_blocks(rows, find_columns(*headings));
+  if (blocks.count == 0)
+    return;
+  std::vector<table_row> out(top.begin(), headings);
+  out.push_back(blocks.cut(*headings, 0));
+  // One row too many is enough for the file to be refused.
+  for (std::size_t block = 0; block < blocks.count && out.size() <= max_table_rows; ++block) {
+    const auto first = blocks.begin + block * blocks.width;
+    // A block's date, round or division stands above its headings.
+    for (auto i = first; above > 0 && i < first + blocks.width; ++i)
+      if (const auto title = top[above - 1].at(i); !title.empty() && !read_goals(title))
+        out.push_back({top[above - 1].number, {std::string{title}}});
+    for (const auto& row : rows.subspan(1)) {
+      auto is_used = block == 0;
+      for (auto i = first; i < first + blocks.width && !is_used; ++i)
+        is_used = !row.at(i).empty();
+      auto part = is_used ? blocks.cut(row, block) : table_row{};
+      if (std::ranges::any_of(part.cells, [](auto& x) { return !x.empty(); }))
+        out.push_back(std::move(part));
+      else if (!row.at(0).empty() && lone_text(row))
+        out.push_back(blocks.cut(row, 0));
+    }
+  }
+  table
+    .notes[phrase("file.blocks", "The headings repeat, so the columns are read as blocks of "
+                                 "matches that stand side by side.")]
+    .push_back(headings->number);
+  table.rows = std::move(out);
+}
 
 std::optional<text_table> read_grid(const text_table& table) {
   const std::span rows{table.rows};

@@ -12,4 +12,7 @@ namespace touchline::league {
 /// `skipped` has all rows of the grid. Nothing for another table.
 std::optional<text_table> read_grid(const text_table& table);
 
+/// If the teams' headings repeat across a table, moves those blocks of columns below each other.
+void stack_blocks(text_table& table);
+
 } // namespace touchline::league

@@ -1,6 +1,8 @@
 #include "league/files/web_page.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/column_names.hpp"
+#include "league/files/column_profile.hpp"
 #include "text/text_encoding.hpp"
 
 #include <algorithm>
@@ -90,6 +92,7 @@ private:
 
   struct open_table {
     std::vector<table_row> rows;
+    bool has_headings = false;
     std::vector<page_cell> cells;           // of the row that is open
     std::map<std::size_t, page_cell> above; // cells that reach into the next rows, by column
   };
@@ -134,6 +137,8 @@ private:
       const page_cell cell{{}, span_of(attributes, "colspan"), span_of(attributes, "rowspan")};
       cells_ += static_cast<std::size_t>(cell.columns) * static_cast<std::size_t>(cell.rows);
       open_.back().cells.push_back(cell);
+      if (open_.back().rows.empty())
+        open_.back().has_headings = name == "th";
     } else if (is_title(name) && !is_in_cell()) {
       title_.clear();
       is_in_title_ = true;
@@ -186,13 +191,17 @@ private:
 
   void finish_table() {
     auto rows = std::move(open_.back().rows);
+    const auto has_headings = open_.back().has_headings;
     open_.pop_back();
     std::size_t width = 0;
     for (const auto& row : rows)
       width = std::max(width, row.cells.size());
     if (width < 2)
       return;
-    auto& into = by_width_[width].rows;
+    // A league table may be as wide as the fixtures. A table without headings continues the last.
+    if (has_headings && !lone_text(rows.front()) && has_no_digit(rows.front()))
+      has_teams_[width] = has_team_columns(find_columns(rows.front()));
+    auto& into = by_width_[{width, has_teams_[width]}].rows;
     // Below the headings, where it is a round or a day.
     if (auto title = as_shown(std::exchange(title_, {})); !title.empty())
       rows.insert(rows.begin() + (into.empty() && has_no_digit(rows.front()) ? 1 : 0),
@@ -207,7 +216,9 @@ private:
 
   htmlParserCtxt* parser_ = nullptr;
   std::vector<open_table> open_;
-  std::map<std::size_t, text_table> by_width_;
+  // Also by whether the headings name the teams.
+  std::map<std::pair<std::size_t, bool>, text_table> by_width_;
+  std::map<std::size_t, bool> has_teams_;
   std::string title_;
   bool is_in_title_ = false;
   bool is_too_much_ = false;

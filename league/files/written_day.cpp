@@ -445,6 +445,8 @@ std::optional<written_day> read_written_day(std::string_view text, int first_yea
       weekdays |= days;
     } else if (const auto named = month_of_word(x.word); named > 0) {
       month = named; // the last one: "mar 5 set" is a Tuesday in September
+    } else if (is_digit(x.after) && x.word != "t" && x.word[0] >= 'a' && x.word[0] <= 'z') {
+      return std::nullopt; // a team or a pitch: "Ash U6 1", "45-U6B-1"
     }
   }
   auto out = month > 0 && !is_numeric ? day_with_month_name(numbers, month, first_year)

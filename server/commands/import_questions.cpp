@@ -39,6 +39,11 @@ bool ask_about_file(const league::open_question& question, import_choice& into) 
   const auto add = [&](const std::string& subject, const std::string& value) {
     return !add_option_value(question.about, option_value(question.about, subject, value), into);
   };
+  if (std::string line; alternatives.empty()) {
+    std::cerr << question.text << "\nType the answer, or press Enter to cancel: " << std::flush;
+    return std::getline(std::cin, line) && !trimmed(line).empty()
+           && add(question.subject, std::string{trimmed(line)});
+  }
   if (question.about != league::topic::column) {
     const auto* const more = question.about == league::topic::accept ? " Import it anyway?" : "";
     const auto chosen = choose_one(question.text + more, alternatives);

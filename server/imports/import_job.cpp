@@ -173,6 +173,11 @@ void import_job::plan(league_access& access, season_importer& importer, imported
   if (!planned)
     return refuse(planned.error());
   season.plan = std::move(*planned);
+  if (auto& asked = season.plan.report.questions;
+      season.plan.lacks_dates && how_.find(league::topic::start) == nullptr) {
+    how_.ask({league::topic::start, "", asked.back()});
+    asked.pop_back();
+  }
   if (request_.is_replay && season.plan.other_result && !season.choice.keep_recorded)
     return refuse(*season.plan.other_result);
   check_season(season, stored, how_);

@@ -1,6 +1,7 @@
 #include "server/imports/import_options.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/sheet_layout.hpp"
 #include "league/listed_words.hpp"
 #include "server/history/kick_off.hpp"
 
@@ -20,6 +21,8 @@ constexpr auto all_import_options = std::to_array<import_option>({
   {topic::column, "What a column holds, as FIELD=HEADING or FIELD=#NUMBER, such as home=Club A, "
                   "score=#4 or ignore=Notes"},
   {topic::dates, "What comes first in a date such as 05/09/26: day, month or year"},
+  {topic::start, "The date of the first round, as YYYY-MM-DD, for a file without dates. The other "
+                 "rounds follow weekly"},
   {topic::times, "How to read a kick-off such as 3:00: afternoon, or as written"},
   {topic::time_zone, "The time zone of the file's kick-offs, such as UTC, if it is not the "
                      "league's own"},
@@ -54,6 +57,11 @@ league::statement read_statement(topic about, const std::string& text) {
   return out;
 }
 
+bool is_iso_date(const std::string& text) {
+  const auto day = league::read_written_day(text, 0);
+  return day && day->year_first.value_or(league::calendar_date{}).to_string() == text;
+}
+
 /// Other values are checked when the file is read, because they depend on it.
 std::optional<std::string> check_statement(const league::statement& x) {
   const auto is_one_of = [&x](std::string_view list) { return league::has_entry(list, x.value); };
@@ -63,6 +71,8 @@ std::optional<std::string> check_statement(const league::statement& x) {
     return "needs a stage and its role separated by =, such as Final=play-off";
   if (x.about == topic::dates && !(x.subject.empty() && is_one_of(" day month year ")))
     return "must be day, month or year, whichever comes first in a date such as 05/09/26";
+  if (x.about == topic::start && !(x.subject.empty() && is_iso_date(x.value)))
+    return "must be a date such as 2026-09-05";
   if (x.about == topic::times && !(x.subject.empty() && is_one_of(" written afternoon ")))
     return "must be afternoon or written";
   if (x.about == topic::kind && !is_one_of(" division cup "))
@@ -163,8 +173,22 @@ std::string option_text(topic about, const std::string& subject, const std::stri
 
 std::string how_to_answer(const league::open_question& question, bool is_http) {
   const auto parameter = to_string(question.about);
-  if (question.about == topic::column)
-    return answer_sentence(parameter, {"home=HEADING", "away=HEADING"}, is_http, " and ");
+  if (question.about == topic::column) {
+    const auto& columns = question.alternatives;
+    const auto has_headings
+      = std::ranges::any_of(columns, [](auto& x) { return x.find('#') == std::string::npos; });
+    const std::string name = has_headings ? "HEADING" : "#NUMBER";
+    return answer_sentence(parameter, {"home=" + name, "away=" + name}, is_http, " and ");
+  }
+  const std::string column = is_http ? "column=" : "--column ";
+  if (question.about == topic::start)
+    return "Answer with " + column + "date=HEADING, or with " + (is_http ? "start=" : "--start ")
+           + "YYYY-MM-DD.";
+  if (question.about == topic::accept && question.subject == league::no_results_code) {
+    return "Answer with " + column + "score=HEADING, or with " + column + "home_goals=HEADING and "
+           + column + "away_goals=HEADING, or with " + (is_http ? "accept=" : "--accept ")
+           + question.subject + '.';
+  }
   std::vector<std::string> values;
   values.reserve(question.alternatives.size());
   for (const auto& x : question.alternatives)

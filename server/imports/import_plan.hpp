@@ -128,6 +128,8 @@ struct season_update {
   /// The first result that the league has otherwise, for who may not leave it so.
   std::optional<refusal> other_result;
   update_report report;
+  /// The season is new and no match has a date. The last of the report's questions says so.
+  bool lacks_dates = false;
   /// Set for a cup, which uses none of the messages above: the cup after the import. In a preview,
   /// it has only the teams and the winner that the file shows.
   std::optional<Cup> cup;

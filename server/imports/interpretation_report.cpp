@@ -145,13 +145,16 @@ std::vector<asked_question> questions_of(const import_job& job, bool is_http) {
 }
 
 std::string obstacle_text(const import_job& job) {
-  const auto questions = questions_of(job, false);
-  if (const auto& refused = job.refused())
-    return refused->why.text + (refused->is_question ? ' ' + questions.front().hint : "");
+  auto questions = questions_of(job, false);
+  const auto& refused = job.refused();
+  if (refused && !refused->is_question)
+    return refused->why.text;
+  if (refused)
+    questions.front().text = refused->why.text;
   std::string out;
   for (const auto& x : questions)
     out.append(x.text).append(x.hint.empty() ? "" : " ").append(x.hint).append("\n");
-  return out + "Nothing has been changed.";
+  return refused ? out.substr(0, out.size() - 1) : out + "Nothing has been changed.";
 }
 
 } // namespace touchline::nodes

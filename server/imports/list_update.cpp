@@ -228,10 +228,13 @@ private:
       out_.report.new_matches[i - draft_.known_count].number = draft_.fixtures[i].number();
       out_.record.add_added(draft_.fixtures[i].number());
     }
-    if (!draft_.known.list && list.fixtures().empty())
+    out_.lacks_dates = !draft_.known.list && list.fixtures().empty();
+    if (out_.lacks_dates)
       out_.report.questions.push_back(
-        phrase("import.no-dates", "The file has no match dates, and this season does not exist "
-                                  "yet. Add a date column, or import the fixture list first."));
+        phrase("import.no-dates",
+               "No match dates were found, and a new season needs them. Choose the date column, "
+               "or give the date of the first round. The other rounds then get provisional dates "
+               "a week apart."));
     else if (!list.fixtures().empty())
       out_.list = std::move(list);
   }

@@ -32,6 +32,7 @@ bool is_worth_remembering(const league::decision& x) {
     case topic::kind:
     case topic::into:
       return is_given && !x.subject.empty();
+    case topic::start:
     case topic::season:
     case topic::meetings:
     case topic::accept:

@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(every_column_has_a_decision_and_a_plain_file_has_no_note) {
     "League list\nDatum,Heim,Gast,Tore,Info,Info,\n05.09.2026,Ash,Bay,2:1,a,b,\nSumme,,,3,,,\n"};
   BOOST_TEST(read.choices(topic::column)
              == "Datum=date certain; Heim=home certain; Gast=away certain; Tore=score certain; "
-                "#5=ignore guessed; #6=ignore guessed; ");
+                "#5=ignore certain; #6=ignore certain; ");
   BOOST_TEST(read.choices(topic::headings) == "=2 certain; ");
   BOOST_TEST(read.choices(topic::dates) == "=day certain; ");
   BOOST_TEST(read.how.skipped_rows().size() == 3U);
@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(a_stated_column_replaces_the_guess_and_what_is_remembered) 
                        {{topic::column, "Score", "score", true}, {topic::column, "#5", "score"}}};
   BOOST_TEST(read.matches() == "2026-09-05 Ash 3-1 Bay; ");
   BOOST_TEST(
-    read.choices(topic::column).ends_with("Score=ignore guessed; Corrected=score stated; "));
+    read.choices(topic::column).ends_with("Score=ignore certain; Corrected=score stated; "));
   BOOST_TEST(!read.how.mistake());
   BOOST_TEST(tabulated(text, {{topic::column, "Date", "ignore"}}).matches() == "Ash 2-1 Bay; ");
   BOOST_TEST(tabulated(text, {{topic::column, "#5", "score", true}}).matches()
@@ -379,4 +379,12 @@ BOOST_AUTO_TEST_CASE(a_formula_error_is_a_fault_only_where_it_decides_the_table)
   BOOST_TEST(read.matches() == "[One] Ash v Bay; ");
   BOOST_TEST(read.notes("Row 2: 'Round'"));
   BOOST_TEST(read.source->left_out.size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(a_season_may_be_joined_to_a_word_in_a_sheets_name) {
+  const tabulated read{{sheet("2024-Matches", head + "18 June,Ash,Bay,2-1\n"),
+                        sheet("Results_2025-26", head + "7 March,Bay,Ash,0-0\n")},
+                       {},
+                       ""};
+  BOOST_TEST(read.matches() == "[2024] 2024-06-18 Ash 2-1 Bay; [2025-26] 2026-03-07 Bay 0-0 Ash; ");
 }

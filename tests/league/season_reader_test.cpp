@@ -201,10 +201,10 @@ BOOST_AUTO_TEST_CASE(columns_without_a_telling_heading_are_known_by_their_cells)
                            "Date,Match,Score\n2026-09-05,Ash-Bay,1-0\n",
                            "2026-09-05\tAsh\t1-0\tBay\n", "7,5.9.2026,Ash,Bay,1,0\n"})
     BOOST_TEST(first(text) == "2026-09-05 Ash 1-0 Bay\n", text);
-  BOOST_TEST(read("Date,Home,Away,Tip\n2026-09-05,Ash,Bay,1-0\n")
+  BOOST_TEST(read("Date,Home,Away,No,Court\n2026-09-05,Ash,Bay,1,2\n")
                .seasons[0]
                .notes.at(0)
-               .starts_with("No results are imported, but column 4 ('Tip')"));
+               .starts_with("No results are read, but column 4 ('No')"));
 }
 
 BOOST_AUTO_TEST_CASE(byes_are_no_clubs_and_no_row_goes_unnamed) {

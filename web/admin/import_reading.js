@@ -38,6 +38,7 @@ const groupOfParameter = {
   headings: 'sheets',
   column: 'columns',
   dates: 'dates',
+  start: 'dates',
   times: 'dates',
   time_zone: 'dates',
   season: 'seasons',

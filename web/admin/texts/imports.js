@@ -80,6 +80,7 @@ export const texts = translated('imports', {
     headings: 'Column headings',
     column: 'Column',
     dates: 'Date order',
+    start: 'Date of the first round',
     times: 'Kick-offs such as 3:00',
     time_zone: 'Time zone of the kick-offs',
     competition: 'Name',

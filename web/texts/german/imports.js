@@ -86,6 +86,7 @@ export const imports = {
     headings: 'Spaltenüberschriften',
     column: 'Spalte',
     dates: 'Reihenfolge im Datum',
+    start: 'Datum des ersten Spieltags',
     times: 'Anstoßzeiten wie 3:00',
     time_zone: 'Zeitzone der Anstoßzeiten',
     competition: 'Name',
