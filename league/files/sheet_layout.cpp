@@ -223,11 +223,6 @@ decision describe_column(const column_choice& choice, std::size_t place, std::op
   else
     made.reason
       = phrase("file.column-by-heading", "The heading suggests this, but the values do not.");
-  if (!what && !is_preset && made.reason.empty() && !has_team_columns(choice.places)
-      && profile.kind == value_kind::name) {
-    made.why = basis::guessed;
-    made.reason = phrase("file.column-like-teams", "The column may contain teams.");
-  }
   return made;
 }
 

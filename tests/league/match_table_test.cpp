@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(missing_team_columns_are_asked_for) {
   const std::string text = "Tag,Rot,Blau\n05.09.2026,Ash,Bay\n";
   const tabulated read{text};
   BOOST_TEST(read.choices(topic::column)
-             == "Tag=date certain; Rot=ignore guessed; Blau=ignore guessed; ");
+             == "Tag=date certain; Rot=ignore certain; Blau=ignore certain; ");
   BOOST_TEST(read.how.questions().at(0).alternatives
              == (std::vector<std::string>{"Tag", "Rot", "Blau"}));
   BOOST_TEST(

@@ -68,7 +68,7 @@ function groupsOf({ choices, answers }) {
     const { parameter, subject } = choice;
     const answer = answers.get(keyOf(choice));
     // A column that nothing suggests a meaning for is not a guess worth checking.
-    const isPlain = isUnused(choice) && choice.basis === 'guessed' && !choice.reason;
+    const isPlain = isUnused(choice) && choice.basis === 'certain';
     const item = { ...choice, ...answer, mark: answer ? 'changed' : isPlain ? '' : choice.basis };
     const kind = groupOfParameter[parameter];
     if (kind) {
