@@ -154,7 +154,7 @@ export class ImportBox extends Component {
       busy: '',
       wrong: open.some(x => wrong.includes(textOf(x, 'question'))) ? '' : wrong,
       canRetry,
-      wasRefused: before.wasRefused || (!ok && !canRetry && !open.some(x => x.parameter !== 'column')),
+      wasRefused: before.wasRefused || (!ok && !canRetry && (open.length === 0 || open[0].parameter === 'column')),
       dropped
     }));
   }
