@@ -132,7 +132,7 @@ void take_rows(match_sheet& sheet, bool is_one_of_many, season_source& source,
   // Row 0 has headings that the file lacks. A web page's title shares the number of its table.
   for (auto& [place, reason] : rows.skipped)
     if (place != file_place{} && counted.insert(on_sheet(place)).second)
-      how.skip_row(on_sheet(place), std::move(reason));
+      how.skip_row(on_sheet(place), reason);
   for (const auto& place : counted)
     how.count_row(place);
   for (const auto& [place, note] : rows.notes)

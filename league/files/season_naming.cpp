@@ -2,6 +2,7 @@
 
 #include "league/file_errors.hpp"
 #include "league/files/competition_keys.hpp"
+#include "league/files/round_label.hpp"
 
 #include <algorithm>
 #include <array>
@@ -181,6 +182,12 @@ private:
     out.official_name = is_code && has_column_headed(how_, "FTR") ? known : own;
     if (!stated_.empty() && (is_only_label_ || label.empty())) {
       uses_stated_ = true;
+      if (is_cup_name(label) && !is_cup_name(stated_))
+        source_.notes.push_back(
+          phrase("file.cup-under-other-name",
+                 "The file lists its matches under {label}, but they are imported as {name}. If "
+                 "that is another competition, change the name.",
+                 {{"label", in_quotes(label)}, {"name", in_quotes(stated_)}}));
       return {topic::competition, {}, stated_, basis::stated};
     }
     if (is_code)

@@ -69,12 +69,18 @@ public:
       = is_meant_as_cup ? as_cup_stages(proposed_, cup, source_.matches) : proposed_;
     const auto stages = decide_roles(before);
     if (!std::ranges::equal(before, stages, {}, &season_stage::role, &season_stage::role)) {
-      cup = cup_with(before, stages);
-      const auto is_same_or_no_table = [](const season_stage& a, const season_stage& b) {
-        return a.role == b.role || b.role != stage_role::table;
+      const auto unchanged = std::exchange(cup, cup_with(before, stages));
+      // A cup follows its pairings. Where they overrule a role, only divisions can honour it.
+      const auto shape = [](const cup_stage& x) {
+        return std::pair{x.has_groups, x.entries.size()};
       };
-      looks_like_cup = is_cup(cup, name_, club_.has_value())
-                       && std::ranges::equal(before, stages, is_same_or_no_table);
+      const auto has_effect = !std::ranges::equal(unchanged.main, cup.main, {}, shape, shape);
+      const auto suits_cup = [has_effect](const season_stage& a, const season_stage& b) {
+        return a.role == b.role || b.role == stage_role::skip
+               || (has_effect && b.role != stage_role::table);
+      };
+      looks_like_cup
+        = is_cup(cup, name_, club_.has_value()) && std::ranges::equal(before, stages, suits_cup);
     }
     if (decide_kind(looks_like_cup) == "cup") {
       auto read = read_cup(cup, source_.heading, how_);

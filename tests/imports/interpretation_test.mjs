@@ -106,3 +106,15 @@ test('a stated name that copies the division of the same file gets a warning', c
   assert.equal(copy.league, 'vale-league');
   assert.match(copy.notes.join('\n'), /seems to continue sunday-one.*--into sunday-one/);
 });
+
+test("a stated role holds although a cup's pairings say otherwise", context => {
+  const importer = new Importer(context);
+  const { tables } = importer.replay(input('04-stage-name-and-group-name.csv'), ...summer, '--stage', 'Group A=play-off');
+  assert.deepEqual(tables, ['Dunmoor 6/2, Elm 3/2, Fenwick 0/2']);
+});
+
+test('cup ties that a stated name sends to a division get a note', context => {
+  const importer = new Importer(context);
+  const file = importer.file('week.csv', lines('Competition,Date,Home,Away,Score', 'County Cup,2026-09-05,Ash,Bay,1-0'));
+  assert.match(importer.reports(file, ...vale)[0].notes.join('\n'), /under 'County Cup', but .* as 'Vale League'/);
+});

@@ -303,7 +303,8 @@ BOOST_AUTO_TEST_CASE(a_team_is_found_by_name_alias_and_by_what_tells_it_from_oth
 // ---- What is refused ----
 
 BOOST_AUTO_TEST_CASE(what_is_not_json_is_refused) {
-  refused_text("", import_code::too_few, "en.1.json: The file is empty.");
+  refused_text("", import_code::not_json,
+               "en.1.json, line 1: The file is empty. It should contain JSON.");
   refused_text("{not JSON", import_code::not_json,
                "en.1.json, line 1: The JSON has an unexpected character. Check the commas, "
                "quotation marks and brackets.");
@@ -373,7 +374,9 @@ BOOST_AUTO_TEST_CASE(negative_and_absurd_scores_are_refused) {
   bad(R"({"ft": [-1, 0]})", "-1-0");
   bad(R"({"ft": [0, 37]})", "0-37");
   bad(R"({"ft": [2, null]})", "2-");
-  bad(R"({"ft": ["two", 1]})", "two-1");
+  refused({match("A", "B", R"({"ft": ["two", 1]})")}, import_code::wrong_type,
+          "en.1.json, match 1 (line 3): 'ft' contains 'two'. Goals must be a whole number from 0 "
+          "to 36.");
   bad("[9999999, 0]", "9999999-0");
   bad("[0.5, 0]", "0.5-0");
   bad("[1]", "1");
