@@ -55,10 +55,10 @@ private:
   std::optional<season_label> season_;
   std::vector<scanned_row> rows_;
   std::optional<dated_cell> title_date_;
-  std::string club_;           // of a list that names only its opponents
-  bool has_divisions_ = false; // named between the matches
+  std::string club_;            // of a list that names only its opponents
+  bool has_divisions_ = false;  // named between the matches
   bool has_categories_ = false; // likewise
-  bool has_counters_ = false;  // after each team's name
+  bool has_counters_ = false;   // after each team's name
   bool has_dates_once_ = false;
 
   // What the headings above the current row say.
