@@ -190,6 +190,15 @@ test('a preview that does not reach the server keeps the changes, and can be rep
   assert.equal(fixtures[0].home, 'bay');
 });
 
+test('a list without dates is imported after the date of its first round is given', async () => {
+  await chooseFile('/#/office/new', 'Hill League 2026-27.csv', csvOf(['Round,Home,Away', '1,Ash,Bay', '2,Bay,Ash']));
+  assert.equal(await importButton().isDisabled(), true);
+  await previewed(() => field('answer-start:').fill('2026-09-05'));
+  await importFile();
+  const { fixtures } = await server.must('op', 'GET', '/v1/leagues/hill-league/seasons/2026-27/fixtures');
+  assert.deepEqual(fixtures.map(x => x.date), ['2026-09-05', '2026-09-12']);
+});
+
 test("a check's question holds the import back, and a guess leads to its field, in German", async () => {
   const rows = ['Date,Time,Home,Away,Score', '2026-09-19,3:00,Ivy,Gum,1-0', '2031-03-22,2:00,Gum,Ivy,2-0'];
   await chooseFile('/league/vale-league/2026-27/settings?language=de', 'Spiele.csv', csvOf(rows));

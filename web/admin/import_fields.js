@@ -137,8 +137,9 @@ export function choiceField(choice, field, dialog) {
   }
   const canSkip = parameter === 'competition' && subject !== '';
   const isSkipped = canSkip && value === 'skip';
+  const type = parameter === 'start' ? 'date' : 'text';
   return [
-    el(TypedField, { ...field, value: isSkipped ? subject : value, disabled: isSkipped, commit: change }),
+    el(TypedField, { ...field, type, value: isSkipped ? subject : value, disabled: isSkipped, commit: change }),
     canSkip &&
       checkField({
         label: texts.skipCompetition,
