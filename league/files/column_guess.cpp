@@ -189,14 +189,29 @@ column_list team_columns(const column_choice& choice) {
   return neighbours.size() == 1 ? neighbours.front() : names;
 }
 
+// Tells "Ash - Bay" and "Cob - Ash" from labels such as "League - North" and "League - South".
+bool has_team_on_both_sides(const column_profile& profile) {
+  std::set<std::string_view> home;
+  std::set<std::string_view> away;
+  for (const auto cell : profile.cells)
+    if (const auto teams = split_pairing(cell); teams && teams->first != teams->second) {
+      home.insert(teams->first);
+      away.insert(teams->second);
+    }
+  return std::ranges::any_of(home, [&away](auto x) { return away.contains(x); });
+}
+
 void guess_teams(column_choice& choice) {
   const auto has_headings = !choice.headings.cells.empty();
   if (has_team_columns(choice.places) || choice.places.contains(column::opponent)
       || choice.is_prose)
     return;
   if (auto teams = team_columns(choice); teams.size() == 2) {
-    if (name_home_and_away(choice.headings.at(teams[1]), choice.headings.at(teams[0])))
+    if (name_home_and_away(choice.headings.at(teams[1]), choice.headings.at(teams[0]))
+        && !is_stated(choice, column::home) && !is_stated(choice, column::away)) {
       std::swap(teams[0], teams[1]);
+      drop_guesses(choice, {column::home, column::away});
+    }
     take_by_cells(choice, column::home, teams[0]);
     take_by_cells(choice, column::away, teams[1]);
     if (has_headings)
@@ -205,9 +220,15 @@ void guess_teams(column_choice& choice) {
         {{"home", names_of_columns(choice, {teams[0]})},
          {"away", names_of_columns(choice, {teams[1]})}}));
   } else if (const auto pairings = unused_columns(choice, value_kind::pairing);
-             !has_headings && pairings.size() == 1
-             && unused_columns(choice, value_kind::day).size() == 1) {
+             pairings.size() == 1
+             && (has_headings ? has_team_on_both_sides(choice.profiles[pairings[0]])
+                              : unused_columns(choice, value_kind::day).size() == 1)) {
     take_by_cells(choice, column::pairing, pairings[0]);
+    if (has_headings)
+      choice.notes.push_back(
+        phrase("file.pairing-column",
+               "The teams are taken from {columns, list}, with the home team first.",
+               {{"columns", names_of_columns(choice, pairings)}}));
   } else {
     return;
   }

@@ -27,6 +27,9 @@ std::optional<std::pair<std::string_view, std::string_view>> split_pairing(std::
   constexpr auto signs = std::to_array<std::string_view>(
     {" - ", " \u2013 ", " \u2014 ", " vs. ", " vs ", " v. ", " v ", " : ", " gegen ", " VS ",
      " Vs ", " VS. ", " Vs. ", " V ", " x "});
+  // "Ash - Bay -" has a dash in place of the score.
+  if (text.ends_with(" -"))
+    text.remove_suffix(2);
   for (const auto sign : signs)
     if (const auto at = text.find(sign); at != std::string_view::npos)
       return std::pair{trimmed(text.substr(0, at)), trimmed(text.substr(at + sign.size()))};

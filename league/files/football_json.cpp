@@ -28,9 +28,14 @@ std::span<const located_json> items_of(const located_json& object, std::string_v
   return list == nullptr ? std::span<const located_json>{} : list->items;
 }
 
-// Reads JSON Lines as an array, with every match on its original line.
+// Reads JSON Lines as an array, with every match on its original line, and JSON that was saved
+// inside a JSON string.
 tl::expected<located_json, json_problem> parse_json_or_lines(std::string& text) {
   auto document = parse_located_json(text);
+  if (document && document->type == located_json::kind::text) {
+    text = std::string{document->text};
+    return parse_located_json(text);
+  }
   std::string_view rest = text;
   if (document || !parse_located_json(take_line(rest)) || !trimmed(rest).starts_with('{'))
     return document;
@@ -313,6 +318,7 @@ bool is_json(std::string_view text) {
   // "[Sat Sep/5]" is a date of Football.TXT.
   const auto first = text.find_first_not_of("[ \t\r\n");
   return text.starts_with('{') || text.starts_with("//") || text.starts_with("/*")
+         || text.starts_with(R"("[{\")") || text.starts_with(R"("{\")")
          || (text.starts_with('[')
              && (first == std::string_view::npos
                  || std::string_view{"{\"]"}.find(text[first]) != std::string_view::npos));

@@ -2,6 +2,7 @@
 
 #include "league/file_text.hpp"
 #include "league/files/column_guess.hpp"
+#include "league/files/heading_words.hpp"
 #include "league/files/match_table.hpp"
 #include "league/files/section_heading.hpp"
 #include "league/listed_words.hpp"
@@ -58,6 +59,14 @@ private:
                   [](const std::string& x) { return split_pairing(x).has_value(); });
   }
 
+  static bool names_both_sides(const located_json& object) {
+    std::string keys;
+    for (const auto& field : object.fields)
+      if (field.name.size() <= max_json_key_bytes)
+        keys.append(field.name).append(" ");
+    return name_home_and_away(keys, keys);
+  }
+
   void add_match(const located_json& value) {
     if (found_.matches.size() <= max_table_rows)
       found_.matches.push_back({&value, fields_.cells_of(value)});
@@ -70,8 +79,11 @@ private:
       add_match(value);
       return true;
     }
-    if (!value.items.empty() && value.items[0].fields.size() > 1)
-      list_sizes_[key] += value.items.size();
+    if (!value.items.empty() && value.items[0].fields.size() > 1) {
+      auto& [has_sides, size] = list_sizes_[key];
+      has_sides = has_sides || names_both_sides(value.items[0]);
+      size += value.items.size();
+    }
     if ((chosen_list_ == key && value.type == located_json::kind::array)
         || std::ranges::any_of(value.items, [this](const auto& x) { return is_match(x); })) {
       has_list_ = true;
@@ -185,8 +197,9 @@ private:
   json_matches found_;
   std::set<const located_json*> single_;
   bool has_list_ = false;
-  // How many objects the lists with each key hold.
-  std::map<std::string_view, std::size_t> list_sizes_;
+  // Whether the lists with each key mention home and away, and how many objects they hold. Matches
+  // come before their events, which are more numerous.
+  std::map<std::string_view, std::pair<bool, std::size_t>> list_sizes_;
   std::optional<std::string_view> chosen_list_;
 };
 

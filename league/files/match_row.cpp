@@ -132,13 +132,21 @@ private:
     return std::nullopt;
   }
 
+  // A number followed by words, such as "1 (a.e.t.)".
+  static bool has_remark(std::string_view goals) {
+    const auto space = goals.find(' ');
+    return space != std::string_view::npos && read_goals(goals.substr(0, space))
+           && std::ranges::none_of(goals.substr(space), is_digit);
+  }
+
   std::optional<row_problem> read_goals_or_score() {
     const auto both = goal_columns(sheet_, row_);
     // Programs write -1 for a match that has not been played.
     if (!both || (cell(both->first) == "-1" && cell(both->second) == "-1"))
       return read_score();
-    // "1 (4)" and "1 (3)", or "P" and "P".
-    if (const auto first = cell(both->first); !first.empty() && !read_goals(first))
+    // "1 (4)" and "1 (3)", "2" and "1 (a.e.t.)", or "P" and "P".
+    if (const auto first = cell(both->first);
+        !first.empty() && (!read_goals(first) || has_remark(cell(both->second))))
       if (const auto read
           = read_written_score(std::string{first}.append(" - ").append(cell(both->second)));
           read && (read->full_time || read->status != match_status::none)) {

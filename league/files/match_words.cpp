@@ -53,7 +53,8 @@ constexpr state_words match_states[] = {
    "finalizada terminado jugado encerrado realizado terminata finita giocata uitgespeeld gespeeld "
    "afgelopen zakończony odehráno färdigspelad bitti selesai завершен завершён окончен 終了 "
    "試合終了 完场 已结束 종료"},
-  {"scheduled fixture timed notstarted ns notplayed unplayed upcoming pending incomplete prematch "
+  {"scheduled future fixture timed notstarted ns notplayed unplayed upcoming pending incomplete "
+   "prematch "
    "tbc tbd tba geplant angesetzt offen àvenir àjouer programmé programado pendiente porjugar "
    "noiniciado dagiocare programmata tespelen gepland agendado nãoiniciado zaplanowany "
    "запланирован неначался 予定 試合前 未开始 예정",

@@ -99,3 +99,39 @@ test('a plain file has no doubtful choices, and -1 is no result', context => {
   assert.deepEqual([choiceOf(report, 'column', 'Time'), choiceOf(report, 'column', 'Referee'), choiceOf(report, 'dates')],
     ['time certain', 'ignore certain', undefined]);
 });
+
+test('Team(A) beside Team(H) is the away team', context => {
+  const text = lines('Date,Team(H),Team(A),Goals(H),Goals(A)', '2026-09-05,Ash,Bay,2,1', '2026-09-12,Bay,Ash,0,3');
+  assert.deepEqual(resultsOf(preview(context, 'list.csv', text)), ['Ash v Bay 2-1', 'Bay v Ash 0-3']);
+});
+
+test('a column of pairings is found under any heading, but a column of labels is not', context => {
+  const events = (...titles) => JSON.stringify(titles.map((title, i) => ({ start: `2026-09-0${i + 1}T18:00:00`, title })));
+  const report = preview(context, 'list.json', events('Ash - Bay -', 'Cob - Ash -'));
+  assert.deepEqual(matchesOf(report), ['Ash v Bay 2026-09-01 18:00', 'Cob v Ash 2026-09-02 18:00']);
+  assert.match(report.notes.join(), /teams are taken from column 2 \('title'\)/);
+  const importer = new Importer(context);
+  const labels = importer.file('list.json', events('Training - North', 'Training - South'));
+  assert.match(importer.refusal('import', labels, ...vale), /team columns were not found/);
+});
+
+test('the away goals may have a remark', context => {
+  const text = lines('Date,Home,Away,HG,AG', '2026-09-05,Ash,Bay,2,1 (a.e.t.)', '2026-09-12,Bay,Ash,0,3');
+  const report = preview(context, 'list.csv', text);
+  assert.deepEqual(report.left_out, []);
+  assert.match(resultsOf(report)[0], /^Ash v Bay 2-1/);
+});
+
+test('matches in JSON are preferred to their events, and a future match has no result', context => {
+  const events = ['Kim', 'Lee', 'Max'].map((player, id) => ({ id, player }));
+  const match = (date, status, home, away, goals) =>
+    ({ date, status, home_team: { country: home, goals }, away_team: { country: away, goals: 0 }, events });
+  const report = preview(context, 'list.json',
+    JSON.stringify([match('2026-09-05', 'completed', 'Ash', 'Bay', 2), match('2026-09-12', 'future', 'Bay', 'Ash', 0)]));
+  assert.deepEqual([matchesOf(report), resultsOf(report)], [['Ash v Bay 2026-09-05', 'Bay v Ash 2026-09-12'], ['Ash v Bay 2-0']]);
+});
+
+test('JSON that was saved inside a JSON string is read', context => {
+  const json = JSON.stringify([{ date: '2026-09-05', home: 'Ash', away: 'Bay', score: '2-1' }]);
+  assert.deepEqual(resultsOf(preview(context, 'list.json', JSON.stringify(json))), ['Ash v Bay 2-1']);
+});
