@@ -1,5 +1,6 @@
 #include "league/cup_files/cup_stages.hpp"
 
+#include "league/files/stage_roles.hpp"
 #include "league/files/stage_words.hpp"
 #include "league/listed_words.hpp"
 
@@ -45,6 +46,23 @@ std::vector<stage_entry> successive_rounds(stage_entry matches) {
   const auto round = [&](const staged_pairing& x) { return round_of[pair_of(x)]; };
   std::ranges::stable_sort(matches, {}, round);
   return sorted_by(std::move(matches), round);
+}
+
+/// Takes out the ties that follow complete groups, where no label tells them apart.
+stage_entry take_ties_after_groups(stage_entry& matches) {
+  staged_matches early;
+  for (const auto& x : matches)
+    early.push_back({early.size(), x.home, x.away, 0, 0, 0, x.match.date, false, x.match.counts()});
+  const auto late = take_late_matches(early);
+  if (late.empty() || unnamed_groups({.matches = early}).empty())
+    return {};
+  const auto all = std::exchange(matches, {});
+  stage_entry ties;
+  for (const auto& x : early)
+    matches.push_back(all[x.place]);
+  for (const auto& x : late)
+    ties.push_back(all[x.place]);
+  return ties;
 }
 
 class stage_finder {
@@ -133,10 +151,12 @@ private:
     }
     for (auto& group : sorted_by(std::move(kinds[round_kind::group]), key_of))
       add_groups(std::move(group));
-    if (is_played_for_tables(kinds[round_kind::plain]))
-      add_groups(std::move(kinds[round_kind::plain]));
-    else
-      add_rounds(std::move(kinds[round_kind::plain]));
+    if (auto& plain = kinds[round_kind::plain]; is_played_for_tables(plain)) {
+      add_rounds(take_ties_after_groups(plain));
+      add_groups(std::move(plain));
+    } else {
+      add_rounds(std::move(plain));
+    }
     add_rounds(std::move(kinds[round_kind::knock_out]));
     add_group_stages();
     if (auto& third = kinds[round_kind::third_place]; meetings_of(third).size() == 1)

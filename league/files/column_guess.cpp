@@ -300,10 +300,14 @@ void guess_date_neighbours(column_choice& choice) {
                                   {{"columns", names_of_columns(choice, times)}}));
 }
 
-// "Boys U12" and "Under 10", but not "Ash U12".
+// "Boys U12" and "Under 10", but not "Ash U12", or a web address that contains "women".
 bool is_category_alone(std::string_view text) {
+  constexpr std::size_t most_joined_words = 3; // "U-12-Girls"
+  const auto is_category = [](std::string_view word) {
+    return name_words(word).size() <= most_joined_words && names_category(word);
+  };
   const auto words = pieces_of(text, " ");
-  return std::ranges::all_of(words, names_category)
+  return std::ranges::all_of(words, is_category)
          || (words.size() == 2 && whole_number(words[1]) && names_category(text));
 }
 

@@ -117,17 +117,28 @@ void drop_shared_label(std::vector<std::string>& titles) {
     titles = std::move(bare);
 }
 
-// Takes "(H)" or "(A)" off each title, and returns the letters. Without any "(H)", "(A)" may be
-// part of a team's name.
+// 'H' or 'A' for a title that ends with a side in brackets, and otherwise a space.
+char side_letter(std::string_view title) {
+  const auto open = title.rfind(" (");
+  if (open == std::string_view::npos || !title.ends_with(')'))
+    return ' ';
+  const auto word = title.substr(open + 2, title.size() - open - 3);
+  if (has_entry(" H Home home HOME Heim ", word))
+    return 'H';
+  return has_entry(" A Away away AWAY Auswärts ", word) ? 'A' : ' ';
+}
+
+// Takes "(H)" or "(Away)" off each title, and returns the letters. Without any home match, "(A)"
+// may be part of a team's name.
 std::string take_side_letters(std::vector<std::string>& titles) {
   std::string letters(titles.size(), ' ');
-  if (std::ranges::none_of(titles, [](const auto& x) { return x.ends_with(" (H)"); }))
+  if (std::ranges::none_of(titles, [](const auto& x) { return side_letter(x) == 'H'; }))
     return letters;
-  for (std::size_t i = 0; i < titles.size(); ++i)
-    if (auto& title = titles[i]; title.ends_with(" (H)") || title.ends_with(" (A)")) {
-      letters[i] = title[title.size() - 2];
-      title.resize(title.rfind(' '));
-    }
+  for (std::size_t i = 0; i < titles.size(); ++i) {
+    letters[i] = side_letter(titles[i]);
+    if (letters[i] != ' ')
+      titles[i].resize(titles[i].rfind(" ("));
+  }
   return letters;
 }
 

@@ -25,6 +25,12 @@ bool share_round(const season_match& a, const season_match& b) {
   return !a.round.empty() && a.round == b.round && a.stage == b.stage;
 }
 
+// In different rounds, the two may be a cup tie and a league match, or further meetings.
+bool is_rearranged(const season_match& a, const season_match& b) {
+  return !a.counts() && !b.counts() && !is_called_off(b) && a.round_number && share_round(a, b)
+         && a.date && b.date && a.date != b.date;
+}
+
 bool are_fixture_and_result(const season_match& a, const season_match& b) {
   return a.place.sheet != b.place.sheet && a.counts() != b.counts();
 }
@@ -144,10 +150,11 @@ private:
     const auto has_same_score
       = first.counts() && second.counts() && first.full_time == second.full_time;
     const auto is_replaced
-      = first.counts() != second.counts()
+      = first.counts() != second.counts() || is_rearranged(first, second)
         || (!first.counts() && (is_called_off(first) || is_called_off(second) || is_same_plan));
     const auto keeps_second = is_replaced
-                                ? second.counts() || (is_called_off(first) && !is_same_plan)
+                                ? second.counts() || is_rearranged(first, second)
+                                    || (is_called_off(first) && !is_same_plan)
                                 : has_same_score && first.date != second.date && second.date;
     auto& kept = keeps_second ? second : first;
     const auto& dropped = keeps_second ? first : second;

@@ -1,5 +1,7 @@
 #include "server/imports/import_job.hpp"
 
+#include "league/file_errors.hpp"
+#include "league/file_text.hpp"
 #include "league/files/season_naming.hpp"
 #include "messages/field_names.hpp"
 #include "messages/runtime/text.hpp"
@@ -172,6 +174,9 @@ void import_job::plan(league_access& access, season_importer& importer, imported
     return refuse(*failure);
   if (!planned)
     return refuse(planned.error());
+  if (const auto& name = planned->league_name;
+      league::fault_of_name(name) == league::name_fault::too_long)
+    return refuse({INVALID_ARGUMENT, league::name_problem(league::in_quotes(name), name)}, "name");
   season.plan = std::move(*planned);
   if (auto& asked = season.plan.report.questions;
       season.plan.lacks_dates && how_.find(league::topic::start) == nullptr) {

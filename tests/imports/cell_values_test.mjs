@@ -142,3 +142,47 @@ test('a name that ends with its season does not get it twice', context => {
   assert.match(importer.run('import', file, '--preview').stdout, /^Vale League 2026 \(vale-league-2026\/2026\)/);
   assert.doesNotMatch(importer.run('replay', file).stdout, /2026 2026/);
 });
+
+test('a web address is not a category', context => {
+  const importer = new Importer(context);
+  const file = importer.file('a.csv', `Date,Home,Away,Picture
+2026-09-05,Alder,Birch,https://example.org/Women-Vale-League/alder.jpg
+2026-09-12,Birch,Cedar,https://example.org/Women-Vale-League/birch.jpg
+`);
+  assert.deepEqual(importer.reports(file, ...vale, '--preview').map(x => x.league), ['vale-league']);
+});
+
+test('a preview refuses a name that is too long to store', context => {
+  const importer = new Importer(context);
+  const plain = importer.file('b.csv', 'Date,Home,Away\n2026-09-05,Alder,Birch\n');
+  assert.match(importer.refusal('import', plain, '--name', `${'Vale '.repeat(19)}League`, '--preview'), /101 characters/);
+});
+
+test('"(Home)" and "(Away)" after a title give the side', context => {
+  const importer = new Importer(context);
+  const text = calendar([':20260905T150000', ':20260912T150000'])
+    .replace(teams[0], 'Alder vs Birch (Home)').replace(teams[1], 'Alder vs Cedar (Away)');
+  const [report] = importer.reports(importer.file('a.ics', text), ...vale, '--preview');
+  assert.deepEqual(report.new_matches.map(x => x.match), ['Alder v Birch', 'Cedar v Alder']);
+});
+
+test('a fixture with two dates in one round takes the later row', context => {
+  const importer = new Importer(context);
+  const file = importer.file('a.csv',
+    'Round,Date,Home,Away\n1,2026-09-05,Alder,Birch\n2,2026-09-12,Birch,Alder\n1,2026-09-19,Alder,Birch\n');
+  const [report] = importer.reports(file, ...vale, '--preview');
+  assert.deepEqual(report.new_matches.map(x => x.after.slice(0, 10)).sort(), ['2026-09-12', '2026-09-19']);
+  assert.match(importer.replay(file, ...vale).notes, /row 2 has no result and is skipped, because row 4/);
+});
+
+test('groups and ties without labels are a cup only if the name says so', context => {
+  const importer = new Importer(context);
+  const pairs = ['Alder,Birch', 'Cedar,Dunmoor', 'Alder,Cedar', 'Birch,Dunmoor', 'Alder,Dunmoor', 'Birch,Cedar',
+    'Elm,Fenwick', 'Gale,Holt', 'Elm,Gale', 'Fenwick,Holt', 'Elm,Holt', 'Fenwick,Gale',
+    'Alder,Fenwick', 'Elm,Birch', 'Elm,Alder'];
+  const file = importer.file('a.csv', `Date,Home,Away,Score\n${pairs.map((x, i) => `2026-06-${10 + i},${x},1-0\n`).join('')}`);
+  const cup = importer.replay(file, '--name', 'Vale Cup 2026');
+  assert.equal(cup.seasons[0].winner, 'Elm');
+  assert.equal(cup.tables.length, 2);
+  assert.equal(importer.replay(file, '--name', 'Vale League 2026').seasons.length, 2);
+});
