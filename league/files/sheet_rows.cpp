@@ -318,6 +318,12 @@ sheet_rows sheet_reader::read(const date_reader& dates) {
       read_section(x, dates);
     else
       read_match(x, dates);
+  if (date_ && !is_date_used_ && !out_.matches.empty() && !out_.matches.front().match.date)
+    out_.notes.emplace_back(
+      out_.matches.front().match.place,
+      phrase("file.dates-below-matches",
+             "The first match has no date above it, and the last date has no match below it. Each "
+             "date is applied to the matches below it, so move the dates above their matches."));
   for (const auto& [note, numbers] : table.notes)
     for (const auto number : numbers)
       out_.notes.emplace_back(table.place_of({number, {}}), note);

@@ -105,7 +105,8 @@ row_account account_for_rows(const import_job& job) {
     ++out.read;
     const auto& fate = fates[place];
     for (const auto part : fate.parts)
-      out.parts[part].rows.push_back(place);
+      if (!fate.matches.empty() || !out.parts[part].counts)
+        out.parts[part].rows.push_back(place);
     if (!fate.matches.empty()) {
       ++out.imported;
       continue;
@@ -116,6 +117,7 @@ row_account account_for_rows(const import_job& job) {
       out.left_out.push_back({reason});
     out.left_out[at->second].rows.push_back(place);
   }
+  std::erase_if(out.parts, [](const imported_part& x) { return x.rows.empty(); });
   return out;
 }
 

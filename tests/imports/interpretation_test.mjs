@@ -118,3 +118,11 @@ test('cup ties that a stated name sends to a division get a note', context => {
   const file = importer.file('week.csv', lines('Competition,Date,Home,Away,Score', 'County Cup,2026-09-05,Ash,Bay,1-0'));
   assert.match(importer.reports(file, ...vale)[0].notes.join('\n'), /under 'County Cup', but .* as 'Vale League'/);
 });
+
+test('dates that follow their matches get a note', context => {
+  const importer = new Importer(context);
+  const file = importer.file('list.txt', lines('Ash 2-1 Bay', '5 September 2026', 'Cob 1-1 Dun', '12 September 2026'));
+  const [{ notes, interpretation }] = importer.reports(file, ...vale, '--preview');
+  assert.match(notes.join('\n'), /Line 1: .*move the dates above their matches/);
+  assert.deepEqual(interpretation.parts.map(x => x.rows), ['line 3']);
+});
