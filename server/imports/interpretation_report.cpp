@@ -148,7 +148,7 @@ std::string obstacle_text(const import_job& job) {
   auto questions = questions_of(job, false);
   const auto& refused = job.refused();
   if (refused && !refused->is_question)
-    return refused->why.text;
+    return refused->why.text.text();
   if (refused)
     questions.front().text = refused->why.text;
   std::string out;

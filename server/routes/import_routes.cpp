@@ -219,8 +219,8 @@ std::vector<route_parameter> import_route_parameters() {
     {"points_halved", "query", "Set to true if points are halved when the division splits"},
     {"undo", "query", "The ID of an import to undo, or `newest`. Requires `into` and `season`."},
     {"team", "query", "Maps a team name in the file to a team's key, such as Ash FC=ash"}};
-  // The names of the topics are string literals.
   for (const auto& x : nodes::import_options())
+    // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the names are string literals.
     out.push_back({to_string(x.about).data(), "query", x.help});
   return out;
 }
