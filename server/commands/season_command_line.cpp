@@ -102,7 +102,7 @@ void add_import(CLI::App& season, league_arguments& args, chosen_command& chosen
   // clang-format takes a variable "import" for a keyword.
   auto* command = season.add_subcommand("import", "Create or update a season from a file");
   command->footer(
-    "Prints how the file was read and what changed. You can import a file again whenever it is "
+    "Prints what changed and how the file was read. You can import a file again whenever it is "
     "updated. An existing season keeps its rules. In a terminal, the import asks about anything "
     "that it cannot tell. Otherwise it changes nothing, names the option that answers the "
     "question, and exits with status 1. Options that take SUBJECT=VALUE can be repeated.");

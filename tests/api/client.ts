@@ -597,7 +597,13 @@ async function nameClubs(client: League) {
   const record = { import: 'by-hand', file: 'village.csv' };
   await done(client.POST(`${season}/imports`, { params, body: record }));
   const { imports } = await done(client.GET(`${season}/imports`, { params }));
+  const choices = '/v1/leagues/{league}/interpretation';
+  const ofLeague = { path: { league: cup.league } };
+  const statements = [{ parameter: 'dates', value: 'day' }];
+  await done(client.PUT(choices, { params: ofLeague, body: { statements } }));
+  const saved = await done(client.GET(choices, { params: ofLeague }));
   return {
+    remembered: saved.statements?.map(x => x.value),
     drafted: draft.list?.fixtures?.length,
     merged: merged.changed,
     aliases: teams?.find(x => x.team === 'ash')?.aliases,

@@ -122,7 +122,7 @@ test('the program changes its mind about a season, and about its clubs', () => {
   const reported = ['ONE_REPORT', 1, true];
   const rethought = { answer: 'DECLINED', reported, undone: 1, decided: 'season.next', said: true };
   assert.deepEqual(told.rethought, rethought);
-  const clubs = { drafted: 2, merged: 1, aliases: ['The Ashes'], imports: ['village.csv'] };
+  const clubs = { drafted: 2, merged: 1, aliases: ['The Ashes'], remembered: ['day'], imports: ['village.csv'] };
   assert.deepEqual(told.clubs, clubs);
 });
 
