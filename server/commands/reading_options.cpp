@@ -57,6 +57,9 @@ void add_reading(CLI::App& command, league_arguments& args) {
   for (const auto& option : import_options())
     if (!is_about_storing(option.about))
       add_topic(command, option, args.choice);
+  // Help and shell completion list these values.
+  command.get_option("--dates")->check(CLI::IsMember({"day", "month", "year"}));
+  command.get_option("--times")->check(CLI::IsMember({"afternoon", "written"}));
 }
 
 void add_storing(CLI::App& command, league_arguments& args) {

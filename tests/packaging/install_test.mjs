@@ -95,7 +95,7 @@ test('bash completes commands, options and what they take', () => {
   assert.deepEqual(completed('re'), ['restore', 'recover']);
   assert.deepEqual(completed('season', 'im'), ['import']);
   assert.deepEqual(completed('season', 'import', '--da'), ['--dates', '--data-dir']);
-  assert.deepEqual(completed('season', 'import', '--dates', ''), ['day', 'month']);
+  assert.deepEqual(completed('season', 'import', '--dates', ''), ['day', 'month', 'year']);
 });
 
 test('systemd finds nothing wrong with the units', t => {
