@@ -5,7 +5,10 @@
 #include "league/season_match.hpp"
 #include "touchline/phrase.hpp"
 
+#include <algorithm>
+#include <functional>
 #include <string_view>
+#include <vector>
 
 namespace touchline::league {
 
@@ -29,5 +32,16 @@ phrase name_problem(std::string_view what, std::string_view name);
 
 /// Ends a list that is cut short: "3 more".
 phrase more_items(std::size_t count);
+
+/// The first `most` items as `describe` words them, and how many more there are.
+template <class Items, class Describe = std::identity>
+std::vector<phrase> first_few(const Items& items, std::size_t most, const Describe& describe = {}) {
+  std::vector<phrase> out;
+  for (std::size_t i = 0; i < std::min(items.size(), most); ++i)
+    out.emplace_back(describe(items[i]));
+  if (items.size() > most)
+    out.push_back(more_items(items.size() - most));
+  return out;
+}
 
 } // namespace touchline::league

@@ -65,14 +65,10 @@ void skip_byes(season_source& source, interpretation& how) {
       how.skip_row(x.match.place,
                    phrase("file.bye-row", "The row is a bye, or a team is not known yet."));
     }
-  for (auto& [name, list] : places) {
-    if (const auto count = list.size(); count > most_rows_in_note) {
-      list.resize(most_rows_in_note);
-      list.push_back(more_items(count - most_rows_in_note));
-    }
+  for (const auto& [name, list] : places) {
     source.notes.push_back(phrase(
       "file.not-a-team", "{name} is not a team, so no match is imported from {places, list}.",
-      {{"name", in_quotes(name)}, {"places", list}}));
+      {{"name", in_quotes(name)}, {"places", first_few(list, most_rows_in_note)}}));
   }
 }
 

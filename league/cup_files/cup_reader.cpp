@@ -419,7 +419,7 @@ private:
         phrase("cup-file.extra-matches",
                "{count, plural, one {# match is} other {# matches are}} outside the cup's groups "
                "and bracket, and not imported: {rounds}.",
-               {{"count", stages_.extra.size()}, {"rounds", first_rounds(std::move(rounds))}}));
+               {{"count", stages_.extra.size()}, {"rounds", first_rounds(rounds)}}));
   }
 
   /// The order of the groups depends on the rules, which the importer may change. It follows the
@@ -477,13 +477,9 @@ void skip_other_matches(const cup_stages& stages, const season_file& cup, interp
 
 } // namespace
 
-std::vector<phrase> first_rounds(std::vector<phrase> names) {
+std::vector<phrase> first_rounds(const std::vector<phrase>& names) {
   constexpr std::size_t most = 12;
-  if (const auto count = names.size(); count > most) {
-    names.resize(most);
-    names.push_back(more_items(count - most));
-  }
-  return names;
+  return first_few(names, most);
 }
 
 tl::expected<season_file, import_error> read_cup(const cup_stages& stages, const season_file& cup,

@@ -12,7 +12,7 @@
 namespace touchline::league {
 
 /// The first few names of rounds or stages for a note, and the number of the others.
-std::vector<phrase> first_rounds(std::vector<phrase> names);
+std::vector<phrase> first_rounds(const std::vector<phrase>& names);
 
 /// Adds the teams, matches, layout and notes of a cup to `cup`, which has its name and season.
 /// An unfinished cup is read as far as its rounds are complete. The rows of other matches are

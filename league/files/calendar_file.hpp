@@ -23,7 +23,7 @@ std::string unfold_calendar(std::string_view bytes);
 
 /// A row for each event whose title is two teams, with or without a score. An event that is
 /// cancelled is a match that is postponed. One that repeats is a fault. Other events are
-/// `skipped`, or `unread` if their title has a number or two sides and so may be a match.
+/// `skipped`, with a note if their title has a number or two sides and so may be a match.
 /// @param text as read_text() gives it
 text_table read_calendar(std::string_view text);
 

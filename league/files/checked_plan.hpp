@@ -15,17 +15,6 @@ namespace touchline::league {
 
 using planned_rows = std::vector<const planned_row*>;
 
-/// The first few items, and how many more there are.
-template <class Items, class Describe>
-std::vector<phrase> first_few(const Items& items, const Describe& describe) {
-  std::vector<phrase> out;
-  for (std::size_t i = 0; i < std::min(items.size(), max_named_in_finding); ++i)
-    out.emplace_back(describe(items[i]));
-  if (items.size() > out.size())
-    out.push_back(more_items(items.size() - out.size()));
-  return out;
-}
-
 struct checked_plan {
   checked_plan(const season_file& of_file, const planned_season& planned);
 

@@ -21,12 +21,7 @@ bool applies_to_all(topic about) {
 
 std::vector<phrase> quoted_list(const std::vector<std::string>& texts) {
   constexpr std::size_t most = 40;
-  std::vector<phrase> out;
-  for (std::size_t i = 0; i < std::min(texts.size(), most); ++i)
-    out.emplace_back(in_quotes(texts[i]));
-  if (texts.size() > most)
-    out.push_back(more_items(texts.size() - most));
-  return out;
+  return first_few(texts, most, in_quotes);
 }
 
 } // namespace

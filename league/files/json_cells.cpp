@@ -1,6 +1,7 @@
 #include "league/files/json_cells.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/calendar_days.hpp"
 #include "league/files/written_day.hpp"
 #include "league/files/written_score.hpp"
 #include "league/listed_words.hpp"
@@ -71,12 +72,8 @@ std::string unix_time(std::int64_t number) {
   if (count < earliest || count > latest)
     return {};
   const auto day = floor<days>(seconds{count});
-  const year_month_day date{sys_days{day}};
   const hh_mm_ss time{seconds{count} - day};
-  return calendar_date{int{date.year()}, static_cast<int>(unsigned{date.month()}),
-                       static_cast<int>(unsigned{date.day()})}
-           .to_string()
-         + 'T'
+  return to_calendar_date(sys_days{day}).to_string() + 'T'
          + written_time{static_cast<int>(time.hours().count()),
                         static_cast<int>(time.minutes().count()), std::nullopt}
              .to_string()

@@ -2,6 +2,7 @@
 
 #include "league/file_errors.hpp"
 #include "league/file_text.hpp"
+#include "league/files/calendar_days.hpp"
 
 #include <algorithm>
 #include <array>
@@ -275,7 +276,7 @@ void set_provisional_dates(season_source& source, interpretation& how) {
   const auto first = start ? start->certain() : std::nullopt;
   if (!first)
     return;
-  const std::chrono::sys_days first_day{std::chrono::year{first->year} / first->month / first->day};
+  const auto first_day = to_days(*first);
   const auto part_of = [](const named_match& x) {
     return std::array<std::string_view, 4>{x.season, x.league, x.category, x.group};
   };
@@ -296,9 +297,7 @@ void set_provisional_dates(season_source& source, interpretation& how) {
     const auto week = std::min(round + std::countr_one((home | away) >> round), last_week);
     home |= std::uint64_t{1} << week;
     away |= std::uint64_t{1} << week;
-    const std::chrono::year_month_day day{first_day + std::chrono::weeks{week}};
-    x.match.date = {int{day.year()}, static_cast<int>(unsigned{day.month()}),
-                    static_cast<int>(unsigned{day.day()})};
+    x.match.date = to_calendar_date(first_day + std::chrono::weeks{week});
     ++count;
   }
   if (count > 0)

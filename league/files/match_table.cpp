@@ -80,13 +80,10 @@ phrase note_on_rows(const phrase& note, const std::vector<file_place>& places) {
                                 : first.row > 0      ? "row"
                                 : first.match > 0    ? "match"
                                                      : "line";
-  std::vector<phrase> numbers;
-  for (const auto& x : std::span{places}.first(std::min(places.size(), most)))
-    numbers.push_back(unit == "sheet"
-                        ? place_phrase(x)
-                        : phrase{std::to_string(unit == "match" ? x.match : x.row + x.line)});
-  if (places.size() > most)
-    numbers.push_back(more_items(places.size() - most));
+  const auto numbers = first_few(places, most, [unit](const file_place& x) {
+    return unit == "sheet" ? place_phrase(x)
+                           : phrase{std::to_string(unit == "match" ? x.match : x.row + x.line)};
+  });
   return phrase(
     "file.note-on-rows",
     "{unit, select, sheet {In} row {{count, plural, one {Row} other {Rows}}} match {{count, "

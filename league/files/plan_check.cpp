@@ -4,7 +4,6 @@
 #include "league/files/continued_season.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <set>
 #include <tuple>
 
@@ -105,14 +104,14 @@ private:
       return;
     open_question question{topic::meetings, file_.league, {}, {"1", "2", "3", "4"}};
     add("too-many-meetings",
-        phrase(
-          "check.meetings",
-          "In {season}, teams play each other {count, plural, one {once} =2 {twice} other {# "
-          "times}}, but the file has further meetings: {rows, list}. Set how often teams "
-          "meet, or remove these matches.",
-          {{"season", view_.title()},
-           {"count", allowed},
-           {"rows", surplus.empty() ? first_few(duplicates, place_phrase) : view_.named(surplus)}}),
+        phrase("check.meetings",
+               "In {season}, teams play each other {count, plural, one {once} =2 {twice} other {# "
+               "times}}, but the file has further meetings: {rows, list}. Set how often teams "
+               "meet, or remove these matches.",
+               {{"season", view_.title()},
+                {"count", allowed},
+                {"rows", surplus.empty() ? first_few(duplicates, max_named_in_finding, place_phrase)
+                                         : view_.named(surplus)}}),
         loses_many && !context_.are_meetings_stated ? std::optional{std::move(question)}
                                                     : std::nullopt);
   }
@@ -148,7 +147,7 @@ private:
                  "{teams, list} {count, plural, one {appears} other {appear}} only once or twice, "
                  "while most teams have {usual} matches: {rows, list}. Check the spelling, and "
                  "whether these matches belong to this division.",
-                 {{"teams", first_few(teams, std::identity{})},
+                 {{"teams", first_few(teams, max_named_in_finding)},
                   {"count", teams.size()},
                   {"usual", usual},
                   {"rows", view_.named(rows)}}));
@@ -203,7 +202,7 @@ checked_plan::checked_plan(const season_file& of_file, const planned_season& pla
 }
 
 std::vector<phrase> checked_plan::named(const planned_rows& rows) const {
-  return first_few(rows, [this](const planned_row* row) {
+  return first_few(rows, max_named_in_finding, [this](const planned_row* row) {
     const auto& x = row->match;
     return phrase("check.row",
                   "{home} v {away}{dated, select, true { on {date, date}} other {}}"

@@ -1,10 +1,9 @@
 // A file's matches beside those that a season already has, whatever the file's format.
 #pragma once
 
-#include "league/season_match.hpp"
+#include "league/files/calendar_days.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -18,10 +17,7 @@ inline constexpr int nearly_a_year = 330;
 
 /// Negative if `to` is the earlier date. Neither may be empty.
 inline int days_from(const calendar_date& from, const calendar_date& to) {
-  const auto day_of = [](const calendar_date& x) {
-    return std::chrono::sys_days{std::chrono::year{x.year} / x.month / x.day};
-  };
-  return static_cast<int>((day_of(to) - day_of(from)).count());
+  return static_cast<int>((to_days(to) - to_days(from)).count());
 }
 
 /// A match in the season's local time, between two teams' keys.

@@ -26,7 +26,7 @@ enum class round_kind : std::uint8_t {
 enum class stage_sort : std::uint8_t {
   /// "Regular Season", "Round 3", "Group stage" or nothing.
   regular,
-  /// Says nothing by itself: "Championship", "North".
+  /// A name that suggests no role: "Championship", "North".
   named,
   group,
   half_season,

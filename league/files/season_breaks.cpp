@@ -1,5 +1,6 @@
 #include "league/files/season_breaks.hpp"
 
+#include "league/files/calendar_days.hpp"
 #include "league/team_names.hpp"
 
 #include <algorithm>
@@ -33,8 +34,7 @@ struct match_on_day {
 using stretch = std::vector<match_on_day>;
 
 int days_since_1970(const calendar_date& date) {
-  const auto day = std::chrono::year{date.year} / date.month / date.day;
-  return static_cast<int>(std::chrono::sys_days{day}.time_since_epoch().count());
+  return static_cast<int>(to_days(date).time_since_epoch().count());
 }
 
 // Drops the first or last stretch while it is a match or two that make a season last a year.

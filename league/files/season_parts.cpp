@@ -253,11 +253,10 @@ private:
     }
     std::ranges::sort(found_.play_offs);
     if (count > 0)
-      found_.notes.push_back(
-        phrase("file.outside-table",
-               "{count, plural, one {# match does} other {# matches do}} not "
-               "count towards the table: {rounds}.",
-               {{"count", count}, {"rounds", first_rounds(std::move(names))}}));
+      found_.notes.push_back(phrase("file.outside-table",
+                                    "{count, plural, one {# match does} other {# matches do}} not "
+                                    "count towards the table: {rounds}.",
+                                    {{"count", count}, {"rounds", first_rounds(names)}}));
   }
 
   const competition_source& source_;

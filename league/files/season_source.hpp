@@ -22,7 +22,8 @@ struct named_match {
   std::string away;
   std::string home_key; ///< the teams' keys, where the file has them
   std::string away_key;
-  std::string league; ///< where each match of a file says this by itself; so the next one
+  /// The competition and season, if the match's own row gives them.
+  std::string league;
   std::string season;
   /// An age group or gender that divides the league into competitions: "U10", "Women".
   std::string category;

@@ -126,12 +126,7 @@ decision sheet_decision(const std::string& sheet, std::string_view value, basis 
 
 std::vector<phrase> quoted_sheets(const std::vector<std::string>& names) {
   constexpr std::size_t most = 10;
-  std::vector<phrase> out;
-  for (const auto& name : std::span{names}.first(std::min(names.size(), most)))
-    out.emplace_back(in_quotes(name));
-  if (names.size() > most)
-    out.push_back(more_items(names.size() - most));
-  return out;
+  return first_few(names, most, in_quotes);
 }
 
 void label_sheets(std::span<match_sheet* const> sheets, interpretation& how,

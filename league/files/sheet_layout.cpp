@@ -272,12 +272,11 @@ phrase missing_teams(const sheet_layout& layout) {
   const auto& row = layout.heading_row ? layout.columns->headings
                                        : *std::ranges::max_element(rows, {}, filled_cells);
   constexpr std::size_t most = 12;
-  std::vector<phrase> list;
-  for (std::size_t i = 0; i < row.cells.size() && list.size() < most; ++i)
+  std::vector<std::string_view> filled;
+  for (std::size_t i = 0; i < row.cells.size(); ++i)
     if (!row.at(i).empty())
-      list.emplace_back(in_quotes(row.at(i)));
-  if (filled_cells(row) > most)
-    list.push_back(more_items(filled_cells(row) - most));
+      filled.push_back(row.at(i));
+  const auto list = first_few(filled, most, in_quotes);
   return layout.table->unit == "match"
            ? phrase("file.fields-found", "{problem} The matches have the fields {fields}.",
                     {{"problem", problem}, {"fields", list}})

@@ -1,6 +1,7 @@
 #include "league/files/written_day.hpp"
 
 #include "league/file_text.hpp"
+#include "league/files/calendar_days.hpp"
 #include "league/listed_words.hpp"
 #include "league/season_label.hpp"
 #include "league/short_year.hpp"
@@ -368,8 +369,7 @@ unsigned read_weekday(std::string_view word) {
 }
 
 bool is_on_weekday(const calendar_date& date, unsigned weekdays) {
-  using namespace std::chrono;
-  const weekday actual{sys_days{year{date.year} / date.month / date.day}};
+  const std::chrono::weekday actual{to_days(date)};
   return (weekdays >> actual.c_encoding() & 1U) != 0;
 }
 
@@ -395,9 +395,7 @@ std::optional<calendar_date> written_day::in(day_order order) const {
 
 calendar_date day_of_serial(int days) {
   using namespace std::chrono;
-  const year_month_day date{sys_days{1899y / December / 30} + std::chrono::days{days}};
-  return {static_cast<int>(date.year()), static_cast<int>(static_cast<unsigned>(date.month())),
-          static_cast<int>(static_cast<unsigned>(date.day()))};
+  return to_calendar_date(sys_days{1899y / December / 30} + std::chrono::days{days});
 }
 
 written_time time_of_part(double part) {

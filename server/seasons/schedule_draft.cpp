@@ -236,15 +236,11 @@ std::vector<phrase> drafted_matches_text(const planned_league& planned,
                                          const scheduling::league_draft& draft,
                                          const std::vector<scheduling::index>& numbers) {
   constexpr size_t most = 3;
-  std::vector<phrase> out;
-  for (size_t at = 0; at < std::min(numbers.size(), most); ++at) {
-    const auto& x = draft.matches[numbers[at]];
-    out.push_back(phrase("schedule.match-on", "{match} on {date, date}",
-                         {{"match", planned.title_of(x)}, {"date", timetable::date_text(*x.day)}}));
-  }
-  if (numbers.size() > most)
-    out.push_back(league::more_items(numbers.size() - most));
-  return out;
+  return league::first_few(numbers, most, [&](auto number) {
+    const auto& x = draft.matches[number];
+    return phrase("schedule.match-on", "{match} on {date, date}",
+                  {{"match", planned.title_of(x)}, {"date", timetable::date_text(*x.day)}});
+  });
 }
 
 phrase draft_problem_text(const planned_league& planned, const scheduling::league_draft& draft,
