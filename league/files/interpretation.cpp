@@ -84,7 +84,7 @@ std::string interpretation::decide(decision proposal, std::string_view alias) {
                         "{value} is not a valid value for the option {option}. Use one of: "
                         "{values}.",
                         {{"value", in_quotes(said->value)},
-                         {"option", to_string(said->about)},
+                         {"option", in_quotes(to_string(said->about))},
                          {"values", quoted_list(allowed)}});
     }
   }
@@ -140,7 +140,7 @@ std::optional<phrase> interpretation::first_mistake(topic last) const {
     return phrase("file.unknown-subject",
                   "The option {option} names {subject}, which is not in the file.{count, plural, "
                   "=0 {} other { Use one of: {known}.}}",
-                  {{"option", to_string(x.about)},
+                  {{"option", in_quotes(to_string(x.about))},
                    {"subject", in_quotes(x.subject)},
                    {"count", known.size()},
                    {"known", quoted_list(known)}});

@@ -132,11 +132,11 @@ public:
       return tl::unexpected{phrase("file.all-competitions-skipped",
                                    "Every competition is skipped. Choose at least one to import.")};
     if (!stated_.empty() && !uses_stated_ && labels_.size() > 1)
-      source_.notes.push_back(phrase(
-        "file.several-competitions",
-        "The file has several competitions, which keep their own names. The name {name} is used "
-        "only for a season that it includes.",
-        {{"name", in_quotes(how_.given().name.empty() ? stated_ : how_.given().name)}}));
+      source_.notes.push_back(
+        phrase("file.several-competitions",
+               "The file has several competitions, which keep their own names. Only the season, if "
+               "there is one, is taken from {name}.",
+               {{"name", in_quotes(how_.given().name.empty() ? stated_ : how_.given().name)}}));
     for (auto& x : source_.matches)
       distribute(std::move(x));
     source_.matches.clear();
