@@ -1,5 +1,7 @@
 #include "storage/content_sums.hpp"
 
+#include "storage/archive_layout.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -23,7 +25,8 @@ content_sums::content_sums(group_function group_of, std::size_t groups)
 std::uint64_t* content_sums::sum_of(table where, std::string_view key) noexcept {
   if (std::ranges::find(content_tables, where) == content_tables.end())
     return nullptr;
-  return &pending_[group_of_(split_key(key).name)];
+  return &pending_[group_of_(where == table::index ? owner_of_index_row(key)
+                                                   : split_key(key).name)];
 }
 
 void content_sums::add(table where, std::string_view key, std::string_view value) noexcept {

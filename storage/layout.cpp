@@ -69,6 +69,12 @@ std::string_view name_of(table where) noexcept {
       return "replicas";
     case table::staged:
       return "staged";
+    case table::archive:
+      return "archive";
+    case table::index:
+      return "index";
+    case table::tombstones:
+      return "tombstones";
   }
   return "unknown";
 }
@@ -178,6 +184,13 @@ std::string describe(table where, std::string_view key) {
     case table::staged:
       return numbered("piece", parts.suffix, "a piece") + " of the incoming snapshot of group "
              + name;
+    case table::archive:
+      return numbered("the archived block from position", parts.suffix, "an archived block")
+             + " of " + name;
+    case table::index:
+      return "a row of the index of flows and commands";
+    case table::tombstones:
+      return "the tombstone of " + name;
     case table::dead_letters:
       return "dead letter " + printable(key);
     case table::meta:

@@ -30,21 +30,37 @@ enum class table : std::uint8_t {
   replicas = 9,
   /// Content of a group on its way from another node.
   staged = 10,
+  /// Blocks of records that have left `streams`; see archive_layout.hpp.
+  archive = 11,
+  /// Leads from the id of a flow or command to its records in `archive`.
+  index = 12,
+  /// What is left of a deleted entity.
+  tombstones = 13,
 };
 
 /// The tables that hold data, in the order of their numbers.
 inline constexpr std::array data_tables{
-  table::streams, table::snapshots, table::commands, table::outbox,   table::dead_letters,
-  table::meta,    table::deadlines, table::log,      table::replicas, table::staged};
+  table::streams, table::snapshots, table::commands,  table::outbox,   table::dead_letters,
+  table::meta,    table::deadlines, table::log,       table::replicas, table::staged,
+  table::archive, table::index,     table::tombstones};
+
+/// Whether only stores of format 7 have this table. The first write to one of them creates all.
+constexpr bool is_archive_table(table where) noexcept {
+  return where >= table::archive;
+}
 
 /// The tables with the content of the league, which a replicated log may change. The others are the
-/// node's own.
+/// node's own. They are copied in this order, so a copy that misses a record because it has moved
+/// has the block or tombstone that took its place.
 inline constexpr std::array content_tables{table::streams, table::snapshots,    table::commands,
-                                           table::outbox,  table::dead_letters, table::deadlines};
+                                           table::outbox,  table::dead_letters, table::deadlines,
+                                           table::archive, table::index,        table::tombstones};
 
 /// The version of the whole layout, kept in the seal. A store of another version is refused, but
-/// for those from `oldest_format` on, which differ only in their journal.
-inline constexpr std::uint64_t store_format = 6;
+/// for those from `oldest_format` on, which lack the archive's tables.
+inline constexpr std::uint64_t store_format = 7;
+/// The format of a store whose journal is a ring, and that has no archive yet.
+inline constexpr std::uint64_t ring_format = 6;
 /// The format of a store whose journal is not a ring; see `ring_row`. Release 0.2.0 reads it.
 inline constexpr std::uint64_t plain_format = 5;
 inline constexpr std::uint64_t oldest_format = 4;
@@ -57,6 +73,9 @@ inline constexpr std::size_t value_header_bytes = 1 + 8;
 
 /// Bytes of a position inside a key or a payload.
 inline constexpr std::size_t position_bytes = 8;
+
+/// Set in the position at the start of a snapshot's payload if the rest is compressed.
+inline constexpr std::uint64_t compressed_snapshot_bit = std::uint64_t{1} << 63;
 
 /// The key of the seal.
 inline constexpr std::string_view seal_key = "touchline";

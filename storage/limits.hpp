@@ -29,4 +29,8 @@ inline constexpr std::size_t max_visited_keys = 16'384;
 /// one LMDB transaction can hold, and larger than any state that an entity may reach.
 inline constexpr std::size_t max_value_bytes = std::size_t{16} << 20;
 
+/// Largest block of archived records, before and after compression: the largest record, and those
+/// before it.
+inline constexpr std::size_t max_block_bytes = 2 * max_value_bytes;
+
 } // namespace touchline::storage

@@ -247,10 +247,14 @@ result<bool> lmdb_environment::find_tables() {
   auto rc = mdb_txn_begin(env_, nullptr, MDB_RDONLY, &txn);
   if (rc == MDB_SUCCESS)
     rc = mdb_dbi_open(txn, nullptr, 0, dbis_.data());
-  for (const auto where : data_tables)
-    if (rc == MDB_SUCCESS)
-      rc = mdb_dbi_open(txn, std::string{name_of(where)}.c_str(), 0,
-                        &dbis_[static_cast<std::size_t>(where)]);
+  if (rc == MDB_SUCCESS)
+    rc = open_dbis(txn, false, 0);
+  if (rc == MDB_SUCCESS) {
+    rc = open_dbis(txn, true, 0);
+    has_archive_ = rc == MDB_SUCCESS;
+    if (rc == MDB_NOTFOUND)
+      rc = MDB_SUCCESS;
+  }
   // Committing keeps the handles; there is nothing else to commit.
   if (rc == MDB_SUCCESS)
     rc = mdb_txn_commit(txn);
@@ -266,10 +270,8 @@ result<void> lmdb_environment::create_tables() {
   auto rc = txn.error();
   if (rc == MDB_SUCCESS)
     rc = mdb_dbi_open(txn.get(), nullptr, 0, dbis_.data());
-  for (const auto where : data_tables)
-    if (rc == MDB_SUCCESS)
-      rc = mdb_dbi_open(txn.get(), std::string{name_of(where)}.c_str(), MDB_CREATE,
-                        &dbis_[static_cast<std::size_t>(where)]);
+  if (rc == MDB_SUCCESS)
+    rc = open_dbis(txn.get(), false, MDB_CREATE);
   if (rc == MDB_SUCCESS)
     rc = put_seal(txn.get(), dbis_[0], plain_format);
   if (rc == MDB_SUCCESS)
@@ -277,6 +279,32 @@ result<void> lmdb_environment::create_tables() {
   if (rc != MDB_SUCCESS)
     return tl::make_unexpected(error(rc, "create the tables of"));
   return {};
+}
+
+int lmdb_environment::open_dbis(MDB_txn* txn, bool of_archive, unsigned flags) {
+  auto rc = MDB_SUCCESS;
+  for (const auto where : data_tables)
+    if (rc == MDB_SUCCESS && is_archive_table(where) == of_archive)
+      rc = mdb_dbi_open(txn, std::string{name_of(where)}.c_str(), flags,
+                        &dbis_[static_cast<std::size_t>(where)]);
+  return rc;
+}
+
+int lmdb_environment::add_archive_tables() {
+  auto rc = MDB_SUCCESS;
+  // LMDB changes its list of tables without a lock, and each new read copies that list.
+  without_readers([&] {
+    write_transaction txn{env_};
+    rc = txn.error();
+    if (rc == MDB_SUCCESS)
+      rc = open_dbis(txn.get(), true, MDB_CREATE);
+    if (rc == MDB_SUCCESS)
+      rc = put_seal(txn.get(), dbis_[0], store_format);
+    if (rc == MDB_SUCCESS)
+      rc = txn.commit();
+    has_archive_ = rc == MDB_SUCCESS;
+  });
+  return rc;
 }
 
 storage_error lmdb_environment::error(int rc, std::string_view action) const {

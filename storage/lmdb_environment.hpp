@@ -109,6 +109,13 @@ public:
   /// not. For the writing thread, outside of a transaction.
   result<void> mend();
 
+  /// Creates the tables of format 7. Returns LMDB's code. For the writing thread, outside of a
+  /// transaction.
+  int add_archive_tables();
+
+  /// Whether `dbi(where)` is valid in the transactions that begin from now on.
+  bool has(table where) const noexcept { return !is_archive_table(where) || has_archive_.load(); }
+
   MDB_env* get() const noexcept { return env_; }
   MDB_dbi dbi(table where) const noexcept { return dbis_[static_cast<std::size_t>(where)]; }
   const data_directory& directory() const noexcept { return directory_; }
@@ -122,6 +129,7 @@ private:
   result<void> open_tables();
   result<bool> find_tables();
   result<void> create_tables();
+  int open_dbis(MDB_txn* txn, bool of_archive, unsigned flags);
   result<void> can_map(std::size_t bytes) const;
   void without_readers(const std::function<void()>& then);
   void close() noexcept;
@@ -134,6 +142,7 @@ private:
   const unsigned readers_;
   MDB_env* env_ = nullptr;
   std::array<MDB_dbi, data_tables.size() + 1> dbis_{};
+  std::atomic<bool> has_archive_ = false;
   std::atomic<std::size_t> map_bytes_ = 0;
   std::atomic<std::uint64_t> growths_ = 0;
 

@@ -85,6 +85,9 @@ struct lmdb_store::implementation {
   attempt put_all(MDB_txn* txn);
   attempt apply(MDB_cursor* cursor, std::size_t i);
   attempt append(MDB_cursor* cursor, std::size_t i);
+  attempt check_gaps(MDB_txn* txn) const;
+  bool needs_archive_tables() const;
+  std::uint64_t format() const noexcept;
   int put(MDB_cursor* cursor, const ordered_operation& op);
   int put_sums(MDB_txn* txn);
   result<void> settle(const attempt& done, std::span<const write_batch> batches);
@@ -102,6 +105,8 @@ struct lmdb_store::implementation {
   mutable lmdb_environment env;
   lmdb_log log;
   ordered_operations operations; // of the current transaction
+  std::vector<const ordered_operation*> after_gaps; // its appends whose predecessors have no row
+  recent_flows flows;
   std::optional<storage_error> fatal;
   std::unique_ptr<content_sums> sums; // null when nobody wants them
   std::optional<redo_journal> journal;
@@ -203,6 +208,8 @@ result<void> lmdb_store::add_up_content(const lmdb_options& options) {
     return {};
   self.sums->roll_back();
   for (const auto where : content_tables) {
+    if (!self.env.has(where))
+      continue;
     int rc = MDB_SUCCESS;
     const auto cursor = open_cursor(reader->txn(), self.env.dbi(where), rc);
     MDB_val key;
@@ -417,7 +424,22 @@ result<void> lmdb_store::implementation::commit(std::span<const write_batch> bat
   return settle(done, batches);
 }
 
+bool lmdb_store::implementation::needs_archive_tables() const {
+  return !env.has(table::archive) && std::ranges::any_of(operations, [](const auto& op) {
+    return is_archive_table(op.where) || (op.where == table::meta && op.key == archive_row);
+  });
+}
+
+std::uint64_t lmdb_store::implementation::format() const noexcept {
+  if (env.has(table::archive))
+    return store_format;
+  return is_ring || makes_ring ? ring_format : plain_format;
+}
+
 attempt lmdb_store::implementation::write() {
+  if (const auto rc = needs_archive_tables() ? env.add_archive_tables() : MDB_SUCCESS;
+      rc != MDB_SUCCESS)
+    return {rc};
   write_transaction txn{env.get()};
   if (txn.error() != MDB_SUCCESS)
     return {txn.error()};
@@ -438,12 +460,12 @@ attempt lmdb_store::implementation::write() {
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = put_sums(txn.get());
   if (done.rc == MDB_SUCCESS && !done.refused)
-    done.rc = put_seal(txn.get(), env.dbi(table::root),
-                       is_ring || makes_ring ? store_format : plain_format);
+    done.rc = put_seal(txn.get(), env.dbi(table::root), format());
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = txn.commit();
   if (done.rc == MDB_SUCCESS && !done.refused) {
     log.committed();
+    flows.committed(operations);
     if (sums)
       sums->commit();
     end_journal();
@@ -453,6 +475,7 @@ attempt lmdb_store::implementation::write() {
 
 attempt lmdb_store::implementation::put_all(MDB_txn* txn) {
   cursor_handle cursor;
+  after_gaps.clear();
   for (std::size_t i = 0; i < operations.size(); ++i) {
     if (operations[i].where == table::log)
       continue; // see lmdb_log
@@ -465,6 +488,37 @@ attempt lmdb_store::implementation::put_all(MDB_txn* txn) {
     if (!operations.superseded(i))
       if (auto done = apply(cursor.get(), i); done.rc != MDB_SUCCESS || done.refused)
         return done;
+  }
+  return check_gaps(txn);
+}
+
+/// An append may follow a record that is archived or deleted, also by this same transaction.
+attempt lmdb_store::implementation::check_gaps(MDB_txn* txn) const {
+  if (after_gaps.empty())
+    return {};
+  if (!env.has(table::archive))
+    return {MDB_SUCCESS, gap_error(*after_gaps.front())};
+  int rc = MDB_SUCCESS;
+  const auto blocks = open_cursor(txn, env.dbi(table::archive), rc);
+  if (rc != MDB_SUCCESS)
+    return {rc};
+  for (const auto* op : after_gaps) {
+    const auto address = split_key(op->key).name;
+    auto key = lmdb_value(op->key);
+    MDB_val value{};
+    rc = mdb_cursor_get(blocks.get(), &key, &value, MDB_SET_RANGE);
+    if (rc == MDB_SUCCESS || rc == MDB_NOTFOUND)
+      rc = mdb_cursor_get(blocks.get(), &key, &value, rc == MDB_SUCCESS ? MDB_PREV : MDB_LAST);
+    if (rc == MDB_SUCCESS && split_key(view(key)).name == address
+        && covers_predecessor(view(value), op->key))
+      continue;
+    key = lmdb_value(address);
+    if (rc == MDB_SUCCESS || rc == MDB_NOTFOUND)
+      rc = mdb_get(txn, env.dbi(table::tombstones), &key, &value);
+    if (rc != MDB_SUCCESS && rc != MDB_NOTFOUND)
+      return {rc};
+    if (rc == MDB_NOTFOUND || !covers_predecessor(view(value), op->key))
+      return {MDB_SUCCESS, gap_error(*op)};
   }
   return {};
 }
@@ -509,8 +563,8 @@ attempt lmdb_store::implementation::append(MDB_cursor* cursor, std::size_t i) {
     auto before_key = lmdb_value(before->view());
     const auto found = mdb_cursor_get(cursor, &before_key, nullptr, MDB_SET);
     if (found == MDB_NOTFOUND)
-      return {MDB_SUCCESS, gap_error(op)};
-    if (found != MDB_SUCCESS)
+      after_gaps.push_back(&op);
+    else if (found != MDB_SUCCESS)
       return {found};
   }
   auto key = lmdb_value(op.key);
@@ -661,6 +715,8 @@ result<std::optional<std::string>> lmdb_store::get(table where, std::string_view
     if (const auto newer = impl_->fields.find(key))
       return newer->substr(value_header_bytes);
   const auto& env = impl_->env;
+  if (!env.has(where))
+    return std::nullopt;
   auto reader = impl_->env.read();
   if (!reader)
     return tl::make_unexpected(std::move(reader.error()));
@@ -679,6 +735,8 @@ result<std::optional<std::string>> lmdb_store::get(table where, std::string_view
 
 result<void> lmdb_store::scan(table where, scan_step step, const scan_visitor& visit) const {
   const auto& env = impl_->env;
+  if (!env.has(where))
+    return {};
   auto reader = impl_->env.read();
   if (!reader)
     return tl::make_unexpected(std::move(reader.error()));
@@ -703,6 +761,19 @@ result<void> lmdb_store::scan(table where, scan_step step, const scan_visitor& v
   if (rc != MDB_SUCCESS && rc != MDB_NOTFOUND)
     return tl::make_unexpected(env.error(rc, "read table " + std::string{name_of(where)} + " of"));
   return {};
+}
+
+result<void> lmdb_store::find_recent_flow(std::string_view id, std::size_t limit,
+                                          std::vector<record_range>& out) const {
+  const auto rows = [this](std::string_view after, const stream_row_visitor& visit) {
+    return read_stream_rows(after, visit);
+  };
+  return statistics()
+    .and_then(
+      [&](const auto& facts) { return impl_->flows.find(id, facts.records, rows, limit, out); })
+    .and_then([&](bool is_indexed) {
+      return is_indexed ? result<void>{} : ordered_store::find_recent_flow(id, limit, out);
+    });
 }
 
 // -- the log ------------------------------------------------------------------
@@ -774,6 +845,17 @@ result<std::vector<std::string>> lmdb_store::groups() const {
 
 // -- upkeep -------------------------------------------------------------------
 
+result<archive_step> lmdb_store::plan_archiving(const archive_request& request) const {
+  std::error_code unknown;
+  const auto space = fs::space(impl_->env.directory().path(), unknown);
+  if (unknown || space.available >= archiving_room_bytes)
+    return ordered_store::plan_archiving(request);
+  return tl::make_unexpected(storage_error{
+    error_code::disk_full, "the disk of " + place() + " has less than "
+                             + std::to_string(archiving_room_bytes >> 20)
+                             + " MiB free; free some space so that records can be archived"});
+}
+
 // LMDB does not tell where its map is. The seal lies on a page that carries its own number, from
 // which the beginning of the map follows.
 void lmdb_store::trim() noexcept {
@@ -798,6 +880,7 @@ void lmdb_store::trim() noexcept {
 
 result<lmdb_statistics> lmdb_store::statistics() const {
   const auto& env = impl_->env;
+  const auto has_archive = env.has(table::archive);
   auto reader = impl_->env.read();
   if (!reader)
     return tl::make_unexpected(std::move(reader.error()));
@@ -815,6 +898,8 @@ result<lmdb_statistics> lmdb_store::statistics() const {
   facts.map_growths = env.growths();
   facts.last_transaction = mdb_txn_id(reader->txn());
   facts.records = entries(table::streams);
+  facts.archived_blocks = has_archive ? entries(table::archive) : 0;
+  facts.recent_flow_bytes = impl_->flows.size_bytes();
   facts.snapshots = entries(table::snapshots);
   facts.commands = entries(table::commands);
   facts.outbox_marks = entries(table::outbox);

@@ -59,8 +59,14 @@ struct lmdb_options {
 /// Where a store that was opened in spite of a loss says what was missing.
 inline constexpr std::string_view loss_row = "touchline/loss";
 
-/// Once table meta has this row, the journal is used as a ring and the store has format 6.
+/// Once table meta has this row, the journal is used as a ring and the store has at least format 6.
 inline constexpr std::string_view ring_row = "touchline/journal-ring";
+
+/// Once table meta has this row, the store has format 7.
+inline constexpr std::string_view archive_row = "touchline/archive";
+
+/// Free disk space without which nothing is archived.
+inline constexpr std::uint64_t archiving_room_bytes = std::uint64_t{16} << 20;
 
 /// Facts about an open store, for metrics and the shell.
 struct lmdb_statistics {
@@ -70,7 +76,11 @@ struct lmdb_statistics {
   /// How often the map grew since the store was opened.
   std::uint64_t map_growths = 0;
   std::uint64_t last_transaction = 0;
+  /// Records that are not archived, and blocks of those that are.
   std::uint64_t records = 0;
+  std::uint64_t archived_blocks = 0;
+  /// Memory of the index of the flows that are not archived.
+  std::uint64_t recent_flow_bytes = 0;
   std::uint64_t snapshots = 0;
   std::uint64_t commands = 0;
   std::uint64_t outbox_marks = 0;
@@ -109,6 +119,9 @@ public:
   std::uint64_t expiring_log_index(std::string_view group) const override;
   result<std::vector<std::string>> groups() const override;
 
+  /// Plans nothing while the disk is nearly full, because a write that fails stops the partition.
+  result<archive_step> plan_archiving(const archive_request& request) const override;
+
   /// Drops the clean pages of the map from resident memory; they stay in the system's page cache.
   void trim() noexcept override;
 
@@ -122,6 +135,8 @@ public:
 protected:
   result<std::optional<std::string>> get(table where, std::string_view key) const override;
   result<void> scan(table where, scan_step begin, const scan_visitor& visit) const override;
+  result<void> find_recent_flow(std::string_view id, std::size_t limit,
+                                std::vector<record_range>& out) const override;
   std::string place() const override;
 
 private:

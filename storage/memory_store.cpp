@@ -29,15 +29,25 @@ result<void> memory_store::commit(std::span<const write_batch> batches) {
 /// What was gathered.
 result<void> memory_store::write() {
   changes_.clear();
+  std::vector<const ordered_operation*> after_gaps;
   for (std::size_t i = 0; i < operations_.size(); ++i) {
     if (operations_.superseded(i))
       continue;
+    if (const auto& op = operations_[i]; op.what == verb::append && !operations_.follows(i))
+      if (const auto before = predecessor_of(op.key);
+          before && !in(op.where).contains(before->view()))
+        after_gaps.push_back(&op);
     if (auto refused = refusal_of(i); refused) {
       undo();
       return tl::make_unexpected(std::move(*refused));
     }
     apply(operations_[i]);
   }
+  for (const auto* op : after_gaps)
+    if (!continues_archive(op->key)) {
+      undo();
+      return tl::make_unexpected(gap_error(*op));
+    }
   ++transactions_;
   journal_used_ = 0;
   return {};
@@ -59,13 +69,20 @@ std::optional<storage_error> memory_store::refusal_of(std::size_t i) const {
   if (op.what != verb::append)
     return std::nullopt;
   const auto& records = in(op.where);
-  const auto before = predecessor_of(op.key);
-  if (before && !operations_.follows(i) && !records.contains(before->view()))
-    return gap_error(op);
   const auto found = records.find(op.key);
   if (found != records.end() && found->second != op.value)
     return conflict_error(op);
   return std::nullopt;
+}
+
+bool memory_store::continues_archive(std::string_view stream_key) const {
+  const auto address = split_key(stream_key).name;
+  const auto deleted = in(table::tombstones).find(address);
+  if (deleted != in(table::tombstones).end() && covers_predecessor(deleted->second, stream_key))
+    return true;
+  auto block = in(table::archive).lower_bound(stream_key);
+  return block != in(table::archive).begin() && split_key((--block)->first).name == address
+         && covers_predecessor(block->second, stream_key);
 }
 
 void memory_store::apply(const ordered_operation& op) {

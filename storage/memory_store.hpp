@@ -70,6 +70,7 @@ private:
   result<void> write();
   std::optional<storage_error> failure();
   std::optional<storage_error> refusal_of(std::size_t i) const;
+  bool continues_archive(std::string_view stream_key) const;
   void apply(const ordered_operation& op);
   void undo();
   sorted_table& in(table where) { return tables_[static_cast<std::size_t>(where)]; }

@@ -70,6 +70,11 @@ std::optional<key_buffer> predecessor_of(std::string_view stream_key) noexcept {
   return key_buffer{split_key(stream_key).name, position - 1};
 }
 
+bool covers_predecessor(std::string_view value, std::string_view stream_key) noexcept {
+  return value.size() >= value_header_bytes + position_bytes
+         && read_big_endian(value.substr(value_header_bytes)) + 1 >= position_in(stream_key);
+}
+
 storage_error gap_error(const ordered_operation& op) {
   return {error_code::out_of_order,
           describe(op.where, op.key) + " does not directly follow the last record of its stream",

@@ -51,6 +51,10 @@ private:
 /// The key of the record before `stream_key`, or nothing if that one is the first of its stream.
 std::optional<key_buffer> predecessor_of(std::string_view stream_key) noexcept;
 
+/// Whether the record before `stream_key` is in the block or behind the tombstone with this stored
+/// value, which is empty if the entity has none. Both begin with the last position that they cover.
+bool covers_predecessor(std::string_view value, std::string_view stream_key) noexcept;
+
 /// The error of an append that does not continue its stream.
 storage_error gap_error(const ordered_operation& op);
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "storage/layout.hpp"
+#include "storage/recent_flows.hpp"
 #include "storage/store.hpp"
 
 #include <functional>
@@ -24,6 +25,12 @@ public:
   result<std::uint64_t> last_position(std::string_view address) const override;
   result<std::optional<std::uint64_t>> find_command(std::string_view address,
                                                     std::string_view command_id) const override;
+  result<std::vector<record_range>> find_flow(std::string_view id,
+                                              std::size_t limit) const override;
+  result<std::optional<tombstone>> read_tombstone(std::string_view address) const override;
+  result<std::vector<tombstone>> tombstones(std::string_view after,
+                                            std::size_t limit) const override;
+  result<archive_step> plan_archiving(const archive_request& request) const override;
   result<std::vector<outbox_mark>> outbox(std::string_view after, std::size_t limit) const override;
   result<std::vector<entity_deadline>> deadlines(std::string_view after,
                                                  std::size_t limit) const override;
@@ -76,6 +83,14 @@ protected:
   /// visitor wants to go.
   virtual result<void> scan(table where, scan_step begin, const scan_visitor& visit) const = 0;
 
+  /// Adds the records of a flow that are not archived, until `out` has `limit`. By default, it
+  /// reads all records that are not archived.
+  virtual result<void> find_recent_flow(std::string_view id, std::size_t limit,
+                                        std::vector<record_range>& out) const;
+
+  /// Visits the rows of table `streams` whose keys are greater than `after`.
+  result<void> read_stream_rows(std::string_view after, const stream_row_visitor& visit) const;
+
   /// What is damaged if a value is, for people: the path of a file.
   virtual std::string place() const = 0;
 
@@ -88,6 +103,8 @@ protected:
                                         std::string_view what) const;
 
 private:
+  friend class archive_planner;
+  friend class archive_reader;
   friend class overlaid_store;
 
   using entry_visitor = std::function<bool(std::string_view key, std::string_view payload)>;

@@ -1,6 +1,7 @@
 // The disk, as the rest of Touchline sees it.
 #pragma once
 
+#include "storage/archive_step.hpp"
 #include "storage/error.hpp"
 #include "storage/limits.hpp"
 #include "storage/write_batch.hpp"
@@ -39,6 +40,23 @@ struct entity_deadline {
 struct dead_letter {
   std::string id;
   std::string bytes;
+};
+
+/// What is left of a deleted entity, whose stream ended at `position`.
+struct tombstone {
+  std::string address;
+  std::uint64_t position = 0;
+  /// The record that deleted it, without events and messages.
+  std::string bytes;
+};
+
+/// The positions from `first` to `last` of a stream.
+struct record_range {
+  std::string address;
+  std::uint64_t first = 0;
+  std::uint64_t last = 0;
+
+  friend bool operator==(const record_range&, const record_range&) = default;
 };
 
 /// The first and the last index of a log.
@@ -111,7 +129,8 @@ public:
   virtual result<std::optional<snapshot>> read_snapshot(std::string_view address) const = 0;
 
   /// Visits the records of `address` in order, starting with position `from` (at least 1), within
-  /// `limits`. A gap in the stream is reported as `damaged`.
+  /// `limits`, whether they are archived or not. A stream with a tombstone starts after it. A gap
+  /// in the stream is reported as `damaged`.
   virtual result<read_progress> read_stream(std::string_view address, std::uint64_t from,
                                             const read_limits& limits,
                                             const record_visitor& visit) const = 0;
@@ -120,12 +139,24 @@ public:
   virtual result<std::optional<std::string>> read_record(std::string_view address,
                                                          std::uint64_t position) const = 0;
 
-  /// The last position of the stream of `address`; 0 if it has no record.
+  /// The last position of the stream of `address`; 0 if it has no record, or is deleted.
   virtual result<std::uint64_t> last_position(std::string_view address) const = 0;
 
   /// The position of the record that answered the command `command_id` sent to `address`, if any.
   virtual result<std::optional<std::uint64_t>> find_command(std::string_view address,
                                                             std::string_view command_id) const = 0;
+
+  /// Ranges that hold every record of a flow whose id is still kept, and possibly others. They are
+  /// in order and do not overlap. Fails with `too_large` if the index has more than `limit`.
+  virtual result<std::vector<record_range>> find_flow(std::string_view id,
+                                                      std::size_t limit) const = 0;
+
+  /// The tombstone of `address`, if it was ever deleted.
+  virtual result<std::optional<tombstone>> read_tombstone(std::string_view address) const = 0;
+
+  /// Up to `limit` tombstones, by address, greater than `after` (empty: from the first).
+  virtual result<std::vector<tombstone>> tombstones(std::string_view after,
+                                                    std::size_t limit) const = 0;
 
   /// Up to `limit` entities with unacknowledged outgoing messages, by address, greater than `after`
   /// (empty: from the first).
@@ -204,6 +235,10 @@ public:
                                               const read_limits& limits) const = 0;
 
   // -- upkeep -----------------------------------------------------------------
+
+  /// The next operations that move a group's cold records into compressed blocks, remove its
+  /// deleted entities and forget expired ids. Only one caller may plan for a group at a time.
+  virtual result<archive_step> plan_archiving(const archive_request& request) const = 0;
 
   /// Gives memory that only mirrors the disk back to the system; later reads fetch it again.
   virtual void trim() noexcept {}

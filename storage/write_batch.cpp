@@ -1,5 +1,7 @@
 #include "storage/write_batch.hpp"
 
+#include "storage/archive_layout.hpp"
+#include "storage/compression.hpp"
 #include "storage/limits.hpp"
 #include "storage/little_endian.hpp"
 
@@ -29,6 +31,8 @@ std::size_t longest_name(table where) noexcept {
 }
 
 std::size_t largest_payload(table where) noexcept {
+  if (where == table::archive)
+    return max_block_bytes;
   return where == table::log || where == table::staged ? max_log_entry_bytes : max_value_bytes;
 }
 
@@ -43,12 +47,14 @@ constexpr std::size_t operation_bytes = 8;
 
 // True if `key` has the shape that the functions of `write_batch` give to keys of `where`.
 bool is_sound_key(table where, std::string_view key) noexcept {
+  if (where == table::index) {
+    const auto owner = owner_of_index_row(key);
+    return !owner.empty() && owner.size() <= max_address_bytes;
+  }
   const auto [name, suffix] = split_key(key);
   if (name.empty() || name.size() > longest_name(where))
     return false;
-  if (where == table::streams)
-    return suffix.size() == position_bytes && read_big_endian(suffix) != 0;
-  if (where == table::log)
+  if (where == table::streams || where == table::log || where == table::archive)
     return suffix.size() == position_bytes && read_big_endian(suffix) != 0;
   if (where == table::commands || where == table::replicas)
     return !suffix.empty() && suffix.size() <= max_id_bytes;
@@ -62,6 +68,7 @@ bool is_sound_payload(table where, std::string_view payload) noexcept {
     case table::deadlines:
       return payload.size() == position_bytes;
     case table::snapshots:
+    case table::tombstones:
       return payload.size() >= position_bytes
              && payload.size() <= position_bytes + largest_payload(where);
     default:
@@ -76,7 +83,7 @@ bool is_sound(verb what, table where, std::string_view key, std::string_view val
     return false;
   if (what == verb::erase)
     return value.empty();
-  if (what != (where == table::streams ? verb::append : verb::put))
+  if (what != verb::put && (what != verb::append || where != table::streams))
     return false;
   const auto payload = open_value(where, key, value);
   return payload && is_sound_payload(where, *payload);
@@ -104,6 +111,20 @@ void write_batch::append(std::string_view address, std::uint64_t position,
 void write_batch::put_snapshot(std::string_view address, std::uint64_t position,
                                std::string_view bytes) {
   add(verb::put, table::snapshots, address, {}, view(to_big_endian(position)), bytes);
+}
+
+void write_batch::put_compressed_snapshot(std::string_view address, std::uint64_t position,
+                                          std::string_view bytes) {
+  const auto frame = bytes.size() <= max_value_bytes ? compress(bytes) : std::string{};
+  if (frame.empty() || frame.size() >= bytes.size())
+    put_snapshot(address, position, bytes);
+  else
+    put_snapshot(address, position | compressed_snapshot_bit, frame);
+}
+
+void write_batch::put_tombstone(std::string_view address, std::uint64_t position,
+                                std::string_view bytes) {
+  add(verb::put, table::tombstones, address, {}, view(to_big_endian(position)), bytes);
 }
 
 void write_batch::put_command(std::string_view address, std::string_view command_id,
@@ -316,6 +337,18 @@ void write_batch::add_sealed(verb what, table where, std::string_view key, std::
   operations_.push_back({what, where, static_cast<std::uint16_t>(key.size()),
                          static_cast<std::uint32_t>(value.size()), bytes_.size()});
   bytes_.append(key).append(value);
+}
+
+void write_batch::put_row(table where, std::string_view key, std::string_view payload) {
+  auto value = std::string(value_header_bytes, '\0').append(payload);
+  seal_value(where, key, value.data(), value.size());
+  add_sealed(verb::put, where, key, value);
+}
+
+void write_batch::erase_row(table where, std::string_view key) {
+  // A batch with an invalid key would stop every replica that applies it.
+  if (is_sound_key(where, key))
+    add_sealed(verb::erase, where, key, {});
 }
 
 void write_batch::add(verb what, table where, std::string_view name, std::string_view suffix,

@@ -40,6 +40,14 @@ public:
   /// Replaces the one snapshot of `address` by `bytes`, its state as of stream `position`.
   void put_snapshot(std::string_view address, std::uint64_t position, std::string_view bytes);
 
+  /// The same, compressed. Only for a cluster that uses store format 7.
+  void put_compressed_snapshot(std::string_view address, std::uint64_t position,
+                               std::string_view bytes);
+
+  /// Hides the records of `address` up to `position`; its stream may continue after them. `bytes`
+  /// are kept for ever. Only for a cluster that uses store format 7.
+  void put_tombstone(std::string_view address, std::uint64_t position, std::string_view bytes);
+
   /// Remembers that the record at `position` of `address` answered the command `command_id`, which
   /// is unique within the address.
   void put_command(std::string_view address, std::string_view command_id, std::uint64_t position);
@@ -137,6 +145,10 @@ public:
 
   /// Adds an operation whose `value` is sealed already for `key` in `where`.
   void add_sealed(operation::verb what, table where, std::string_view key, std::string_view value);
+
+  /// Writes or removes a row by its whole key, which the caller has made valid.
+  void put_row(table where, std::string_view key, std::string_view payload);
+  void erase_row(table where, std::string_view key);
 
 private:
   result<void> append_checked(std::string_view bytes, std::span<const table> allowed);

@@ -205,7 +205,9 @@ std::string entity_actor::snapshot() const {
 
 void entity_actor::passivate() {
   entity_passivated last{slot_, incarnation_, {}};
-  if (position_ > snapshot_position_)
+  if (position_ > snapshot_position_ && environment_->routes->uses_archive())
+    last.batch.put_compressed_snapshot(address_, position_, snapshot());
+  else if (position_ > snapshot_position_)
     last.batch.put_snapshot(address_, position_, snapshot());
   send(partition_, std::move(last));
   quit();

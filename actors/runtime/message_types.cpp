@@ -1,3 +1,4 @@
+#include "actors/runtime/archive_messages.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "messages/runtime/codec.hpp"
@@ -13,7 +14,8 @@ void register_message_types() {
   static std::once_flag once;
   std::call_once(once, [] {
     caf::core::init_global_meta_objects();
-    register_type_id_blocks<caf::id_block::touchline_protocol, caf::id_block::touchline_local>();
+    register_type_id_blocks<caf::id_block::touchline_protocol, caf::id_block::touchline_local,
+                            caf::id_block::touchline_archive>();
     register_catalogue_types();
   });
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/runtime/restart_policy.hpp"
+#include "storage/archive_step.hpp"
 
 #include <cstdint>
 
@@ -41,6 +42,8 @@ struct runtime_options {
   /// Supervision of the entities of a partition, and of the partitions of a node.
   restart_policy entities{30, 10'000, 5, 1'000};
   restart_policy partitions_policy{5, 60'000, 50, 5'000};
+  /// When records are archived, and how long their ids are kept.
+  storage::archive_options archive = {};
 };
 
 } // namespace touchline::actors

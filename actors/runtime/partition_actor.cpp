@@ -44,7 +44,8 @@ partition_actor::partition_actor(caf::actor_config& config, partition_environmen
     incarnation_{incarnation},
     epoch_{epoch},
     outbox_{options_.delivery_window, options_.redelivery_ms},
-    restarts_{options_.entities} {
+    restarts_{options_.entities},
+    archiver_{options_, index, now_ms()} {
   environment_.entities->running->fetch_add(1);
   started_ms_ = now_ms();
   set_default_handler([this](caf::message& content) -> caf::skippable_result {
@@ -73,6 +74,8 @@ caf::behavior partition_actor::make_behavior() {
           [this](restart_entity x) { restarted(x.slot); },
           [this](partition_tick) { tick(); },
           [this](side_answer& x) { take_side_answer(x); },
+          [this](archiving_planned& x) { take_archive_step(x); },
+          [this](archive_all) { return archive_everything(); },
           [this](const resign& x) { fail_upward(x.why.code, x.why.text); },
           [this](const drop_request& x) { return drop_dead_letter(x.dead_letter); },
           [this](activity_query x) { return current_activity(x.begun_until_ms); },
@@ -188,6 +191,8 @@ void partition_actor::fail_upward(ErrorCode code, const std::string& text) {
     from.refuse(id, why);
   for (auto& [id, x] : held_.take_all())
     x.from.answer_with(std::move(x.reply));
+  for (auto& waiting : archive_waiters_)
+    waiting.deliver(answer{{}, code, text, {}, 0, false});
   send(environment_.supervisor, partition_failed{index_, incarnation_, code, text});
   quit(caf::make_error(caf::sec::runtime_error, text));
 }
@@ -438,6 +443,7 @@ void partition_actor::committed(const commit_notice& notice) {
     open();
   send_acknowledgements(std::move(entries));
   send_ready();
+  continue_archiving();
 }
 
 bool partition_actor::is_about_letter(const in_flight& entry) {
@@ -453,6 +459,7 @@ void partition_actor::note_applied() {
   while (!failed_ && !unapplied_.empty() && unapplied_.front().ticket <= applied_ticket_) {
     auto* x = find_slot(unapplied_.front().slot);
     unapplied_.pop_front();
+    archiver_.note_record();
     if (x && --x->unapplied == 0 && x->state == slot_state::waiting_for_commits)
       restart_when_possible(*x);
   }
@@ -951,6 +958,7 @@ void partition_actor::tick() {
   ++ticks_;
   give_up_waiting();
   report_overdue();
+  continue_archiving();
   show_gauges({static_cast<int64_t>(waiting_), static_cast<int64_t>(outbox_.size()),
                outbox_.oldest_wait_ms(now_ms()) / 1'000});
   if (!failed_)

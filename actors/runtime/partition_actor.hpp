@@ -4,6 +4,8 @@
 // behind commit_log: the writer of a node, or a replicated one.
 #pragma once
 
+#include "actors/runtime/archive_messages.hpp"
+#include "actors/runtime/archiver.hpp"
 #include "actors/runtime/awaited_flows.hpp"
 #include "actors/runtime/commit_log.hpp"
 #include "actors/runtime/deadline_table.hpp"
@@ -46,6 +48,8 @@ struct partition_environment {
   std::shared_ptr<failure_history> failures = std::make_shared<failure_history>();
   /// Null when nobody makes such answers.
   side_reads* aside = nullptr;
+  /// See runtime_setup.
+  background_runner background = {};
 };
 
 /// The actor of one partition. See the head of this file.
@@ -232,6 +236,12 @@ private:
   answer passivate_now(const std::string& address);
   uint64_t snapshot_entities();
 
+  // -- archiving ----------------------------------------------------------------------------------
+
+  void continue_archiving();
+  void take_archive_step(archiving_planned& planned);
+  caf::response_promise archive_everything();
+
   // -- upkeep -------------------------------------------------------------------------------------
 
   void tick();
@@ -275,6 +285,8 @@ private:
   deadline_table deadlines_;
   restart_tracker restarts_;
   awaited_flows awaited_;
+  archiver archiver_;
+  std::vector<caf::response_promise> archive_waiters_;
 
   size_t commands_ = 0;
   size_t waiting_ = 0;

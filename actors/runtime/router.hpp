@@ -52,6 +52,10 @@ public:
   uint32_t revision() const noexcept { return revision_.load(); }
   void set_revision(uint32_t x) noexcept { revision_.store(x); }
 
+  /// Whether the cluster uses store format 7, and so may archive records and delete entities.
+  bool uses_archive() const noexcept { return uses_archive_.load(); }
+  void set_uses_archive(bool x) noexcept { uses_archive_.store(x); }
+
   /// Why this node is not ready and refuses commands, as a sentence; empty when it takes them.
   std::string suspension() const {
     if (!is_suspended_.load())
@@ -85,6 +89,7 @@ private:
   std::vector<caf::actor> elsewhere_;
   std::atomic<uint64_t> version_ = 0;
   std::atomic<uint32_t> revision_ = UINT32_MAX;
+  std::atomic<bool> uses_archive_ = false;
   std::atomic<bool> is_suspended_ = false;
   std::string suspension_;
 };

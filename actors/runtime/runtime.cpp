@@ -39,6 +39,7 @@ void runtime::host(runtime_setup setup, replicated_storage storage) {
                                     nullptr};
   environment.failures = failures_;
   environment.aside = setup.aside;
+  environment.background = std::move(setup.background);
   supervisor_ = system_.spawn<supervisor_actor>(std::move(environment), failure_,
                                                 std::move(storage.step_down));
   watch(supervisor_, "partition supervisor", failure_);

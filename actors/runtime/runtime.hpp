@@ -26,6 +26,8 @@ struct runtime_setup {
   span_sink* spans = nullptr;
   /// Makes the answers that take long; outlives the runtime. Without it they are refused.
   side_reads* aside = nullptr;
+  /// Plans the steps of archiving. Without it, the partitions do so on their own thread.
+  background_runner background;
   /// See entity_environment: the seam through which a test makes handlers fail.
   std::function<void(const header&, uint32_t number)> before_decision;
 };

@@ -42,6 +42,10 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
   partition_restarts = counter("partition-restarts", "Partitions restarted after a failure.");
   activations = counter("activations", "Entities loaded into memory.");
   passivations = counter("passivations", "Entities unloaded from memory.");
+  archived_records = counter("archived-records", "Records moved into compressed blocks.");
+  archive_failures
+    = counter("archive-failures", "Attempts to archive that met damage or a nearly full disk.");
+  deleted_entities = counter("deleted-entities", "Entities deleted for good.");
   active_entities = gauge("active-entities", "Entities in memory.");
   commands_in_flight = gauge("commands-in-flight", "Client commands in progress.");
   waiting_messages = gauge("waiting-messages", "Messages queued for their entity.");

@@ -46,6 +46,9 @@ struct runtime_metrics {
   caf::telemetry::int_counter* partition_restarts;
   caf::telemetry::int_counter* activations;
   caf::telemetry::int_counter* passivations;
+  caf::telemetry::int_counter* archived_records;
+  caf::telemetry::int_counter* archive_failures;
+  caf::telemetry::int_counter* deleted_entities;
   caf::telemetry::int_gauge* active_entities;
   caf::telemetry::int_gauge* commands_in_flight;
   caf::telemetry::int_gauge* waiting_messages;

@@ -80,6 +80,7 @@ struct decision {
   std::vector<timer_change> timers;
   /// The type of `reply`; null if there is none.
   const google::protobuf::Descriptor* reply_type = nullptr;
+  bool ends_entity = false;
 
   /// Adds an event. `apply` receives it, now and whenever the entity is rebuilt.
   decision& record(Event event) {
@@ -105,6 +106,14 @@ struct decision {
   /// Cancels a timer, if there is one of this name.
   decision& cancel_timer(std::string name) {
     timers.push_back({std::move(name), 0});
+    return *this;
+  }
+
+  /// Deletes the entity for good. The messages that it has sent are still delivered; then its
+  /// records, snapshot, timers and command ids are erased on every replica. Later commands are
+  /// refused, later messages from entities are dropped, and reads see an empty state.
+  decision& delete_entity() {
+    ends_entity = true;
     return *this;
   }
 

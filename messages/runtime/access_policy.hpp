@@ -27,6 +27,9 @@ struct role_info {
   std::string_view phrase;
 };
 
+/// What may follow a tenant's name in the key of one of its entities.
+inline constexpr std::string_view tenant_separators = "./";
+
 /// Removes from the bytes of an answer what an account may not see.
 using answer_filter = std::function<void(const Grant& who, std::string& reply)>;
 
@@ -56,7 +59,8 @@ public:
   virtual std::optional<std::string_view> key_part(std::string_view function,
                                                    std::string_view value) const;
 
-  /// The tenant that an entity belongs to; empty for none.
+  /// The tenant that an entity belongs to; empty for none. The entity's key must be the tenant's
+  /// name, or begin with it and one of `tenant_separators`.
   virtual std::string tenant_of(std::string_view address) const;
 
   /// What is wrong with the part of an account's name before the slash, if anything.

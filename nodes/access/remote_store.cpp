@@ -27,6 +27,12 @@ tl::unexpected<storage_error> malformed(std::uint32_t partition) {
                                          + " sent an invalid reply to a storage read"}};
 }
 
+/// Whether a node refused one of the queries that are new in 0.3.0. Its cluster has not finished
+/// the upgrade then, and has no tombstones.
+bool is_from_older_release(const storage_error& error) {
+  return error.code == error_code::invalid;
+}
+
 /// Sentences of the storage room end without a full stop.
 std::string without_stop(std::string text) {
   if (text.ends_with('.'))
@@ -116,7 +122,7 @@ result<storage::read_progress> remote_store::read_stream(
     return tl::unexpected{reply.error()};
   const auto& page = reply->stream();
   // Whoever reads on until the end would do so for ever.
-  if (page.first() != read.from() || (page.records().empty() && !page.at_end()))
+  if (page.first() < read.from() || (page.records().empty() && !page.at_end()))
     return malformed(*partition_of(query, partitions_));
   storage::read_progress progress{page.first(), page.at_end()};
   for (auto& record : page.records())
@@ -156,6 +162,19 @@ result<std::optional<std::string>> remote_store::read_dead_letter(std::string_vi
   StoreQuery query;
   query.mutable_dead_letter()->set_id(id.data(), id.size());
   return read_value(query);
+}
+
+result<std::optional<storage::tombstone>> remote_store::read_tombstone(
+  std::string_view address) const {
+  StoreQuery query;
+  query.mutable_tombstone()->set_address(address.data(), address.size());
+  auto reply = ask_owner(query, StoreReply::kSnapshot);
+  if (!reply && !is_from_older_release(reply.error()))
+    return tl::unexpected{reply.error()};
+  if (!reply || !reply->snapshot().has_bytes())
+    return std::nullopt;
+  return storage::tombstone{std::string{address}, reply->snapshot().position(),
+                            reply->snapshot().bytes()};
 }
 
 // -- lists ----------------------------------------------------------------------------------------
@@ -292,6 +311,37 @@ result<std::vector<std::string>> remote_store::addresses(std::string_view prefix
     .map([&out] { return std::move(out); });
 }
 
+result<std::vector<storage::tombstone>> remote_store::tombstones(std::string_view after,
+                                                                 std::size_t limit) const {
+  std::vector<storage::tombstone> out;
+  merged_list list{*this, &StoreQuery::mutable_tombstones, after, {}, limit};
+  const auto done = list.each([&out](StoreReply::Entry& x) {
+    out.push_back({std::move(*x.mutable_key()), x.number(), std::move(*x.mutable_bytes())});
+  });
+  if (!done && !is_from_older_release(done.error()))
+    return tl::unexpected{done.error()};
+  return out;
+}
+
+result<std::vector<storage::record_range>> remote_store::find_flow(std::string_view id,
+                                                                   std::size_t limit) const {
+  StoreQuery query;
+  query.mutable_flow()->set_id(id.data(), id.size());
+  query.mutable_flow()->set_limit(limit);
+  std::vector<storage::record_range> out;
+  for (std::uint32_t partition = 0; partition < partitions_; ++partition) {
+    auto reply = ask(partition, query, StoreReply::kRanges);
+    if (!reply && is_from_older_release(reply.error()))
+      reply.error().code = error_code::incompatible;
+    if (!reply)
+      return tl::unexpected{reply.error()};
+    for (const auto& x : reply->ranges().ranges())
+      out.push_back({x.address(), x.first(), x.last()});
+  }
+  std::ranges::stable_sort(out, {}, &storage::record_range::address);
+  return out;
+}
+
 // -- what is not remote ---------------------------------------------------------------------------
 
 result<void> remote_store::commit(std::span<const storage::write_batch>) {
@@ -335,6 +385,10 @@ result<storage::content_piece> remote_store::copy_content(const storage::address
 result<storage::content_piece> remote_store::erase_content(const storage::address_filter&,
                                                            const std::string&,
                                                            const storage::read_limits&) const {
+  return nodes_own();
+}
+
+result<storage::archive_step> remote_store::plan_archiving(const storage::archive_request&) const {
   return nodes_own();
 }
 

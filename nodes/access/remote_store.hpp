@@ -40,6 +40,13 @@ public:
   storage::result<std::uint64_t> last_position(std::string_view address) const override;
   storage::result<std::optional<std::uint64_t>> find_command(
     std::string_view address, std::string_view command_id) const override;
+  /// Fails with `incompatible` if a partition's leader is of a release without the index.
+  storage::result<std::vector<storage::record_range>> find_flow(std::string_view id,
+                                                                std::size_t limit) const override;
+  storage::result<std::optional<storage::tombstone>> read_tombstone(
+    std::string_view address) const override;
+  storage::result<std::vector<storage::tombstone>> tombstones(std::string_view after,
+                                                              std::size_t limit) const override;
   storage::result<std::vector<storage::outbox_mark>> outbox(std::string_view after,
                                                             std::size_t limit) const override;
   storage::result<std::vector<storage::entity_deadline>> deadlines(
@@ -70,6 +77,8 @@ public:
   storage::result<storage::content_piece> erase_content(
     const storage::address_filter& filter, const std::string& cursor,
     const storage::read_limits& limits) const override;
+  storage::result<storage::archive_step> plan_archiving(
+    const storage::archive_request& request) const override;
 
 private:
   storage::result<StoreReply> ask(std::uint32_t partition, const StoreQuery& query,

@@ -3,4 +3,5 @@ touchline_protos(backup_protos nodes/backup/backup.proto)
 
 touchline_library(backup HEADERS actor
   LINKS touchline_access touchline_backup_protos PkgConfig::curl PkgConfig::sodium PkgConfig::xxhash
+    PkgConfig::zstd
     OpenSSL::Crypto pugixml::pugixml)

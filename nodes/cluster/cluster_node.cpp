@@ -7,6 +7,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/cluster/background_thread.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
 #include "nodes/cluster/health/stall_watch.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
@@ -313,6 +314,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   inside.spans = spans_.get();
   side_reads_ = extension<side_read_factory>().start(*system_, whole_store(setup));
   inside.aside = side_reads_.get();
+  background_ = std::make_unique<background_thread>();
+  inside.background = [this](std::function<void()> job) { background_->run(std::move(job)); };
   runtime_ = actors::runtime::start(
     *system_, std::move(inside),
     {store_.get(), log_.get(), [replicas = replicas_, alone = setup.id == 0](uint32_t partition) {
@@ -384,9 +387,15 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
     show_total(*system_, "overdue-rounds",
                "Rounds of proposals that began before the previous one was committed.",
                replica_environment_->rounds->overdue());
-    if (auto facts = store_->statistics())
+    if (auto facts = store_->statistics()) {
       show_gauge(*system_, "journal-used-bytes", "Bytes of the journal that hold records.",
                  facts->journal_used_bytes);
+      show_gauge(*system_, "unarchived-records", "Records that are not in compressed blocks yet.",
+                 facts->records);
+      show_gauge(*system_, "recent-flow-index-bytes",
+                 "Memory of the index of the flows that are not archived yet.",
+                 facts->recent_flow_bytes);
+    }
   };
   if (setup.id != 0) {
     const auto& limits = config.cluster->limits;
@@ -519,6 +528,7 @@ cluster_node::~cluster_node() {
     while (peer_environment_->running->load() > 0 || replica_environment_->running->load() > 0)
       std::this_thread::sleep_for(std::chrono::microseconds{100});
   runtime_.reset();
+  background_.reset();
   if (writer_)
     writer_->stop();
   environment_.reset();

@@ -39,6 +39,8 @@ struct replica_environment;
 
 namespace touchline::nodes {
 
+class background_thread;
+
 class side_read_worker;
 class span_exporter;
 
@@ -141,6 +143,7 @@ private:
   std::unique_ptr<cluster::stall_watch> stall_watch_;
   std::unique_ptr<cluster::replicated_log> log_;
   std::unique_ptr<side_read_worker> side_reads_;
+  std::unique_ptr<background_thread> background_;
   std::unique_ptr<actors::runtime> runtime_;
   std::unique_ptr<cluster::connector> connector_;
   caf::actor node_;

@@ -44,6 +44,13 @@ void read_supervision(settings_section from, runtime_options& out) {
   from.refuse_others();
 }
 
+void read_archive(settings_section from, storage::archive_options& out) {
+  constexpr int64_t most_days = 36'500;
+  from.optional_time("after", 1, most_days * a_day_ms, out.after_ms);
+  out.keep_ids_ms = from.number_or("keep-ids-days", 0, most_days, 0) * a_day_ms;
+  from.refuse_others();
+}
+
 void read_node(settings_file& file, configuration& out) {
   auto from = settings_section::of_file(file, "touchline");
   auto& runtime = out.runtime;
@@ -56,6 +63,7 @@ void read_node(settings_file& file, configuration& out) {
   from.optional_number("snapshot-every", 1, 1'000'000, runtime.snapshot_every);
   from.optional_time("idle-timeout", 1, a_day_ms, runtime.idle_ms);
   from.optional_number("max-active-entities", 16, 10'000'000, runtime.max_active_entities);
+  read_archive(from.optional_section("archive"), runtime.archive);
   read_limits(from.optional_section("limits"), runtime);
   read_supervision(from.optional_section("supervision"), runtime);
   read_log(from.optional_section("log"), out.log);

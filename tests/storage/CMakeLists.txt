@@ -6,6 +6,7 @@ target_link_libraries(storage_crash_writer PRIVATE touchline_storage touchline_w
 
 touchline_test(storage_test
   SOURCES
+    archive_test.cpp
     concurrency_test.cpp
     content_test.cpp
     layout_test.cpp

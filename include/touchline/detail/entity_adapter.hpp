@@ -28,6 +28,7 @@ struct encoded_decision {
   std::vector<deferred_answer> late_answers;
   std::vector<timer_change> timers = {};
   const google::protobuf::Descriptor* reply_type = nullptr;
+  bool ends_entity = false;
 };
 
 /// State that decides and applies.
@@ -186,9 +187,15 @@ private:
       return tl::unexpected<refusal>{std::move(x.error())};
     if constexpr (requires { Context::add_consequences(state_, head, *x); })
       Context::add_consequences(state_, head, *x);
-    encoded_decision result{
-      {},          std::move(x->messages),     std::move(x->reply),  std::move(x->refused),
-      x->deferred, std::move(x->late_answers), std::move(x->timers), x->reply_type};
+    encoded_decision result{{},
+                            std::move(x->messages),
+                            std::move(x->reply),
+                            std::move(x->refused),
+                            x->deferred,
+                            std::move(x->late_answers),
+                            std::move(x->timers),
+                            x->reply_type,
+                            x->ends_entity};
     result.events.reserve(x->events.size());
     for (auto& e : x->events)
       result.events.push_back(stable_bytes(e));

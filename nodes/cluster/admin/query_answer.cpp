@@ -69,7 +69,9 @@ StoreReply read_stream(const storage::store& from, const StoreQuery::ReadStream&
   limits.max_records = std::min<std::uint64_t>(query.max_records(), bounds.entries);
   limits.max_bytes = std::min<std::uint64_t>(query.max_bytes(), bounds.bytes);
   auto progress = from.read_stream(query.address(), out.first(), limits,
-                                   [&out](std::uint64_t, std::string_view record) {
+                                   [&out](std::uint64_t position, std::string_view record) {
+                                     if (out.records().empty())
+                                       out.set_first(position);
                                      out.add_records(record.data(), record.size());
                                      return true;
                                    });
@@ -77,6 +79,13 @@ StoreReply read_stream(const storage::store& from, const StoreQuery::ReadStream&
     return failed(progress.error());
   out.set_at_end(progress->at_end);
   return reply;
+}
+
+StoreReply read_tombstone(const storage::store& from, const std::string& address) {
+  return reply_of(from.read_tombstone(address).map([](auto found) {
+    return found ? std::optional{storage::snapshot{found->position, std::move(found->bytes)}}
+                 : std::nullopt;
+  }));
 }
 
 // -- what a partition has -------------------------------------------------------------------------
@@ -108,6 +117,32 @@ StoreReply::Entry entry_of(storage::dead_letter&& letter) {
   auto entry = entry_of(std::move(letter.id));
   entry.set_bytes(std::move(letter.bytes));
   return entry;
+}
+
+StoreReply::Entry entry_of(storage::tombstone&& x) {
+  auto entry = entry_of(std::move(x.address));
+  entry.set_number(x.position);
+  entry.set_bytes(std::move(x.bytes));
+  return entry;
+}
+
+template <class IsOurs>
+StoreReply find_flow(const storage::store& from, const StoreQuery::FindFlow& query,
+                     const query_bounds& bounds, const IsOurs& is_ours) {
+  auto found = from.find_flow(query.id(), std::min<std::uint64_t>(query.limit(), bounds.looked_at));
+  if (!found)
+    return failed(found.error());
+  StoreReply reply;
+  auto& out = *reply.mutable_ranges();
+  for (auto& x : *found) {
+    if (!is_ours(x.address))
+      continue;
+    auto& range = *out.add_ranges();
+    range.set_address(std::move(x.address));
+    range.set_first(x.first);
+    range.set_last(x.last);
+  }
+  return reply;
 }
 
 /// Makes one page of a list.
@@ -338,6 +373,12 @@ StoreReply list(const storage::store& from, const StoreQuery& query, std::uint32
         [partition, partitions](const std::string& id) {
           return partition_of_dead_letter(id, partitions) == partition;
         });
+    case StoreQuery::kTombstones:
+      return page{query.tombstones(), bounds}.fill(
+        chunk, [&](const std::string& after, std::size_t n) { return from.tombstones(after, n); },
+        is_ours);
+    case StoreQuery::kFlow:
+      return find_flow(from, query.flow(), bounds, is_ours);
     case StoreQuery::kEntities:
       return entities_page{from, query.entities(), bounds}.fill(is_ours);
     default:
@@ -377,6 +418,8 @@ StoreReply answer_query(const storage::store& from, const StoreQuery& query,
       return reply_of(from.find_command(query.command().address(), query.command().command()));
     case StoreQuery::kDeadLetter:
       return reply_of(from.read_dead_letter(query.dead_letter().id()));
+    case StoreQuery::kTombstone:
+      return read_tombstone(from, query.tombstone().address());
     case StoreQuery::READ_NOT_SET:
       return invalid("This version does not support the query");
     default:

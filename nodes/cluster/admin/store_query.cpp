@@ -45,6 +45,8 @@ std::optional<std::uint32_t> partition_of(const StoreQuery& query, std::uint32_t
       return of(query.last_position().address());
     case StoreQuery::kCommand:
       return of(query.command().address());
+    case StoreQuery::kTombstone:
+      return of(query.tombstone().address());
     case StoreQuery::kDeadLetter:
       return partition_of_dead_letter(query.dead_letter().id(), partitions);
     default:

@@ -49,9 +49,13 @@ void node_actor::take_map(ClusterMap map) {
   storage::write_batch batch;
   batch.put_meta(map_row, map_.SerializeAsString());
   // Until the upgrade is finished, release 0.2.0 must be able to take the data directory back.
-  constexpr uint32_t revision_with_ring = 3;
-  if (!environment_->alone && runtime_revision_of(revision_in_use(map_)) >= revision_with_ring)
-    batch.put_meta(storage::ring_row, {});
+  constexpr uint32_t revision_with_archive = 3;
+  if (runtime_revision_of(revision_in_use(map_)) >= revision_with_archive) {
+    batch.put_meta(storage::archive_row, {});
+    if (!environment_->alone)
+      batch.put_meta(storage::ring_row, {});
+    environment_->runtime->routes().set_uses_archive(true);
+  }
   environment_->replicas_of->writer->submit(std::move(batch), 0, storage::urgency::later);
   act_by_map();
   answer_wishes();

@@ -1,0 +1,105 @@
+#include "storage/record_facts.hpp"
+
+#include "storage/varint.hpp"
+
+#include <algorithm>
+
+namespace touchline::storage {
+
+namespace {
+
+namespace record_field {
+constexpr std::uint64_t cause = 2;
+constexpr std::uint64_t event = 3;
+constexpr std::uint64_t outgoing = 4;
+constexpr std::uint64_t deferred = 8;
+constexpr std::uint64_t late_answer = 9;
+constexpr std::uint64_t handled_ms = 10;
+constexpr std::uint64_t timer = 12;
+constexpr std::uint64_t ends_entity = 14;
+} // namespace record_field
+
+constexpr std::uint64_t cause_id_field = 2;
+constexpr std::uint64_t cause_correlation_field = 5;
+constexpr std::uint64_t late_answer_id_field = 1;
+
+enum class wire_type : std::uint8_t { varint = 0, fixed64 = 1, bytes = 2, fixed32 = 5 };
+
+struct wire_field {
+  std::uint64_t number = 0;
+  std::uint64_t integer = 0;
+  std::string_view bytes;
+  /// The field as it is encoded, with its tag.
+  std::string_view encoded;
+};
+
+/// Removes the next field from `message`; nothing at its end, or where it is not valid.
+std::optional<wire_field> take_field(std::string_view& message) noexcept {
+  const auto start = message;
+  const auto tag = take_varint(message);
+  if (!tag)
+    return std::nullopt;
+  std::optional<std::uint64_t> integer = 0;
+  std::optional<std::string_view> bytes;
+  switch (static_cast<wire_type>(*tag & 7)) {
+    case wire_type::varint:
+      integer = take_varint(message);
+      bytes.emplace();
+      break;
+    case wire_type::fixed64:
+      bytes = take_bytes(message, 8);
+      break;
+    case wire_type::bytes:
+      bytes = take_bytes(message, take_varint(message));
+      break;
+    case wire_type::fixed32:
+      bytes = take_bytes(message, 4);
+      break;
+  }
+  if (!integer || !bytes)
+    return std::nullopt;
+  return wire_field{*tag >> 3, *integer, *bytes, start.substr(0, start.size() - message.size())};
+}
+
+std::string_view bytes_of_field(std::string_view message, std::uint64_t number) noexcept {
+  while (const auto field = take_field(message))
+    if (field->number == number)
+      return field->bytes;
+  return {};
+}
+
+} // namespace
+
+bool record_facts::has_command(std::string_view id) const noexcept {
+  return command == id || std::ranges::find(late_commands, id) != late_commands.end();
+}
+
+record_facts facts_of(std::string_view record) {
+  record_facts facts;
+  while (const auto field = take_field(record)) {
+    if (field->number == record_field::cause) {
+      facts.command = bytes_of_field(field->bytes, cause_id_field);
+      facts.flow = bytes_of_field(field->bytes, cause_correlation_field);
+    } else if (field->number == record_field::deferred) {
+      facts.is_deferred = field->integer != 0;
+    } else if (field->number == record_field::late_answer) {
+      facts.late_commands.push_back(bytes_of_field(field->bytes, late_answer_id_field));
+    } else if (field->number == record_field::handled_ms) {
+      facts.handled_ms = static_cast<std::int64_t>(field->integer);
+    } else if (field->number == record_field::ends_entity) {
+      facts.ends_entity = field->integer != 0;
+    }
+  }
+  return facts;
+}
+
+std::string without_content(std::string_view record) {
+  std::string out;
+  while (const auto field = take_field(record))
+    if (field->number != record_field::event && field->number != record_field::outgoing
+        && field->number != record_field::timer)
+      out += field->encoded;
+  return out;
+}
+
+} // namespace touchline::storage

@@ -1,0 +1,37 @@
+// The few fields of a record that storage needs for its indexes. Everything else in a record is
+// opaque here. The field numbers are those of messages/runtime/record.proto.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace touchline::storage {
+
+/// Views into the record's bytes. Bytes that are not a record have no facts.
+struct record_facts {
+  /// The id of the flow that the record belongs to.
+  std::string_view flow;
+  /// The id of the command that it handled; empty for a message between entities.
+  std::string_view command;
+  /// The command is answered by a later record.
+  bool is_deferred = false;
+  /// The ids of the earlier commands that it answers.
+  std::vector<std::string_view> late_commands;
+  /// It deletes its entity.
+  bool ends_entity = false;
+  /// Milliseconds since 1970.
+  std::int64_t handled_ms = 0;
+
+  /// Whether the record handled or answered the command with this id.
+  bool has_command(std::string_view id) const noexcept;
+};
+
+/// Reads the facts of a record.
+record_facts facts_of(std::string_view record);
+
+/// The record without its events, messages and timers: what a tombstone keeps of it.
+std::string without_content(std::string_view record);
+
+} // namespace touchline::storage
