@@ -12,13 +12,13 @@ namespace touchline::storage {
 /// Views into the record's bytes. Bytes that are not a record have no facts.
 struct record_facts {
   /// The id of the flow that the record belongs to.
-  std::string_view flow;
+  std::string_view flow = {};
   /// The id of the command that it handled; empty for a message between entities.
-  std::string_view command;
+  std::string_view command = {};
   /// The command is answered by a later record.
   bool is_deferred = false;
   /// The ids of the earlier commands that it answers.
-  std::vector<std::string_view> late_commands;
+  std::vector<std::string_view> late_commands = {};
   /// It deletes its entity.
   bool ends_entity = false;
   /// Milliseconds since 1970.

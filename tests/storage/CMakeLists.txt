@@ -6,7 +6,6 @@ target_link_libraries(storage_crash_writer PRIVATE touchline_storage touchline_w
 
 touchline_test(storage_test
   SOURCES
-    archive_test.cpp
     concurrency_test.cpp
     content_test.cpp
     layout_test.cpp
@@ -22,6 +21,8 @@ touchline_test(storage_test
   LINKS touchline_storage
   APART storage_full_disk_test storage_btrfs_test storage_xfs_test)
 touchline_joined(storage_test)
+
+touchline_test(storage_archive_test SOURCES archive_test.cpp LINKS touchline_storage)
 
 touchline_test(storage_damage_test SOURCES damage_test.cpp LINKS touchline_storage)
 
