@@ -4,6 +4,7 @@
 #include "messages/runtime/operations.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/records/stored_state.hpp"
+#include "nodes/records/whole_stream.hpp"
 
 #include <fmt/format.h>
 
@@ -61,20 +62,42 @@ streams read_streams(simulated_cluster& cluster) {
   }
   for (auto& address : *addresses) {
     auto& records = out[address];
-    for (bool at_end = false; !at_end;) {
-      auto read = disk.read_stream(address, records.size() + 1, {},
-                                   [&records](uint64_t, std::string_view bytes) {
-                                     return records.emplace_back().ParseFromArray(
-                                       bytes.data(), static_cast<int>(bytes.size()));
-                                   });
-      if (!read) {
-        cluster.report(read.error().text);
-        break;
-      }
-      at_end = read->at_end;
-    }
+    const auto read = nodes::read_whole_stream(
+      disk, address, 1, [&records](uint64_t, std::string_view bytes) {
+        return records.emplace_back().ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+      });
+    if (!read)
+      cluster.report(read.error().text);
   }
   return out;
+}
+
+/// Its records may be gone, and messages to it are dropped.
+bool was_deleted(simulated_cluster& cluster, const streams& all, const std::string& address) {
+  const auto at = all.find(address);
+  return (at != all.end() && !at->second.empty() && at->second.back().ends_entity())
+         || cluster.node(1).disk().read_tombstone(address).value_or(std::nullopt).has_value();
+}
+
+/// Each command and each step of a flow is found by its id, whether it is archived or not.
+void check_indexes(simulated_cluster& cluster, const streams& all) {
+  const auto& disk = cluster.node(1).disk();
+  std::map<std::string, std::vector<storage::record_range>> flows;
+  for (const auto& [address, records] : all)
+    for (const auto& record : records) {
+      const auto& cause = record.cause();
+      if (cause.from().empty() && !disk.find_command(address, cause.id()).value_or(std::nullopt))
+        cluster.report(fmt::format("The command {} to {} is not indexed.", cause.id(), address));
+      const auto [flow, is_new] = flows.try_emplace(cause.correlation());
+      if (is_new)
+        flow->second = disk.find_flow(flow->first, SIZE_MAX).value_or(flow->second);
+      if (std::ranges::none_of(flow->second, [&](const auto& x) {
+            return x.address == address && x.first <= record.position()
+                   && record.position() <= x.last;
+          }))
+        cluster.report(fmt::format("Record {} of {} is missing from the index of flow {}.",
+                                   record.position(), address, flow->first));
+    }
 }
 
 void check_commands(simulated_cluster& cluster, const streams& all,
@@ -90,6 +113,8 @@ void check_commands(simulated_cluster& cluster, const streams& all,
   for (const auto& command : acknowledged) {
     const auto& id = command.id;
     auto at = handled.find(id + " to " + command.address);
+    if (at == handled.end() && was_deleted(cluster, all, command.address))
+      continue;
     if (at == handled.end())
       cluster.report("The acknowledged command " + id + " has no record.");
     else if (!at->second.front()->deferred() && at->second.front()->position() != command.position)
@@ -105,9 +130,13 @@ void check_messages(simulated_cluster& cluster, const streams& all) {
   for (auto& [address, records] : all)
     for (auto& record : records) {
       for (int i = 0; i < record.outgoing_size(); ++i)
-        ++balance[address + '#' + std::to_string(record.position() << 16 | static_cast<uint64_t>(i))
-                  + " to " + record.outgoing(i).to()];
-      if (const auto& cause = record.cause(); !cause.from().empty())
+        if (!was_deleted(cluster, all, record.outgoing(i).to()))
+          ++balance[address + '#'
+                    + std::to_string(record.position() << 16 | static_cast<uint64_t>(i)) + " to "
+                    + record.outgoing(i).to()];
+      if (const auto& cause = record.cause(); !cause.from().empty()
+                                              && !was_deleted(cluster, all, cause.from())
+                                              && !was_deleted(cluster, all, address))
         --balance[cause.from() + '#' + std::to_string(cause.sequence()) + " to " + address];
     }
   for (auto& [message, open] : balance)
@@ -174,6 +203,7 @@ void check_cluster(simulated_cluster& cluster,
   auto all = read_streams(cluster);
   check_commands(cluster, all, acknowledged);
   check_messages(cluster, all);
+  check_indexes(cluster, all);
   check_rest(cluster);
 }
 

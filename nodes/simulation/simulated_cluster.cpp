@@ -52,6 +52,13 @@ simulated_cluster::simulated_cluster(const cluster_options& options)
   around_.balanced = options.balanced;
   around_.guarded = options.guarded;
   around_.compares_histories = options.guarded && options.compares_histories;
+  around_.uses_archive = options.archive_from_us == 0;
+  for (uint32_t i = 1; i <= options.nodes && !around_.uses_archive; ++i)
+    after(options.archive_from_us + 100 * millisecond * i, [this, i] {
+      around_.uses_archive = true;
+      if (is_up(i))
+        node(i).runtime().routes().set_uses_archive(true);
+    });
   around_.renew = [this](uint32_t node) { begin_anew(node); };
   around_.heard = [this](uint32_t node, const cluster::replica_news& news) { heard(node, news); };
   around_.nodes.resize(1);

@@ -37,6 +37,8 @@ struct cluster_options {
   bool guarded = true;
   /// Nodes compare the histories of their logs, which releases up to 0.2.0 do not.
   bool compares_histories = true;
+  /// When the upgrade to store format 7 is finished. The nodes learn of it one after another.
+  int64_t archive_from_us = 0;
 };
 
 class simulated_cluster {

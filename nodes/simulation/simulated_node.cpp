@@ -243,6 +243,7 @@ void simulated_node::make_runtime() {
   };
   life_->runtime = actors::runtime::start(*around_.system, std::move(setup),
                                           {disk_.get(), life_->log.get(), std::move(step_down)});
+  life_->runtime->routes().set_uses_archive(around_.uses_archive);
 }
 
 void simulated_node::make_replicas() {

@@ -45,6 +45,8 @@ struct surroundings {
   bool guarded = true;
   /// See cluster_options.
   bool compares_histories = true;
+  /// Whether the upgrade to store format 7 is finished.
+  bool uses_archive = true;
   /// Names the starts of nodes.
   uint64_t last_mark = 0;
   /// Claims to be the node whose id it has, while it is up. Its place is behind those of the nodes.

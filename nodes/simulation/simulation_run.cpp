@@ -55,6 +55,12 @@ cluster_options drawn_options(uint64_t seed, uint32_t nodes) {
   runtime.idle_ms = one_of<int64_t>(chance, std::array<int64_t, 2>{300, 30'000});
   runtime.delivery_window = one_of<uint32_t>(chance, std::array<uint32_t, 2>{1, 256});
   x.journal_bytes = one_of<size_t>(chance, std::array<size_t, 3>{0, 4'000, 8'000'000});
+  auto& archive = runtime.archive;
+  archive.after_ms = one_of<int64_t>(chance, std::array<int64_t, 3>{20, 500, 10'000});
+  archive.block_bytes = one_of<size_t>(chance, std::array<size_t, 2>{1'500, archive.block_bytes});
+  archive.step_operations
+    = one_of<size_t>(chance, std::array<size_t, 2>{8, archive.step_operations});
+  x.archive_from_us = one_of<int64_t>(chance, std::array<int64_t, 3>{0, 0, 8 * second});
   return x;
 }
 

@@ -17,6 +17,8 @@ touchline_tests(match_desk_tests
   TESTS league_reservations_test match_desk_test match_sheets_test
   LINKS touchline_installed_league)
 
+touchline_test(archiving_test SOURCES archiving_test.cpp LINKS touchline_installed_league)
+
 # On a node.
 touchline_tests(actors_tests
   TESTS dead_letter_test deferred_answers_test every_message_test flows_test identity_test players_test pyramid_seasons_test

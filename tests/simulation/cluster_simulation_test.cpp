@@ -496,3 +496,42 @@ BOOST_AUTO_TEST_CASE(a_new_member_does_not_wait_for_the_upkeep_at_each_of_its_st
   BOOST_TEST_MESSAGE("saved on average: " << saved_us / runs << " us");
   BOOST_TEST(saved_us / runs > usual.upkeep_ms * millisecond);
 }
+
+BOOST_AUTO_TEST_CASE(an_old_store_is_archived_through_crashes_and_full_disks) {
+  auto options = with_short_logs();
+  options.archive_from_us = 120 * second;
+  options.runtime.archive.after_ms = 20;
+  options.runtime.archive.block_bytes = 1'000;
+  options.runtime.archive.step_operations = 4;
+  played_cluster x{options};
+  x.play_until_done();
+  const auto rows_in = [&x](uint32_t node, storage::table where) {
+    const auto all = x.cluster.node(node).disk().copy_content([](auto) { return true; }, {}, {});
+    BOOST_TEST_REQUIRE(all.value().at_end);
+    return std::ranges::count(all->batch.operations(), where,
+                              &storage::write_batch::operation::where);
+  };
+  x.cluster.run_for(options.archive_from_us - x.cluster.now_us());
+  BOOST_TEST_REQUIRE(rows_in(1, storage::table::archive) == 0);
+
+  // Each fault comes when a node has archived a little more.
+  int faults = 0;
+  for (uint32_t node = 1; rows_in(node, storage::table::streams) > 0; node = node % 3 + 1) {
+    const auto before = rows_in(node, storage::table::streams);
+    BOOST_TEST_REQUIRE(x.cluster.run_until(
+      [&] { return rows_in(node, storage::table::streams) < before; }, 60 * second));
+    const auto crashes = ++faults % 2 == 0;
+    if (crashes)
+      x.cluster.crash(node);
+    else
+      x.cluster.node(node).disk().set_disk_full(true);
+    x.cluster.run_for(20 * millisecond);
+    if (crashes)
+      x.cluster.start(node);
+    else
+      x.cluster.node(node).disk().set_disk_full(false);
+  }
+  BOOST_TEST(faults >= 4);
+  x.finish();
+  BOOST_TEST(rows_in(1, storage::table::streams) == 0);
+}

@@ -30,6 +30,8 @@ cluster_options options_of_test(uint64_t seed, const testing::simulation_options
   auto out = options.faults ? drawn_options(seed, options.nodes) : cluster_options{};
   out.seed = seed;
   out.nodes = options.nodes;
+  // A test may delete entities from its first command on.
+  out.archive_from_us = 0;
   out.kinds = watched_kinds(watchers);
   return out;
 }
