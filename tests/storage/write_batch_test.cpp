@@ -148,7 +148,8 @@ BOOST_AUTO_TEST_CASE(keys_and_payloads_of_the_wrong_shape_are_refused) {
         return is_refused(encoded(what, where, key, payload));
       };
   BOOST_TEST(!refuses(verb::append, table::streams, "team/a" + zero + eight, "r"));
-  BOOST_TEST(refuses(verb::put, table::streams, "team/a" + zero + eight, "r"));
+  // A copy begins a stream in this way if the records before it are archived.
+  BOOST_TEST(!refuses(verb::put, table::streams, "team/a" + zero + eight, "r"));
   BOOST_TEST(refuses(verb::append, table::streams, "team/a" + zero + "7", "r"));
   BOOST_TEST(refuses(verb::append, table::streams, "team/a" + zero + std::string(8, '\0'), "r"));
   BOOST_TEST(refuses(verb::append, table::streams, zero + eight, "r"));
