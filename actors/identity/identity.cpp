@@ -206,34 +206,6 @@ decided<event> count_failure(const header& head) {
                    phrase("sign-in.wrong-password", "The user name or password is incorrect.")));
 }
 
-AccountDetails details_of(const IdentityState& now, const std::string& account) {
-  AccountDetails result;
-  result.set_account(account);
-  result.set_name(now.rights().name());
-  result.set_role(now.rights().role());
-  *result.mutable_teams() = now.rights().teams();
-  *result.mutable_sponsors() = now.rights().sponsors();
-  result.set_invitation(now.invitation());
-  result.set_active(now.has_password());
-  result.set_suspended(now.rights().suspended());
-  result.set_league(now.league());
-  result.set_contact(now.rights().contact());
-  result.set_mail(now.rights().mail());
-  result.set_language(now.rights().language());
-  // Stored data may still list kinds that are now always sent.
-  for (auto mail_kind : now.rights().without_mail())
-    if (can_unsubscribe(mail_kind))
-      result.add_without_mail(static_cast<MailKind>(mail_kind));
-  *result.mutable_notices() = now.notices();
-  for (auto& x : now.guessers()) {
-    auto& lock = *result.add_locks();
-    lock.set_from(x.from());
-    lock.set_failures(x.failures());
-    lock.set_until_ms(open_again_ms(x));
-  }
-  return result;
-}
-
 /// Who becomes an operator, or is none any more, is told to the audit.
 OperatorAppointed appointment(const std::string& account, bool appointed) {
   OperatorAppointed message;
@@ -257,7 +229,7 @@ decided<event> record_and_show(const IdentityState& now, const std::string& acco
   auto after = now;
   identity::apply(after, fact);
   decision<event> result;
-  result.answer_with(details_of(after, account));
+  result.answer_with(account_details(after, account));
   return std::move(result.record(std::move(fact)));
 }
 
@@ -371,6 +343,34 @@ void apply_notice(IdentityState& now, const std::string& text) {
 }
 
 } // namespace
+
+AccountDetails account_details(const IdentityState& now, const std::string& account) {
+  AccountDetails result;
+  result.set_account(account);
+  result.set_name(now.rights().name());
+  result.set_role(now.rights().role());
+  *result.mutable_teams() = now.rights().teams();
+  *result.mutable_sponsors() = now.rights().sponsors();
+  result.set_invitation(now.invitation());
+  result.set_active(now.has_password());
+  result.set_suspended(now.rights().suspended());
+  result.set_league(now.league());
+  result.set_contact(now.rights().contact());
+  result.set_mail(now.rights().mail());
+  result.set_language(now.rights().language());
+  // Stored data may still list kinds that are now always sent.
+  for (auto mail_kind : now.rights().without_mail())
+    if (can_unsubscribe(mail_kind))
+      result.add_without_mail(static_cast<MailKind>(mail_kind));
+  *result.mutable_notices() = now.notices();
+  for (auto& x : now.guessers()) {
+    auto& lock = *result.add_locks();
+    lock.set_from(x.from());
+    lock.set_failures(x.failures());
+    lock.set_until_ms(open_again_ms(x));
+  }
+  return result;
+}
 
 decided<event> identity::change_mail(const state& now, const std::string& account,
                                      const std::string* address, const std::string* language,
@@ -535,7 +535,7 @@ decided<event> identity::decide(const state& now, const AccountChallenge& messag
 decided<event> identity::decide(const state& now, const AccountGet& message, const header&) {
   if (!exists(now))
     return tl::unexpected{no_such_account(message.account())};
-  return decision<event>{}.answer_with(details_of(now, message.account()));
+  return decision<event>{}.answer_with(account_details(now, message.account()));
 }
 
 // -- tokens ---------------------------------------------------------------------------------------

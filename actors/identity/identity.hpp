@@ -49,6 +49,9 @@ inline bool exists(const IdentityState& now) {
   return now.rights().role() != ROLE_UNSPECIFIED;
 }
 
+/// An account as account.get returns it.
+AccountDetails account_details(const IdentityState& now, const std::string& account);
+
 /// What is wrong with parameters from elsewhere, if anything, as a sentence.
 std::optional<std::string> check_password_parameters(const PasswordParameters& parameters);
 

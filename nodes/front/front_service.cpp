@@ -21,7 +21,7 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
   : services_{league, key, config, around},
     hooks_{start_hooks(services_)},
     messages_{services_, *hooks_},
-    first_{league, key},
+    first_{services_},
     events_{std::make_unique<event_hub>(
       league, config.events,
       [this](const std::string& address) { return hooks_->view_of(address); })},
@@ -43,9 +43,12 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
     = false;
   hooks_->add_routes(routes_, messages_);
   openapi_.emplace(openapi_document(services_.routes, routes_, version).dump(), "application/json");
+  services_.models.start();
 }
 
 front_service::~front_service() {
+  // Its queries use the routes' services, and can open event streams.
+  services_.models.close();
   // These wait for answers about rights, so they end before the clients do.
   events_.reset();
   services_.store_worker.close();
@@ -54,7 +57,7 @@ front_service::~front_service() {
 }
 
 std::optional<std::string> front_service::first_code() {
-  auto open = first_.is_open(*services_.client_for({}));
+  auto open = first_.is_open();
   return open && *open ? std::optional{first_.code()} : std::nullopt;
 }
 

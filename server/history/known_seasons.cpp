@@ -1,7 +1,6 @@
 #include "server/history/known_seasons.hpp"
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
-#include "messages/cups.hpp"
 #include "messages/runtime/record.pb.h"
 
 namespace touchline::nodes {
@@ -31,18 +30,6 @@ storage::result<bool> has_season(const storage::store& from, const std::string& 
       continue;
     actors::FixtureManagerEvent fact;
     return !fact.ParseFromString(*record.event().rbegin()) || !fact.removed();
-  }
-  return false;
-}
-
-bool began_as_cup(const storage::store& from, const std::string& address) {
-  for (uint64_t position = 1; position <= max_silent_records; ++position) {
-    const auto bytes = from.read_record(address, position);
-    Record record;
-    if (!bytes || !*bytes || !record.ParseFromString(**bytes))
-      return false;
-    if (!record.event().empty())
-      return record.cause().message() == number_of<CupCreate>;
   }
   return false;
 }

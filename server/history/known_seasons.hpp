@@ -12,10 +12,6 @@ namespace touchline::nodes {
 /// Whether the fixture manager at an address has a season.
 storage::result<bool> has_season(const storage::store& from, const std::string& address);
 
-/// Whether the first season that was stored at an address is a cup. It is much cheaper than reading
-/// the state, but wrong if that season was removed and replaced by the other kind of competition.
-bool began_as_cup(const storage::store& from, const std::string& address);
-
 /// The seasons of a league by key, the newest last, of at most `limit` addresses.
 storage::result<std::vector<std::string>> seasons_of(const storage::store& from,
                                                      const std::string& league, std::size_t limit);

@@ -24,6 +24,7 @@ constexpr size_t max_part_addresses = 256;
 std::set<std::string> keys_of_parts(league_access& access, const std::string& key) {
   const std::string kind = "fixture-manager/";
   std::set<std::string> out;
+  front::wait_for_records_of_kind(access, kind + key + "-*");
   if (const auto found = access.store().addresses(kind + key + '-', {}, max_part_addresses))
     for (const auto& x : *found)
       out.insert(x.substr(kind.size(), x.find('/', kind.size()) - kind.size()));
@@ -80,7 +81,6 @@ void check_new_divisions(league_access& access, std::span<imported_season> seaso
   const auto is_other = [&](const std::string& key, const imported_season& x) {
     return !targets.contains(key) && !(check_permission && check_permission(key, x.plan.season));
   };
-  front::wait_for_records_of_kind(access, "fixture-manager");
   std::set<std::string> checked;
   for (auto& x : seasons) {
     const auto& own = x.plan.league;

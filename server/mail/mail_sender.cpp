@@ -11,7 +11,6 @@
 
 #include <algorithm>
 #include <csignal>
-#include <limits>
 #include <utility>
 
 namespace touchline::mail {
@@ -31,8 +30,6 @@ constexpr int64_t question_ms = 5'000;
 constexpr std::chrono::seconds last_patience{5};
 
 constexpr std::string_view manager_prefix = "mail-manager/";
-/// Mail managers that are read at once.
-constexpr size_t address_page = 256;
 constexpr size_t id_bytes = 16;
 constexpr int64_t minute_ms = 60'000;
 
@@ -41,6 +38,7 @@ constexpr int64_t minute_ms = 60'000;
 mail_sender::mail_sender(sender_surroundings around, nodes::mail_settings settings)
   : around_{std::move(around)},
     settings_{std::move(settings)},
+    changes_{around_.runtime, "mail-manager"},
     delivered_{around_.system.metrics().counter_singleton(
       "touchline", "mail-delivered", "Emails that the mail server accepted.", "1", true)},
     refused_{around_.system.metrics().counter_singleton(
@@ -97,45 +95,40 @@ bool mail_sender::is_here(const std::string& address) const {
 }
 
 void mail_sender::look(actors::client& client) {
-  const auto& store = around_.runtime.store();
   // Decided once, so that the first queue cannot take every attempt from the others.
   const bool may_send = now_ms() >= quiet_until_ms_;
   std::erase_if(seen_, [this](const auto& x) { return !is_here(x.first); });
-  for (std::string after;;) {
-    const auto page = store.addresses(manager_prefix, after, address_page);
-    if (!page)
-      return;
-    for (auto& address : *page)
-      if (is_here(address) && has_due(address, client) && may_send)
-        send_due(address.substr(manager_prefix.size()), client);
-    if (page->size() < address_page)
-      break;
-    after = page->back();
-  }
+  for (const auto& address : changes_.take())
+    seen_[address].is_stale = true;
+  for (auto& [address, queue] : seen_)
+    if (is_here(address) && has_due(address, queue, client) && may_send)
+      send_due(address.substr(manager_prefix.size()), client);
+  std::erase_if(seen_, [](const auto& x) {
+    const auto& queue = x.second;
+    return !queue.is_stale && queue.next_ms == 0 && queue.waiting == 0 && queue.failed == 0
+           && !queue.paused;
+  });
   show_waiting();
 }
 
-/// An entity that recorded nothing since, and has nothing that is due now, is left in peace.
-bool mail_sender::has_due(const std::string& address, actors::client& client) {
-  auto& seen = seen_[address];
-  const auto last = around_.runtime.store().last_position(address);
-  if (last && *last == seen.position)
-    return seen.next_ms <= now_ms();
-  MailGet get;
-  get.set_pyramid(address.substr(manager_prefix.size()));
-  const auto reply = client.ask("mail/look", get);
-  Mail mail;
-  if (!reply.ok() || !mail.ParseFromString(reply.body))
-    return false;
-  if (mail.has_pause() && !seen.paused)
-    spdlog::warn("the email queue of {} is paused and its emails are kept: {}", get.pyramid(),
-                 mail.pause().reason());
-  else if (!mail.has_pause() && seen.paused)
-    spdlog::info("the email queue of {} is no longer paused", get.pyramid());
-  constexpr auto never = std::numeric_limits<int64_t>::max();
-  seen = {reply.position, mail.next_ms() == 0 ? never : mail.next_ms(), mail.waiting(),
-          static_cast<uint32_t>(mail.failed_size()), mail.has_pause()};
-  return seen.next_ms <= now_ms();
+/// Asks only a queue that has changed.
+bool mail_sender::has_due(const std::string& address, manager_view& seen, actors::client& client) {
+  if (seen.is_stale) {
+    MailGet get;
+    get.set_pyramid(address.substr(manager_prefix.size()));
+    const auto reply = client.ask("mail/look", get);
+    Mail mail;
+    if (reply.code != NOT_FOUND && (!reply.ok() || !mail.ParseFromString(reply.body)))
+      return false;
+    if (mail.has_pause() && !seen.paused)
+      spdlog::warn("the email queue of {} is paused and its emails are kept: {}", get.pyramid(),
+                   mail.pause().reason());
+    else if (!mail.has_pause() && seen.paused)
+      spdlog::info("the email queue of {} is no longer paused", get.pyramid());
+    seen = {false, mail.next_ms(), mail.waiting(), static_cast<uint32_t>(mail.failed_size()),
+            mail.has_pause()};
+  }
+  return seen.next_ms != 0 && seen.next_ms <= now_ms();
 }
 
 void mail_sender::show_waiting() {

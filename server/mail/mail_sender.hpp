@@ -6,6 +6,7 @@
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "messages/mail.hpp"
+#include "nodes/cluster/admin/changed_entities.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "server/mail/letter_writer.hpp"
 #include "server/mail/smtp_connection.hpp"
@@ -49,7 +50,9 @@ public:
 private:
   /// What a mail manager said last.
   struct manager_view {
-    uint64_t position = 0;
+    /// It has changed since.
+    bool is_stale = false;
+    /// 0 if nothing is due.
     int64_t next_ms = 0;
     uint32_t waiting = 0;
     uint32_t failed = 0;
@@ -59,7 +62,7 @@ private:
   void run();
   void look(actors::client& client);
   bool is_here(const std::string& address) const;
-  bool has_due(const std::string& address, actors::client& client);
+  bool has_due(const std::string& address, manager_view& seen, actors::client& client);
   void send_due(const std::string& pyramid, actors::client& client);
   MailReport send_one(const std::string& pyramid, const MailLetter& what, letter_writer& writer,
                       smtp_connection& to);
@@ -72,11 +75,12 @@ private:
 
   const sender_surroundings around_;
   const nodes::mail_settings settings_;
+  cluster::changed_entities changes_;
   caf::telemetry::int_counter* delivered_;
   caf::telemetry::int_counter* refused_;
   caf::telemetry::int_counter* put_off_;
   std::optional<nodes::identity_key> key_;
-  /// By address; the thread's alone, as are the next two.
+  /// The queues that are not empty, by address. The thread's alone, as are the next two.
   std::map<std::string, manager_view> seen_;
   /// How long to leave a server alone that takes nothing, and until when; 0 while it takes letters.
   int64_t patience_ms_ = 0;

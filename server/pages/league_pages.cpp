@@ -124,7 +124,7 @@ page legal_page(const page_league& league, page_area area, const std::string& te
 }
 
 page search_page(const SearchRequest& request, const SearchResults& found, const language& words) {
-  const bool is_plain_list = request.q().empty() && request.offset() == 0;
+  const bool is_plain_list = request.q().empty() && request.after().empty();
   page out{.title = search_title(words),
            .path = is_plain_list ? "/search" : "",
            .content = heading({}, search_title(words))};
@@ -138,9 +138,9 @@ page search_page(const SearchRequest& request, const SearchResults& found, const
   }
   if (items.empty())
     items = words.text_of(phrase("page.nothing-found", "Nothing was found. Try fewer words."));
-  if (found.next() > 0)
+  if (!found.next().empty())
     items += link("/search?q=" + front::percent_encoded(request.q())
-                    + "&offset=" + std::to_string(found.next()),
+                    + "&after=" + front::percent_encoded(found.next()),
                   words.text_of(phrase("page.more-results", "Show more")), "button");
   out.content += classed("div", "card", {items});
   return out;

@@ -27,28 +27,58 @@ std::vector<std::string> listed_pages(const directory_league& league) {
   return out;
 }
 
-/// Each league has a sitemap of its own, so that none reaches the limit of 50,000 addresses.
-void respond_with_sitemap(const shared_exchange& x,
-                          const tl::expected<league_directory::league_entries, problem>& leagues) {
-  if (!leagues)
-    return x->refuse(leagues.error());
-  const auto origin = origin_of(*x);
-  const auto respond = [&x](std::string xml) {
-    x->respond(packed_text{std::move(xml), "application/xml; charset=utf-8"}.response(x->request));
-  };
-  const auto asked = take_parameter(x->request.query, "league");
-  if (asked.empty()) {
-    std::vector<std::string> paths;
-    for (const auto& league : *leagues)
-      paths.push_back("/sitemap.xml?league=" + percent_encoded(league->pyramid));
-    return respond(pages::sitemap_index(origin, paths));
+constexpr const char* sitemap_type = "application/xml; charset=utf-8";
+
+/// Each league has a sitemap of its own, so that none reaches the limit of 50,000 addresses. Used
+/// on the model keeper's thread only.
+class sitemaps {
+public:
+  explicit sitemaps(league_services& services)
+    : directory_{services.directory},
+      visitor_{{}, services.base.config.public_reads} {}
+
+  bool serve_league(exchange& x, const std::string& pyramid) {
+    if (!directory_.refresh_league(pyramid))
+      return false;
+    if (const auto* league = directory_.find(pyramid, visitor_))
+      x.respond(
+        packed_text{pages::sitemap(origin_of(x), listed_pages(*league)), sitemap_type}.response(
+          x.request));
+    else
+      x.refuse(removed_league());
+    return true;
   }
-  const auto found
-    = std::ranges::find(*leagues, asked, [](auto& league) { return league->pyramid; });
-  if (found == leagues->end())
-    return x->refuse(removed_league());
-  respond(pages::sitemap(origin, listed_pages(**found)));
-}
+
+  bool serve_index(exchange& x) {
+    if (!directory_.refresh_leagues())
+      return false;
+    if (const std::pair version{origin_of(x), directory_.version()};
+        !index_ || version_ != version) {
+      index_ = std::make_unique<packed_text>(pages::sitemap_index(version.first, sitemap_paths()),
+                                             sitemap_type);
+      version_ = version;
+    }
+    x.respond(index_->response(x.request));
+    return true;
+  }
+
+private:
+  std::vector<std::string> sitemap_paths() const {
+    std::vector<std::string> out;
+    for (std::size_t i = 0; i < visitor_.audiences.size(); ++i)
+      if (visitor_.audiences.at(i))
+        for (const auto* x : directory_.words().at(i).leagues)
+          out.push_back("/sitemap.xml?league=" + percent_encoded(x->league->pyramid));
+    std::ranges::sort(out);
+    return out;
+  }
+
+  league_directory& directory_;
+  const league_rights visitor_;
+  std::unique_ptr<packed_text> index_;
+  /// The origin and the directory's version that `index_` was written for.
+  std::pair<std::string, uint64_t> version_;
+};
 
 } // namespace
 
@@ -57,9 +87,12 @@ void add_crawler_routes(route_list& routes, league_services& services) {
     x->respond(packed_text{pages::robots_text(origin_of(*x)), "text/plain; charset=utf-8"}.response(
       x->request));
   };
-  const auto serve_sitemap = [&services](const shared_exchange& x) {
-    services.directory.list_public(std::bind_front(respond_with_sitemap, x));
-  };
+  const auto serve_sitemap
+    = [&services, all = std::make_shared<sitemaps>(services)](const shared_exchange& x) {
+        services.base.ask_models(x, [all, x, asked = take_parameter(x->request.query, "league")] {
+          return asked.empty() ? all->serve_index(*x) : all->serve_league(*x, asked);
+        });
+      };
   routes.add({"GET", "/robots.txt", "robots", permission::anyone, serve_robots, outside_api});
   routes.add({"GET", "/sitemap.xml", "sitemap", permission::anyone, serve_sitemap, outside_api});
 }

@@ -14,7 +14,6 @@
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/history/known_seasons.hpp"
-#include "server/routes/league_list.hpp"
 #include "server/seasons/planned_league.hpp"
 #include "server/seasons/undescribed_divisions.hpp"
 
@@ -37,11 +36,14 @@ struct newest_competition {
   bool is_described = false;
 };
 
+/// Seasons of one competition among which the newest is looked for.
+constexpr std::size_t max_home_seasons = 512;
+
 /// Empty if the competition has none.
 storage::result<std::string> newest_season_of(const storage::store& from,
                                               const std::string& league) {
   const auto prefix = fixture_manager_address(league, {});
-  const auto addresses = from.addresses(prefix, {}, max_listed_seasons);
+  const auto addresses = from.addresses(prefix, {}, max_home_seasons);
   if (!addresses)
     return tl::unexpected{addresses.error()};
   for (auto address = addresses->rbegin(); address != addresses->rend(); ++address) {

@@ -5,6 +5,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/message_body.hpp"
+#include "server/routes/league_search.hpp"
 #include "server/routes/legal_texts.hpp"
 
 namespace touchline::front {
@@ -39,8 +40,8 @@ void serve_search(league_services& services, const shared_exchange& x) {
   SearchRequest request;
   if (const auto read = read_fields(x->path, x->request, false, request); !read)
     return x->refuse(read.error());
-  services.directory.search(request, *x->holder,
-                            std::bind_front(respond_with_read<SearchResults>, x));
+  search_leagues(services.base, services.directory, request, *x->holder,
+                 std::bind_front(respond_with_read<SearchResults>, x));
 }
 
 void serve_legal_texts(league_services& services, const shared_exchange& x) {
@@ -61,12 +62,11 @@ void add_home_routes(route_list& routes, league_services& services) {
               describe_read<LeagueHome>("Get a league's notices, latest results, next fixtures, "
                                         "tables, cups and teams",
                                         {home_pyramid_in_path})});
-  routes.add(
-    {"GET", "/v1/search", "league.search", permission::reader,
-     std::bind_front(serve_search, std::ref(services)),
-     describe_read<SearchResults>(
-       "Find leagues and teams by name, or list the leagues",
-       {{"q", "query", search_text("q")}, {"offset", "query", search_text("offset"), "integer"}})});
+  routes.add({"GET", "/v1/search", "league.search", permission::reader,
+              std::bind_front(serve_search, std::ref(services)),
+              describe_read<SearchResults>(
+                "Find leagues and teams by name, or list the leagues",
+                {{"q", "query", search_text("q")}, {"after", "query", search_text("after")}})});
   routes.add({"GET", "/v1/pyramids/{pyramid}/legal", "legal.read", permission::anyone,
               std::bind_front(serve_legal_texts, std::ref(services)),
               describe_read<LegalTexts>("Get a league's privacy notice and legal notice, even if "

@@ -64,20 +64,20 @@ bool show_to_colleague(const Grant& holder, AccountDetails& x) {
   });
 }
 
-http_response serve_account_list(gateway& services, const exchange& x) {
-  auto query = read_account_query(x.request, "pyramid");
+void serve_account_list(gateway& services, const shared_exchange& x) {
+  auto query = read_account_query(x->request, "pyramid");
   if (!query)
-    return response_of(query.error());
-  const auto& holder = *x.holder;
+    return x->refuse(query.error());
+  const auto& holder = *x->holder;
   const auto own = tenant_of_account(holder.account());
   if (query->tenant.empty())
     query->tenant = own;
   if (holder.role() == TEAM_OWNER && belongs_to(holder, query->tenant))
-    return list_accounts(*query, services.access, *services.client_for({}),
+    return list_accounts(services, x, *query,
                          std::bind_front(show_to_colleague, std::cref(holder)));
   if (sees_all(holder, query->tenant))
-    return list_accounts(*query, services.access, *services.client_for({}));
-  return response_of(wrong(
+    return list_accounts(services, x, *query);
+  x->refuse(wrong(
     FORBIDDEN,
     phrase(
       "route.cannot-list-accounts",
@@ -103,8 +103,7 @@ void add_league_account_routes(route_list& routes, league_services& services) {
   list.parameters.insert(list.parameters.begin(),
                          route_parameter{"pyramid", "query", "Only accounts of this league"});
   routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
-              on_worker(base.account_worker, std::bind_front(serve_account_list, std::ref(base))),
-              std::move(list)});
+              std::bind_front(serve_account_list, std::ref(base)), std::move(list)});
 
   routes.add(
     {"GET", "/v1/accounts/{account}/rights", "account.rights", permission::signed_in,

@@ -1,185 +1,204 @@
 #include "server/routes/league_directory.hpp"
 
+#include "actors/club_manager/club_manager.pb.h"
+#include "actors/team_manager/team_manager.pb.h"
 #include "league/team_names.hpp"
-#include "messages/runtime/text.hpp"
-#include "nodes/front/http/common_phrases.hpp"
-#include "server/routes/readable_leagues.hpp"
+#include "messages/disclosure.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/record.pb.h"
+
+#include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <set>
-#include <tuple>
 
 namespace touchline::front {
 
 namespace {
 
-/// A league, or a team if `team` is set.
-struct search_hit {
-  const directory_league* league = nullptr;
-  /// The league that it has joined, if the caller may read that; else the same league.
-  const directory_league* shown_as = nullptr;
-  const directory_team* team = nullptr;
+std::string searchable_words(std::string_view name) {
+  std::string out;
+  for (const auto& word : league::name_words(name))
+    out.append(" ").append(word);
+  return out;
+}
 
-  /// The clubs of a joined league are kept by the league that it has joined.
-  bool shows_club() const { return league->joined_to.empty() || shown_as != league; }
+/// A comma sorts before a hyphen, and both sort before every letter and digit.
+std::string directory_order_of(const directory_league& league, const directory_entry& x) {
+  auto out = x.team.empty()
+               ? fmt::format("league{},{}", x.words, league.pyramid)
+               : fmt::format("team{},{},{},{}", x.words, league.self.words, league.pyramid, x.team);
+  std::ranges::replace(out, ' ', '-');
+  return out;
+}
 
-  auto order() const {
-    return std::tuple<bool, std::string_view, std::string_view, std::string_view, std::string_view>{
-      team != nullptr, team ? team->name.words : league->name.words, shown_as->name.words,
-      league->pyramid, team ? std::string_view{team->team} : std::string_view{}};
-  }
-};
+bool changes_listed_teams(const std::string& bytes) {
+  actors::TeamManagerEvent x;
+  return !x.ParseFromString(bytes)
+         || !(x.has_resized() || x.has_reserved() || x.has_cup_entered() || x.has_cup_removed());
+}
 
-/// Each word of a search must begin a word of a name.
-class search_words {
-public:
-  explicit search_words(const std::string& text) {
-    for (const auto& word : league::name_words(text))
-      words_.insert(' ' + word);
-  }
-
-  bool empty() const { return words_.empty(); }
-
-  bool match(const directory_league& league) const {
-    return std::ranges::all_of(words_, [&](const auto& x) { return is_in(league.name, x); });
-  }
-
-  /// The division and the league can narrow the search, but do not find a team on their own.
-  bool match(const search_hit& hit) const {
-    bool is_named = false;
-    for (const auto& word : words_) {
-      if (is_in(hit.team->name, word) || (hit.shows_club() && is_in(hit.team->club, word)))
-        is_named = true;
-      else if (!is_in(hit.league->competitions[hit.team->competition].name, word)
-               && !is_in(hit.shown_as->name, word))
-        return false;
+/// Calls `visit(words, word, value)` with every place where an index holds a part of a league.
+template <class Visit>
+void visit_postings(word_index& index, const directory_league& league, Visit visit) {
+  const auto each_word = [&visit](auto& map, const std::string& words, const auto* value) {
+    for (std::size_t begin = 0; begin < words.size();) {
+      const auto end = std::min(words.find(' ', begin + 1), words.size());
+      visit(map, words.substr(begin + 1, end - begin - 1), value);
+      begin = end;
     }
-    return is_named;
-  }
-
-private:
-  static bool is_in(const directory_name& name, const std::string& word) {
-    return name.words.find(word) != std::string::npos;
-  }
-
-  std::set<std::string> words_;
-};
-
-std::vector<search_hit> find_search_hits(const directory_snapshot& all, const search_words& words,
-                                         const Grant& who, bool has_public_reads) {
-  const auto is_readable = [&](const directory_league& x) {
-    return may_read(who, x.pyramid, x.disclosure, has_public_reads);
   };
-  std::vector<search_hit> out;
-  for (const auto& [key, league] : all.leagues) {
-    if (!is_readable(*league))
-      continue;
-    search_hit hit{league.get(), league.get()};
-    if (const auto joined = all.leagues.find(league->joined_to);
-        joined != all.leagues.end() && is_readable(*joined->second))
-      hit.shown_as = joined->second.get();
-    else if (words.match(*league))
-      out.push_back(hit);
-    if (words.empty())
-      continue;
-    for (const auto& team : league->teams) {
-      hit.team = &team;
-      if (words.match(hit))
-        out.push_back(hit);
-    }
-  }
-  return out;
-}
-
-/// Sorts the hits and keeps one page. Returns the offset of the next page, or 0.
-uint32_t keep_search_page(std::vector<search_hit>& hits, std::size_t offset) {
-  const auto count = hits.size();
-  const auto end = std::min(count, offset + search_page_size);
-  std::ranges::partial_sort(hits, hits.begin() + static_cast<std::ptrdiff_t>(end), {},
-                            &search_hit::order);
-  hits.resize(end);
-  hits.erase(hits.begin(), hits.begin() + static_cast<std::ptrdiff_t>(std::min(offset, end)));
-  return end < count ? static_cast<uint32_t>(end) : 0;
-}
-
-SearchResult search_result_of(const search_hit& hit) {
-  SearchResult out;
-  out.set_pyramid(hit.league->pyramid);
-  if (!hit.team) {
-    out.set_name(hit.league->name.text);
-    return out;
-  }
-  out.set_team(hit.team->team);
-  out.set_name(hit.team->name.text);
-  if (hit.shows_club())
-    out.set_club_name(hit.team->club.text);
-  out.set_division_name(hit.league->competitions[hit.team->competition].name.text);
-  out.set_pyramid_name(hit.shown_as->name.text);
-  return out;
+  each_word(index.names, league.self.words, &league.self);
+  for (const auto& team : league.teams)
+    each_word(index.names, team.words + team.club_words, &team);
+  each_word(index.contexts, league.self.words + league.joined_words, &league);
+  for (const auto& x : league.competitions)
+    each_word(index.contexts, x.words, &league);
 }
 
 } // namespace
 
-league_directory::league_directory(gateway& runtime, publications& published)
-  : runtime_{runtime},
-    published_{published},
-    reader_{runtime.access},
-    snapshots_{thread_, runtime.time, directory_cache_ms,
-               [this](const std::string&) { return reader_.read(); }} {}
-
-// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void league_directory::search(const SearchRequest& request, const Grant& who,
-                              search_callback done) {
-  if (count_code_points(request.q()).value_or(SIZE_MAX) > max_search_code_points)
-    return done(tl::unexpected{
-      wrong(INVALID_ARGUMENT,
-            phrase("route.search-too-long",
-                   "A search can have at most {limit} characters. Enter fewer words.",
-                   {{"limit", max_search_code_points}}),
-            "q")});
-  snapshots_.ask(
-    {}, [this, request, who, done = std::move(done)](const std::optional<shared_snapshot>& all) {
-      if (!all)
-        return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-      const bool has_public_reads = runtime_.config.public_reads;
-      auto hits = find_search_hits(**all, search_words{request.q()}, who, has_public_reads);
-      const auto next = keep_search_page(hits, request.offset());
-      std::set<std::string> named;
-      for (const auto& x : hits)
-        named.insert({x.league->pyramid, x.shown_as->pyramid});
-      // The hits point into the snapshot, so the callback keeps it alive.
-      auto finish = [snapshot = *all, hits = std::move(hits), next,
-                     done](const tl::expected<readable_leagues, problem>& readable) {
-        if (!readable)
-          return done(tl::unexpected{readable.error()});
-        SearchResults out;
-        for (const auto& x : hits)
-          if (readable->contains(x.league->pyramid) && readable->contains(x.shown_as->pyramid))
-            *out.add_results() = search_result_of(x);
-        out.set_next(next);
-        out.set_truncated(snapshot->is_truncated);
-        done(std::move(out));
-      };
-      find_readable_leagues(published_, named, who, has_public_reads, std::move(finish));
-    });
-}
-
-void league_directory::list_public(
-  std::function<void(tl::expected<league_entries, problem>)> done) {
-  snapshots_.ask({}, [this, done = std::move(done)](const std::optional<shared_snapshot>& all) {
-    if (!all)
-      return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-    league_entries out;
-    for (const auto& [key, league] : (*all)->leagues)
-      if (may_read({}, key, league->disclosure, runtime_.config.public_reads))
-        out.push_back(league);
-    done(std::move(out));
+league_directory::league_directory(model_keeper& keeper, league_index& index)
+  : read_model{keeper, {"team-manager", "club-manager"}},
+    index_{index} {
+  index.observe([this](const std::string& key) {
+    if (!key.empty())
+      mark_stale(key);
   });
 }
-// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-void league_directory::forget() {
-  snapshots_.forget([](const shared_snapshot&) { return true; });
+bool league_directory::refresh_league(const std::string& pyramid) {
+  return index_.listing_of(pyramid) && refresh(pyramid);
+}
+
+const directory_league* league_directory::find(const std::string& pyramid,
+                                               const league_rights& rights) const {
+  const auto found = leagues_.find(pyramid);
+  return found != leagues_.end() && rights.may_read(pyramid, found->second.audience)
+           ? &found->second
+           : nullptr;
+}
+
+std::string league_directory::key_of(const std::string& address) const {
+  return pyramid_of_address(address);
+}
+
+bool league_directory::is_affected_by(std::string_view kind, const Record& record) const {
+  return kind == "team-manager" ? std::ranges::any_of(record.event(), changes_listed_teams)
+                                : !record.event().empty();
+}
+
+/// A league also keeps the clubs of the leagues that have joined it.
+bool league_directory::update(const std::string& address) {
+  if (kind_of(address) == "club-manager")
+    for (const auto& member : index_.members_of(key_of(address)))
+      mark_stale(member);
+  return true;
+}
+
+bool league_directory::complete(const std::string& key) {
+  const auto own = index_.listing_of(key);
+  if (!own)
+    return false;
+  const auto joined_to = index_.joined_to(key);
+  const auto joined = index_.listing_of(joined_to);
+  if (!joined)
+    return false;
+  directory_league league;
+  league.pyramid = key;
+  league.audience = index_.audience_of(key);
+  const auto add_competitions = [&](const league_listing& from) {
+    for (const auto& x : from.divisions)
+      if (pyramid_of(x.key) == key)
+        league.competitions.push_back({x.key, x.newest_season, x.name, searchable_words(x.name)});
+  };
+  add_competitions(*joined);
+  league.self.name = league.competitions.empty() ? own->name : league.competitions.front().name;
+  league.self.words = searchable_words(league.self.name);
+  league.self.order = directory_order_of(league, league.self);
+  if (!league.competitions.empty()) {
+    league.joined_to = joined_to;
+    league.joined_words = searchable_words(joined->name);
+  }
+  add_competitions(*own);
+  const bool is_listed = !own->divisions.empty() || !league.competitions.empty();
+  if (is_listed && !read_teams(league))
+    return false;
+  const auto before = leagues_.find(key);
+  if (before == leagues_.end() ? is_listed
+                               : !is_listed || before->second.audience != league.audience)
+    ++version_;
+  remove(key);
+  if (is_listed)
+    add(std::move(league));
+  return true;
+}
+
+bool league_directory::read_teams(directory_league& league) {
+  const auto& keeper = league.joined_to.empty() ? league.pyramid : league.joined_to;
+  actors::TeamManagerState teams;
+  actors::ClubManagerState clubs;
+  if (!load("team-manager/" + league.pyramid, teams) || !load("club-manager/" + keeper, clubs))
+    return false;
+  std::map<std::string, std::string> club_names;
+  for (const auto& club : clubs.clubs())
+    for (const auto& id : club.teams())
+      club_names[id] = club.name();
+  std::map<std::string, std::size_t> competitions;
+  for (std::size_t i = 0; i < league.competitions.size(); ++i)
+    competitions.emplace(league.competitions[i].league, i);
+  for (const auto& x : teams.teams()) {
+    const auto plays_in = competitions.find(x.league());
+    if (x.relegated() || plays_in == competitions.end())
+      continue;
+    auto& entry = league.teams.emplace_back();
+    entry.team = x.team();
+    entry.name = x.name();
+    entry.words = searchable_words(x.name()).append(searchable_words(x.short_name()));
+    entry.club = club_names[team_id(keeper, x.league(), x.team())];
+    entry.club_words = searchable_words(entry.club);
+    entry.competition = plays_in->second;
+    entry.order = directory_order_of(league, entry);
+  }
+  league.teams.shrink_to_fit();
+  return true;
+}
+
+void league_directory::add(directory_league league) {
+  const auto key = league.pyramid;
+  auto& added = leagues_.emplace(key, std::move(league)).first->second;
+  added.self.league = &added;
+  for (auto& team : added.teams)
+    team.league = &added;
+  auto& index = words_.at(added.audience);
+  index.leagues.insert(&added.self);
+  visit_postings(index, added, [](auto& map, const std::string& word, const auto* value) {
+    map[word].insert(value);
+  });
+  entries_ += 1 + added.teams.size();
+}
+
+void league_directory::remove(const std::string& pyramid) {
+  const auto found = leagues_.find(pyramid);
+  if (found == leagues_.end())
+    return;
+  const auto& league = found->second;
+  auto& index = words_.at(league.audience);
+  index.leagues.erase(&league.self);
+  visit_postings(index, league, [](auto& map, const std::string& word, const auto* value) {
+    auto& values = map[word];
+    values.erase(value);
+    if (values.empty())
+      map.erase(word);
+  });
+  entries_ -= 1 + league.teams.size();
+  leagues_.erase(found);
+}
+
+void league_directory::clear() {
+  words_ = {};
+  leagues_.clear();
+  entries_ = 0;
+  ++version_;
 }
 
 } // namespace touchline::front

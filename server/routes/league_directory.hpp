@@ -1,63 +1,113 @@
-// Finds leagues and teams by name, for GET /v1/search, server-rendered HTML and the sitemap.
+// The read model of the names of leagues, clubs and teams, for searching and for the sitemap.
 #pragma once
 
-#include "messages/home.pb.h"
-#include "nodes/front/dispatch/gateway.hpp"
-#include "server/routes/directory_reader.hpp"
-#include "server/routes/publications.hpp"
-#include "server/routes/store_lookup.hpp"
+#include "server/routes/league_index.hpp"
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
-#include <memory>
+#include <map>
+#include <set>
+#include <string>
 #include <vector>
 
 namespace touchline::front {
 
-/// Results on one page of a search.
-inline constexpr std::size_t search_page_size = 25;
-/// The longest search, in Unicode code points.
-inline constexpr std::size_t max_search_code_points = 100;
-/// Names are reused for so many milliseconds, and for as long again while they are refreshed.
-inline constexpr int64_t directory_cache_ms = 2'000;
+struct directory_league;
 
-/// Keeps the names in memory. It knows only leagues that have a season. Thread safe; callbacks are
-/// called at once or later, on any thread.
-class league_directory {
+/// A league or a team that a search can find. Its `words` are in lower case and without accents,
+/// each after a space: " ash rovers".
+struct directory_entry {
+  /// Unique, and sorts leagues before teams, and both by name. It is also the search's cursor.
+  std::string order;
+  /// Empty for a league.
+  std::string team;
+  std::string name;
+  /// Including those of a team's short name.
+  std::string words;
+  /// Empty if the team belongs to no club.
+  std::string club;
+  std::string club_words;
+  const directory_league* league = nullptr;
+  /// The index of a team's division in its league's `competitions`.
+  std::size_t competition = 0;
+};
+
+struct directory_competition {
+  std::string league;
+  /// Its newest season.
+  std::string season;
+  std::string name;
+  std::string words;
+};
+
+/// What is stored under the key of a league that has a season.
+struct directory_league {
+  std::string pyramid;
+  /// The league that it has joined, and the words of that league's name; empty for none.
+  std::string joined_to;
+  std::string joined_words;
+  Audience audience = BY_FRONT;
+  directory_entry self;
+  std::vector<directory_competition> competitions;
+  /// Its present teams.
+  std::vector<directory_entry> teams;
+};
+
+struct directory_order {
+  using is_transparent = void;
+  bool operator()(const directory_entry* x, const directory_entry* y) const {
+    return x->order < y->order;
+  }
+  bool operator()(const directory_entry* x, const std::string& y) const { return x->order < y; }
+  bool operator()(const std::string& x, const directory_entry* y) const { return x < y->order; }
+};
+
+/// The words of the leagues of one audience.
+struct word_index {
+  using entries = std::set<const directory_entry*, directory_order>;
+  /// The entries that have a word in their name or their club's.
+  std::map<std::string, entries> names;
+  /// The leagues that have a word in their name or a division's, which can narrow a search.
+  std::map<std::string, std::set<const directory_league*>> contexts;
+  /// The entries of the leagues themselves.
+  entries leagues;
+};
+
+/// Its keys are those of leagues.
+class league_directory final : public read_model {
 public:
-  using search_callback = std::function<void(tl::expected<SearchResults, problem>)>;
-  using league_entries = std::vector<std::shared_ptr<const directory_league>>;
+  /// `index` must outlive it.
+  league_directory(model_keeper& keeper, league_index& index);
 
-  /// The arguments must outlive it.
-  league_directory(gateway& runtime, publications& published);
-  league_directory(const league_directory&) = delete;
-  league_directory& operator=(const league_directory&) = delete;
-  ~league_directory() { close(); }
+  /// Refreshes one league, or all of them, in the league index too.
+  [[nodiscard]] bool refresh_league(const std::string& pyramid);
+  [[nodiscard]] bool refresh_leagues() { return index_.refresh_all() && refresh_all(); }
 
-  /// Finishes the searches that wait. Later ones get the names that were read last.
-  void close() { thread_.jobs.close(); }
+  /// Null if there is no such league, or if the caller may not read it.
+  const directory_league* find(const std::string& pyramid, const league_rights& rights) const;
 
-  /// One page of what `who` may read; `Grant{}` is a visitor. Each league on it is checked against
-  /// its present rules.
-  void search(const SearchRequest& request, const Grant& who, search_callback done);
+  const by_audience<word_index>& words() const { return words_; }
 
-  /// The leagues that visitors may read, by key, with their competitions and teams. A change of
-  /// their rules at another gateway can take twice `directory_cache_ms` to show.
-  void list_public(std::function<void(tl::expected<league_entries, problem>)> done);
-
-  /// The next caller gets the names as they are now.
-  void forget();
+  /// Changes when a league is added or removed, or gets another audience.
+  uint64_t version() const { return version_; }
 
 private:
-  using shared_snapshot = std::shared_ptr<const directory_snapshot>;
+  std::string key_of(const std::string& address) const override;
+  bool is_affected_by(std::string_view kind, const Record& record) const override;
+  bool update(const std::string& address) override;
+  bool complete(const std::string& key) override;
+  void clear() override;
+  std::size_t size() const override { return entries_; }
 
-  gateway& runtime_;
-  publications& published_;
-  /// Used on `thread_` only.
-  directory_reader reader_;
-  lookup_thread thread_;
-  store_lookup<shared_snapshot> snapshots_;
+  bool read_teams(directory_league& league);
+  void add(directory_league league);
+  void remove(const std::string& pyramid);
+
+  league_index& index_;
+  std::map<std::string, directory_league> leagues_;
+  by_audience<word_index> words_;
+  std::size_t entries_ = 0;
+  uint64_t version_ = 0;
 };
 
 } // namespace touchline::front

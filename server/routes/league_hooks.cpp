@@ -182,10 +182,6 @@ void league_hooks::when_readable(const shared_exchange& x, std::function<void()>
 void league_hooks::note_command(const exchange& x) {
   const auto& info = *x.where.found->info;
   services_.published.note_command(info, *x.message);
-  if (sets_audience(info)) {
-    services_.open_to_all.forget();
-    services_.directory.forget();
-  }
   if (info.receivers.front().kind == "pyramid")
     services_.joined.forget();
 }
@@ -266,7 +262,6 @@ void league_hooks::close() {
   services_.league_reader.close();
   services_.account_match_reader.close();
   services_.homes.close();
-  services_.directory.close();
   services_.published.close();
 }
 

@@ -1,58 +1,66 @@
-// Which leagues and seasons there are, for /v1/leagues.
+// The pages of /v1/leagues.
 #pragma once
 
-#include "nodes/access/league_access.hpp"
+#include "actors/runtime/recent_table.hpp"
+#include "nodes/front/http/packed_text.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "server/routes/listed_names.hpp"
+#include "server/routes/league_index.hpp"
 
 #include <tl/expected.hpp>
 
-#include <chrono>
 #include <cstddef>
-#include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace touchline::front {
 
-/// Leagues that are listed.
-inline constexpr std::size_t max_listed_leagues = 16'384;
-/// Seasons of one league that are listed.
-inline constexpr std::size_t max_listed_seasons = 512;
+/// Divisions and cups on one page, by default and at most.
+inline constexpr std::size_t max_listed_leagues = 512;
+/// Pages whose bytes are cached. The one that was used longest ago makes room.
+inline constexpr std::size_t max_cached_league_pages = 32;
 
-/// Reads the list from the addresses of what is stored. Of one thread; waits for the store.
+/// Which page to list.
+struct league_list_query {
+  /// Empty for all leagues.
+  std::string pyramid;
+  /// The league and the division of the entry before the page; empty for the first page.
+  std::string after_pyramid;
+  std::string after_division;
+  std::size_t limit = max_listed_leagues;
+};
+
+/// Reads the parameters `pyramid`, `after` and `limit`, and ignores any others.
+tl::expected<league_list_query, problem> read_league_list_query(std::string query);
+
+/// Used on the model keeper's thread only.
 class league_list {
 public:
-  explicit league_list(nodes::league_access& league, std::size_t limit = max_listed_leagues)
-    : league_{league},
-      limit_{limit} {}
+  /// `index` must outlive it.
+  explicit league_list(league_index& index);
+  league_list(const league_list&) = delete;
+  league_list& operator=(const league_list&) = delete;
 
-  /// `{"leagues":[{"league":…,"seasons":[…],"name":…,"pyramid":…}]}`: leagues by key, their
-  /// divisions in the league's order and then its cups, and the newest season last. Only divisions
-  /// of pyramids that `is_shown`. A list that was begun after a request came is good for it.
-  /// `"truncated":true` is added when a limit has cut the list short.
-  tl::expected<std::string, problem> get(
-    std::chrono::steady_clock::time_point asked,
-    const std::function<bool(const std::string& pyramid)>& is_shown);
-
-  struct listing {
-    std::vector<listed_division> leagues;
-    bool is_truncated = false;
-  };
-
-  /// The divisions and cups of all leagues, private or not. Unlike `get`, it waits until every name
-  /// has been read once.
-  storage::result<listing> read_with_all_names();
+  /// `{"leagues":[…],"next":…}`, with leagues by key. Null if the index is not ready for it.
+  std::shared_ptr<const packed_text> page(const league_list_query& query,
+                                          const league_rights& rights);
 
 private:
-  storage::result<listing> read();
+  struct cached_page {
+    std::shared_ptr<const packed_text> text;
+    /// The keys of the leagues that it depends on. `last` is empty for the last page.
+    std::string first;
+    std::string last;
+  };
 
-  nodes::league_access& league_;
-  std::size_t limit_;
-  listed_names names_;
-  listing known_;
-  std::chrono::steady_clock::time_point begun_;
+  std::optional<cached_page> write(const league_list_query& query, const league_rights& rights,
+                                   const std::set<std::string>& only);
+  std::optional<std::vector<listed_division>> entries_of(const std::string& pyramid,
+                                                         const league_rights& rights);
+
+  league_index& index_;
+  actors::recent_table<cached_page> pages_{max_cached_league_pages};
 };
 
 } // namespace touchline::front

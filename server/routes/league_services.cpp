@@ -6,13 +6,14 @@ namespace touchline::front {
 
 league_services::league_services(gateway& runtime)
   : base{runtime},
-    leagues{base.access},
+    index{base.models},
+    leagues{index},
+    directory{base.models, index},
     shown{base.client, base.time},
     published{base.access, shown, base.time},
     joined{base.client, base.time},
-    open_to_all{base, shown},
-    homes{base, published},
-    directory{base, published} {}
+    open_to_all{base, shown, index},
+    homes{base, published} {}
 
 void league_services::when_shown(const shared_exchange& x, const std::string& address,
                                  std::function<void()> then) {

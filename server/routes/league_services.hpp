@@ -24,7 +24,7 @@ inline constexpr std::size_t max_waiting_league_reads = 256;
 /// Pages that may wait to be written. One more is sent without content.
 inline constexpr std::size_t max_waiting_pages = 256;
 
-/// Thread safe, except `leagues`, which belongs to the gateway's store worker.
+/// Thread safe, except `index`, `leagues` and `directory`, which belong to the model keeper.
 class league_services {
 public:
   /// `runtime` must outlive it.
@@ -37,13 +37,14 @@ public:
   bool is_shown(const Grant& who, const std::string& address);
 
   gateway& base;
+  league_index index;
   league_list leagues;
+  league_directory directory;
   shown_leagues shown;
   publications published;
   joined_leagues joined;
   public_leagues open_to_all;
   league_homes homes;
-  league_directory directory;
   worker importer;
   /// Drafts fixture lists.
   worker planner;

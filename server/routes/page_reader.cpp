@@ -4,6 +4,7 @@
 #include "messages/pyramid.hpp"
 #include "messages/teams.hpp"
 #include "server/pages/league_pages.hpp"
+#include "server/routes/league_search.hpp"
 #include "server/routes/legal_texts.hpp"
 #include "server/routes/moved_teams.hpp"
 
@@ -65,8 +66,10 @@ private:
 
   tl::expected<SearchResults, problem> search_for(const SearchRequest& request) const {
     return reads_
-      .start<SearchResults>(
-        [&](const auto& done) { reads_.services().directory.search(request, {}, done); })
+      .start<SearchResults>([&](const auto& done) {
+        auto& services = reads_.services();
+        search_leagues(services.base, services.directory, request, {}, done);
+      })
       .get();
   }
 
@@ -111,7 +114,8 @@ found_page page_reader::search() const {
   SearchRequest request;
   if (const auto found = query_.find("q"); found != query_.end())
     request.set_q(found->second);
-  request.set_offset(number_in_query("offset"));
+  if (const auto found = query_.find("after"); found != query_.end())
+    request.set_after(found->second);
   return search_for(request).map(
     [&](const SearchResults& found) { return pages::search_page(request, found, words_); });
 }

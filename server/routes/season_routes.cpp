@@ -25,7 +25,9 @@ json leagues_schema() {
                  {"pyramid_name", text("That league's name.")}});
   return object_of(
     {{"leagues", list_of(std::move(entry))},
-     {"truncated", flag("True if there are more divisions or seasons than the list can hold.")}},
+     {"next",
+      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")},
+     {"truncated", flag("True if there is a next page.")}},
     {"truncated"});
 }
 
@@ -35,15 +37,17 @@ json leagues_schema() {
 
 namespace {
 
-http_response serve_league_list(league_services& services, const exchange& x) {
-  auto is_shown = [&](const std::string& pyramid) {
-    return may_read(*x.holder, pyramid, services.shown.known(pyramid).disclosure,
-                    x.config.public_reads);
-  };
-  auto list = services.leagues.get(x.began, is_shown);
-  if (!list)
-    return response_of(list.error());
-  return read_response({std::move(*list), "application/json"}, x.request, x.is_for_everybody);
+void serve_league_list(league_services& services, const shared_exchange& x) {
+  const auto query = read_league_list_query(x->request.query);
+  if (!query)
+    return x->refuse(query.error());
+  const league_rights rights{*x->holder, x->config.public_reads};
+  services.base.ask_models(x, [&services, x, query = *query, rights] {
+    const auto page = services.leagues.page(query, rights);
+    if (page)
+      x->respond(read_response(*page, x->request, x->is_for_everybody));
+    return page != nullptr;
+  });
 }
 
 } // namespace
@@ -51,11 +55,16 @@ http_response serve_league_list(league_services& services, const exchange& x) {
 void add_season_routes(route_list& routes, league_services& services) {
   routes.add(
     {"GET", "/v1/leagues", "league.list", permission::reader,
-     on_worker(services.base.store_worker, std::bind_front(serve_league_list, std::ref(services))),
-     route_description{.summary
-                       = "List the divisions and cups that have a season, grouped by league",
-                       .parameters = {if_none_match},
-                       .response = {"Leagues", json_schema::leagues_schema()}}});
+     std::bind_front(serve_league_list, std::ref(services)),
+     route_description{
+       .summary
+       = "List the divisions and cups that have a season, grouped by league, one page at a time",
+       .parameters
+       = {{"pyramid", "query", "Only this league, and the league that it has joined"},
+          {"after", "query", "The value of `next` from the previous page"},
+          {"limit", "query", "The maximum number of divisions and cups, from 1 to 512", "integer"},
+          if_none_match},
+       .response = {"Leagues", json_schema::leagues_schema()}}});
 }
 
 } // namespace touchline::front

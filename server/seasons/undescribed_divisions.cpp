@@ -56,9 +56,9 @@ tl::expected<std::vector<std::string>, refusal> stored_competitions(league_acces
 
 tl::expected<void, refusal> add_undescribed_divisions(league_access& access, optional_reads& reads,
                                                       League& described) {
-  front::wait_for_records_of_kind(access, "fixture-manager");
   std::vector<actors::undescribed_division> found;
   for (const auto& tenant : agreed_tenants(reads, described)) {
+    front::wait_for_records_of_kind(access, "fixture-manager/" + tenant + '*');
     const auto keys = stored_competitions(access, tenant);
     if (!keys)
       return tl::unexpected{keys.error()};

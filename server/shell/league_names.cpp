@@ -29,12 +29,14 @@ tl::expected<std::vector<std::string>, std::string> seasons_in(const session& wi
 
 } // namespace
 
-tl::expected<std::vector<std::string>, std::string> known_leagues(const session& with) {
+tl::expected<std::vector<std::string>, std::string> known_leagues(const session& with,
+                                                                  const std::string& prefix,
+                                                                  size_t limit) {
   const std::string kind = "fixture-manager/";
   std::vector<std::string> out;
   // Past all seasons of one league to the next: 0xff is in no address.
-  for (std::string after; out.size() < max_names && !with.stopped();) {
-    auto next = with.addresses(kind, after, 1);
+  for (std::string after; out.size() < limit && !with.stopped();) {
+    auto next = with.addresses(kind + prefix, after, 1);
     if (!next)
       return tl::unexpected{next.error()};
     if (next->empty())
@@ -75,7 +77,7 @@ std::vector<std::string> league_names(const session& with, word_kind kind,
                                       const std::string& prefix, const std::string& league) {
   std::vector<std::string> out;
   if (kind == league_word || kind == other_league_word)
-    return known_leagues(with).value_or(out);
+    return known_leagues(with, prefix, max_names).value_or(out);
   if (league.empty())
     return out;
   if (kind == season_word)

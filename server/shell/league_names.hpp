@@ -11,8 +11,10 @@ inline constexpr word_kind other_league_word = application_word(1);
 inline constexpr word_kind season_word = application_word(2);
 inline constexpr word_kind team_word = application_word(3);
 
-/// The leagues that have a season, at most `max_names`.
-tl::expected<std::vector<std::string>, std::string> known_leagues(const session& with);
+/// The divisions and cups that have a season, and whose keys start with `prefix`.
+tl::expected<std::vector<std::string>, std::string> known_leagues(const session& with,
+                                                                  const std::string& prefix = {},
+                                                                  size_t limit = SIZE_MAX);
 
 /// The season that was named, or else the league's current or last one.
 tl::expected<std::string, std::string> season_of(session& with, const std::string& league,

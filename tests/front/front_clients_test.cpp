@@ -3,7 +3,6 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "server/routes/league_list.hpp"
 #include "tests/front/served_node.hpp"
 #include "tests/front/tls_visitor.hpp"
 #include "touchline/options.pb.h"
@@ -136,11 +135,7 @@ BOOST_AUTO_TEST_CASE(a_league_is_listed_as_soon_as_it_was_acknowledged) {
 
 BOOST_AUTO_TEST_CASE(a_list_of_leagues_that_reaches_its_limit_says_so) {
   club_site site;
-  front::league_list list{site.node.league(), 2};
-  const auto read = [&list] {
-    return json::parse(
-      list.get(std::chrono::steady_clock::now(), [](auto&) { return true; }).value());
-  };
+  const auto read = [&site] { return json::parse(site.admin("GET", "/v1/leagues?limit=2").body); };
   site.make_season("a.1");
   site.make_season("b.1");
   BOOST_TEST(!read().contains("truncated"));

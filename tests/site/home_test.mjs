@@ -16,7 +16,7 @@ let town;
 const send = (...request) => server.must('op', ...request);
 const homeOf = (pyramid, who) => server.must(who, 'GET', `/v1/pyramids/${pyramid}/home`);
 const statusOf = async (target, who) => (await server.ask(who, 'GET', target)).status;
-const search = (q, who, offset = 0) => server.must(who, 'GET', `/v1/search?${new URLSearchParams({ q, offset })}`);
+const search = (q, who, after = '') => server.must(who, 'GET', `/v1/search?${new URLSearchParams({ q, after })}`);
 const found = async (q, who) => (await search(q, who)).results.map(x => x.name);
 const untilFound = (q, names) =>
   eventually(async () => (await found(q)).join() === names.join(), `"${q}" finds ${names}`);
@@ -153,16 +153,16 @@ test('all leagues are listed by name in pages, however many have no description'
     await Promise.all(names.slice(i, i + 20).map((x, j) => createDivision(`d${999 - i - j}`, x, teamsOf('one two'))));
   await untilFound('district 299', ['District 299']);
   const listed = [];
-  let offset = 0;
+  let cursor = '';
   do {
-    const page = await search('', visitor, offset);
+    const page = await search('', visitor, cursor);
     assert.ok(page.results.length <= 25);
     listed.push(...page.results.map(x => x.name));
-    offset = page.next;
-  } while (offset);
+    cursor = page.next;
+  } while (cursor);
   assert.deepEqual(listed.filter(x => x.startsWith('District')), names);
   assert.ok(!listed.includes('Secret League'));
-  assert.deepEqual((await search('', visitor, 4000000000)).results, []);
+  assert.deepEqual((await search('', visitor, 'z')).results, []);
 });
 
 test('a season that was only replayed has a home page', async t => {

@@ -280,9 +280,11 @@ void node_inspection::tail(const TailQuery& query, const reply_callback& then) {
     ++all->open;
     ask(environment_->replicas->at(partition), replica_status_query{})
       .then(
-        [all, close](const ReplicaStatus& x) {
+        [all, close, reads = !query.cursor().empty()](const ReplicaStatus& x) {
+          // The end of a log includes entries that only the followers have on disk so far.
           if (x.role() == "leader")
-            all->committed[x.partition()] = std::min(x.commit_index(), x.readable_index());
+            all->committed[x.partition()]
+              = reads ? std::min(x.commit_index(), x.readable_index()) : x.commit_index();
           close();
         },
         [close](const caf::error&) { close(); });

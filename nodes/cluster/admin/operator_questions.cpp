@@ -230,6 +230,14 @@ private:
     return query_.in_order() && (newest_.size() >= limit_ || bytes_ >= max_bytes_);
   }
 
+  bool is_wanted(std::string_view address) const {
+    const auto kind = kind_of(address);
+    const auto& kinds = query_.kind();
+    return fits_pattern(query_.pattern(), address)
+           && (kinds.empty() || std::ranges::find(kinds, kind) != kinds.end())
+           && (!query_.open_only() || policy().has_live_events(kind));
+  }
+
   void take(uint32_t partition, uint64_t index, std::string_view entry) {
     storage::write_batch batch;
     if (!append_frames(entry, batch))
@@ -239,10 +247,10 @@ private:
         continue;
       auto key = batch.key(operation);
       auto parts = storage::split_key(key);
+      if (parts.suffix.size() != storage::position_bytes || !is_wanted(parts.name))
+        continue;
       auto record = storage::open_value(operation.where, key, batch.value(operation));
-      if (!record || parts.suffix.size() != storage::position_bytes
-          || !fits_pattern(query_.pattern(), parts.name)
-          || (query_.open_only() && !policy().has_live_events(kind_of(parts.name))))
+      if (!record)
         continue;
       TailRecord x;
       x.set_partition(partition);

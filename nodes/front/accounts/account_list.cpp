@@ -4,17 +4,13 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/operation_response.hpp"
-#include "nodes/front/client/written_records.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
 
-#include <algorithm>
 #include <charconv>
-#include <map>
-#include <vector>
+#include <future>
 
 namespace touchline::front {
 
@@ -22,28 +18,32 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::string_view identity_prefix = "identity/";
-
 tl::unexpected<problem> wrong_listing(ErrorCode code, phrase detail, std::string field = {}) {
   return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
 }
 
-/// Those that are there: wrong passwords are counted for names that nobody has as well.
-std::vector<AccountDetails> details_of(const std::vector<std::string>& addresses,
-                                       actors::client& client) {
-  std::map<std::string, AccountDetails> found;
-  for (auto& address : addresses) {
-    AccountGet get;
-    get.set_account(address.substr(identity_prefix.size()));
-    client.post("list/" + get.account(), get, [&found, address](const answer& x) {
-      if (AccountDetails details; x.ok() && details.ParseFromString(x.body))
-        found[address] = std::move(details);
-    });
+/// Nothing if the index is not ready for it.
+std::optional<json> account_page(account_index& index, const account_query& query,
+                                 const std::function<bool(AccountDetails&)>& show) {
+  const auto prefix = query.tenant.empty() ? std::string{} : query.tenant + '/';
+  std::vector<AccountDetails> page;
+  json out{{"accounts", json::array()}, {"next", nullptr}};
+  for (auto after = query.after; out["next"].is_null();) {
+    AccountDetails account;
+    if (!index.find_next(prefix, after, account))
+      return std::nullopt;
+    after = account.account();
+    if (after.empty())
+      break;
+    if (show && !show(account))
+      continue;
+    if (page.size() < query.limit)
+      page.push_back(std::move(account));
+    else
+      out["next"] = page.back().account();
   }
-  client.finish();
-  std::vector<AccountDetails> out;
-  for (auto& [address, details] : found)
-    out.push_back(std::move(details));
+  for (const auto& account : page)
+    out["accounts"].push_back(json::parse(answer_json(account)));
   return out;
 }
 
@@ -83,31 +83,14 @@ tl::expected<account_query, problem> read_account_query(const http_request& requ
   return out;
 }
 
-http_response list_accounts(const account_query& query, nodes::league_access& access,
-                            actors::client& client,
-                            const std::function<bool(AccountDetails&)>& show) {
-  wait_for_records_of_kind(access, "identity");
-  auto prefix = std::string{identity_prefix};
-  if (!query.tenant.empty())
-    prefix += query.tenant + '/';
-  auto out = json{{"accounts", json::array()}, {"next", nullptr}};
-  auto after = query.after.empty() ? std::string{} : std::string{identity_prefix} + query.after;
-  // Names that nobody has take up no place on the page.
-  while (out["accounts"].size() < query.limit) {
-    auto wanted = query.limit - out["accounts"].size();
-    auto addresses = access.store().addresses(prefix, after, wanted);
-    if (!addresses)
-      return response_of(wrong_listing(UNAVAILABLE, records_unavailable()).value());
-    for (auto& details : details_of(*addresses, client))
-      if (!show || show(details))
-        out["accounts"].push_back(json::parse(answer_json(details)));
-    out["next"] = nullptr;
-    if (addresses->size() < wanted)
-      break;
-    after = addresses->back();
-    out["next"] = after.substr(identity_prefix.size());
-  }
-  return json_response(out);
+void list_accounts(gateway& services, const shared_exchange& x, const account_query& query,
+                   const std::function<bool(AccountDetails&)>& show) {
+  services.ask_models(x, [&services, x, query, show] {
+    const auto page = account_page(services.accounts, query, show);
+    if (page)
+      x->respond(json_response(*page));
+    return page.has_value();
+  });
 }
 
 route_description describe_account_list(std::string summary) {
@@ -124,18 +107,18 @@ route_description describe_account_list(std::string summary) {
           .messages = {AccountDetails::descriptor()}};
 }
 
-tl::expected<bool, problem> has_active_account(const storage::store& store,
-                                               actors::client& client) {
-  for (std::string after;;) {
-    auto addresses = store.addresses(identity_prefix, after, max_listed_accounts);
-    if (!addresses)
-      return wrong_listing(UNAVAILABLE, records_unavailable());
-    if (std::ranges::any_of(details_of(*addresses, client), &AccountDetails::active))
-      return true;
-    if (addresses->size() < max_listed_accounts)
-      return false;
-    after = addresses->back();
-  }
+tl::expected<bool, problem> has_active_account(gateway& services) {
+  const auto result = std::make_shared<std::promise<tl::expected<bool, problem>>>();
+  auto found = result->get_future();
+  services.models.ask(
+    [&services, result] {
+      const auto has_active = services.accounts.has_active();
+      if (has_active)
+        result->set_value(*has_active);
+      return has_active.has_value();
+    },
+    [result](const problem& why) { result->set_value(tl::unexpected{why}); });
+  return found.get();
 }
 
 } // namespace touchline::front

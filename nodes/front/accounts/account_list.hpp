@@ -1,10 +1,9 @@
 // The list of accounts, for GET /v1/accounts.
 #pragma once
 
-#include "actors/runtime/client.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "nodes/access/league_access.hpp"
 #include "nodes/front/api/custom_route.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
 
@@ -31,17 +30,16 @@ struct account_query {
 tl::expected<account_query, problem> read_account_query(const http_request& request,
                                                         const std::string& tenant_parameter = {});
 
-/// `{"accounts":[…],"next":…}` by name, as account.get has each; `next` is null on the last page.
-/// `show` may clear fields of an account, or return false to leave it out. The caller checks the
-/// permission. Waits for the answers of the identity context.
-http_response list_accounts(const account_query& query, nodes::league_access& access,
-                            actors::client& client,
-                            const std::function<bool(AccountDetails&)>& show = {});
+/// Responds with `{"accounts":[…],"next":…}` by name, as account.get has each; `next` is null on
+/// the last page. `show` may clear fields of an account, or return false to leave it out. The
+/// caller checks the permission.
+void list_accounts(gateway& services, const shared_exchange& x, const account_query& query,
+                   const std::function<bool(AccountDetails&)>& show = {});
 
 /// The description of a route that answers with `list_accounts`.
 route_description describe_account_list(std::string summary);
 
-/// Whether any account has a password. Waits as well.
-tl::expected<bool, problem> has_active_account(const storage::store& store, actors::client& client);
+/// Whether any account has a password. Blocks.
+tl::expected<bool, problem> has_active_account(gateway& services);
 
 } // namespace touchline::front

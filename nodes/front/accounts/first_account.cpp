@@ -98,15 +98,15 @@ std::span<const credential_field> first_account_fields() {
   return fields;
 }
 
-first_account::first_account(nodes::league_access& league, const nodes::identity_key& key)
-  : league_{league},
-    key_{key},
-    code_{code_of(league, key)} {}
+first_account::first_account(gateway& services)
+  : services_{services},
+    key_{services.key},
+    code_{code_of(services.access, services.key)} {}
 
-tl::expected<bool, problem> first_account::is_open(actors::client& client) {
+tl::expected<bool, problem> first_account::is_open() {
   if (over_)
     return false;
-  auto found = has_active_account(league_.store(), client);
+  auto found = has_active_account(services_);
   if (found && *found)
     over_ = true;
   return found.map([](bool there) { return !there; });
@@ -117,7 +117,7 @@ http_response first_account::create(const http_request& request, actors::client&
   auto body = read_credentials(fields, request);
   if (!body)
     return response_of(body.error());
-  auto open = is_open(client);
+  auto open = is_open();
   if (!open)
     return response_of(open.error());
   if (!*open)

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "nodes/access/league_access.hpp"
 #include "nodes/front/accounts/credentials.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
@@ -24,11 +24,11 @@ std::span<const credential_field> first_account_fields();
 /// none does from the moment that an account has a password. Thread safe.
 class first_account {
 public:
-  /// `league` outlives it.
-  first_account(nodes::league_access& league, const nodes::identity_key& key);
+  /// `services` must outlive it.
+  explicit first_account(gateway& services);
 
-  /// Whether no account has a password. Waits for the identity context.
-  tl::expected<bool, problem> is_open(actors::client& client);
+  /// Whether no account has a password. Blocks.
+  tl::expected<bool, problem> is_open();
 
   /// "K7QF-3MXP-9TRA". Upper and lower case, blanks and hyphens make no difference when it is
   /// typed.
@@ -40,7 +40,7 @@ public:
                        const actors::clock& time);
 
 private:
-  nodes::league_access& league_;
+  gateway& services_;
   const nodes::identity_key key_;
   const std::string code_;
   std::atomic<bool> over_ = false;

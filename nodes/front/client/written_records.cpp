@@ -22,6 +22,14 @@ bool is_written(const storage::store& store, const actors::entity_row& x) {
   return !last || *last >= x.position;
 }
 
+/// A local partition that is asked for its activity writes at once, unless it has more to do.
+void hasten_writing(caf::scoped_actor& self, const caf::actor& partition) {
+  if (partition)
+    self->request(partition, patience, actors::activity_query{})
+      .receive([](const actors::activity&) {}, [](const caf::error&) {});
+  std::this_thread::sleep_for(std::chrono::milliseconds{1});
+}
+
 /// Entities that are not in memory have written everything.
 void wait_for(nodes::league_access& league, const caf::actor& partition,
               const actors::entity_rows_query& query) {
@@ -35,12 +43,8 @@ void wait_for(nodes::league_access& league, const caf::actor& partition,
   self->request(partition, patience, query)
     .receive([&found](const actors::entity_rows& x) { found = x; }, [](const caf::error&) {});
   for (auto& x : found.rows)
-    while (!is_written(league.store(), x) && time.steady_ms() < deadline) {
-      // A partition that is asked so writes at once, unless it has more to do.
-      self->request(partition, patience, actors::activity_query{})
-        .receive([](const actors::activity&) {}, [](const caf::error&) {});
-      std::this_thread::sleep_for(std::chrono::milliseconds{1});
-    }
+    while (!is_written(league.store(), x) && time.steady_ms() < deadline)
+      hasten_writing(self, partition);
 }
 
 } // namespace
@@ -48,6 +52,25 @@ void wait_for(nodes::league_access& league, const caf::actor& partition,
 void wait_for_records(nodes::league_access& league, const std::string& address) {
   const auto& routes = league.routes();
   wait_for(league, routes.here(routes.index_of(address)), {address, {}, {}, 1});
+}
+
+bool wait_for_position(nodes::league_access& league, const std::string& address,
+                       uint64_t position) {
+  const auto& time = actors::system_clock();
+  const auto deadline = time.steady_ms() + max_wait_for_records_ms;
+  const auto& routes = league.routes();
+  for (;;) {
+    const auto last = league.store().last_position(address);
+    if (!last || *last >= position)
+      return last || last.error().code == storage::error_code::damaged;
+    const auto deleted = league.store().read_tombstone(address).value_or(std::nullopt);
+    if (deleted && deleted->position >= position)
+      return true;
+    if (time.steady_ms() >= deadline)
+      return false;
+    caf::scoped_actor self{league.system()};
+    hasten_writing(self, routes.here(routes.index_of(address)));
+  }
 }
 
 void wait_for_records_of_kind(nodes::league_access& league, const std::string& kind) {

@@ -16,7 +16,11 @@ inline constexpr int64_t max_wait_for_records_ms = 1'000;
 /// cluster, whose store does so itself.
 void wait_for_records(nodes::league_access& league, const std::string& address);
 
-/// The same for all entities of a kind, "fixture-manager".
+/// Waits until the store has a committed record, or its entity has been deleted since. False if the
+/// store fails or takes too long.
+bool wait_for_position(nodes::league_access& league, const std::string& address, uint64_t position);
+
+/// Like `wait_for_records`, for all entities of a kind, "fixture-manager".
 void wait_for_records_of_kind(nodes::league_access& league, const std::string& kind);
 
 /// The same for all entities that are in memory.

@@ -55,6 +55,10 @@ bool gateway::admit(exchange& x, const std::optional<std::string>& token) {
   return false;
 }
 
+void gateway::ask_models(const shared_exchange& x, model_keeper::query respond) {
+  models.ask(std::move(respond), [x](const problem& why) { x->refuse(why); });
+}
+
 void gateway::close() {
   store_worker.close();
   // Answers to reads can still lead to commands.

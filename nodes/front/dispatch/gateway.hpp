@@ -2,10 +2,12 @@
 #pragma once
 
 #include "nodes/access/league_access.hpp"
+#include "nodes/front/accounts/account_index.hpp"
 #include "nodes/front/accounts/gatekeeper.hpp"
 #include "nodes/front/client/guarded_client.hpp"
 #include "nodes/front/dispatch/exchange.hpp"
 #include "nodes/front/front_surroundings.hpp"
+#include "nodes/front/models/model_keeper.hpp"
 
 #include <atomic>
 #include <functional>
@@ -33,6 +35,9 @@ struct gateway {
   /// Counts a request against the rate limit. Beyond it, refuses the request and returns false.
   bool admit(exchange& x, const std::optional<std::string>& token);
 
+  /// Answers a request from read models, or refuses it if they cannot be brought up to date.
+  void ask_models(const shared_exchange& x, model_keeper::query respond);
+
   /// Answers the messages that are under way, and finishes the workers' jobs.
   void close();
 
@@ -55,6 +60,9 @@ struct gateway {
   /// Sends messages without blocking.
   guarded_client client;
   gatekeeper tokens;
+  model_keeper models{access};
+  /// For queries of `models` only.
+  account_index accounts{models};
   /// For jobs that read the store.
   worker store_worker;
   /// For jobs that derive passwords or wait for accounts.

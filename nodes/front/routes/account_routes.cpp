@@ -25,17 +25,17 @@ json first_account_state_schema() {
 } // namespace json_schema
 
 void add_account_routes(route_list& routes, gateway& services, first_account& first) {
-  auto list = [&services](const exchange& x) {
-    auto query = read_account_query(x.request);
-    return query ? list_accounts(*query, services.access, *services.client_for({}))
-                 : response_of(query.error());
+  auto list = [&services](const shared_exchange& x) {
+    const auto query = read_account_query(x->request);
+    if (!query)
+      return x->refuse(query.error());
+    list_accounts(services, x, *query);
   };
-  routes.add({"GET", "/v1/accounts", "account.list", permission::operators,
-              on_worker(services.account_worker, list),
+  routes.add({"GET", "/v1/accounts", "account.list", permission::operators, list,
               describe_account_list("List accounts, one page at a time")});
 
-  auto state = [&services, &first](const exchange& x) {
-    auto open = first.is_open(*services.client_for(x.sender()));
+  auto state = [&services, &first](const exchange&) {
+    auto open = first.is_open();
     if (!open)
       return response_of(open.error());
     nlohmann::json out{{"open", *open}};

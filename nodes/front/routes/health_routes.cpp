@@ -47,7 +47,10 @@ void add_health_routes(route_list& routes, gateway& services, const gateway_hook
   add("metrics", [&services, &hooks, &events](const shared_exchange& x) {
     auto text = services.metrics.text(
       services.client, services.server ? services.server() : server_statistics{},
-      events.statistics(), [&hooks](caf::actor_system& system) { hooks.show_metrics(system); });
+      events.statistics(), [&services, &hooks](caf::actor_system& system) {
+        services.models.show_metrics(system);
+        hooks.show_metrics(system);
+      });
     x->respond(uncached_text(std::move(text), "text/plain; version=0.0.4; charset=utf-8"));
   });
 }

@@ -1,0 +1,61 @@
+#include "nodes/front/accounts/account_index.hpp"
+
+#include "actors/identity/identity.hpp"
+
+#include <algorithm>
+
+namespace touchline::front {
+
+bool account_index::find_next(const std::string& prefix, const std::string& after,
+                              AccountDetails& out) {
+  out.Clear();
+  const auto& from = std::max(prefix, after);
+  for (;;) {
+    const auto next = accounts_.upper_bound(from);
+    const bool is_found = next != accounts_.end() && next->first.starts_with(prefix);
+    const auto stale = next_stale(from);
+    if (!stale || !stale->starts_with(prefix) || (is_found && next->first < *stale))
+      return !is_found || out.ParseFromString(next->second.details);
+    if (!refresh(*stale))
+      return false;
+  }
+}
+
+std::optional<bool> account_index::has_active() {
+  while (active_ == 0) {
+    const auto stale = next_stale({});
+    if (!stale)
+      return false;
+    if (!refresh(*stale))
+      return std::nullopt;
+  }
+  return true;
+}
+
+std::string account_index::key_of(const std::string& address) const {
+  return address.substr(address.find('/') + 1);
+}
+
+bool account_index::update(const std::string& address) {
+  actors::IdentityState state;
+  if (!load(address, state))
+    return false;
+  const auto name = key_of(address);
+  if (const auto before = accounts_.extract(name); before && before.mapped().is_active)
+    --active_;
+  // Wrong passwords are also recorded for names that nobody has.
+  if (!actors::exists(state))
+    return true;
+  const auto details = actors::account_details(state, name);
+  accounts_[name] = {details.SerializeAsString(), details.active()};
+  if (details.active())
+    ++active_;
+  return true;
+}
+
+void account_index::clear() {
+  accounts_.clear();
+  active_ = 0;
+}
+
+} // namespace touchline::front

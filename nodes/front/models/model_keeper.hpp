@@ -1,0 +1,116 @@
+// Keeps a gateway's read models up to date from the partitions' logs, and runs their queries.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "nodes/front/http/problem.hpp"
+
+#include <atomic>
+#include <condition_variable>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <thread>
+#include <vector>
+
+namespace touchline::front {
+
+class read_model;
+
+/// Queries that may wait. One more is refused with OVERLOADED.
+inline constexpr std::size_t max_model_queries = 4'096;
+/// A query that has waited this long for a model to be built is refused with UNAVAILABLE.
+inline constexpr int64_t model_query_timeout_ms = 8'000;
+/// How often the logs are read while there are no queries.
+inline constexpr int64_t model_poll_ms = 250;
+/// A changed entity is read after this time, unless a query needs it earlier. By then a single
+/// server has written it to its store, and a burst of changes costs one read.
+inline constexpr int64_t model_refresh_ms = 2'000;
+
+/// One thread does all the work, so models need no locks. Thread safe.
+class model_keeper {
+public:
+  /// Reads models and sends its answer. Returns false, without answering, if a model does; it is
+  /// then run again later. Must not wait for anything else.
+  using query = std::function<bool()>;
+  using failure_callback = std::function<void(const problem&)>;
+
+  /// `access` must outlive it.
+  explicit model_keeper(nodes::league_access& access) : access_{access} {}
+  model_keeper(const model_keeper&) = delete;
+  model_keeper& operator=(const model_keeper&) = delete;
+  ~model_keeper() { close(); }
+
+  /// Starts to build the models in the background.
+  void start();
+
+  /// Refuses the queries that wait, and all later ones.
+  void close();
+
+  /// Runs a query once the models know of every command that was acknowledged before this call, by
+  /// any gateway. If that is not possible, calls `fail` instead, at once or later.
+  void ask(query run, failure_callback fail);
+
+  void show_metrics(caf::actor_system& system) const;
+
+private:
+  friend class read_model;
+
+  struct waiting_query {
+    query run;
+    failure_callback fail;
+    int64_t deadline_ms = 0;
+  };
+  /// An index in the log of each partition.
+  using log_indexes = std::map<uint32_t, uint64_t>;
+
+  void run();
+  bool take_queries(std::deque<waiting_query>& out, bool is_busy);
+  bool catch_up();
+  bool read_logs(const log_indexes& target);
+  void deliver(const cluster::TailBatch& batch);
+  bool restart_models();
+  bool attempt(waiting_query& x);
+  bool work();
+  void refuse_all(std::deque<waiting_query>& queries);
+  void refuse(const waiting_query& x);
+  void begin_turn(bool yields_to_queries);
+  bool has_time();
+  /// Returns false, for the model to pass on.
+  bool note_failure();
+
+  nodes::league_access& access_;
+  std::vector<read_model*> models_;
+
+  std::mutex mutex_;
+  std::condition_variable woken_;
+  /// Guarded by `mutex_`.
+  std::deque<waiting_query> arrived_;
+  std::atomic<bool> has_arrivals_ = false;
+  std::atomic<bool> is_closed_ = false;
+
+  std::atomic<uint64_t> waiting_ = 0;
+  std::atomic<uint64_t> refused_ = 0;
+  std::atomic<uint64_t> builds_ = 0;
+  std::atomic<uint64_t> updates_ = 0;
+  std::atomic<uint64_t> entries_ = 0;
+  std::atomic<uint64_t> stale_keys_ = 0;
+
+  // The rest belongs to the thread.
+  /// How far the models know the logs. Empty if they must be built from the store.
+  log_indexes seen_;
+  /// Since when a log has been shorter than `seen_` says.
+  std::optional<int64_t> ahead_since_ms_;
+  /// Queries that need more than one turn.
+  std::deque<waiting_query> unfinished_;
+  /// Set by the turn's first read.
+  std::optional<int64_t> turn_began_ms_;
+  bool yields_to_queries_ = false;
+  bool has_failed_ = false;
+  std::thread thread_;
+};
+
+} // namespace touchline::front
