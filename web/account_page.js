@@ -9,6 +9,7 @@ import { LostPassword } from './lost_password.js';
 import { InstallHint } from './offline/install_hint.js';
 import { heading } from './components/pieces.js';
 import { SignInPage } from './components/sign_in.js';
+import { entriesOf } from './league_data.js';
 
 /** A league's first account is an operator too, but on one machine it has no cluster to look after. */
 const runsCluster = office =>
@@ -18,7 +19,7 @@ const runsCluster = office =>
 
 /** The name of an account's league, if visitors may see it. */
 const leagueNameOf = account =>
-  read('/v1/leagues').data?.leagues.find(x => account.startsWith(x.pyramid + '/'))?.pyramid_name;
+  entriesOf(account.split('/').slice(0, -1)[0]).find(x => account.startsWith(x.pyramid + '/'))?.pyramid_name;
 
 export function AccountPage({ entered }) {
   const words = texts.account;

@@ -7,7 +7,7 @@ import { oncePerFrame } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
 import { withStyles } from './components/load_style.js';
 import { roundOfMatch } from './cup/cup_words.js';
-import { isCup, leagueEntry, readCup } from './league_data.js';
+import { isCup, leagueEntry, readCup, readLeague } from './league_data.js';
 import { leagueTable } from './league_table.js';
 import { wear } from './look.js';
 import { byDay, matchLine } from './match_list.js';
@@ -113,7 +113,7 @@ const titled = (where, name, content) =>
 function Embedded() {
   startReading();
   wear(read(leagueOf + 'site').data, isDark());
-  const leagues = read('/v1/leagues');
+  const leagues = readLeague(league);
   if (!leagues.data && !leagues.problem) return instead(leagues, texts.frame.thePage, 6);
   const entry = leagueEntry(league);
   if (entry?.cup) return titled({ league, season: entry.seasons.at(-1) }, entry.name, Cup);

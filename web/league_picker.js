@@ -1,9 +1,8 @@
 // Chooses a league's division and a season.
 import { div, el, label, option, select, unseen } from './components/elements.js';
-import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { divisionName } from './division_heading.js';
-import { pyramidOfEntry } from './league_data.js';
+import { entriesOf, pyramidOfEntry, readFirstLeagues } from './league_data.js';
 import { go, to } from './route.js';
 
 /** Admin pages that show all divisions at once, so that only the league is chosen. */
@@ -19,10 +18,11 @@ const searchValue = '?';
  */
 function divisionsOf(entries) {
   const former = new Set(entries.flatMap(x => x.former_keys ?? []));
+  const formerEntries = entries.filter(x => former.has(x.league));
   return entries
     .filter(x => !former.has(x.league))
     .map(x => {
-      const own = [...entries.filter(y => x.former_keys?.includes(y.league)), x];
+      const own = [...formerEntries.filter(y => x.former_keys?.includes(y.league)), x];
       const keys = new Map(own.flatMap(y => y.seasons.map(season => [season, y.league])));
       return { ...x, pyramid: pyramidOfEntry(x), keys };
     });
@@ -30,7 +30,10 @@ function divisionsOf(entries) {
 
 /** `page` is the page that is kept when another division or season is chosen. */
 export function Picker({ where, page }) {
-  const { leagues = [], truncated = false } = read('/v1/leagues').data ?? {};
+  const first = readFirstLeagues().data;
+  const own = entriesOf(where.league);
+  const isSmall = first && !first.next && new Set(first.leagues.map(pyramidOfEntry)).size <= mostLeagues;
+  const leagues = isSmall && own.every(x => first.leagues.some(y => y.league === x.league)) ? first.leagues : own;
   const nameOf = x => x.name || (x.league === where.league && divisionName(where)) || '…';
   const isShown = x => x.league === where.league || x.former_keys?.includes(where.league);
   const divisions = divisionsOf(
@@ -47,7 +50,7 @@ export function Picker({ where, page }) {
   };
   const byLeague = new Map();
   for (const x of divisions) byLeague.set(x.pyramid, [...(byLeague.get(x.pyramid) ?? []), x]);
-  const isShortened = truncated || byLeague.size > mostLeagues;
+  const isShortened = Boolean(first) && !isSmall;
   const listed = [...byLeague].filter(([key]) => !isShortened || key === shown.pyramid);
   const options = listed.map(([key, all]) => {
     const name = all[0].pyramid_name || nameOf(all[0]);

@@ -1,10 +1,11 @@
 // The seasons of a league, the newest first, with who won them.
 import { a, button, Component, div, li, p, span, strong, ul } from './components/elements.js';
-import { read, readOnce } from './components/data.js';
+import { readOnce } from './components/data.js';
 import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
 import { instead } from './components/pieces.js';
+import { readLeague } from './league_data.js';
 import { leaguePath, to } from './route.js';
 import { tiedWith } from './table_positions.js';
 
@@ -52,7 +53,7 @@ export class SeasonsPage extends Component {
   }
 
   render({ where }, { shown }) {
-    const leagues = read('/v1/leagues');
+    const leagues = readLeague(where.league);
     const missing = instead(leagues, texts.frame.theLeagues, 6);
     if (missing) return div({}, divisionHeading(where, texts.seasons.title), missing);
     const own = leagues.data.leagues.find(x => x.league === where.league);

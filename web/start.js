@@ -5,7 +5,7 @@ import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { empty, heading, instead } from './components/pieces.js';
 import { loadingPage } from './lazy.js';
-import { pyramidOf, pyramidOfEntry } from './league_data.js';
+import { pyramidOf, pyramidOfEntry, readFirstLeagues, readLeague } from './league_data.js';
 import { followedTeam, lastLeague } from './remembered.js';
 import { go, replace, to, toLeague } from './route.js';
 
@@ -38,6 +38,20 @@ export function firstCompetition(entries, pyramid) {
   const own = entries.filter(x => x.seasons.length > 0 && pyramidOfEntry(x) === pyramid);
   const first = own.find(x => !x.cup) ?? own[0];
   return first && { league: first.league, season: first.seasons.at(-1) ?? '' };
+}
+
+/**
+ * The entries of the league that was visited last and of the signed-in account's league. Without
+ * either, the start of the list.
+ * @returns {{data: {leagues: Entry[]} | null, problem: any}}
+ */
+export function readUsualLeagues() {
+  const own = holder()?.account.split('/').slice(0, -1) ?? [];
+  const sources = [lastLeague(), ...own].filter(Boolean).map(readLeague);
+  const leagues = sources.flatMap(x => x.data?.leagues ?? []);
+  return (
+    sources.find(x => !x.data && !x.problem) ?? (leagues.length ? { data: { leagues }, problem: null } : readFirstLeagues())
+  );
 }
 
 /**
@@ -80,7 +94,9 @@ function startAddress(entries, office) {
   if (work !== '') return work;
   if (isSigningIn && beforeSignIn.address) return beforeSignIn.address;
   const followed = followedTeam();
-  if (followed && entries.some(x => leaguesOf(x).includes(followed.pyramid)))
+  const source = followed && readLeague(followed.pyramid);
+  if (source && !source.data && !source.problem) return undefined;
+  if (source?.data?.leagues.some(x => leaguesOf(x).includes(followed.pyramid)))
     return to('team', followed.pyramid, followed.team);
   const usual = usualLeague(entries);
   return usual ? to('league', usual) : to('search');
@@ -103,11 +119,11 @@ function tableAddress(entries, key) {
 /** @param {{where: import('./route.js').Where, office: any}} properties */
 export function StartPage({ where, office }) {
   const words = texts.frame;
-  const source = read('/v1/leagues');
+  const key = where.league;
+  const source = key ? readLeague(key) : readUsualLeagues();
   const missing = instead(source, words.theLeagues, 12);
   if (missing) return div({}, heading('Touchline'), missing);
-  const { leagues: entries, truncated } = source.data;
-  const key = where.league;
+  const entries = source.data.leagues;
   const address = key ? tableAddress(entries, key) : entries.length ? startAddress(entries, office) : '';
   if (address) queueMicrotask(() => replace(address));
   if (address !== '') return loadingPage();
@@ -126,6 +142,6 @@ export function StartPage({ where, office }) {
     heading(name || words.nothing),
     name
       ? empty(words.noSeason, words.noSeasonHelp(name), search)
-      : empty(truncated ? words.moreLeagues : words.nowhere, words.nowhereHelp, search)
+      : empty(words.nowhere, words.nowhereHelp, search)
   );
 }

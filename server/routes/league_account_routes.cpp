@@ -70,8 +70,11 @@ void serve_account_list(gateway& services, const shared_exchange& x) {
     return x->refuse(query.error());
   const auto& holder = *x->holder;
   const auto own = tenant_of_account(holder.account());
-  if (query->tenant.empty())
+  if (query->tenant.empty() && !query->is_global)
     query->tenant = own;
+  // The colleagues of an official of no league belong to no league either.
+  if (holder.role() == TEAM_OWNER && query->tenant.empty())
+    query->is_global = true;
   if (holder.role() == TEAM_OWNER && belongs_to(holder, query->tenant))
     return list_accounts(services, x, *query,
                          std::bind_front(show_to_colleague, std::cref(holder)));

@@ -79,7 +79,7 @@ function checkFixtures(season) {
 
 /** Drafts a league on a page that does not learn of other leagues. */
 async function draftLeague(name, clubs, options = {}) {
-  const prepare = x => x.route('**/v1/leagues', y => y.fulfill({ json: { leagues: [] } }));
+  const prepare = x => x.route(/\/v1\/leagues\?/u, y => y.fulfill({ json: { leagues: [] } }));
   const page = await secretary.phone('/#/office/new', { prepare, ...options });
   await enter(page, { name, clubs });
   await tap(page, 'Draft fixtures');

@@ -441,7 +441,7 @@ test('signed-in pages offer the languages, and say when a translation is not rev
 // -- creating -------------------------------------------------------------------------------------
 
 /** The page's list of leagues is out of date, as when another league was created a moment ago. */
-const withEmptyList = page => page.route('**/v1/leagues', x => x.fulfill({ json: { leagues: [] } }));
+const withEmptyList = page => page.route(/\/v1\/leagues\?/u, x => x.fulfill({ json: { leagues: [] } }));
 
 test('a file for a new league asks before it writes into an existing one', async () => {
   const bring = async (home, away, prepare) => {

@@ -290,13 +290,13 @@ test('the first transfer of a league opens a window, and its player is chosen by
 });
 
 test('other accounts say when they cannot be read, and their link waits for the list above it', async () => {
-  await page.route('**/v1/accounts', x => x.abort());
+  await page.route('**/v1/accounts?global=true', x => x.abort());
   await go('accounts');
   const card = page.locator('section', { hasText: 'Other accounts' });
   const link = card.getByText('Create another kind of account');
   await card.locator('.notice').or(link).waitFor();
   const linksWithoutList = await link.count();
-  await page.unroute('**/v1/accounts');
+  await page.unroute('**/v1/accounts?global=true');
   assert.equal(linksWithoutList, 0);
   await link.waitFor();
   assert.match(await card.locator('.rows').innerText(), /Erika/u);

@@ -34,7 +34,7 @@ const canReserve = async key =>
 async function draftLeague(name, clubs) {
   const page = await browser.open({ viewport: sizes.phone, timezoneId: 'UTC' });
   page.expectsRefusals = true;
-  await page.route('**/v1/leagues', x => x.fulfill({ json: { leagues: [] } }));
+  await page.route(/\/v1\/leagues\?/u, x => x.fulfill({ json: { leagues: [] } }));
   await page.addInitScript(
     token => sessionStorage.setItem('touchline.token', JSON.stringify({ account: 'erika', token })),
     cluster.token

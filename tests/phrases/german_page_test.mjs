@@ -94,7 +94,7 @@ test('an error shows a name that arrives after it', async () => {
   const page = await demo.phone(null, '/');
   let release;
   const released = new Promise(done => (release = done));
-  await page.route('**/v1/leagues', route => released.then(() => route.continue()));
+  await page.route(/\/v1\/leagues\?/u, route => released.then(() => route.continue()));
   await page.goto(`${demo.base}/league/millbrook.2/1999-00/table`);
   await sees(page, 'has no season 1999-00');
   release();

@@ -31,7 +31,7 @@ async function secretary() {
   const form = league.address + 'do/team.create';
   const page = await phone.open(form);
   await signIn(page, account);
-  await waitUntilCached(page, ['/openapi.json', '/v1/leagues'], { isSignedIn: true });
+  await waitUntilCached(page, ['/openapi.json', '/v1/leagues?pyramid=' + league.key], { isSignedIn: true });
   await page.waitForSelector('main input[name=name]');
   signal.log = [];
   return { league, account, phone, page, form };

@@ -26,7 +26,7 @@ const ownCaches = async page => Object.keys(await cachesOf(page)).filter(x => /r
 async function visitor(league) {
   const phone = await newPhone();
   const page = await phone.open(league.address + 'table');
-  await waitUntilCached(page, ['/v1/leagues', league.season + 'table']);
+  await waitUntilCached(page, ['/v1/leagues?pyramid=' + league.key, league.season + 'table']);
   await page.close();
   return phone;
 }
@@ -134,7 +134,7 @@ test("a proxy's errors neither delete the saved copies nor make the page ask wit
   await reopened.waitForSelector('.retry >> text=/ [1-9]\\d s/');
   await reopened.click('nav.bottom >> text=Table');
   await reopened.waitForSelector('.league-table >> text=Ash');
-  assert.ok(signal.missed.filter(x => x.url === '/v1/leagues').length < 5);
+  assert.ok(signal.missed.filter(x => x.url.startsWith('/v1/leagues?pyramid=')).length < 5);
 });
 
 test('a table that has become private, or is over 30 days old, is not shown offline', async () => {

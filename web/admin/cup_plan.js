@@ -1,6 +1,5 @@
 // From the answers on the Create cup page to a cup.create.
-import { read } from '../components/data.js';
-import { listedKeys } from '../office/league_key.js';
+import { entriesOf } from '../league_data.js';
 import { grouped } from './league_matches.js';
 import { comparable } from './team_names.js';
 import { homeVenue } from './venue_fields.js';
@@ -53,7 +52,7 @@ export const usualAnswers = {
  */
 export function cupKey(season, name) {
   const { pyramid } = season.league;
-  const earlier = read('/v1/leagues').data?.leagues.find(
+  const earlier = entriesOf(pyramid).find(
     x =>
       x.cup &&
       x.league.startsWith(pyramid + '.') &&
@@ -61,7 +60,7 @@ export function cupKey(season, name) {
       x.seasons.every(y => y < season.season)
   );
   if (earlier) return earlier.league;
-  const taken = new Set([...listedKeys(), ...season.divisions.map(x => x.division.league)]);
+  const taken = new Set([...entriesOf(pyramid), ...season.divisions.map(x => x.division)].map(x => x.league));
   let number = firstCupNumber;
   while (taken.has(`${pyramid}.${number}`)) ++number;
   return `${pyramid}.${number}`;

@@ -3,7 +3,7 @@ import { action, buttonRow, checkField, confirmation, hint, problem } from '../c
 import { classes, Component, div, h2, p, span } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
 import { pyramidOf, refreshLeague, refreshLeagueList } from '../league_data.js';
-import { listedKeys, reserveKey, suggestKey } from '../office/league_key.js';
+import { listedKeys, ownEntries, reserveKey, suggestKey } from '../office/league_key.js';
 import { drawKey } from '../office/outbox.js';
 import { texts as office } from '../office/texts.js';
 import { unsaved } from '../office/unsaved.js';
@@ -124,7 +124,8 @@ export class ImportBox extends Component {
 
   /** @type {import('./import_fields.js').Dialog['answer']} */
   answer = (about, value) => {
-    if (about.parameter === 'into' && listedKeys().has(value)) this.updates.add(value);
+    const isListed = () => listedKeys().has(value) || ownEntries().some(x => x.league === value);
+    if (about.parameter === 'into' && !this.props.where && isListed()) this.updates.add(value);
     this.preview(withAnswer(this.state.answers, about, value, this.state.choices));
   };
 

@@ -1,9 +1,9 @@
 // One choice of an import in the user's words, and the field that changes it.
 import { checkField, selectField, textField } from '../components/controls.js';
-import { read } from '../components/data.js';
 import { Component, el } from '../components/elements.js';
 import { competitionEntries, leagueEntry, pyramidFor } from '../league_data.js';
 import { may } from '../office/catalogue.js';
+import { ownEntries } from '../office/league_key.js';
 import { texts as office } from '../office/texts.js';
 import { ofCompetition } from './import_answers.js';
 import { texts } from './texts/imports.js';
@@ -22,10 +22,13 @@ import { texts } from './texts/imports.js';
 const headingRows = 30;
 const firstCupNumber = 101;
 
+/** @param {any} entry Of /v1/leagues. */
+const entryName = entry => [...new Set([entry.pyramid_name, entry.name || entry.league])].filter(Boolean).join(': ');
+
 /** A competition's name, with its league's if that differs; undefined if it does not exist. */
 export function competitionName(league) {
   const entry = leagueEntry(league);
-  return entry && [...new Set([entry.pyramid_name, entry.name || league])].filter(Boolean).join(': ');
+  return entry && entryName(entry);
 }
 
 /**
@@ -75,10 +78,10 @@ export function choiceText(choice, isAlone) {
  * @param {Dialog} dialog
  */
 function targetOptions({ subject, value, basis }, { where, choices }) {
-  const existing = (where ? competitionEntries(where) : (read('/v1/leagues').data?.leagues ?? []))
+  const existing = (where ? competitionEntries(where) : ownEntries())
     .filter(x => may('fixturelist.generate', x))
-    .map(x => [x.league, competitionName(x.league)]);
-  if (!leagueEntry(value)) return [[value, where ? texts.newTarget : texts.newLeague], ...existing];
+    .map(x => [x.league, entryName(x)]);
+  if (!existing.some(([key]) => key === value) && !leagueEntry(value)) return [[value, where ? texts.newTarget : texts.newLeague], ...existing];
   if (!where) return basis === 'stated' ? [['', texts.newLeague], ...existing] : existing;
   const isCup = choices.some(x => x.parameter === 'kind' && x.value === 'cup' && (!subject || x.subject === subject));
   const isUsed = key => leagueEntry(key) || choices.some(x => x.parameter === 'into' && x.value === key);

@@ -22,7 +22,6 @@ import {
   ul
 } from '../components/elements.js';
 import { postSecret } from '../components/account.js';
-import { read } from '../components/data.js';
 import { heading, instead } from '../components/pieces.js';
 import { refreshLeague, refreshLeagueList } from '../league_data.js';
 import {
@@ -32,6 +31,7 @@ import {
   pyramidOfAccount,
   refreshAccounts
 } from '../office/catalogue.js';
+import { ownEntries } from '../office/league_key.js';
 import { ask } from '../office/outbox.js';
 import { failureText } from '../office/failure.js';
 import { Form } from './forms.js';
@@ -57,10 +57,29 @@ const nameOf = league => league.settings?.name || league.divisions[0]?.name || l
 const namesOf = divisions => divisions.map(x => x.name || x.league).join(', ');
 
 /** @returns {Candidate[]} */
-const candidatesIn = (entries, own) =>
-  [...new Set(entries.map(x => x.pyramid))]
-    .filter(pyramid => pyramid !== own)
-    .map(pyramid => ({ pyramid, divisions: entries.filter(x => x.pyramid === pyramid && !x.cup) }));
+function candidatesIn(entries, own) {
+  const all = new Map(entries.map(({ pyramid }) => [pyramid, { pyramid, divisions: [] }]));
+  for (const x of entries) if (!x.cup) all.get(x.pyramid).divisions.push(x);
+  all.delete(own);
+  return [...all.values()];
+}
+
+/**
+ * All entries of a league in /v1/leagues, read with its administrator's token.
+ * @param {string} pyramid
+ * @param {string} token
+ */
+async function fetchEntries(pyramid, token) {
+  const entries = [];
+  for (let after = ''; pyramid; ) {
+    const url = '/v1/leagues?' + new URLSearchParams({ pyramid, after });
+    const { leagues = [], next } = await (await fetch(url, { headers: { Authorization: 'Bearer ' + token } })).json();
+    entries.push(...leagues);
+    if (!next) break;
+    after = next;
+  }
+  return entries;
+}
 
 /** Signs in as the other league's administrator, beside the present account. Gives an outcome. */
 async function findCandidate(account, password, own) {
@@ -69,8 +88,7 @@ async function findCandidate(account, password, own) {
       password,
       lifetime_ms: secondTokenMs
     });
-    const reply = await fetch('/v1/leagues', { headers: { Authorization: 'Bearer ' + token } });
-    const { leagues = [] } = await reply.json();
+    const leagues = await fetchEntries(pyramidOfAccount(account), token);
     const found = candidatesIn(leagues, own).find(x => x.pyramid === pyramidOfAccount(account));
     return {
       ok: Boolean(found),
@@ -262,7 +280,7 @@ export class JoinPage extends Component {
 
   addCard(season) {
     const { league } = season;
-    const candidates = candidatesIn(read('/v1/leagues').data?.leagues ?? [], league.pyramid).filter(
+    const candidates = candidatesIn(ownEntries(), league.pyramid).filter(
       x => isOfficial(me(), x.pyramid)
     );
     const { choice } = this.state;

@@ -1,6 +1,6 @@
 // A whole league, as the admin pages read it: its competitions, clubs, grounds and calendar.
 import { read } from '../components/data.js';
-import { leagueEntry, pyramidFor, pyramidPath, teamId } from '../league_data.js';
+import { leagueEntry, pyramidFor, pyramidPath, readLeague, teamId } from '../league_data.js';
 
 export { pyramidFor, pyramidPath, teamId };
 
@@ -31,7 +31,7 @@ export const seasonPath = where =>
  * @returns {{data: any, problem: any}}
  */
 export function readLeagueSeason(where) {
-  const leagues = read('/v1/leagues');
+  const leagues = readLeague(where.league);
   // Only the list says whether the division has joined another league.
   return leagues.data || leagues.problem ? read(seasonPath(where)) : leagues;
 }

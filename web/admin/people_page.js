@@ -95,7 +95,7 @@ function otherAccounts(where, accounts, listed) {
     .filter(
       x => x.role === 'SPONSOR' || (x.role === 'TEAM_OWNER' && !isUnclaimed(x) && !listed.has(x))
     )
-    .concat((all?.data?.accounts ?? []).filter(x => !pyramidOfAccount(x.account)));
+    .concat(all?.data?.accounts ?? []);
   return section(
     { class: 'card stack' },
     h2({}, texts.others),

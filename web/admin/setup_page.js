@@ -4,9 +4,10 @@ import { button, Component, el, form, p } from '../components/elements.js';
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
 import { instead, linkButton, notice } from '../components/pieces.js';
-import { pyramidOf, refreshLeagueList } from '../league_data.js';
+import { entriesOf, pyramidOf, refreshLeagueList } from '../league_data.js';
 import { isOfficial, me } from '../office/catalogue.js';
 import { ImportBox } from './import_box.js';
+import { listedKeys } from '../office/league_key.js';
 import { drawKey } from '../office/outbox.js';
 import { texts as officeTexts } from '../office/texts.js';
 import { unsaved } from '../office/unsaved.js';
@@ -224,8 +225,10 @@ export function SetupPage() {
         linkButton(officeTexts.signIn, '#/account')
       )
     );
-  const existing = read('/v1/leagues').data?.leagues.find(
+  const existing = entriesOf(ownPyramid()).find(
     x => x.seasons.length > 0 && pyramidOf(x.league) === ownPyramid()
   );
+  // Read ahead, so that the first key that is tried is likely to be free.
+  listedKeys();
   return el(Setup, { existing, key: account });
 }

@@ -1,13 +1,13 @@
 // #/due: everything that is due for the signed-in person, across their teams and roles.
 import { action, buttonRow, linkRow, rowList } from '../components/controls.js';
-import { read } from '../components/data.js';
 import { Component, div, el, h2 } from '../components/elements.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
+import { entriesOf } from '../league_data.js';
 import { isOfficial, me } from '../office/catalogue.js';
 import { LastChange } from '../office/last_change.js';
 import { OffersCard } from '../office/transfers.js';
 import { to, toLeague } from '../route.js';
-import { firstCompetition, usualLeague } from '../start.js';
+import { firstCompetition, readUsualLeagues, usualLeague } from '../start.js';
 import { ComingMatches, comingOf } from './coming_matches.js';
 import { isComing, isNear, needsAnswer, needsMatchReport, needsReply, requestsOf, resultStep, tasksOf } from './due.js';
 import { LineUpCard } from './line_up.js';
@@ -104,7 +104,7 @@ function ownPages(teams, appointments) {
 }
 
 export function DuePage() {
-  const pyramid = ownLeague() || usualLeague(read('/v1/leagues').data?.leagues ?? []);
+  const pyramid = ownLeague() || usualLeague(readUsualLeagues().data?.leagues ?? []);
   const words = texts.due;
   const page = (...parts) => div({ class: 'middle club' }, heading(words.title), ...parts);
   const nothing = help => empty(words.nothing, help, linkButton(words.toLeague, pyramid ? to('league', pyramid) : '/'));
@@ -120,7 +120,7 @@ export function DuePage() {
     ...teams.flatMap(x => comingOf(x, comingMatchesPerTeam)),
     ...appointments.filter(x => isComing(x) && !needsAnswer(x)).slice(0, comingAppointmentsShown)
   ].sort(byKickOff);
-  const managed = isOfficial(me(), pyramid) && firstCompetition(read('/v1/leagues').data?.leagues ?? [], pyramid);
+  const managed = isOfficial(me(), pyramid) && firstCompetition(entriesOf(pyramid), pyramid);
   return page(
     managed && div({ class: 'card' }, linkRow({ title: words.admin, detail: words.adminHelp, href: toLeague(managed, 'weekend') })),
     tasks.length === 0 && nothing(hasRoles ? words.allDone : words.noRoles),

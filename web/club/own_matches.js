@@ -2,6 +2,7 @@
 // for all divisions and cups of a league.
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
+import { entriesOf } from '../league_data.js';
 import { isStruck, isSuperseded, isVoid } from '../match_rules.js';
 import { aboutReport } from '../office/desk.js';
 import { aboutOf, expected } from '../office/matches.js';
@@ -158,7 +159,7 @@ export const appointmentsIn = entries =>
  */
 export function readSeasonMatches(pyramid, season) {
   const inSeason = source => source.data?.competitions.filter(x => x.list.season === season) ?? [];
-  const isNewest = (read('/v1/leagues').data?.leagues ?? [])
+  const isNewest = entriesOf(pyramid)
     .filter(x => x.pyramid === pyramid)
     .every(x => x.seasons.every(y => y <= season));
   const source = readMatches(pyramid, isNewest ? {} : { season });

@@ -1,7 +1,7 @@
 // Which of the pages for clubs and referees the signed-in person has, for the menu and for "/".
 import { holder } from '../components/account.js';
-import { read } from '../components/data.js';
 import { span, unseen } from '../components/elements.js';
+import { entriesOf } from '../league_data.js';
 import { isOpen } from '../match_rules.js';
 import { belongsTo, isOfficial, pyramidOfAccount, readAccount } from '../office/catalogue.js';
 import { pyramidOf, to } from '../route.js';
@@ -12,9 +12,8 @@ import { texts } from './texts.js';
 /** The league of the signed-in account, or the one that it has joined; '' if there is none. */
 export function ownLeague() {
   const tenant = pyramidOfAccount(holder()?.account ?? '');
-  const entries = read('/v1/leagues').data?.leagues ?? [];
   const isOwn = x => [x.league, ...(x.former_keys ?? [])].some(key => pyramidOf(key) === tenant);
-  return entries.find(isOwn)?.pyramid || tenant;
+  return entriesOf(tenant).find(isOwn)?.pyramid || tenant;
 }
 
 /**

@@ -312,6 +312,11 @@ export function invalidate(prefix) {
     }
 }
 
+/** @param {string} prefix Everything below this path is requested again when it is next read. */
+export function expire(prefix) {
+  for (const x of known.values()) if (x.url.startsWith(prefix)) Object.assign(x, { isOutrun: x.loading, at: 0 });
+}
+
 function schedule(pause) {
   clearTimeout(timer);
   timer = setTimeout(() => {

@@ -3,12 +3,12 @@
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
 import { loadOffice } from '../lazy.js';
-import { pyramidFor } from '../league_data.js';
+import { entriesOf, pyramidFor } from '../league_data.js';
 import { writtenSite } from '../look.js';
 import { isSignedInPage } from '../pages.js';
 import { rememberLeague } from '../remembered.js';
 import { current } from '../route.js';
-import { firstCompetition, usualLeague } from '../start.js';
+import { firstCompetition, readUsualLeagues, usualLeague } from '../start.js';
 
 /**
  * @typedef {object} Scope
@@ -32,18 +32,23 @@ const hadUnsent = (() => {
   }
 })();
 
+/** @param {any} office The league of a page that names none. */
+function defaultLeague(office) {
+  const entries = readUsualLeagues().data?.leagues ?? [];
+  const managed = entries.filter(x => office?.isOfficial(office.me(), x.league));
+  return usualLeague(managed.length ? managed : entries) || managed[0]?.pyramid || '';
+}
+
 /** @returns {Scope} */
 export function currentScope() {
   const where = current();
   const office = holder() || hadUnsent || isSignedInPage(where) ? loadOffice() : null;
   const who = office?.me();
-  const entries = read('/v1/leagues').data?.leagues ?? [];
   if (where.season) lastCompetition = { league: where.league, season: where.season };
   const last = lastCompetition ? pyramidFor(lastCompetition) : '';
   const named = where.area === 'due' ? office?.ownLeague() : where.pyramid;
-  const managed = entries.filter(x => office?.isOfficial(who, x.league));
-  const pyramid =
-    named || last || usualLeague(managed.length ? managed : entries) || managed[0]?.pyramid || '';
+  const pyramid = named || last || defaultLeague(office);
+  const entries = entriesOf(pyramid);
   const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);
   if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid))
     rememberLeague(pyramid);

@@ -43,24 +43,25 @@ export function refreshAccounts() {
   redraw();
 }
 
-/** Pages of 100 accounts that are read. A pyramid has at most 4,096 teams. */
+/** The first page has 100 accounts, and each further one 1,000. */
 const mostAccountPages = 64;
 
 /**
- * The accounts of a pyramid, or of all, read page by page. `data` is null until all have arrived.
+ * The accounts of a pyramid, or those of no pyramid, read page by page. `data` is null until all have arrived.
  * @param {string} [pyramid]
  * @returns {{data: {accounts: any[], next: string | null} | null, problem: any}}
  */
 export function accountsOf(pyramid) {
-  const query = new URLSearchParams(pyramid ? { pyramid } : {});
+  const query = new URLSearchParams(pyramid ? { pyramid } : { global: 'true' });
   const accounts = [];
   for (let pages = 1; ; ++pages) {
-    const page = read('/v1/accounts' + (query.toString() && '?' + query));
+    const page = read('/v1/accounts?' + query);
     accountPages.set(page.url, page);
     if (!page.data) return page;
     const { next } = page.data;
     accounts.push(...page.data.accounts);
     if (!next || pages === mostAccountPages) return { ...page, data: { accounts, next } };
+    query.set('limit', '1000');
     query.set('after', next);
   }
 }
@@ -103,7 +104,8 @@ const rightsIn = (who, league) => ownLeagues(who).find(x => x.pyramid === pyrami
 
 /** Whether an account is of no league, of a division's own, or of one joined with it. */
 export const belongsTo = (who, league) =>
-  ['', pyramidFor({ league })].includes(pyramidOfAccount(who.account)) ||
+  !pyramidOfAccount(who.account) ||
+  pyramidOfAccount(who.account) === pyramidFor({ league }) ||
   Boolean(rightsIn(who, league));
 
 /**

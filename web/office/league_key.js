@@ -1,13 +1,19 @@
 // The key of a new league. The list of leagues only suggests one; the server decides who gets it.
 import { texts } from '../admin/texts/setup.js';
-import { read } from '../components/data.js';
-import { pyramidOf } from '../league_data.js';
+import { entriesOf, pyramidOf, readFirstLeagues, readLeagueList } from '../league_data.js';
 import { leagueOf, me, pyramidOfAccount } from './catalogue.js';
 import { ask, send } from './outbox.js';
 
-/** The keys of the divisions that this page knows, and of their leagues. */
-export const listedKeys = () =>
-  new Set((read('/v1/leagues').data?.leagues ?? []).flatMap(x => [x.league, pyramidOf(x.league)]));
+const ownKey = () => pyramidOfAccount(me()?.account ?? '');
+
+/** The entries of the signed-in account's league, or of all leagues if it belongs to none. */
+export const ownEntries = () => (ownKey() ? entriesOf(ownKey()) : (readLeagueList('limit=512').data?.leagues ?? []));
+
+/** The keys of some divisions and of their leagues: all of the account's own, or the first few. */
+export function listedKeys() {
+  const entries = ownKey() ? entriesOf(ownKey()) : (readFirstLeagues().data?.leagues ?? []);
+  return new Set(entries.flatMap(x => [x.league, pyramidOf(x.league)]));
+}
 
 /**
  * The first key for a new league that does not seem to be taken. The administrator of a pyramid
@@ -17,7 +23,7 @@ export const listedKeys = () =>
  */
 export function suggestKey(wanted, refused = []) {
   const taken = new Set([...listedKeys(), ...refused]);
-  const pyramid = pyramidOfAccount(me()?.account ?? '');
+  const pyramid = ownKey();
   const first = pyramid || wanted;
   if (!taken.has(first)) return first;
   for (let i = pyramid ? 1 : 2; ; ++i) {

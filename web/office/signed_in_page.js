@@ -4,6 +4,8 @@ import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
 import { texts as frameTexts } from '../components/language.js';
 import { empty, heading, instead, linkButton, notice } from '../components/pieces.js';
+import { readLeague } from '../league_data.js';
+import { readUsualLeagues } from '../start.js';
 import { catalogue, isOfficial } from './catalogue.js';
 import { texts } from './texts.js';
 
@@ -17,7 +19,7 @@ export function SignedInPage({ where, page, isForAdmins }) {
     return only(notice('sign', words.signIn, words.forOfficials, signIn));
   }
   const own = read('/v1/accounts/' + encodeURIComponent(now.account));
-  const leagues = read('/v1/leagues');
+  const leagues = where.league ? readLeague(where.league) : readUsualLeagues();
   if (!catalogue().size || !own.data)
     return only(instead(own.data ? read('/openapi.json') : own, words.theOffice, 8));
   // The list says which league a division has joined, and so who runs it.

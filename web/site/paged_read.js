@@ -1,8 +1,8 @@
 // Lists that the server gives page by page.
 
 /**
- * The first pages of a list whose answers have `next`, which is 0 on the last page.
- * @param {(next: number) => {data: any, problem: any}} readPage Gets 0 for the first page.
+ * The first pages of a list whose answers have `next`, which is 0 or empty on the last page.
+ * @param {(next: any) => {data: any, problem: any}} readPage Gets 0 for the first page.
  * @param {number} count
  * @returns {{pages: any[], waiting: {data: any, problem: any} | null, hasMore: boolean}} `waiting`
  *   is the page that is still loading or has failed.

@@ -1,6 +1,6 @@
 // Finds a league, club or team by name. Without a query it lists the leagues.
 import { holder } from '../components/account.js';
-import { action, hint, linkRow, rowList } from '../components/controls.js';
+import { action, linkRow, rowList } from '../components/controls.js';
 import { readOnce } from '../components/data.js';
 import { button, Component, div, form, input, label, p, unseen } from '../components/elements.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
@@ -99,7 +99,7 @@ export class SearchPage extends Component {
 
   results() {
     const { pages, waiting, hasMore } = readPages(
-      offset => readOnce('/v1/search?' + new URLSearchParams({ q: this.query, offset: String(offset) })),
+      after => readOnce('/v1/search?' + new URLSearchParams({ q: this.query, ...(after && { after }) })),
       this.pageCount
     );
     if (pages.length > 0 || waiting?.problem) this.shownPages = pages;
@@ -110,7 +110,6 @@ export class SearchPage extends Component {
     };
     return [
       p({ class: 'unseen', role: 'status' }, !waiting && texts.found(all.length, hasMore)),
-      this.shownPages[0]?.truncated && hint(texts.truncated),
       resultCard(texts.leagues, all.filter(x => !x.team)),
       resultCard(texts.teams, all.filter(x => x.team)),
       !hasMore && all.length === 0 && this.nothingFound(),

@@ -41,7 +41,6 @@ export const english = {
     forecast: 'Forecast',
     scorers: 'Scorers',
     league: 'League',
-    moreLeagues: 'Not all leagues are listed',
     season: 'Season',
     offline: 'Offline',
     lost: 'Connection lost',

@@ -53,7 +53,6 @@ export const german = {
     forecast: 'Prognose',
     scorers: 'Torjäger',
     league: 'Liga',
-    moreLeagues: 'Nicht alle Ligen sind aufgeführt',
     season: 'Saison',
     offline: 'Offline',
     lost: 'Verbindung unterbrochen',

@@ -1,6 +1,7 @@
 #include "nodes/front/accounts/account_index.hpp"
 
 #include "actors/identity/identity.hpp"
+#include "messages/runtime/account_name.hpp"
 
 #include <algorithm>
 
@@ -19,6 +20,14 @@ bool account_index::find_next(const std::string& prefix, const std::string& afte
     if (!refresh(*stale))
       return false;
   }
+}
+
+bool account_index::find_next_global(const std::string& after, AccountDetails& out) {
+  out.Clear();
+  if (!refresh_all())
+    return false;
+  const auto next = global_.upper_bound(after);
+  return next == global_.end() || out.ParseFromString(accounts_.at(*next).details);
 }
 
 std::optional<bool> account_index::has_active() {
@@ -43,11 +52,14 @@ bool account_index::update(const std::string& address) {
   const auto name = key_of(address);
   if (const auto before = accounts_.extract(name); before && before.mapped().is_active)
     --active_;
+  global_.erase(name);
   // Wrong passwords are also recorded for names that nobody has.
   if (!actors::exists(state))
     return true;
   const auto details = actors::account_details(state, name);
   accounts_[name] = {details.SerializeAsString(), details.active()};
+  if (tenant_of_account(name).empty())
+    global_.insert(name);
   if (details.active())
     ++active_;
   return true;
@@ -55,6 +67,7 @@ bool account_index::update(const std::string& address) {
 
 void account_index::clear() {
   accounts_.clear();
+  global_.clear();
   active_ = 0;
 }
 

@@ -6,6 +6,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace touchline::front {
@@ -19,6 +20,9 @@ public:
   /// account.get has it. Clears `out` if there is none.
   [[nodiscard]] bool find_next(const std::string& prefix, const std::string& after,
                                AccountDetails& out);
+
+  /// The same among the accounts that belong to no tenant.
+  [[nodiscard]] bool find_next_global(const std::string& after, AccountDetails& out);
 
   /// Whether any account has a password. Nothing if that is not known yet.
   std::optional<bool> has_active();
@@ -36,6 +40,7 @@ private:
   std::size_t size() const override { return accounts_.size(); }
 
   std::map<std::string, entry> accounts_;
+  std::set<std::string> global_;
   std::size_t active_ = 0;
 };
 

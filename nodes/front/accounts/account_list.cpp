@@ -30,7 +30,8 @@ std::optional<json> account_page(account_index& index, const account_query& quer
   json out{{"accounts", json::array()}, {"next", nullptr}};
   for (auto after = query.after; out["next"].is_null();) {
     AccountDetails account;
-    if (!index.find_next(prefix, after, account))
+    if (!(query.is_global ? index.find_next_global(after, account)
+                          : index.find_next(prefix, after, account)))
       return std::nullopt;
     after = account.account();
     if (after.empty())
@@ -56,13 +57,17 @@ tl::expected<account_query, problem> read_account_query(const http_request& requ
     return wrong_listing(INVALID_ARGUMENT, "The URL's query string cannot be decoded.");
   const auto known = ". The parameters are "
                      + (tenant_parameter.empty() ? "" : tenant_parameter + ", ")
-                     + "after and limit.";
+                     + "global, after and limit.";
   account_query out;
   for (auto& [name, value] : *parameters) {
     if (!name.empty() && name == tenant_parameter) {
       if (auto why = check_key("The " + name, value))
         return wrong_listing(INVALID_ARGUMENT, *why, name);
       out.tenant = value;
+    } else if (name == "global") {
+      if (value != "true" && value != "false")
+        return wrong_listing(INVALID_ARGUMENT, "`global` must be true or false.", name);
+      out.is_global = value == "true";
     } else if (name == "after") {
       if (auto why = check_account(value))
         return wrong_listing(INVALID_ARGUMENT, *why, name);
@@ -80,6 +85,9 @@ tl::expected<account_query, problem> read_account_query(const http_request& requ
                            excerpt(name));
     }
   }
+  if (out.is_global && !out.tenant.empty())
+    return wrong_listing(INVALID_ARGUMENT,
+                         "`global` cannot be combined with `" + tenant_parameter + "`.", "global");
   return out;
 }
 
@@ -101,8 +109,11 @@ route_description describe_account_list(std::string summary) {
       or_null("string", "Pass this as `after` to get the next page. Null on the last page.")}});
   return {.summary = std::move(summary),
           .parameters
-          = {{"after", "query", "The value of `next` from the previous page"},
-             {"limit", "query", "The maximum number of accounts, from 1 to 100", "integer"}},
+          = {{"global", "query", "Only accounts whose names have no prefix, such as operators",
+              "boolean"},
+             {"after", "query", "The value of `next` from the previous page"},
+             {"limit", "query",
+              "The maximum number of accounts, from 1 to 1000. The default is 100", "integer"}},
           .response = {"Accounts", std::move(page)},
           .messages = {AccountDetails::descriptor()}};
 }

@@ -15,18 +15,21 @@
 
 namespace touchline::front {
 
-/// Accounts on a page at most, and when nobody says how many.
-inline constexpr std::size_t max_listed_accounts = 100;
+/// Accounts on a page by default, and at most.
+inline constexpr std::size_t default_listed_accounts = 100;
+inline constexpr std::size_t max_listed_accounts = 1'000;
 
 /// Which accounts to list.
 struct account_query {
   /// Empty for all accounts.
   std::string tenant;
+  /// Only the accounts that belong to no tenant.
+  bool is_global = false;
   std::string after;
-  std::size_t limit = max_listed_accounts;
+  std::size_t limit = default_listed_accounts;
 };
 
-/// Reads the parameters `after` and `limit`, and the tenant if its parameter has a name.
+/// Reads the parameters `global`, `after` and `limit`, and the tenant if its parameter has a name.
 tl::expected<account_query, problem> read_account_query(const http_request& request,
                                                         const std::string& tenant_parameter = {});
 

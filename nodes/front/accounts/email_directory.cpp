@@ -73,7 +73,7 @@ tl::expected<void, refusal> index_stored_accounts(nodes::league_access& access,
   const std::string prefix = "identity/";
   wait_for_records_of_kind(access, "identity");
   for (std::string after;;) {
-    auto page = access.store().addresses(prefix, after, max_listed_accounts);
+    auto page = access.store().addresses(prefix, after, default_listed_accounts);
     if (!page)
       return refuse(UNAVAILABLE, records_unavailable());
     if (page->empty())

@@ -4,7 +4,7 @@ import { action, buttonRow } from '../../components/controls.js';
 import { read } from '../../components/data.js';
 import { empty, heading, instead, linkButton } from '../../components/pieces.js';
 import { loadingPage } from '../../lazy.js';
-import { pyramidFor, pyramidOf, teamId } from '../../league_data.js';
+import { pyramidFor, pyramidOf, readLeague, teamId } from '../../league_data.js';
 import { followedTeam, followTeam, isFollowed } from '../../remembered.js';
 import { leaguePath, replace, to, toLeague } from '../../route.js';
 import { texts } from '../texts/team.js';
@@ -86,7 +86,7 @@ export function TeamAddressPage({ where }) {
   const notFound = el(TeamNotFound, id);
   if (!key) return notFound;
   const team = readTeam(tenant, key);
-  const leagues = read('/v1/leagues');
+  const leagues = readLeague(tenant);
   const isUnknown = [404, 422].includes(team.problem?.status);
   const missing = (!isUnknown && instead(team, texts.theTeam)) || instead(leagues, texts.theTeam);
   if (missing) return div({}, heading(texts.title), missing);

@@ -11,7 +11,6 @@ export const texts = section('search', {
   found: (count, hasMore) =>
     hasMore ? `Showing the first ${count} results.` : count === 1 ? '1 result.' : `${count} results.`,
   more: 'Show more',
-  truncated: 'This server has more leagues than the search can cover, so some are missing.',
   nothing: 'Nothing found',
   nothingHelp: 'Check the spelling or try fewer words. Private leagues appear only after you sign in.',
   showAll: 'List all leagues',

@@ -48,7 +48,6 @@ export const search = {
   teams: 'Mannschaften',
   found: (count, hasMore) => (hasMore ? `Die ersten ${count} Treffer werden angezeigt.` : `${count} Treffer.`),
   more: 'Mehr anzeigen',
-  truncated: 'Dieser Server hat mehr Ligen, als die Suche erfassen kann. Deshalb fehlen einige.',
   nothing: 'Nichts gefunden',
   nothingHelp:
     'Prüfen Sie die Schreibweise oder verwenden Sie weniger Wörter. Private Ligen erscheinen erst nach der Anmeldung.',
