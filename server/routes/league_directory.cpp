@@ -169,7 +169,7 @@ void league_directory::add(directory_league league) {
   added.self.league = &added;
   for (auto& team : added.teams)
     team.league = &added;
-  auto& index = words_.at(added.audience);
+  auto& index = words_.of(added.audience);
   index.leagues.insert(&added.self);
   visit_postings(index, added, [](auto& map, const std::string& word, const auto* value) {
     map[word].insert(value);
@@ -182,7 +182,7 @@ void league_directory::remove(const std::string& pyramid) {
   if (found == leagues_.end())
     return;
   const auto& league = found->second;
-  auto& index = words_.at(league.audience);
+  auto& index = words_.of(league.audience);
   index.leagues.erase(&league.self);
   visit_postings(index, league, [](auto& map, const std::string& word, const auto* value) {
     auto& values = map[word];

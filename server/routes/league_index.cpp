@@ -102,7 +102,7 @@ bool league_index::update(const std::string& address) {
   const auto kind = kind_of(address);
   invalidate_joined(key);
   auto& x = tenants_[key];
-  keys_.at(x.audience).erase(key);
+  keys_.of(x.audience).erase(key);
   bool is_read = false;
   if (kind == "pyramid")
     is_read = update_description(address, x);
@@ -113,7 +113,7 @@ bool league_index::update(const std::string& address) {
   if (x.competitions.empty() && x.described.pyramid().empty() && !x.has_rules)
     tenants_.erase(key);
   else
-    keys_.at(x.audience).insert(key);
+    keys_.of(x.audience).insert(key);
   invalidate_joined(key);
   return is_read;
 }
@@ -211,7 +211,7 @@ std::string league_index::next_key(const std::string& after, const league_rights
 }
 
 std::optional<bool> league_index::has_public_league() {
-  const auto& open = keys_.at(EVERYBODY);
+  const auto& open = keys_.of(EVERYBODY);
   for (;;) {
     const auto key = open.empty() ? next_stale({}).value_or("") : *open.begin();
     if (key.empty())

@@ -20,7 +20,10 @@ namespace touchline::front {
 /// An index has a part for each audience, so that nobody has to skip the leagues that they may not
 /// read.
 template <class Value>
-using by_audience = std::array<Value, Audience_ARRAYSIZE>;
+struct by_audience : std::array<Value, Audience_ARRAYSIZE> {
+  Value& of(Audience audience) { return this->at(static_cast<std::size_t>(audience)); }
+  const Value& of(Audience audience) const { return this->at(static_cast<std::size_t>(audience)); }
+};
 
 /// The leagues that a caller may read.
 struct league_rights {
@@ -28,7 +31,7 @@ struct league_rights {
   league_rights(const Grant& who, bool has_public_reads);
 
   bool may_read(const std::string& pyramid, Audience audience) const {
-    return audiences.at(audience) || own.contains(pyramid);
+    return audiences.of(audience) || own.contains(pyramid);
   }
 
   by_audience<bool> audiences{};

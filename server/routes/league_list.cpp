@@ -74,7 +74,7 @@ std::shared_ptr<const packed_text> league_list::page(const league_list_query& qu
   for (const bool is_readable : rights.audiences)
     id += is_readable ? '1' : '0';
   for (const auto& key : rights.own)
-    if (!rights.audiences.at(index_.audience_of(key)))
+    if (!rights.audiences.of(index_.audience_of(key)))
       id.append("/").append(key);
   if (const auto* known = pages_.find(id))
     return known->text;

@@ -226,18 +226,18 @@ bool model_keeper::catch_up() {
 bool model_keeper::read_logs(const log_indexes& target) {
   auto progress_ms = keeper_time_ms();
   while (!has_reached(seen_, target)) {
-    cluster::TailQuery query;
-    query.set_in_order(true);
-    query.set_limit(cluster::max_tail);
+    cluster::TailQuery question;
+    question.set_in_order(true);
+    question.set_limit(cluster::max_tail);
     for (const auto* model : models_)
       for (const auto& kind : model->kinds_)
-        query.add_kind(kind);
+        question.add_kind(kind);
     for (const auto& [partition, index] : seen_) {
-      auto& cursor = *query.add_cursor();
+      auto& cursor = *question.add_cursor();
       cursor.set_partition(partition);
       cursor.set_index(index);
     }
-    const auto batch = access_.tail(query);
+    const auto batch = access_.tail(question);
     if (!batch || is_closed_)
       return false;
     if (batch->lost_entries() > 0) {
