@@ -111,9 +111,12 @@ test('a search for a common word is paged in order, and a rare word narrows it',
 test('accounts are paged, and can be limited to a league or to none', async () => {
   await server.ask(visitor, 'POST', '/v1/accounts/nobody/tokens', { password: 'wrong horse' });
   await send('POST', '/v1/accounts', { account: 'zoe', name: 'Zoe', role: 'VIEWER' });
-  assert.deepEqual(await accounts({ limit: 1 }), ['op', 'secret/admin', 'zed/admin', 'zoe']);
+  // Each team has an account.
+  const ofZed = ['zed/admin', 'zed/zed-rovers', 'zed/zed-town'];
+  assert.deepEqual(await accounts({ after: 'secret/secret-town', limit: 1 }), [...ofZed, 'zoe']);
+  assert.equal(new Set(await accounts({ pyramid: 'big', limit: 1000 })).size, 2 * divisions.length);
   assert.deepEqual(await accounts({ limit: 1, global: true }), ['op', 'zoe']);
-  assert.deepEqual(await accounts({ pyramid: 'zed' }), ['zed/admin']);
+  assert.deepEqual(await accounts({ pyramid: 'zed' }), ofZed);
   assert.equal((await server.ask('zed/admin', 'GET', '/v1/accounts?global=true')).status, 403);
 });
 
