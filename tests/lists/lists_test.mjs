@@ -8,9 +8,10 @@ import { eventually } from '../page/real_cluster.mjs';
 
 const visitor = undefined;
 const browser = new RealBrowser();
-/** One league has more divisions than a page holds. */
-const divisions = Array.from({ length: 520 }, (_, i) => `big.${i + 1}`);
-const everybodys = ['ash', ...divisions, 'cove', 'zed'];
+const divisions = Array.from({ length: 11 }, (_, i) => `big.${i + 1}`);
+/** More leagues than a page holds. */
+const districts = Array.from({ length: 520 }, (_, i) => `c${100 + i}`);
+const everybodys = ['ash', ...divisions, ...districts, 'cove', 'zed'];
 let front;
 let server;
 
@@ -43,8 +44,9 @@ before(async () => {
   ({ front, server } = await startServer('lists'));
   for (const key of ['ash', 'cove', 'secret', 'zed']) await create(key, `${key} league`, `${key}-town ${key}-rovers`);
   await setAudience('secret', 'OWN_ACCOUNTS');
-  for (let i = 0; i < divisions.length; i += 20)
-    await Promise.all(divisions.slice(i, i + 20).map((x, j) => create(x, `Division ${i + j + 1}`, `north-${i + j} south-${i + j}`)));
+  for (const [i, key] of divisions.entries()) await create(key, `Division ${i + 1}`, `east-${i} west-${i}`);
+  for (let i = 0; i < districts.length; i += 20)
+    await Promise.all(districts.slice(i, i + 20).map(x => create(x, `District ${x}`, `north-${x} south`)));
   for (const key of ['secret', 'zed']) await addAccount(server, 'op', `${key}/admin`, 'LEAGUE_ADMINISTRATOR');
   await browser.start();
 });
@@ -58,7 +60,7 @@ test('a client that passes nothing gets 512 entries, and sees that there are mor
   const [first, last] = await pagesOf(visitor, '/v1/leagues');
   assert.deepEqual([first.leagues.length, first.truncated, last.next, last.truncated], [512, true, null, undefined]);
   assert.deepEqual(keysIn([first, last]), everybodys);
-  assert.deepEqual(await listed(visitor, { pyramid: 'big', limit: 130 }), divisions);
+  assert.deepEqual(await listed(visitor, { pyramid: 'big', limit: 4 }), divisions);
   assert.deepEqual(await listed(visitor, { pyramid: 'nowhere' }), []);
 });
 
@@ -71,11 +73,11 @@ test('wrong parameters are named', async () => {
 
 test('no page and no cursor gives a private league away, whoever asked before', async () => {
   for (const limit of [1, 2, 512]) {
-    const query = { after: 'big/big.519', limit };
-    assert.deepEqual(await listed('secret/admin', query), ['big.520', 'cove', 'secret', 'zed']);
+    const query = { after: 'c618/c618', limit };
+    assert.deepEqual(await listed('secret/admin', query), ['c619', 'cove', 'secret', 'zed']);
     for (const who of [visitor, 'zed/admin']) {
       const pages = await pagesOf(who, '/v1/leagues', query);
-      assert.deepEqual(keysIn(pages), ['big.520', 'cove', 'zed']);
+      assert.deepEqual(keysIn(pages), ['c619', 'cove', 'zed']);
       assert.doesNotMatch(JSON.stringify(pages), /secret/);
     }
   }
@@ -100,11 +102,11 @@ test('the next list after a change has it', async () => {
 });
 
 test('a search for a common word is paged in order, and a rare word narrows it', async () => {
-  const names = divisions.map((_, i) => `North-${i}`).sort();
+  const names = districts.map(x => `North-${x}`);
   await eventually(async () => (await found(visitor, 'north')).length === names.length, 'the teams');
   assert.deepEqual(await found(visitor, 'nor'), names);
-  assert.deepEqual(await found(visitor, 'division north'), names);
-  assert.deepEqual(await found(visitor, 'south 519'), ['South-518', 'South-519']);
+  assert.deepEqual(await found(visitor, 'district north'), names);
+  assert.deepEqual(await found(visitor, 'south c519'), ['South']);
   assert.deepEqual(await found(visitor, 'rovers zed'), ['Zed-rovers']);
 });
 
@@ -114,7 +116,7 @@ test('accounts are paged, and can be limited to a league or to none', async () =
   // Each team has an account.
   const ofZed = ['zed/admin', 'zed/zed-rovers', 'zed/zed-town'];
   assert.deepEqual(await accounts({ after: 'secret/secret-town', limit: 1 }), [...ofZed, 'zoe']);
-  assert.equal(new Set(await accounts({ pyramid: 'big', limit: 1000 })).size, 2 * divisions.length);
+  assert.equal((await accounts({ limit: 1000 })).filter(x => /^c\d/.test(x)).length, 2 * districts.length);
   assert.deepEqual(await accounts({ limit: 1, global: true }), ['op', 'zoe']);
   assert.deepEqual(await accounts({ pyramid: 'zed' }), ofZed);
   assert.equal((await server.ask('zed/admin', 'GET', '/v1/accounts?global=true')).status, 403);
@@ -123,7 +125,7 @@ test('accounts are paged, and can be limited to a league or to none', async () =
 test('a deleted league leaves every list', async () => {
   await create('gone', 'Gone League');
   await send('POST', '/v1/accounts', { account: 'gone/sam', name: 'Sam', role: 'VIEWER' });
-  const lists = ['/v1/leagues?after=cove/cove', '/v1/search?q=gone', '/v1/accounts', '/sitemap.xml'];
+  const lists = ['/v1/leagues?after=cove/cove', '/v1/search?q=gone', '/v1/accounts?after=cove/x', '/sitemap.xml'];
   const showing = async () =>
     (await Promise.all(lists.map(x => server.ask('op', 'GET', x)))).filter(x => x.text.includes('gone')).length;
   assert.equal(await showing(), lists.length);
@@ -132,8 +134,9 @@ test('a deleted league leaves every list', async () => {
 });
 
 /** Opens an address on a phone, and notes the queries with which it reads the league list. */
-async function open(address, account) {
+async function open(address, account, prepare = async _ => {}) {
   const page = await browser.open({ viewport: sizes.phone });
+  await prepare(page);
   const queries = new Set();
   page.on('request', x => new URL(x.url()).pathname === '/v1/leagues' && queries.add(new URL(x.url()).search));
   if (account)
@@ -157,10 +160,11 @@ test('the page reads only the league that it shows, wherever that is in the list
 });
 
 test('the page follows the pages of a league with many divisions', async () => {
-  const { page } = await open(`/league/big.520/${year}/table`);
+  const shortenPages = x => x.route(/\/v1\/leagues\?pyramid=/u, y => y.continue({ url: y.request().url() + '&limit=4' }));
+  const { page } = await open(`/league/big.11/${year}/table`, visitor, shortenPages);
   await page.waitForSelector('.picker option[value="big.1"]', { state: 'attached' });
   assert.equal(await page.locator('.picker optgroup option').count(), divisions.length);
-  await page.selectOption('.picker select >> nth=0', 'big.515');
-  await page.waitForSelector('.league-table >> text=North-514');
+  await page.selectOption('.picker select >> nth=0', 'big.10');
+  await page.waitForSelector('.league-table >> text=East-9');
   await checkPage(page, 'many-divisions-phone');
 });
